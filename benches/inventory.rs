@@ -9,14 +9,14 @@
 mod cluster;
 
 use criterion::{BenchmarkId, Criterion, criterion_group, criterion_main};
-use firebreak::inventory::Cluster;
+use firebreak::inventory::ClusterCache;
 use firebreak::object::Object;
 
 fn benchmark(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("inventory");
     group.sample_size(10);
     for pods in [1_000, 10_000, 100_000] {
-        let mut cluster = Cluster::default();
+        let mut cluster = ClusterCache::default();
         for value in cluster::objects(pods) {
             cluster.put(Object::new(value).unwrap());
         }

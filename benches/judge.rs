@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 use criterion::{BenchmarkId, Criterion, criterion_group, criterion_main};
 use firebreak::cli::examples::now;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::judge::judge;
 use firebreak::object::Object;
@@ -111,7 +111,7 @@ fn workflow() -> Request {
 fn policies(copies: usize) -> PolicySet {
     let mut objects = Vec::new();
     for copy in 0..copies {
-        for manifest in Reader::default()
+        for manifest in ManifestReader::default()
             .read_text("policies", DEFAULT_POLICIES)
             .manifests
         {
@@ -125,7 +125,7 @@ fn policies(copies: usize) -> PolicySet {
 }
 
 fn benchmark(criterion: &mut Criterion) {
-    let one = policies(1);
+    let default_policies = policies(1);
     let mut group = criterion.benchmark_group("judge");
     for pods in [1_000, 10_000, 100_000] {
         let inventory = cluster(pods);
@@ -135,10 +135,10 @@ fn benchmark(criterion: &mut Criterion) {
             });
         };
         let podchaos = request("PodChaos", &pod_chaos());
-        bench("one PodChaos", &podchaos, &one);
+        bench("one PodChaos", &podchaos, &default_policies);
         if pods == 10_000 {
-            bench("a Schedule", &schedule(), &one);
-            bench("a Workflow of 50", &workflow(), &one);
+            bench("a Schedule", &schedule(), &default_policies);
+            bench("a Workflow of 50", &workflow(), &default_policies);
             bench("20 policies", &podchaos, &policies(20));
         }
     }
@@ -149,22 +149,22 @@ fn benchmark(criterion: &mut Criterion) {
 const VERDICTS: usize = 50_000;
 
 /// Prints the median and 99th percentile latency of a verdict, in addition to criterion's means.
-fn tail(_: &mut Criterion) {
+fn tail_latency(_: &mut Criterion) {
     let policies = policies(1);
     let request = request("PodChaos", &pod_chaos());
     for pods in [1_000, 10_000, 100_000] {
         let inventory = cluster(pods);
-        let once = |_| {
+        let time_verdict = |_| {
             let start = Instant::now();
             std::hint::black_box(judge(&inventory, &policies, &request, now()));
             start.elapsed()
         };
-        let mut times: Vec<Duration> = (0..VERDICTS).map(once).collect();
+        let mut times: Vec<Duration> = (0..VERDICTS).map(time_verdict).collect();
         times.sort_unstable();
         let (median, p99) = (times[VERDICTS / 2], times[VERDICTS / 100 * 99]);
         println!("judge/tail/{pods}: median {median:?}, p99 {p99:?}");
     }
 }
 
-criterion_group!(benches, benchmark, tail);
+criterion_group!(benches, benchmark, tail_latency);
 criterion_main!(benches);

@@ -13,7 +13,7 @@ mod cluster;
 use std::fs;
 use std::time::Instant;
 
-use firebreak::inventory::Cluster;
+use firebreak::inventory::ClusterCache;
 use firebreak::object::Object;
 
 /// The allocator that the binary uses, since memory usage depends on it.
@@ -21,11 +21,11 @@ use firebreak::object::Object;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Returns the resident set size of the process, in MB.
-fn resident() -> f64 {
-    const PAGE: f64 = 4096.0;
-    let told = fs::read_to_string("/proc/self/statm").unwrap();
-    let pages: f64 = told.split(' ').nth(1).unwrap().parse().unwrap();
-    pages * PAGE / 1e6
+fn resident_mb() -> f64 {
+    const PAGE_SIZE: f64 = 4096.0;
+    let statm = fs::read_to_string("/proc/self/statm").unwrap();
+    let pages: f64 = statm.split(' ').nth(1).unwrap().parse().unwrap();
+    pages * PAGE_SIZE / 1e6
 }
 
 /// Measures each size in its own process, because freed memory stays resident.
@@ -34,8 +34,8 @@ fn main() {
     let sizes: Vec<usize> = sizes.collect();
     if sizes.is_empty() {
         for size in ["1000", "10000", "100000"] {
-            let own = std::env::current_exe().unwrap();
-            std::process::Command::new(own).arg(size).status().unwrap();
+            let exe = std::env::current_exe().unwrap();
+            std::process::Command::new(exe).arg(size).status().unwrap();
         }
         return;
     }
@@ -45,25 +45,25 @@ fn main() {
 }
 
 fn measure(pods: usize) {
-    let before = resident();
-    let (mut cluster, mut bytes, mut objects) = (Cluster::default(), 0, 0);
+    let before = resident_mb();
+    let (mut cluster, mut bytes, mut objects) = (ClusterCache::default(), 0, 0);
     for value in cluster::objects(pods) {
         let text = value.to_string();
         drop(value);
         (bytes, objects) = (bytes + text.len(), objects + 1);
         cluster.put(Object::new(serde_json::from_str(&text).unwrap()).unwrap());
     }
-    let kept = resident();
+    let cached = resident_mb();
     let start = Instant::now();
     let inventory = cluster.inventory();
-    let (took, one) = (start.elapsed(), resident());
-    let again = cluster.inventory();
-    let two = resident();
+    let (elapsed, with_one) = (start.elapsed(), resident_mb());
+    let second = cluster.inventory();
+    let with_two = resident_mb();
     let size = bytes / 1_000_000;
     println!(
-        "{pods} pods, {objects} objects, {size} MB of JSON: {before:.0} MB baseline, {kept:.0} \
-         MB with objects cached, {one:.0} MB with one inventory ({took:.0?}), {two:.0} MB with \
+        "{pods} pods, {objects} objects, {size} MB of JSON: {before:.0} MB baseline, {cached:.0} \
+         MB with objects cached, {with_one:.0} MB with one inventory ({elapsed:.0?}), {with_two:.0} MB with \
          two; {} groups",
-        inventory.groups().len().max(again.groups().len())
+        inventory.groups().len().max(second.groups().len())
     );
 }

@@ -11,8 +11,8 @@
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use firebreak::cli::examples::{examples, now, world};
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
-use firebreak::fault::{self, Surroundings};
+use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::fault::{self, ReferencedObjects};
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::judge::judge;
 use firebreak::object::Object;
@@ -32,19 +32,19 @@ fn objects_of(values: impl IntoIterator<Item = Value>) -> Vec<Object> {
 }
 
 /// Returns the objects of the drill, with their file names.
-fn drill() -> Vec<(String, Object)> {
+fn drill_objects() -> Vec<(String, Object)> {
     let drill = examples().unwrap().into_iter().filter_map(|example| {
         let name = example.file.strip_prefix(DRILL)?.trim_end_matches(".yaml");
         let object = example.review.pointer("/request/object")?.clone();
-        let asked = !name.ends_with(".review") && object.is_object();
-        asked.then(|| (name.to_owned(), Object::new(object).unwrap()))
+        let is_manifest = !name.ends_with(".review") && object.is_object();
+        is_manifest.then(|| (name.to_owned(), Object::new(object).unwrap()))
     });
     drill.collect()
 }
 
 /// Returns common non-chaos objects, both of kinds that a reader inspects and of kinds that none
 /// does.
-fn ordinary() -> Vec<(String, Object)> {
+fn ordinary_objects() -> Vec<(String, Object)> {
     let container = json!({"name": "main", "image": "registry.example/shop:1.2",
                            "command": ["/shop", "--port=8080"]});
     let template =
@@ -80,20 +80,20 @@ fn ordinary() -> Vec<(String, Object)> {
         .collect()
 }
 
-fn reading(criterion: &mut Criterion) {
+fn bench_read(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("read");
-    for (name, object) in drill().into_iter().chain(ordinary()) {
+    for (name, object) in drill_objects().into_iter().chain(ordinary_objects()) {
         group.bench_function(name, |bencher| {
-            bencher.iter(|| fault::read(&object, Surroundings::NONE));
+            bencher.iter(|| fault::read(&object, ReferencedObjects::NONE));
         });
     }
     group.finish();
 }
 
 /// Returns a YAML stream that alternates chaos and ordinary objects, cycling through all kinds.
-fn mixed() -> String {
-    let chaos = drill();
-    let ordinary = ordinary();
+fn mixed_manifests() -> String {
+    let chaos = drill_objects();
+    let ordinary = ordinary_objects();
     let text = (0..MIXED).map(|index| {
         let kinds = if index % 2 == 0 { &chaos } else { &ordinary };
         let (_, object) = &kinds[index / 2 % kinds.len()];
@@ -104,20 +104,22 @@ fn mixed() -> String {
     text.collect()
 }
 
-fn mixing(criterion: &mut Criterion) {
+fn bench_check(criterion: &mut Criterion) {
     let world: Vec<Object> = world().unwrap().into_iter().map(|it| it.object).collect();
     let inventory = Inventory::from_objects(&world, Origin::Recorded);
-    let policies = Reader::default().read_text("policies", DEFAULT_POLICIES);
+    let policies = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
     let policies: Vec<Object> = policies.manifests.into_iter().map(|it| it.object).collect();
     let policies = PolicySet::compile(&policies).unwrap();
-    let text = mixed();
+    let text = mixed_manifests();
     let mut group = criterion.benchmark_group("check");
     group
         .throughput(Throughput::Elements(MIXED as u64))
         .sample_size(10);
     group.bench_function("10,000 mixed manifests", |bencher| {
         bencher.iter(|| {
-            let manifests = Reader::default().read_text("mixed.yaml", &text).manifests;
+            let manifests = ManifestReader::default()
+                .read_text("mixed.yaml", &text)
+                .manifests;
             let verdicts = manifests.into_iter().map(|manifest| {
                 let request = Request::create(manifest.object, User::default());
                 judge(&inventory, &policies, &request, now()).decision
@@ -128,5 +130,5 @@ fn mixing(criterion: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, reading, mixing);
+criterion_group!(benches, bench_read, bench_check);
 criterion_main!(benches);

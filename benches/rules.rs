@@ -17,7 +17,7 @@ use firebreak::fault::{self, Experiment};
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::object::Object;
 use firebreak::policy::rules::environment;
-use firebreak::policy::{Case, PolicySet, evaluate};
+use firebreak::policy::{PolicyCase, PolicySet, evaluate};
 use firebreak::request::{Request, User};
 use serde_json::{Value, json};
 
@@ -25,7 +25,7 @@ use serde_json::{Value, json};
 const PODS: usize = 50;
 
 /// Rules that read the object, the request and the namespace.
-const PLAIN: [&str; 16] = [
+const OBJECT_RULES: [&str; 16] = [
     "object.metadata.namespace == 'shop'",
     "object.spec.mode in ['fixed', 'one', 'all']",
     "has(object.spec.duration) && duration(object.spec.duration) <= duration('10m')",
@@ -45,7 +45,7 @@ const PLAIN: [&str; 16] = [
 ];
 
 /// Rules that read the blast radius.
-const RADIUS: [&str; 16] = [
+const BLAST_RULES: [&str; 16] = [
     "blast.pods.size() <= 50",
     "blast.groups.all(g, g.remaining >= 0)",
     "blast.groups.exists(g, g.size >= 50)",
@@ -131,15 +131,15 @@ fn policy(rules: &[&str]) -> PolicySet {
     PolicySet::compile(&[policy]).unwrap()
 }
 
-/// Owned data that a `Case` borrows.
-struct Given {
+/// Owned data that a `PolicyCase` borrows.
+struct Fixture {
     request: Request,
     experiment: Experiment,
     blast: BlastRadius,
     inventory: Inventory,
 }
 
-impl Given {
+impl Fixture {
     fn new() -> Self {
         let inventory = cluster();
         let user = User {
@@ -148,7 +148,10 @@ impl Given {
             ..User::default()
         };
         let request = Request::create(chaos(), user);
-        let read = fault::read(request.object.as_ref().unwrap(), inventory.surroundings());
+        let read = fault::read(
+            request.object.as_ref().unwrap(),
+            inventory.referenced_objects(),
+        );
         let experiment = read.unwrap().unwrap();
         let blast = blast::measure(&experiment, &inventory);
         assert_eq!(blast.candidates.len(), PODS);
@@ -160,8 +163,8 @@ impl Given {
         }
     }
 
-    fn case(&self) -> Case<'_> {
-        Case {
+    fn case(&self) -> PolicyCase<'_> {
+        PolicyCase {
             request: &self.request,
             experiment: &self.experiment,
             blast: &self.blast,
@@ -172,8 +175,8 @@ impl Given {
 }
 
 fn benchmark(criterion: &mut Criterion) {
-    let given = Given::new();
-    let case = given.case();
+    let fixture = Fixture::new();
+    let case = fixture.case();
     let mut group = criterion.benchmark_group("rules");
     let mut bench = |name: &str, rules: &[&str]| {
         let policies = policy(rules);
@@ -187,13 +190,17 @@ fn benchmark(criterion: &mut Criterion) {
         });
     };
     bench("none", &[]);
-    bench("16 that do not read the blast radius", &PLAIN);
-    bench("16 that read the blast radius", &RADIUS);
-    let mixed: Vec<&str> = PLAIN[..8].iter().chain(&RADIUS[..8]).copied().collect();
+    bench("16 that do not read the blast radius", &OBJECT_RULES);
+    bench("16 that read the blast radius", &BLAST_RULES);
+    let mixed: Vec<&str> = OBJECT_RULES[..8]
+        .iter()
+        .chain(&BLAST_RULES[..8])
+        .copied()
+        .collect();
     bench("16, half of each", &mixed);
     group.bench_function("compiling one", |bencher| {
         let environment = environment();
-        bencher.iter(|| environment.compile(black_box(PLAIN[2])).unwrap());
+        bencher.iter(|| environment.compile(black_box(OBJECT_RULES[2])).unwrap());
     });
     group.finish();
 }

@@ -19,11 +19,11 @@ mod cluster;
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
-use chart::{Chart, Line, number};
+use chart::{Chart, Line, format_number};
 use firebreak::cli::examples::now;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
-use firebreak::inventory::{Cluster, Inventory, live};
+use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::inventory::{ClusterCache, Inventory, find_live};
 use firebreak::judge::{Decision, judge};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
@@ -34,12 +34,12 @@ use serde_json::{Value, json};
 const PODS: usize = 10_000;
 
 /// Number of samples per measurement, and minimum duration of a sample.
-const TURNS: usize = 15;
-const TURN: Duration = Duration::from_millis(4);
+const SAMPLES: usize = 15;
+const MIN_SAMPLE_TIME: Duration = Duration::from_millis(4);
 
 /// Indexes of the target workload and of its namespace, which has twenty workloads.
-const OWN: usize = 61;
-const PLACE: usize = 3;
+const TARGET_WORKLOAD: usize = 61;
+const TARGET_NAMESPACE: usize = 3;
 const PER_NAMESPACE: usize = 20;
 
 fn object(value: Value) -> Object {
@@ -47,7 +47,7 @@ fn object(value: Value) -> Object {
 }
 
 fn inventory(pods: usize) -> Inventory {
-    let mut cluster = Cluster::default();
+    let mut cluster = ClusterCache::default();
     for value in cluster::objects(pods) {
         cluster.put(object(value));
     }
@@ -56,33 +56,33 @@ fn inventory(pods: usize) -> Inventory {
 
 /// Returns a pod-failure PodChaos that targets `value` pods of a workload.
 fn chaos(name: &str, workload: usize, value: usize) -> Object {
-    let place = format!("team-{}", workload / PER_NAMESPACE);
+    let namespace = format!("team-{}", workload / PER_NAMESPACE);
     let labels = json!({"app.kubernetes.io/instance": format!("service-{workload}")});
     object(
         json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
-        "metadata": {"name": name, "namespace": place},
+        "metadata": {"name": name, "namespace": namespace},
         "spec": {"action": "pod-failure", "mode": "fixed", "value": value.to_string(), "duration": "5m",
-            "selector": {"namespaces": [place], "labelSelectors": labels}}}),
+            "selector": {"namespaces": [namespace], "labelSelectors": labels}}}),
     )
 }
 
-fn shipped() -> Vec<Value> {
-    let read = Reader::default().read_text("policies", DEFAULT_POLICIES);
+fn default_policies() -> Vec<Value> {
+    let read = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
     let manifests = read.manifests.iter();
     manifests.map(|it| it.object.value().clone()).collect()
 }
 
 /// Returns `count` copies of the `default` policy. All but the first `matching` protect the
 /// namespaces of other teams.
-fn policies(count: usize, everywhere: usize) -> PolicySet {
-    let shipped = shipped();
-    let mut found = shipped.iter();
-    let found = found.find(|it| it["metadata"]["name"] == "default");
-    let named = (0..count).map(|at| {
-        let mut value = found.unwrap().clone();
-        value["metadata"]["name"] = json!(format!("policy-{at}"));
-        if at >= everywhere {
-            let team = json!({"matchLabels": {"team": format!("team-{at}")}});
+fn policies(count: usize, matching: usize) -> PolicySet {
+    let defaults = default_policies();
+    let mut template = defaults.iter();
+    let template = template.find(|it| it["metadata"]["name"] == "default");
+    let named = (0..count).map(|index| {
+        let mut value = template.unwrap().clone();
+        value["metadata"]["name"] = json!(format!("policy-{index}"));
+        if index >= matching {
+            let team = json!({"matchLabels": {"team": format!("team-{index}")}});
             value["spec"]["protects"] = json!({"namespaces": team});
         }
         object(value)
@@ -97,86 +97,91 @@ fn with_live(
     count: usize,
     workloads: impl Iterator<Item = usize> + Clone,
 ) -> Inventory {
-    let others = workloads.filter(|it| *it != OWN).cycle().take(count);
+    let others = workloads
+        .filter(|it| *it != TARGET_WORKLOAD)
+        .cycle()
+        .take(count);
     let objects = others
         .enumerate()
-        .map(|(at, workload)| chaos(&format!("live-{at}"), workload, 1));
-    let found = live(&objects.collect::<Vec<_>>(), inventory);
-    assert_eq!(found.experiments.len(), count);
-    inventory.clone().with_live(found)
+        .map(|(index, workload)| chaos(&format!("live-{index}"), workload, 1));
+    let experiments = find_live(&objects.collect::<Vec<_>>(), inventory);
+    assert_eq!(experiments.experiments.len(), count);
+    inventory.clone().with_live(experiments)
 }
 
 /// One point of a chart: its line, its x value and the operation to measure.
 struct Case<'a> {
     line: &'static str,
-    many: usize,
-    done: Box<dyn Fn() + 'a>,
-    took: Vec<f64>,
+    count: usize,
+    operation: Box<dyn Fn() + 'a>,
+    samples: Vec<f64>,
 }
 
 impl<'a> Case<'a> {
-    fn new(line: &'static str, many: usize, done: impl Fn() + 'a) -> Self {
-        let done = Box::new(done);
+    fn new(line: &'static str, count: usize, operation: impl Fn() + 'a) -> Self {
+        let operation = Box::new(operation);
         Self {
             line,
-            many,
-            done,
-            took: Vec::new(),
+            count,
+            operation,
+            samples: Vec::new(),
         }
     }
 
     /// Measures the verdict on failing `hit` of five pods, of which two must remain.
     fn verdict(
         line: &'static str,
-        many: usize,
-        (inventory, policies): (&'a Inventory, &'a PolicySet),
+        count: usize,
+        inventory: &'a Inventory,
+        policies: &'a PolicySet,
         hit: usize,
     ) -> Self {
-        let request = Request::create(chaos("bench", OWN, hit), User::default());
+        let request = Request::create(chaos("bench", TARGET_WORKLOAD, hit), User::default());
         let verdict = judge(inventory, policies, &request, now());
         let expected = if hit > 2 {
             Decision::Deny
         } else {
             Decision::Allow
         };
-        assert_eq!(verdict.decision, expected, "{line} {many}: {verdict:?}");
-        Self::new(line, many, move || {
+        assert_eq!(verdict.decision, expected, "{line} {count}: {verdict:?}");
+        Self::new(line, count, move || {
             drop(black_box(judge(inventory, policies, &request, now())));
         })
     }
 
     /// Repeats the operation for one sample and records its mean duration, in microseconds.
-    fn turn(&mut self) {
-        let (begun, mut times) = (Instant::now(), 0.0);
-        while begun.elapsed() < TURN {
-            (self.done)();
-            times += 1.0;
+    fn sample(&mut self) {
+        let (start, mut iterations) = (Instant::now(), 0.0);
+        while start.elapsed() < MIN_SAMPLE_TIME {
+            (self.operation)();
+            iterations += 1.0;
         }
-        self.took.push(begun.elapsed().as_secs_f64() * 1e6 / times);
+        self.samples
+            .push(start.elapsed().as_secs_f64() * 1e6 / iterations);
     }
 
     fn median(&self) -> f64 {
-        let mut took = self.took.clone();
-        took.sort_by(f64::total_cmp);
-        took[took.len() / 2]
+        let mut samples = self.samples.clone();
+        samples.sort_by(f64::total_cmp);
+        samples[samples.len() / 2]
     }
 }
 
 /// Measures the cases interleaved and prints the results. Also writes a chart if a directory was
 /// given.
-fn compare(file: &str, (title, across): (&str, &str), mut cases: Vec<Case<'_>>) {
-    for _ in 0..TURNS {
-        cases.iter_mut().for_each(Case::turn);
+fn compare(file: &str, title: &str, x_label: &str, mut cases: Vec<Case<'_>>) {
+    for _ in 0..SAMPLES {
+        cases.iter_mut().for_each(Case::sample);
     }
     println!("\n{title}");
     let mut lines: Vec<Line<'_>> = Vec::new();
     for case in &cases {
-        let (many, median) = (
-            number(f64::from(u32::try_from(case.many).unwrap())),
+        let (count, median) = (
+            format_number(f64::from(u32::try_from(case.count).unwrap())),
             case.median(),
         );
-        println!("{:44} {many:>8} {across:18} {median:>10.1} µs", case.line);
-        let point = [f64::from(u32::try_from(case.many).unwrap()), median];
+        println!("{:44} {count:>8} {x_label:18} {median:>10.1} µs", case.line);
+        let point = [f64::from(u32::try_from(case.count).unwrap()), median];
         match lines.iter_mut().find(|line| line.name == case.line) {
             Some(line) => line.points.push(point),
             None => lines.push(Line {
@@ -185,69 +190,81 @@ fn compare(file: &str, (title, across): (&str, &str), mut cases: Vec<Case<'_>>) 
             }),
         }
     }
-    let folder = std::env::args().skip(1).find(|it| !it.starts_with('-'));
-    if let Some(folder) = folder {
+    let dir = std::env::args().skip(1).find(|it| !it.starts_with('-'));
+    if let Some(dir) = dir {
         let chart = Chart {
             title,
-            axes: [across, "µs"],
+            axes: [x_label, "µs"],
             lines,
         };
-        std::fs::create_dir_all(&folder).unwrap();
-        std::fs::write(format!("{folder}/{file}.svg"), chart.svg()).unwrap();
+        std::fs::create_dir_all(&dir).unwrap();
+        std::fs::write(format!("{dir}/{file}.svg"), chart.svg()).unwrap();
     }
 }
 
-fn by_pods(usual: &Inventory, shipped: &PolicySet) {
-    let (few, many) = (inventory(1_000), inventory(100_000));
-    let clusters = [(1_000, &few), (PODS, usual), (100_000, &many)];
+fn by_pods(baseline: &Inventory, defaults: &PolicySet) {
+    let (small, large) = (inventory(1_000), inventory(100_000));
+    let clusters = [(1_000, &small), (PODS, baseline), (100_000, &large)];
     let cases = clusters.into_iter().flat_map(|(pods, inventory)| {
         [("allowed", 1), ("denied, with a suggestion", 4)]
-            .map(|(line, hit)| Case::verdict(line, pods, (inventory, shipped), hit))
+            .map(|(line, hit)| Case::verdict(line, pods, inventory, defaults, hit))
     });
     compare(
         "pods",
-        ("Verdict latency by number of pods", "pods"),
+        "Verdict latency by number of pods",
+        "pods",
         cases.collect(),
     );
 }
 
-fn by_policies(usual: &Inventory) {
+fn by_policies(baseline: &Inventory) {
     let sets = [1, 100, 1_000].map(|count| (count, policies(count, count), policies(count, 1)));
     let cases = sets.iter().flat_map(|(count, all, one)| {
         [
             ("all protect the target", all),
             ("one protects the target", one),
         ]
-        .map(|(line, set)| Case::verdict(line, *count, (usual, set), 1))
+        .map(|(line, set)| Case::verdict(line, *count, baseline, set, 1))
     });
     compare(
         "policies",
-        ("Verdict latency by number of policies", "policies"),
+        "Verdict latency by number of policies",
+        "policies",
         cases.collect(),
     );
 }
 
-fn by_live(usual: &Inventory, shipped: &PolicySet) {
-    let here = PLACE * PER_NAMESPACE..(PLACE + 1) * PER_NAMESPACE;
-    let elsewhere = (0..PODS / 5).filter(|it| !here.contains(it));
-    let far = [1, 100, 10_000].map(|count| (count, with_live(usual, count, elsewhere.clone())));
-    let near = [1, 100, 1_000].map(|count| (count, with_live(usual, count, here.clone())));
+fn by_live(baseline: &Inventory, defaults: &PolicySet) {
+    let same_namespace = TARGET_NAMESPACE * PER_NAMESPACE..(TARGET_NAMESPACE + 1) * PER_NAMESPACE;
+    let other_namespaces = (0..PODS / 5).filter(|it| !same_namespace.contains(it));
+    let far =
+        [1, 100, 10_000].map(|count| (count, with_live(baseline, count, other_namespaces.clone())));
+    let near =
+        [1, 100, 1_000].map(|count| (count, with_live(baseline, count, same_namespace.clone())));
     let mut cases = Vec::new();
     for (count, inventory) in &near {
         cases.push(Case::verdict(
             "live in the same namespace",
             *count,
-            (inventory, shipped),
+            inventory,
+            defaults,
             1,
         ));
     }
     for (count, inventory) in &far {
-        let both = (inventory, shipped);
-        cases.push(Case::verdict("live in other namespaces", *count, both, 1));
+        let inputs = (inventory, defaults);
+        cases.push(Case::verdict(
+            "live in other namespaces",
+            *count,
+            inputs.0,
+            inputs.1,
+            1,
+        ));
         cases.push(Case::verdict(
             "live in other namespaces, denied",
             *count,
-            both,
+            inputs.0,
+            inputs.1,
             4,
         ));
         cases.push(Case::new("applying reservations", *count, || {
@@ -256,18 +273,16 @@ fn by_live(usual: &Inventory, shipped: &PolicySet) {
     }
     compare(
         "live",
-        (
-            "Verdict latency by number of live experiments",
-            "live experiments",
-        ),
+        "Verdict latency by number of live experiments",
+        "live experiments",
         cases,
     );
 }
 
 fn main() {
-    let shipped: Vec<Object> = shipped().into_iter().map(object).collect();
-    let (usual, shipped) = (inventory(PODS), PolicySet::compile(&shipped).unwrap());
-    by_pods(&usual, &shipped);
-    by_policies(&usual);
-    by_live(&usual, &shipped);
+    let defaults: Vec<Object> = default_policies().into_iter().map(object).collect();
+    let (baseline, defaults) = (inventory(PODS), PolicySet::compile(&defaults).unwrap());
+    by_pods(&baseline, &defaults);
+    by_policies(&baseline);
+    by_live(&baseline, &defaults);
 }

@@ -21,15 +21,15 @@ use axum::response::IntoResponse;
 use axum::routing::post;
 use firebreak::cli::demo::client::Client;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::k8s::view::View;
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
-use firebreak::tls::Throwaway;
+use firebreak::tls::EphemeralCa;
 use firebreak::webhook::handlers;
-use firebreak::webhook::handlers::Guard;
-use firebreak::webhook::listener::{Bounds, Listener, Phase};
+use firebreak::webhook::handlers::ValidatingWebhook;
+use firebreak::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
 use futures::future::join_all;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -45,36 +45,36 @@ const PER_NAMESPACE: usize = 100;
 const POLICIES: usize = 16;
 
 /// Concurrent requests, requests per batch, and batches per server.
-const AT_ONCE: usize = 16;
-const TURN: usize = 2_000;
-const TURNS: usize = 60;
+const CONCURRENCY: usize = 16;
+const BATCH_SIZE: usize = 2_000;
+const BATCHES: usize = 60;
 
 fn object(value: Value) -> Object {
     Object::new(value).unwrap()
 }
 
 fn cluster() -> Inventory {
-    let places = (0..PODS / PER_NAMESPACE).map(|it| {
+    let namespaces = (0..PODS / PER_NAMESPACE).map(|it| {
         let name = format!("ns-{it}");
         json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     });
     let sets = (0..PODS / MEMBERS).flat_map(|it| {
-        let (name, place) = (
+        let (name, namespace) = (
             format!("app-{it}"),
             format!("ns-{}", it * MEMBERS / PER_NAMESPACE),
         );
         let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
-            "metadata": {"name": name, "namespace": place}, "spec": {"replicas": MEMBERS}});
-        let pods = (0..MEMBERS).map(move |ordinal| pod(&place, &name, ordinal));
+            "metadata": {"name": name, "namespace": namespace}, "spec": {"replicas": MEMBERS}});
+        let pods = (0..MEMBERS).map(move |ordinal| pod(&namespace, &name, ordinal));
         std::iter::once(set).chain(pods)
     });
-    let objects: Vec<Object> = places.chain(sets).map(object).collect();
+    let objects: Vec<Object> = namespaces.chain(sets).map(object).collect();
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
-fn pod(place: &str, owner: &str, ordinal: usize) -> Value {
+fn pod(namespace: &str, owner: &str, ordinal: usize) -> Value {
     json!({"apiVersion": "v1", "kind": "Pod",
-        "metadata": {"name": format!("{owner}-{ordinal}"), "namespace": place,
+        "metadata": {"name": format!("{owner}-{ordinal}"), "namespace": namespace,
             "labels": {"app": owner, "tier": "backend"},
             "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": owner,
                 "controller": true}]},
@@ -83,21 +83,21 @@ fn pod(place: &str, owner: &str, ordinal: usize) -> Value {
 }
 
 /// Name of each policy set, and the number of its policies that apply to every namespace.
-const SETS: [(&str, usize); 2] = [
+const POLICY_SETS: [(&str, usize); 2] = [
     ("firebreak, 16 of 16 policies match", POLICIES),
     ("firebreak, 3 of 16 policies match", 3),
 ];
 
 /// Returns copies of the default policies. All but the first `matching` select a team that owns no
 /// namespace in the cluster.
-fn policies(everywhere: usize) -> PolicySet {
-    let shipped = Reader::default().read_text("policies", DEFAULT_POLICIES);
-    let copies = shipped.manifests.iter().cycle().take(POLICIES);
-    let named = copies.enumerate().map(|(at, manifest)| {
+fn policies(matching: usize) -> PolicySet {
+    let defaults = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
+    let copies = defaults.manifests.iter().cycle().take(POLICIES);
+    let named = copies.enumerate().map(|(index, manifest)| {
         let mut value = manifest.object.value().clone();
-        value["metadata"]["name"] = json!(format!("policy-{at}"));
-        if at >= everywhere {
-            let team = json!({"matchLabels": {"team": format!("team-{at}")}});
+        value["metadata"]["name"] = json!(format!("policy-{index}"));
+        if index >= matching {
+            let team = json!({"matchLabels": {"team": format!("team-{index}")}});
             value["spec"]["protects"]["namespaces"] = team;
         }
         object(value)
@@ -107,7 +107,7 @@ fn policies(everywhere: usize) -> PolicySet {
 
 /// Returns the AdmissionReview of a PodChaos that targets one of five pods, as the API server sends
 /// it.
-fn body() -> Vec<u8> {
+fn review_body() -> Vec<u8> {
     let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "bench", "namespace": "ns-3", "uid": "3f5f4c5e-4d0c-4e0a-9a49-1f0f4f7f5d11",
             "creationTimestamp": "2026-10-01T10:00:00Z", "generation": 1,
@@ -134,19 +134,19 @@ fn body() -> Vec<u8> {
 async fn allow(body: Bytes) -> impl IntoResponse {
     let review: Value = serde_json::from_slice(&body).unwrap();
     let uid = review["request"]["uid"].clone();
-    let answer = json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
+    let response = json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
         "response": {"uid": uid, "allowed": true}});
-    let body = serde_json::to_vec(&answer).unwrap();
+    let body = serde_json::to_vec(&response).unwrap();
     ([(header::CONTENT_TYPE, "application/json")], body)
 }
 
 /// Serves `routes` until the process exits, and returns the URL.
-fn serve(runtime: &Runtime, certificate: &Throwaway, routes: Router) -> String {
+fn serve(runtime: &Runtime, certificate: &EphemeralCa, routes: Router) -> String {
     let _context = runtime.enter();
-    let live = Some(Arc::clone(&certificate.live));
-    let listener = Listener::bind("127.0.0.1:0", live, Bounds::default()).unwrap();
+    let cert = Some(Arc::clone(&certificate.live));
+    let listener = Listener::bind("127.0.0.1:0", cert, ConnectionLimits::default()).unwrap();
     let address = listener.address().unwrap();
-    let (phase, phases) = watch::channel(Phase::Serving);
+    let (phase, phases) = watch::channel(ListenerPhase::Serving);
     runtime.spawn(async move {
         let served = listener.serve(routes, phases, Duration::ZERO).await;
         drop(phase);
@@ -157,38 +157,38 @@ fn serve(runtime: &Runtime, certificate: &Throwaway, routes: Router) -> String {
 
 /// Creates the validating webhook for a large cluster with many policies. Reservations are left
 /// out, because their cost is a write to the API server and not work in this process.
-fn guard(inventory: &Arc<Inventory>, everywhere: usize) -> Guard {
+fn validating_webhook(inventory: &Arc<Inventory>, matching: usize) -> ValidatingWebhook {
     let view = View {
         inventory: Arc::clone(inventory),
-        policies: Arc::new(policies(everywhere)),
+        policies: Arc::new(policies(matching)),
     };
-    Guard::new(Arc::new(view), Arc::new(Timestamp::now))
+    ValidatingWebhook::new(Arc::new(view), Arc::new(Timestamp::now))
 }
 
 /// Sends one batch of requests. Returns its total duration and the latency of each request.
-fn turn(
+fn send_batch(
     runtime: &Runtime,
     clients: &[Client],
     url: &str,
     body: &[u8],
 ) -> (Duration, Vec<Duration>) {
-    let begun = Instant::now();
-    let one = |client| async move {
-        let mut times = Vec::with_capacity(TURN / AT_ONCE);
-        for _ in 0..TURN / AT_ONCE {
+    let start = Instant::now();
+    let run_client = |client| async move {
+        let mut times = Vec::with_capacity(BATCH_SIZE / CONCURRENCY);
+        for _ in 0..BATCH_SIZE / CONCURRENCY {
             let sent = Instant::now();
-            let answer = Client::post(client, url, body.to_vec()).await.unwrap();
+            let response = Client::post(client, url, body.to_vec()).await.unwrap();
             times.push(sent.elapsed());
-            assert!(answer["response"]["allowed"].is_boolean(), "{answer}");
+            assert!(response["response"]["allowed"].is_boolean(), "{response}");
         }
         times
     };
-    let times = runtime.block_on(join_all(clients.iter().map(one)));
-    (begun.elapsed(), times.into_iter().flatten().collect())
+    let times = runtime.block_on(join_all(clients.iter().map(run_client)));
+    (start.elapsed(), times.into_iter().flatten().collect())
 }
 
-fn percentile(sorted: &[Duration], of: usize) -> Duration {
-    sorted[(sorted.len() * of / 100).min(sorted.len() - 1)]
+fn percentile(sorted: &[Duration], percent: usize) -> Duration {
+    sorted[(sorted.len() * percent / 100).min(sorted.len() - 1)]
 }
 
 fn median(mut values: Vec<f64>) -> f64 {
@@ -199,43 +199,46 @@ fn median(mut values: Vec<f64>) -> f64 {
 fn main() {
     let (runtime, certificate) = (
         Runtime::new().unwrap(),
-        Throwaway::new(&["127.0.0.1"]).unwrap(),
+        EphemeralCa::new(&["127.0.0.1"]).unwrap(),
     );
     let inventory = Arc::new(cluster());
-    let guards = SETS.map(|(_, everywhere)| guard(&inventory, everywhere));
+    let guards = POLICY_SETS.map(|(_, matching)| validating_webhook(&inventory, matching));
     let bare = Router::new().route("/validate", post(allow));
     let routes = [bare]
         .into_iter()
-        .chain(guards.map(|guard| handlers::router(Arc::new(guard))));
+        .chain(guards.map(|guard| handlers::validate_router(Arc::new(guard))));
     let urls: Vec<String> = routes
         .map(|routes| serve(&runtime, &certificate, routes))
         .collect();
     let client = |_| Client::new(&certificate.authority).unwrap();
-    let clients: Vec<Client> = (0..AT_ONCE).map(client).collect();
-    let body = body();
+    let clients: Vec<Client> = (0..CONCURRENCY).map(client).collect();
+    let body = review_body();
     for url in &urls {
-        turn(&runtime, &clients, url, &body);
+        send_batch(&runtime, &clients, url, &body);
     }
     let (mut ratios, mut times) = (vec![Vec::new(); urls.len()], vec![Vec::new(); urls.len()]);
-    for _ in 0..TURNS {
+    for _ in 0..BATCHES {
         let mut bare = None;
-        for (at, url) in urls.iter().enumerate() {
-            let (taken, each) = turn(&runtime, &clients, url, &body);
-            times[at].extend(each);
-            let taken = taken.as_secs_f64();
-            ratios[at].push(*bare.get_or_insert(taken) / taken);
+        for (index, url) in urls.iter().enumerate() {
+            let (elapsed, latencies) = send_batch(&runtime, &clients, url, &body);
+            times[index].extend(latencies);
+            let elapsed = elapsed.as_secs_f64();
+            ratios[index].push(*bare.get_or_insert(elapsed) / elapsed);
         }
     }
     println!(
-        "{PODS} pods, {POLICIES} policies, {AT_ONCE} concurrent requests, {TURNS} batches of {TURN}"
+        "{PODS} pods, {POLICIES} policies, {CONCURRENCY} concurrent requests, {BATCHES} batches of {BATCH_SIZE}"
     );
-    let names = [("bare", 0)].into_iter().chain(SETS).map(|(name, _)| name);
+    let names = [("bare", 0)]
+        .into_iter()
+        .chain(POLICY_SETS)
+        .map(|(name, _)| name);
     for ((name, mut times), ratios) in names.zip(times).zip(ratios) {
         times.sort_unstable();
-        let (half, most) = (percentile(&times, 50), percentile(&times, 99));
+        let (p50, p99) = (percentile(&times, 50), percentile(&times, 99));
         let throughput = median(ratios);
         println!(
-            "{name:36} median {half:>9.1?}   99th percentile {most:>9.1?}   \
+            "{name:36} median {p50:>9.1?}   99th percentile {p99:>9.1?}   \
              throughput compared with bare {throughput:.2}"
         );
     }

@@ -33,7 +33,7 @@ pub struct User {
 }
 
 /// Prefix of the username of every ServiceAccount.
-const SERVICE_ACCOUNT: &str = "system:serviceaccount:";
+const SERVICE_ACCOUNT_PREFIX: &str = "system:serviceaccount:";
 
 impl User {
     /// Creates a ServiceAccount user with the groups that the API server assigns to it.
@@ -45,14 +45,16 @@ impl User {
                 format!("system:serviceaccounts:{namespace}"),
                 "system:authenticated".to_owned(),
             ],
-            ..Self::named(format!("{SERVICE_ACCOUNT}{namespace}:{name}"))
+            ..Self::named(format!("{SERVICE_ACCOUNT_PREFIX}{namespace}:{name}"))
         }
     }
 
     /// Returns the namespace and name if the user is a ServiceAccount.
     #[must_use]
     pub fn as_service_account(&self) -> Option<(&str, &str)> {
-        self.name.strip_prefix(SERVICE_ACCOUNT)?.split_once(':')
+        self.name
+            .strip_prefix(SERVICE_ACCOUNT_PREFIX)?
+            .split_once(':')
     }
 
     /// Creates a user that has only a username.
@@ -67,7 +69,7 @@ impl User {
 
 /// Returns true if `text` matches `pattern`, in which `*` matches any string.
 #[must_use]
-pub fn fits(pattern: &str, text: &str) -> bool {
+pub fn matches_glob(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split('*');
     let Some(mut rest) = text.strip_prefix(parts.next().unwrap_or_default()) else {
         return false;
@@ -98,7 +100,7 @@ pub struct ResourceRef {
 
 /// Remaining fields of an AdmissionReview request. Only CEL rules read them.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Wording {
+pub struct RequestDetails {
     /// Resource of the request.
     pub resource: Option<ResourceRef>,
     /// Kind of the original request, if the object was converted.
@@ -131,7 +133,7 @@ pub struct Request {
     /// Grace period in seconds of a pod deletion or eviction, if the request sets one.
     pub grace: Option<i64>,
     /// Remaining fields of the request, for CEL rules.
-    pub wording: Wording,
+    pub wording: RequestDetails,
 }
 
 impl Request {
@@ -147,7 +149,7 @@ impl Request {
             user,
             dry_run: false,
             grace: None,
-            wording: Wording::default(),
+            wording: RequestDetails::default(),
         }
     }
 }
@@ -157,8 +159,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_stands_between_two_stars_has_to_be_there() {
-        assert!(fits("a*b*c", "a-b-c"));
-        assert!(!fits("a*b*c", "a-x-c"));
+    fn glob_requires_text_between_wildcards() {
+        assert!(matches_glob("a*b*c", "a-b-c"));
+        assert!(!matches_glob("a*b*c", "a-x-c"));
     }
 }

@@ -118,7 +118,7 @@ impl LabelSelector {
     /// # Errors
     /// Fails if a field has the wrong type, or if the values are invalid for their operator.
     pub fn read(field: &Field<'_>) -> Result<Self, Unreadable> {
-        let labels = field.get("matchLabels").text_map()?.unwrap_or_default();
+        let labels = field.get("matchLabels").string_map()?.unwrap_or_default();
         let mut selector = Self::equalities(&labels);
         selector
             .requirements
@@ -143,9 +143,9 @@ pub fn expressions(field: &Field<'_>) -> Result<Vec<Requirement>, Unreadable> {
 }
 
 fn expression(field: &Field<'_>) -> Result<Requirement, Unreadable> {
-    let key = field.get("key").required_text()?.to_owned();
-    let values = field.get("values").texts()?.unwrap_or_default();
-    let operator = match field.get("operator").required_text()? {
+    let key = field.get("key").required_string()?.to_owned();
+    let values = field.get("values").strings()?.unwrap_or_default();
+    let operator = match field.get("operator").required_string()? {
         "In" => Operator::In,
         "NotIn" => Operator::NotIn,
         "Exists" => Operator::Exists,
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn each_operator_tells_a_label_from_another_and_from_none() {
+    fn operators_distinguish_matching_other_and_absent_labels() {
         let rows: [(&str, &[&str], [bool; 3]); 4] = [
             ("In", &["a", "c"], [true, false, false]),
             ("NotIn", &["a", "c"], [false, true, true]),
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn an_operator_has_the_values_that_it_compares_with_and_no_others() {
+    fn invalid_operator_or_values_are_rejected() {
         let rows: [(&str, &[&str]); 5] = [
             ("In", &[]),
             ("NotIn", &[]),
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn values_that_are_left_out_are_written_as_kubectl_takes_them() {
+    fn not_in_is_formatted_in_kubectl_syntax() {
         let selector = read("NotIn", &["a", "c"]).unwrap();
         assert_eq!(selector.requirements[0].to_string(), "app notin (a,c)");
     }

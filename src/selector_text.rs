@@ -7,21 +7,21 @@ use crate::selector::{LabelSelector, Operator, Requirement};
 /// Error for a string that Kubernetes would reject as a label selector.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
-pub struct Syntax(String);
+pub struct SelectorError(String);
 
 /// Maximum length of a label value, and of the name part of a key.
-const LONGEST_NAME: usize = 63;
+const MAX_NAME_LEN: usize = 63;
 /// Maximum length of the prefix of a key.
-const LONGEST_PREFIX: usize = 253;
+const MAX_PREFIX_LEN: usize = 253;
 
 /// Parses a label selector. The empty string matches everything.
 ///
 /// # Errors
 /// Fails if Kubernetes would reject the selector. Also rejects `<` and `>`, which no chaos tool
 /// needs.
-pub fn parse(text: &str) -> Result<LabelSelector, Syntax> {
+pub fn parse(text: &str) -> Result<LabelSelector, SelectorError> {
     let mut parser = Parser {
-        tokens: tokens(text),
+        tokens: tokenize(text),
         position: 0,
     };
     let requirements = parser.requirements()?;
@@ -44,7 +44,7 @@ pub fn valid_value(value: &str) -> bool {
     let bytes = value.as_bytes();
     let inner = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
     let edge = |byte: Option<&u8>| byte.is_none_or(u8::is_ascii_alphanumeric);
-    bytes.len() <= LONGEST_NAME
+    bytes.len() <= MAX_NAME_LEN
         && bytes.iter().all(inner)
         && edge(bytes.first())
         && edge(bytes.last())
@@ -54,15 +54,17 @@ pub fn valid_value(value: &str) -> bool {
 ///
 /// # Errors
 /// Names the first invalid key or value.
-pub fn validate(requirement: &Requirement) -> Result<(), Syntax> {
+pub fn validate(requirement: &Requirement) -> Result<(), SelectorError> {
     if !valid_key(&requirement.key) {
-        return Err(Syntax(format!(
+        return Err(SelectorError(format!(
             "\"{}\" is not a valid label key",
             requirement.key
         )));
     }
     match requirement.values.iter().find(|value| !valid_value(value)) {
-        Some(value) => Err(Syntax(format!("\"{value}\" is not a valid label value"))),
+        Some(value) => Err(SelectorError(format!(
+            "\"{value}\" is not a valid label value"
+        ))),
         None => Ok(()),
     }
 }
@@ -74,9 +76,9 @@ pub fn validate(requirement: &Requirement) -> Result<(), Syntax> {
 /// Fails like [`LabelSelector::read`], and if a key or value is invalid.
 pub fn read_valid(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
     let selector = LabelSelector::read(field)?;
-    let mut wrong = selector.requirements.iter().map(validate);
-    match wrong.find_map(Result::err) {
-        Some(Syntax(found)) => Err(Unreadable::new(
+    let mut results = selector.requirements.iter().map(validate);
+    match results.find_map(Result::err) {
+        Some(SelectorError(found)) => Err(Unreadable::new(
             field.path(),
             found,
             "valid label keys and values",
@@ -95,18 +97,18 @@ fn valid_prefix(prefix: &str) -> bool {
             .all(|edge| edge.is_some_and(|byte| lower(*byte)))
             && bytes.iter().all(|byte| lower(*byte) || *byte == b'-')
     };
-    prefix.len() <= LONGEST_PREFIX && prefix.split('.').all(label)
+    prefix.len() <= MAX_PREFIX_LEN && prefix.split('.').all(label)
 }
 
-const SPECIAL: &[char] = &['=', '!', '(', ')', ',', '>', '<'];
-const BLANK: &[char] = &[' ', '\t', '\r', '\n'];
+const SYMBOLS: &[char] = &['=', '!', '(', ')', ',', '>', '<'];
+const WHITESPACE: &[char] = &[' ', '\t', '\r', '\n'];
 
 /// Splits a selector into identifiers and symbols.
-fn tokens(text: &str) -> Vec<&str> {
+fn tokenize(text: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
-    let mut rest = text.trim_start_matches(BLANK);
+    let mut rest = text.trim_start_matches(WHITESPACE);
     while !rest.is_empty() {
-        let length = match rest.find(|c| SPECIAL.contains(&c) || BLANK.contains(&c)) {
+        let length = match rest.find(|c| SYMBOLS.contains(&c) || WHITESPACE.contains(&c)) {
             Some(0) if rest.starts_with("==") || rest.starts_with("!=") => 2,
             Some(0) => 1,
             Some(length) => length,
@@ -114,13 +116,13 @@ fn tokens(text: &str) -> Vec<&str> {
         };
         let (token, after) = rest.split_at(length);
         tokens.push(token);
-        rest = after.trim_start_matches(BLANK);
+        rest = after.trim_start_matches(WHITESPACE);
     }
     tokens
 }
 
-fn is_word(token: &str) -> bool {
-    !token.is_empty() && !token.starts_with(SPECIAL)
+fn is_identifier(token: &str) -> bool {
+    !token.is_empty() && !token.starts_with(SYMBOLS)
 }
 
 struct Parser<'a> {
@@ -140,7 +142,7 @@ impl<'a> Parser<'a> {
         token
     }
 
-    fn requirements(&mut self) -> Result<Vec<Requirement>, Syntax> {
+    fn requirements(&mut self) -> Result<Vec<Requirement>, SelectorError> {
         let mut requirements = Vec::new();
         if self.peek().is_empty() {
             return Ok(requirements);
@@ -157,13 +159,13 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn requirement(&mut self) -> Result<Requirement, Syntax> {
+    fn requirement(&mut self) -> Result<Requirement, SelectorError> {
         let negated = self.peek() == "!";
         if negated {
             self.next();
         }
         let key = self.next();
-        if !is_word(key) {
+        if !is_identifier(key) {
             return Err(expected("a key", key));
         }
         let (operator, values) = match self.peek() {
@@ -179,7 +181,7 @@ impl<'a> Parser<'a> {
         })
     }
 
-    fn comparison(&mut self) -> Result<(Operator, Vec<String>), Syntax> {
+    fn comparison(&mut self) -> Result<(Operator, Vec<String>), SelectorError> {
         match self.next() {
             "=" | "==" => Ok((Operator::In, vec![self.exact_value()?])),
             "!=" => Ok((Operator::NotIn, vec![self.exact_value()?])),
@@ -189,16 +191,16 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn exact_value(&mut self) -> Result<String, Syntax> {
+    fn exact_value(&mut self) -> Result<String, SelectorError> {
         match self.peek() {
             "" | "," => Ok(String::new()),
-            word if is_word(word) => Ok(self.next().to_owned()),
+            token if is_identifier(token) => Ok(self.next().to_owned()),
             other => Err(expected("a value", other)),
         }
     }
 
     /// Parses `(a,b)`. An empty entry is the empty value, but `()` is an error.
-    fn values(&mut self) -> Result<Vec<String>, Syntax> {
+    fn values(&mut self) -> Result<Vec<String>, SelectorError> {
         let open = self.next();
         if open != "(" {
             return Err(expected("\"(\"", open));
@@ -208,7 +210,7 @@ impl<'a> Parser<'a> {
         }
         let mut values = Vec::new();
         loop {
-            let value = if is_word(self.peek()) {
+            let value = if is_identifier(self.peek()) {
                 self.next()
             } else {
                 ""
@@ -223,11 +225,11 @@ impl<'a> Parser<'a> {
     }
 }
 
-fn expected(what: &str, found: &str) -> Syntax {
-    Syntax(if found.is_empty() {
-        format!("{what} expected at the end")
+fn expected(description: &str, found: &str) -> SelectorError {
+    SelectorError(if found.is_empty() {
+        format!("{description} expected at the end")
     } else {
-        format!("{what} expected at \"{found}\"")
+        format!("{description} expected at \"{found}\"")
     })
 }
 
@@ -236,7 +238,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_kubernetes_accepts_is_parsed() {
+    fn valid_selectors_are_parsed() {
         for (text, meaning) in [
             ("", ""),
             ("  ", ""),
@@ -260,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn what_kubernetes_refuses_is_refused() {
+    fn invalid_selectors_are_rejected() {
         let long = "a".repeat(64);
         for text in [
             "=b",

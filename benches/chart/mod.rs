@@ -36,21 +36,31 @@ impl Chart<'_> {
              <rect class=\"ground\" width=\"{WIDTH}\" height=\"{HEIGHT}\" rx=\"6\"/>\n",
             self.title
         );
-        put(&mut svg, [left, 24.0], ("start", self.title));
-        put(&mut svg, [right, HEIGHT - 14.0], ("end", self.axes[0]));
-        put(&mut svg, [left - 8.0, 24.0], ("end", self.axes[1]));
+        draw_text(&mut svg, [left, 24.0], "start", self.title);
+        draw_text(&mut svg, [right, HEIGHT - 14.0], "end", self.axes[0]);
+        draw_text(&mut svg, [left - 8.0, 24.0], "end", self.axes[1]);
         for decade in scales[0].decades() {
-            let x = scales[0].place(decade);
-            rule(&mut svg, [x, top], [x, bottom]);
-            put(&mut svg, [x, bottom + 18.0], ("middle", &number(decade)));
+            let x = scales[0].coordinate(decade);
+            draw_grid_line(&mut svg, [x, top], [x, bottom]);
+            draw_text(
+                &mut svg,
+                [x, bottom + 18.0],
+                "middle",
+                &format_number(decade),
+            );
         }
         for decade in scales[1].decades() {
-            let y = scales[1].place(decade);
-            rule(&mut svg, [left, y], [right, y]);
-            put(&mut svg, [left - 8.0, y + 4.0], ("end", &number(decade)));
+            let y = scales[1].coordinate(decade);
+            draw_grid_line(&mut svg, [left, y], [right, y]);
+            draw_text(
+                &mut svg,
+                [left - 8.0, y + 4.0],
+                "end",
+                &format_number(decade),
+            );
         }
-        for (at, (line, colour)) in self.lines.iter().zip(COLOURS).enumerate() {
-            line.draw(&mut svg, (at, colour), &scales);
+        for (index, (line, colour)) in self.lines.iter().zip(COLOURS).enumerate() {
+            line.draw(&mut svg, index, colour, &scales);
         }
         svg + "</svg>\n"
     }
@@ -77,9 +87,9 @@ struct Scale {
 }
 
 impl Scale {
-    fn place(&self, value: f64) -> f64 {
-        let part = (value.log10() - self.low) / (self.high - self.low).max(1.0);
-        self.ends[0] + part * (self.ends[1] - self.ends[0])
+    fn coordinate(&self, value: f64) -> f64 {
+        let fraction = (value.log10() - self.low) / (self.high - self.low).max(1.0);
+        self.ends[0] + fraction * (self.ends[1] - self.ends[0])
     }
 
     /// Returns the powers of ten that the axis spans.
@@ -92,10 +102,15 @@ impl Scale {
 }
 
 impl Line<'_> {
-    fn draw(&self, svg: &mut String, (at, colour): (usize, &str), scales: &[Scale; 2]) {
-        let place = |point: &[f64; 2]| [scales[0].place(point[0]), scales[1].place(point[1])];
-        let places: Vec<[f64; 2]> = self.points.iter().map(place).collect();
-        let path: Vec<String> = places
+    fn draw(&self, svg: &mut String, index: usize, colour: &str, scales: &[Scale; 2]) {
+        let to_position = |point: &[f64; 2]| {
+            [
+                scales[0].coordinate(point[0]),
+                scales[1].coordinate(point[1]),
+            ]
+        };
+        let positions: Vec<[f64; 2]> = self.points.iter().map(to_position).collect();
+        let path: Vec<String> = positions
             .iter()
             .map(|[x, y]| format!("{x:.1},{y:.1}"))
             .collect();
@@ -104,31 +119,31 @@ impl Line<'_> {
             svg,
             "<polyline points=\"{path}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"2\"/>"
         );
-        for [x, y] in places {
+        for [x, y] in positions {
             _ = writeln!(
                 svg,
                 "<circle cx=\"{x:.1}\" cy=\"{y:.1}\" r=\"3.5\" fill=\"{colour}\"/>"
             );
         }
-        let y = (0..at).fold(FRAME[1] + 14.0, |y, _| y + 18.0);
+        let y = (0..index).fold(FRAME[1] + 14.0, |y, _| y + 18.0);
         let x = FRAME[0] + 12.0;
         _ = writeln!(
             svg,
             "<rect x=\"{x}\" y=\"{}\" width=\"14\" height=\"3\" fill=\"{colour}\"/>",
             y - 5.0
         );
-        put(svg, [x + 20.0, y], ("start", self.name));
+        draw_text(svg, [x + 20.0, y], "start", self.name);
     }
 }
 
-fn put(svg: &mut String, [x, y]: [f64; 2], (anchor, text): (&str, &str)) {
+fn draw_text(svg: &mut String, [x, y]: [f64; 2], anchor: &str, text: &str) {
     _ = writeln!(
         svg,
         "<text x=\"{x:.1}\" y=\"{y:.1}\" text-anchor=\"{anchor}\">{text}</text>"
     );
 }
 
-fn rule(svg: &mut String, [x1, y1]: [f64; 2], [x2, y2]: [f64; 2]) {
+fn draw_grid_line(svg: &mut String, [x1, y1]: [f64; 2], [x2, y2]: [f64; 2]) {
     _ = writeln!(
         svg,
         "<path class=\"grid\" d=\"M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}\"/>"
@@ -136,14 +151,14 @@ fn rule(svg: &mut String, [x1, y1]: [f64; 2], [x2, y2]: [f64; 2]) {
 }
 
 /// Formats a number with thousands separators, as in the documentation.
-pub(crate) fn number(value: f64) -> String {
+pub(crate) fn format_number(value: f64) -> String {
     if value < 1.0 {
         return format!("{value:.1}");
     }
     let digits = format!("{value:.0}");
-    let comma = |(at, digit): (usize, char)| {
-        let left = digits.len() - at;
-        let comma = (at > 0 && left.is_multiple_of(3)).then_some(',');
+    let comma = |(index, digit): (usize, char)| {
+        let remaining = digits.len() - index;
+        let comma = (index > 0 && remaining.is_multiple_of(3)).then_some(',');
         comma.into_iter().chain([digit])
     };
     digits.chars().enumerate().flat_map(comma).collect()

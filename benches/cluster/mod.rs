@@ -40,35 +40,36 @@ fn namespace(index: usize) -> String {
 
 /// Returns a workload and its related objects. Every third one is a database without an operator.
 fn workload(index: usize) -> Vec<Value> {
-    let place = namespace(index * REPLICAS / PER_NAMESPACE);
+    let ns = namespace(index * REPLICAS / PER_NAMESPACE);
     let name = format!("service-{index}");
     let stateful = index.is_multiple_of(3);
     let app = if stateful { "postgresql" } else { "api" };
     let labels = json!({"app.kubernetes.io/name": app, "app.kubernetes.io/instance": name,
         "app.kubernetes.io/managed-by": "Helm", "helm.sh/chart": format!("{app}-1.2.3")});
-    let mut all = vec![
-        service(&place, &name, &labels),
-        budget(&place, &name, &labels),
-    ];
-    let template = json!({"metadata": {"labels": labels}, "spec": spec(app, &name, "")});
+    let mut all = vec![service(&ns, &name, &labels), pdb(&ns, &name, &labels)];
+    let template = json!({"metadata": {"labels": labels}, "spec": pod_spec(app, &name, "")});
     if stateful {
         let spec = json!({"replicas": REPLICAS, "template": template, "serviceName": name,
             "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": {}}]});
-        all.push(described(
-            ("apps/v1", "StatefulSet"),
-            (&place, &name),
+        all.push(object_with_status(
+            "apps/v1",
+            "StatefulSet",
+            &ns,
+            &name,
             &labels,
             &spec,
         ));
     } else {
         let spec = json!({"replicas": REPLICAS, "template": template});
-        all.push(described(
-            ("apps/v1", "Deployment"),
-            (&place, &name),
+        all.push(object_with_status(
+            "apps/v1",
+            "Deployment",
+            &ns,
+            &name,
             &labels,
             &spec,
         ));
-        all.extend((0..REVISIONS).map(|revision| replica_set(&place, &name, revision, &template)));
+        all.extend((0..REVISIONS).map(|revision| replica_set(&ns, &name, revision, &template)));
     }
     all.extend((0..REPLICAS).map(|ordinal| pod(index, ordinal)));
     all
@@ -78,16 +79,18 @@ fn hash(revision: usize) -> String {
     format!("{:010x}", revision * 7_919 + 5_381)
 }
 
-fn replica_set(place: &str, name: &str, revision: usize, template: &Value) -> Value {
+fn replica_set(ns: &str, name: &str, revision: usize, template: &Value) -> Value {
     let hash = hash(revision);
     let mut template = template.clone();
     template["metadata"]["labels"]["pod-template-hash"] = json!(hash);
     let labels = template["metadata"]["labels"].clone();
     let replicas = if revision == 0 { REPLICAS } else { 0 };
     let spec = json!({"replicas": replicas, "template": template});
-    let mut object = described(
-        ("apps/v1", "ReplicaSet"),
-        (place, &format!("{name}-{hash}")),
+    let mut object = object_with_status(
+        "apps/v1",
+        "ReplicaSet",
+        ns,
+        &format!("{name}-{hash}"),
         &labels,
         &spec,
     );
@@ -98,7 +101,7 @@ fn replica_set(place: &str, name: &str, revision: usize, template: &Value) -> Va
 }
 
 fn pod(index: usize, ordinal: usize) -> Value {
-    let place = namespace(index * REPLICAS / PER_NAMESPACE);
+    let ns = namespace(index * REPLICAS / PER_NAMESPACE);
     let workload = format!("service-{index}");
     let stateful = index.is_multiple_of(3);
     let app = if stateful { "postgresql" } else { "api" };
@@ -126,19 +129,19 @@ fn pod(index: usize, ordinal: usize) -> Value {
         number / 256 % 256,
         number % 256
     );
-    let mut metadata = metadata(&name, &place, &labels);
+    let mut metadata = metadata(&name, &ns, &labels);
     metadata["annotations"] = json!({"cni.projectcalico.org/podIP": format!("{ip}/32"),
         "cni.projectcalico.org/containerID": format!("{number:064x}"),
         "checksum/config": format!("{:064x}", index % 50), "prometheus.io/scrape": "true"});
     metadata["ownerReferences"] = json!([{"apiVersion": "apps/v1", "kind": owner["kind"],
         "name": owner["name"], "uid": format!("{index:032x}"), "controller": true,
         "blockOwnerDeletion": true}]);
-    let claim = if stateful {
+    let pvc = if stateful {
         format!("data-{name}")
     } else {
         String::new()
     };
-    let mut spec = spec(app, &workload, &claim);
+    let mut spec = pod_spec(app, &workload, &pvc);
     spec["nodeName"] = json!(format!("node-{}", number / PER_NODE));
     let status = |name: &str| {
         json!({"name": name, "ready": true, "restartCount": 0, "lastState": {},
@@ -183,33 +186,31 @@ fn metadata(name: &str, namespace: &str, labels: &Value) -> Value {
     metadata
 }
 
-fn described(
-    (version, kind): (&str, &str),
-    (place, name): (&str, &str),
+fn object_with_status(
+    version: &str,
+    kind: &str,
+    ns: &str,
+    name: &str,
     labels: &Value,
     spec: &Value,
 ) -> Value {
-    json!({"apiVersion": version, "kind": kind, "metadata": metadata(name, place, labels),
+    json!({"apiVersion": version, "kind": kind, "metadata": metadata(name, ns, labels),
         "spec": spec, "status": {"replicas": REPLICAS, "readyReplicas": REPLICAS}})
 }
 
-fn service(place: &str, name: &str, labels: &Value) -> Value {
+fn service(ns: &str, name: &str, labels: &Value) -> Value {
     let spec = json!({"clusterIP": "10.96.1.1", "clusterIPs": ["10.96.1.1"], "type": "ClusterIP",
         "selector": {"app.kubernetes.io/instance": name}, "ports": [{"port": 80}]});
-    json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata(name, place, labels), "spec": spec})
+    json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata(name, ns, labels), "spec": spec})
 }
 
-fn budget(place: &str, name: &str, labels: &Value) -> Value {
+fn pdb(ns: &str, name: &str, labels: &Value) -> Value {
     let spec = json!({"minAvailable": 2,
         "selector": {"matchLabels": {"app.kubernetes.io/instance": name}}});
-    let mut budget = described(
-        ("policy/v1", "PodDisruptionBudget"),
-        (place, name),
-        labels,
-        &spec,
-    );
-    budget["status"]["disruptionsAllowed"] = json!(3);
-    budget
+    let mut object =
+        object_with_status("policy/v1", "PodDisruptionBudget", ns, name, labels, &spec);
+    object["status"]["disruptionsAllowed"] = json!(3);
+    object
 }
 
 fn node(index: usize) -> Value {
@@ -227,15 +228,15 @@ fn node(index: usize) -> Value {
         "status": {"images": (0..50).map(image).collect::<Vec<_>>()}})
 }
 
-fn spec(app: &str, workload: &str, claim: &str) -> Value {
-    let variable = |name: usize| json!({"name": format!("SETTING_{name}"), "value": format!("{workload}-{name}")});
+fn pod_spec(app: &str, workload: &str, pvc: &str) -> Value {
+    let env_var = |name: usize| json!({"name": format!("SETTING_{name}"), "value": format!("{workload}-{name}")});
     let probe = json!({"httpGet": {"path": "/healthz", "port": 8080, "scheme": "HTTP"},
         "periodSeconds": 10, "timeoutSeconds": 1, "successThreshold": 1, "failureThreshold": 3});
     let container = |name: &str, port: u32| {
         json!({"name": name,
         "image": format!("registry.example/team/{app}:1.2.3"),
         "args": ["--config", "/etc/config/config.yaml", "--log-level", "info"],
-        "env": (0..10).map(variable).collect::<Vec<_>>(),
+        "env": (0..10).map(env_var).collect::<Vec<_>>(),
         "ports": [{"name": "http", "containerPort": port, "protocol": "TCP"}],
         "livenessProbe": probe, "readinessProbe": probe, "imagePullPolicy": "IfNotPresent",
         "resources": {"limits": {"cpu": "2", "memory": "2Gi"}, "requests": {"cpu": "1", "memory": "1Gi"}},
@@ -250,11 +251,11 @@ fn spec(app: &str, workload: &str, claim: &str) -> Value {
             {"serviceAccountToken": {"expirationSeconds": 3607, "path": "token"}},
             {"configMap": {"name": "kube-root-ca.crt", "items": [{"key": "ca.crt", "path": "ca.crt"}]}}]}}),
     ];
-    if !claim.is_empty() {
-        volumes.push(json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}}));
+    if !pvc.is_empty() {
+        volumes.push(json!({"name": "data", "persistentVolumeClaim": {"claimName": pvc}}));
     }
     let port = if app == "postgresql" { 5432 } else { 8080 };
-    let tolerated = |key: &str| {
+    let toleration = |key: &str| {
         json!({"key": key, "operator": "Exists", "effect": "NoExecute",
         "tolerationSeconds": 300})
     };
@@ -262,7 +263,7 @@ fn spec(app: &str, workload: &str, claim: &str) -> Value {
         "serviceAccountName": workload, "serviceAccount": workload, "restartPolicy": "Always",
         "schedulerName": "default-scheduler", "dnsPolicy": "ClusterFirst", "enableServiceLinks": true,
         "securityContext": {"runAsNonRoot": true}, "terminationGracePeriodSeconds": 30,
-        "tolerations": TAINTS.map(tolerated),
+        "tolerations": TAINTS.map(toleration),
         "affinity": {"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [
             {"weight": 100, "podAffinityTerm": {"topologyKey": "kubernetes.io/hostname",
                 "labelSelector": {"matchLabels": {"app.kubernetes.io/instance": workload}}}}]}}})

@@ -14,19 +14,19 @@ use crate::calendar::{Dialect, Schedule};
 
 /// The cron syntax that an operator accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Notation {
+pub(super) struct CronSyntax {
     /// Whether `@every 6h` is supported. Operators that cast the parsed schedule to cron fields
     /// crash on it.
     pub(super) every: bool,
     /// Whether descriptors such as `@daily` are supported.
     pub(super) descriptors: bool,
     /// Format of the cron fields.
-    pub(super) fields: Fields,
+    pub(super) fields: CronFields,
 }
 
 /// Format of the fields of a cron expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fields {
+pub(super) enum CronFields {
     /// The five standard fields.
     Five,
     /// Six fields, seconds first. A five-field expression would be parsed as the first five of
@@ -37,10 +37,10 @@ pub(super) enum Fields {
 }
 
 /// Five fields or a descriptor, as accepted by CronJobs and most operators.
-pub(super) const FIVE_FIELDS: Notation = Notation {
+pub(super) const FIVE_FIELDS: CronSyntax = CronSyntax {
     every: false,
     descriptors: true,
-    fields: Fields::Five,
+    fields: CronFields::Five,
 };
 
 /// Descriptors and their five-field equivalents.
@@ -54,14 +54,14 @@ const DESCRIPTORS: [(&str, &str); 7] = [
     ("@hourly", "0 * * * *"),
 ];
 
-impl Notation {
+impl CronSyntax {
     /// Renders a schedule in this syntax, shifting its minute by `offset` within the hour.
     ///
     /// # Errors
     /// Returns a description of the accepted syntax.
-    pub(super) fn say(self, text: &str, moved: u32) -> Result<String, String> {
+    pub(super) fn render(self, text: &str, offset: u32) -> Result<String, String> {
         let text = text.trim();
-        if read(text).is_none_or(|schedule| !schedule.is_possible()) {
+        if parse_schedule(text).is_none_or(|schedule| !schedule.is_possible()) {
             return Err(
                 "five cron fields that match at least one time, or a descriptor such as @daily"
                     .to_owned(),
@@ -74,35 +74,37 @@ impl Notation {
                 .then(|| text.to_owned())
                 .ok_or_else(|| accepted.to_owned());
         }
-        let expanded = DESCRIPTORS.iter().find(|(word, _)| *word == text);
+        let expanded = DESCRIPTORS
+            .iter()
+            .find(|(descriptor, _)| *descriptor == text);
         let fields = expanded.map_or(text, |(_, fields)| fields);
-        if expanded.is_some() && self.descriptors && moved == 0 {
+        if expanded.is_some() && self.descriptors && offset == 0 {
             return Ok(text.to_owned());
         }
-        let fields = shifted(fields, moved);
+        let fields = shift_minute(fields, offset);
         match self.fields {
-            Fields::Plain if !fields.split(' ').all(is_plain) => Err(
+            CronFields::Plain if !fields.split(' ').all(is_plain) => Err(
                 "fields of the form N, *, */N or N/N: the operator does not support ranges, lists or names"
                     .to_owned(),
             ),
-            Fields::Five | Fields::Plain => Ok(fields),
-            Fields::Six => Ok(format!("0 {fields}")),
+            CronFields::Five | CronFields::Plain => Ok(fields),
+            CronFields::Six => Ok(format!("0 {fields}")),
         }
     }
 }
 
-fn read(text: &str) -> Option<Schedule> {
+fn parse_schedule(text: &str) -> Option<Schedule> {
     Schedule::parse(text, Dialect::Ours, &TimeZone::UTC).ok()
 }
 
 /// Joins the fields with single spaces. If the minute is a plain number, shifts it by `offset`
 /// within the hour.
-fn shifted(fields: &str, moved: u32) -> String {
+fn shift_minute(fields: &str, offset: u32) -> String {
     let mut parts: Vec<String> = fields.split_whitespace().map(str::to_owned).collect();
     if let Some(minute) = parts.first_mut()
         && let Ok(number) = minute.parse::<u32>()
     {
-        *minute = (number.saturating_add(moved) % 60).to_string();
+        *minute = (number.saturating_add(offset) % 60).to_string();
     }
     parts.join(" ")
 }
@@ -117,7 +119,7 @@ fn is_plain(field: &str) -> bool {
 
 /// Returns the jitter for the schedules of a database, in minutes. It is stable for a given
 /// namespace and name.
-pub(super) fn moved(namespace: &str, name: &str, jitter: u32) -> u32 {
+pub(super) fn jitter_offset(namespace: &str, name: &str, jitter: u32) -> u32 {
     let bytes = namespace.bytes().chain([b'/']).chain(name.bytes());
     let steps = u64::from(jitter.min(59)) + 1;
     u32::try_from(hash(bytes) % steps).unwrap_or(0)
@@ -134,15 +136,16 @@ pub(super) fn hash(bytes: impl Iterator<Item = u8>) -> u64 {
 
 /// Returns the longest time that `keep` consecutive backups can cover. Retaining backups up to this
 /// age retains at least `keep` of them.
-pub(super) fn oldest(schedule: &ScheduleSpec) -> Option<Duration> {
+pub(super) fn retention_age(schedule: &ScheduleSpec) -> Option<Duration> {
     // Start half a year before a leap day, so that the sampled ticks include a leap year.
-    const FROM: i64 = 1_819_756_800;
-    let read = read(&schedule.schedule)?.anchored(Timestamp::from_second(FROM).ok()?);
+    const SAMPLE_START: i64 = 1_819_756_800;
+    let parsed =
+        parse_schedule(&schedule.schedule)?.anchored(Timestamp::from_second(SAMPLE_START).ok()?);
     let keep = usize::try_from(schedule.keep).ok()?;
-    let mut at = Timestamp::from_second(FROM).ok()?;
+    let mut at = Timestamp::from_second(SAMPLE_START).ok()?;
     let mut ticks = Vec::new();
     for _ in 0..keep.saturating_add(400).min(2000) {
-        let Some(next) = read.next_after(at) else {
+        let Some(next) = parsed.next_after(at) else {
             break;
         };
         ticks.push(next.as_second());
@@ -151,21 +154,21 @@ pub(super) fn oldest(schedule: &ScheduleSpec) -> Option<Duration> {
     let spans = ticks.iter().zip(ticks.iter().skip(keep));
     let longest = spans.map(|(from, to)| to.saturating_sub(*from)).max();
     // With too few sampled ticks for `keep`, use the time that all of them cover.
-    let longest = longest.or_else(|| ticks.last()?.checked_sub(FROM))?;
+    let longest = longest.or_else(|| ticks.last()?.checked_sub(SAMPLE_START))?;
     Some(Duration::from_secs(u64::try_from(longest).ok()?))
 }
 
 /// Returns the shortest retention window, in days, that satisfies every schedule, such as `366d`.
-pub(super) fn window(schedules: &[ScheduleSpec]) -> Option<String> {
+pub(super) fn retention_window(schedules: &[ScheduleSpec]) -> Option<String> {
     const DAY: u64 = 24 * 60 * 60;
-    let longest = schedules.iter().filter_map(oldest).max()?;
+    let longest = schedules.iter().filter_map(retention_age).max()?;
     Some(format!("{}d", longest.as_secs().div_ceil(DAY).max(1)))
 }
 
 /// Sorts the schedules, most frequent first.
 pub(super) fn by_frequency(schedules: &[ScheduleSpec]) -> Vec<&ScheduleSpec> {
     let period = |schedule: &&ScheduleSpec| {
-        oldest(&ScheduleSpec {
+        retention_age(&ScheduleSpec {
             keep: 1,
             ..(*schedule).clone()
         })
@@ -188,15 +191,15 @@ mod tests {
     }
 
     #[test]
-    fn each_notation_says_a_schedule_its_own_way_or_not_at_all() {
-        let six = Notation {
+    fn each_syntax_renders_or_rejects_a_schedule() {
+        let six = CronSyntax {
             every: true,
-            fields: Fields::Six,
+            fields: CronFields::Six,
             ..FIVE_FIELDS
         };
-        let plain = Notation {
+        let plain = CronSyntax {
             descriptors: false,
-            fields: Fields::Plain,
+            fields: CronFields::Plain,
             ..FIVE_FIELDS
         };
         let cases = [
@@ -216,36 +219,42 @@ mod tests {
             (FIVE_FIELDS, "0 0 30 2 *", None),
             (FIVE_FIELDS, "TZ=Europe/Prague 0 2 * * *", None),
         ];
-        for (notation, text, expected) in cases {
-            assert_eq!(notation.say(text, 0).ok().as_deref(), expected, "{text}");
+        for (syntax, text, expected) in cases {
+            assert_eq!(syntax.render(text, 0).ok().as_deref(), expected, "{text}");
         }
     }
 
     #[test]
-    fn a_schedule_moves_within_its_hour_and_always_alike() {
-        assert_eq!(FIVE_FIELDS.say("50 2 * * *", 20).unwrap(), "10 2 * * *");
-        assert_eq!(FIVE_FIELDS.say("*/5 2 * * *", 20).unwrap(), "*/5 2 * * *");
-        assert_eq!(FIVE_FIELDS.say("@daily", 20).unwrap(), "20 0 * * *");
-        assert_eq!(moved("a", "b", 0), 0);
-        assert_eq!(moved("a", "b", 30), moved("a", "b", 30));
-        assert!((0..100).any(|n| moved("a", &n.to_string(), 30) != moved("a", "b", 30)));
+    fn jitter_is_stable_and_stays_within_the_hour() {
+        assert_eq!(FIVE_FIELDS.render("50 2 * * *", 20).unwrap(), "10 2 * * *");
+        assert_eq!(
+            FIVE_FIELDS.render("*/5 2 * * *", 20).unwrap(),
+            "*/5 2 * * *"
+        );
+        assert_eq!(FIVE_FIELDS.render("@daily", 20).unwrap(), "20 0 * * *");
+        assert_eq!(jitter_offset("a", "b", 0), 0);
+        assert_eq!(jitter_offset("a", "b", 30), jitter_offset("a", "b", 30));
+        assert!(
+            (0..100).any(|n| jitter_offset("a", &n.to_string(), 30) != jitter_offset("a", "b", 30))
+        );
     }
 
     #[test]
-    fn counts_become_ages() {
-        let hours = |text: &str, keep| oldest(&schedule(text, keep)).unwrap().as_secs() / 3600;
+    fn retention_counts_convert_to_ages() {
+        let hours =
+            |text: &str, keep| retention_age(&schedule(text, keep)).unwrap().as_secs() / 3600;
         assert_eq!(hours("0 2 * * *", 7), 168);
         assert_eq!(hours("0 1 * * 0", 8), 1344);
         assert_eq!(hours("30 1 1 * *", 12), 8784);
         assert_eq!(hours("@every 6h", 4), 24);
         let all = [schedule("0 2 * * *", 7), schedule("30 1 1 * *", 12)];
-        assert_eq!(window(&all).unwrap(), "366d");
+        assert_eq!(retention_window(&all).unwrap(), "366d");
         assert_eq!(by_frequency(&all)[0].schedule, "0 2 * * *");
     }
 
     #[test]
-    fn to_keep_more_backups_than_are_in_sight_is_to_keep_none_for_less_long() {
-        let age = |keep| oldest(&schedule("0 0 29 2 *", keep)).unwrap();
+    fn retention_age_does_not_shrink_when_keep_exceeds_sampled_ticks() {
+        let age = |keep| retention_age(&schedule("0 0 29 2 *", keep)).unwrap();
         assert_eq!(age(1).as_secs(), 1461 * 86_400);
         assert!(age(20) > age(17));
     }

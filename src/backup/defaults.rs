@@ -7,9 +7,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::check::wrong;
 use super::dialect::{self, Dialect};
 use super::spec::BackupDefaultsSpec;
+use super::validate::validate_spec;
 use crate::object::{Field, Object, ObjectRef, Unreadable};
 use crate::policy;
 use crate::policy::spec::GROUP;
@@ -25,7 +25,7 @@ pub const OPT_OUT: &str = "firebreak.dev/backup-defaults";
 /// A validation error in a BackupDefaults object.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{object}: {problem}")]
-pub struct Problem {
+pub struct DefaultsError {
     /// The invalid BackupDefaults.
     pub object: ObjectRef,
     /// The invalid field, its value, and the accepted values.
@@ -34,7 +34,7 @@ pub struct Problem {
 
 /// A validated and compiled BackupDefaults object.
 #[derive(Debug, Clone)]
-pub struct One {
+pub struct CompiledDefaults {
     /// Name of the object.
     pub name: String,
     /// Value of `metadata.generation`, or 0 if the API server has not set it yet.
@@ -42,17 +42,17 @@ pub struct One {
     /// Spec of the object.
     pub spec: BackupDefaultsSpec,
     namespaces: LabelSelector,
-    kinds: Vec<Kinds>,
+    kinds: Vec<KindSelector>,
 }
 
 /// An entry of `appliesTo.databases`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Kinds {
+enum KindSelector {
     All,
     Of(&'static Dialect),
 }
 
-impl fmt::Display for One {
+impl fmt::Display for CompiledDefaults {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{KIND} {}", self.name)
     }
@@ -61,7 +61,7 @@ impl fmt::Display for One {
 /// The set of all compiled BackupDefaults.
 #[derive(Debug, Clone, Default)]
 pub struct Defaults {
-    all: Vec<One>,
+    all: Vec<CompiledDefaults>,
 }
 
 impl Defaults {
@@ -71,8 +71,8 @@ impl Defaults {
     /// Returns all validation errors.
     pub fn compile<'a>(
         objects: impl IntoIterator<Item = &'a Object>,
-    ) -> Result<Self, Vec<Problem>> {
-        let (defaults, problems) = Self::in_force(objects);
+    ) -> Result<Self, Vec<DefaultsError>> {
+        let (defaults, problems) = Self::compile_lenient(objects);
         if problems.is_empty() {
             Ok(defaults)
         } else {
@@ -82,23 +82,25 @@ impl Defaults {
 
     /// Compiles the valid BackupDefaults among `objects`, and returns the errors of the others. As
     /// in a cluster, invalid ones apply to nothing.
-    pub fn in_force<'a>(objects: impl IntoIterator<Item = &'a Object>) -> (Self, Vec<Problem>) {
-        Self::sort(&mut objects.into_iter())
+    pub fn compile_lenient<'a>(
+        objects: impl IntoIterator<Item = &'a Object>,
+    ) -> (Self, Vec<DefaultsError>) {
+        Self::compile_dyn(&mut objects.into_iter())
     }
 
     /// Non-generic body of `compile_lenient`, so that the binary holds one copy instead of one per
     /// iterator type.
-    fn sort(objects: &mut dyn Iterator<Item = &Object>) -> (Self, Vec<Problem>) {
+    fn compile_dyn(objects: &mut dyn Iterator<Item = &Object>) -> (Self, Vec<DefaultsError>) {
         let mut defaults = Self::default();
         let mut problems = Vec::new();
         for object in objects.filter(|it| it.is(GROUP, KIND)) {
-            let tied = |one: One| match defaults.tie(&one) {
+            let reject_tie = |compiled: CompiledDefaults| match defaults.find_tie(&compiled) {
                 Some(tie) => Err(vec![tie]),
-                None => Ok(one),
+                None => Ok(compiled),
             };
-            match One::compile(object).and_then(tied) {
-                Ok(one) => defaults.all.push(one),
-                Err(wrong) => problems.extend(wrong.into_iter().map(|problem| Problem {
+            match CompiledDefaults::compile(object).and_then(reject_tie) {
+                Ok(compiled) => defaults.all.push(compiled),
+                Err(errors) => problems.extend(errors.into_iter().map(|problem| DefaultsError {
                     object: object.reference().clone(),
                     problem,
                 })),
@@ -110,39 +112,47 @@ impl Defaults {
 
     /// Returns all defaults, sorted by name.
     #[must_use]
-    pub fn all(&self) -> &[One] {
+    pub fn all(&self) -> &[CompiledDefaults] {
         &self.all
     }
 
     /// Returns the most specific defaults that match `database` in `namespace`, unless either of
     /// them opts out.
     #[must_use]
-    pub fn for_database(&self, database: &Object, namespace: &Object) -> Option<&One> {
+    pub fn for_database(&self, database: &Object, namespace: &Object) -> Option<&CompiledDefaults> {
         if opts_out(database) || opts_out(namespace) {
             return None;
         }
         let labels = labels(namespace);
-        let applying = self.all.iter().filter_map(|one| {
-            let kinds = one.kinds.iter().filter(|kinds| kinds.has(database));
-            let rank = kinds.map(|kinds| one.rank(*kinds)).max()?;
-            one.namespaces.matches(&labels).then_some((rank, one))
+        let matching = self.all.iter().filter_map(|compiled| {
+            let kinds = compiled
+                .kinds
+                .iter()
+                .filter(|kinds| kinds.matches(database));
+            let rank = kinds.map(|kinds| compiled.specificity(*kinds)).max()?;
+            compiled
+                .namespaces
+                .matches(&labels)
+                .then_some((rank, compiled))
         });
-        applying.max_by_key(|(rank, _)| *rank).map(|(_, one)| one)
+        matching
+            .max_by_key(|(rank, _)| *rank)
+            .map(|(_, compiled)| compiled)
     }
 
-    fn tie(&self, one: &One) -> Option<Unreadable> {
-        let same = self.all.iter().find(|other| other.name == one.name);
-        if same.is_some() {
-            let found = format!("{:?} is a duplicate", one.name);
+    fn find_tie(&self, candidate: &CompiledDefaults) -> Option<Unreadable> {
+        let duplicate = self.all.iter().find(|other| other.name == candidate.name);
+        if duplicate.is_some() {
+            let found = format!("{:?} is a duplicate", candidate.name);
             return Some(Unreadable::new("metadata.name", found, "a unique name"));
         }
         self.all.iter().find_map(|other| {
-            let both = one.kinds.iter().find(|kinds| other.kinds.contains(kinds))?;
-            let equal = one.rank(*both) == other.rank(*both);
-            (equal && may_meet(&one.namespaces, &other.namespaces)).then(|| {
+            let common_kind = candidate.kinds.iter().find(|kinds| other.kinds.contains(kinds))?;
+            let equal = candidate.specificity(*common_kind) == other.specificity(*common_kind);
+            (equal && may_overlap(&candidate.namespaces, &other.namespaces)).then(|| {
                 Unreadable::new(
                     "spec.appliesTo",
-                    format!("as specific as {other} for {both}"),
+                    format!("as specific as {other} for {common_kind}"),
                     "databases or namespaces that do not overlap, or one more requirement in the namespace selector",
                 )
             })
@@ -150,7 +160,7 @@ impl Defaults {
     }
 }
 
-impl Kinds {
+impl KindSelector {
     fn dialect(self) -> Option<&'static Dialect> {
         match self {
             Self::All => None,
@@ -158,7 +168,7 @@ impl Kinds {
         }
     }
 
-    fn has(self, database: &Object) -> bool {
+    fn matches(self, database: &Object) -> bool {
         match self {
             Self::All => true,
             Self::Of(dialect) => database.is(dialect.group, dialect.kind),
@@ -166,7 +176,7 @@ impl Kinds {
     }
 }
 
-impl fmt::Display for Kinds {
+impl fmt::Display for KindSelector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::All => f.write_str("every database"),
@@ -181,14 +191,14 @@ pub(super) fn opts_out(object: &Object) -> bool {
 }
 
 fn labels(object: &Object) -> BTreeMap<String, String> {
-    let labels = object.root().get("metadata").get("labels").text_map();
+    let labels = object.root().get("metadata").get("labels").string_map();
     labels.ok().flatten().unwrap_or_default()
 }
 
 /// Whether some label set could match both selectors. Returns false only if they are certainly
 /// disjoint.
-fn may_meet(one: &LabelSelector, other: &LabelSelector) -> bool {
-    let apart = |a: &Requirement, b: &Requirement| {
+fn may_overlap(first: &LabelSelector, second: &LabelSelector) -> bool {
+    let are_disjoint = |a: &Requirement, b: &Requirement| {
         let shared = || a.values.iter().any(|value| b.values.contains(value));
         let covered = || a.values.iter().all(|value| b.values.contains(value));
         a.key == b.key
@@ -200,28 +210,28 @@ fn may_meet(one: &LabelSelector, other: &LabelSelector) -> bool {
                 | (Operator::NotIn | Operator::Exists | Operator::DoesNotExist, _) => false,
             }
     };
-    let pairs = |a: &LabelSelector, b: &LabelSelector| {
-        let mut found = a.requirements.iter();
-        found.any(|x| b.requirements.iter().any(|y| apart(x, y)))
+    let any_disjoint = |a: &LabelSelector, b: &LabelSelector| {
+        let mut requirements = a.requirements.iter();
+        requirements.any(|x| b.requirements.iter().any(|y| are_disjoint(x, y)))
     };
-    !pairs(one, other) && !pairs(other, one)
+    !any_disjoint(first, second) && !any_disjoint(second, first)
 }
 
-impl One {
+impl CompiledDefaults {
     fn compile(object: &Object) -> Result<Self, Vec<Unreadable>> {
-        let one = |problem| vec![problem];
-        let spec: BackupDefaultsSpec = policy::read(object).map_err(one)?;
+        let single = |problem| vec![problem];
+        let spec: BackupDefaultsSpec = policy::read(object).map_err(single)?;
         let applies = object.spec().get("appliesTo");
-        let kinds = kinds(&applies.get("databases")).map_err(one)?;
-        let named: Vec<&Dialect> = kinds.iter().filter_map(|kinds| kinds.dialect()).collect();
-        let problems = wrong(&object.spec(), &spec, &named);
+        let kinds = parse_kinds(&applies.get("databases")).map_err(single)?;
+        let dialects: Vec<&Dialect> = kinds.iter().filter_map(|kinds| kinds.dialect()).collect();
+        let problems = validate_spec(&object.spec(), &spec, &dialects);
         if !problems.is_empty() {
             return Err(problems);
         }
         Ok(Self {
             name: object.reference().name.clone(),
             generation: object.generation().unwrap_or(0),
-            namespaces: read_valid(&applies.get("namespaces")).map_err(one)?,
+            namespaces: read_valid(&applies.get("namespaces")).map_err(single)?,
             kinds,
             spec,
         })
@@ -229,47 +239,53 @@ impl One {
 
     /// Returns operator-specific caveats about these defaults, one sentence each.
     #[must_use]
-    pub fn notes(&self) -> Vec<String> {
+    pub fn caveats(&self) -> Vec<String> {
         let kinds = self.kinds.iter();
-        let named = kinds.filter_map(|kinds| match kinds {
-            Kinds::All => None,
-            Kinds::Of(dialect) => (dialect.notes)(&self.spec).map(|note| (dialect.kind, note)),
+        let caveats = kinds.filter_map(|kinds| match kinds {
+            KindSelector::All => None,
+            KindSelector::Of(dialect) => {
+                (dialect.caveat)(&self.spec).map(|caveat| (dialect.kind, caveat))
+            }
         });
-        named
-            .map(|(kind, note)| format!("{kind}: {note}"))
+        caveats
+            .map(|(kind, caveat)| format!("{kind}: {caveat}"))
             .collect()
     }
 
     /// Whether point-in-time recovery is enabled.
-    pub(super) fn has_logs(&self) -> bool {
+    pub(super) fn pitr_enabled(&self) -> bool {
         self.spec
             .point_in_time
             .as_ref()
             .is_some_and(|it| it.enabled)
     }
 
-    fn rank(&self, kinds: Kinds) -> (usize, bool) {
-        (self.namespaces.requirements.len(), kinds != Kinds::All)
+    fn specificity(&self, kinds: KindSelector) -> (usize, bool) {
+        (
+            self.namespaces.requirements.len(),
+            kinds != KindSelector::All,
+        )
     }
 }
 
-fn kinds(field: &Field<'_>) -> Result<Vec<Kinds>, Unreadable> {
-    let kinds: Result<Vec<Kinds>, Unreadable> = field.items()?.iter().map(kind).collect();
+fn parse_kinds(field: &Field<'_>) -> Result<Vec<KindSelector>, Unreadable> {
+    let kinds: Result<Vec<KindSelector>, Unreadable> =
+        field.items()?.iter().map(parse_kind).collect();
     match kinds? {
         none if none.is_empty() => Err(field.unreadable("at least one kind, or \"*\"")),
         kinds => Ok(kinds),
     }
 }
 
-fn kind(field: &Field<'_>) -> Result<Kinds, Unreadable> {
-    let text = field.required_text()?;
+fn parse_kind(field: &Field<'_>) -> Result<KindSelector, Unreadable> {
+    let text = field.required_string()?;
     if text == "*" {
-        return Ok(Kinds::All);
+        return Ok(KindSelector::All);
     }
     let found = dialect::ALL.iter().find(|dialect| dialect.is_named(text));
-    found.map(Kinds::Of).ok_or_else(|| {
-        let known: Vec<&str> = dialect::ALL.iter().map(|dialect| dialect.kind).collect();
-        field.unreadable(format!("\"*\" or one of {}", known.join(", ")))
+    found.map(KindSelector::Of).ok_or_else(|| {
+        let supported: Vec<&str> = dialect::ALL.iter().map(|dialect| dialect.kind).collect();
+        field.unreadable(format!("\"*\" or one of {}", supported.join(", ")))
     })
 }
 
@@ -281,7 +297,7 @@ mod tests {
     use crate::selector_text::parse;
 
     #[test]
-    fn a_namespace_is_chosen_by_the_labels_it_has() {
+    fn namespace_labels_are_read() {
         let metadata = json!({"name": "shop", "labels": {"env": "prod"}});
         let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata});
         let found = labels(&Object::new(namespace).unwrap());
@@ -289,8 +305,9 @@ mod tests {
     }
 
     #[test]
-    fn namespaces_that_one_selector_takes_and_the_other_leaves_out_meet_in_neither_order() {
-        let meet = |one: &str, other: &str| may_meet(&parse(one).unwrap(), &parse(other).unwrap());
+    fn disjoint_selectors_do_not_overlap_in_either_order() {
+        let overlap =
+            |one: &str, other: &str| may_overlap(&parse(one).unwrap(), &parse(other).unwrap());
         for (one, other, expected) in [
             ("env=prod", "env!=prod", false),
             ("env!=prod", "env=prod", false),
@@ -298,12 +315,12 @@ mod tests {
             ("!env", "env", false),
             ("env in (prod,test)", "env!=prod", true),
         ] {
-            assert_eq!(meet(one, other), expected, "{one} and {other}");
+            assert_eq!(overlap(one, other), expected, "{one} and {other}");
         }
     }
 
     #[test]
-    fn only_an_operator_whose_backups_need_care_has_a_note() {
+    fn only_affected_operators_have_a_caveat() {
         let s3 = json!({"bucket": "b", "credentialsSecret": "keys"});
         let defaults = Object::new(json!({
             "apiVersion": "firebreak.dev/v1alpha1", "kind": KIND, "metadata": {"name": "default"},
@@ -314,7 +331,7 @@ mod tests {
             }
         }))
         .unwrap();
-        let notes = Defaults::compile([&defaults]).unwrap().all()[0].notes();
+        let notes = Defaults::compile([&defaults]).unwrap().all()[0].caveats();
         assert_eq!(notes.len(), 1, "{notes:?}");
         assert!(notes[0].starts_with("PerconaXtraDBCluster: "), "{notes:?}");
     }

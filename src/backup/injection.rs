@@ -6,11 +6,11 @@ use super::merge::{Patch, applied};
 use crate::object::Object;
 
 /// Maximum length of a warning in bytes, so that no client truncates it.
-pub const LONGEST_WARNING: usize = 255;
+pub const MAX_WARNING_LEN: usize = 255;
 
 /// Reason why nothing is added to an object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Why {
+pub enum BackupSkipReason {
     /// The request does not create or update a supported database.
     NotAsked,
     /// The API version or structure of the object is not recognized.
@@ -54,7 +54,7 @@ pub enum Why {
     Companions,
 }
 
-impl Why {
+impl BackupSkipReason {
     /// All reasons.
     pub const ALL: [Self; 20] = [
         Self::NotAsked,
@@ -107,7 +107,7 @@ impl Why {
     }
 
     /// Whether the user gets a warning for this reason.
-    fn is_told(self) -> bool {
+    fn warns_user(self) -> bool {
         match self {
             Self::NotAsked
             | Self::Deleted
@@ -135,17 +135,17 @@ impl Why {
 
 /// Reason and message for a skipped injection.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Left {
+pub struct BackupSkip {
     /// Machine-readable reason.
-    pub why: Why,
+    pub why: BackupSkipReason,
     /// Human-readable sentence that names the field, without a final period.
     pub message: String,
 }
 
-impl Left {
-    pub(super) fn new(why: Why, message: impl Into<String>) -> Self {
+impl BackupSkip {
+    pub(super) fn new(reason: BackupSkipReason, message: impl Into<String>) -> Self {
         Self {
-            why,
+            why: reason,
             message: message.into(),
         }
     }
@@ -159,7 +159,7 @@ pub struct Injection {
     /// Warnings for the user, each a single line of fewer than 256 characters.
     pub warnings: Vec<String>,
     /// Reason why nothing is added, if injection was skipped.
-    pub left: Option<Left>,
+    pub left: Option<BackupSkip>,
     /// Name of the BackupDefaults that were applied.
     pub defaults: Option<String>,
 }
@@ -167,11 +167,15 @@ pub struct Injection {
 impl Injection {
     /// Creates a result without a patch. Adds the message of `skip` to the warnings if its reason
     /// calls for one.
-    pub(super) fn left(left: Left, warnings: Vec<String>) -> Self {
-        let told = left.why.is_told().then(|| left.message.clone());
+    pub(super) fn skipped(skip: BackupSkip, warnings: Vec<String>) -> Self {
+        let warning = skip.why.warns_user().then(|| skip.message.clone());
         Self {
-            warnings: warnings.into_iter().chain(told).map(cut).collect(),
-            left: Some(left),
+            warnings: warnings
+                .into_iter()
+                .chain(warning)
+                .map(truncate_warning)
+                .collect(),
+            left: Some(skip),
             ..Self::default()
         }
     }
@@ -180,7 +184,7 @@ impl Injection {
     pub(super) fn added(patch: Patch, warnings: Vec<String>, defaults: Option<String>) -> Self {
         Self {
             patch,
-            warnings: warnings.into_iter().map(cut).collect(),
+            warnings: warnings.into_iter().map(truncate_warning).collect(),
             left: None,
             defaults,
         }
@@ -195,16 +199,16 @@ impl Injection {
 
 /// Turns `text` into a single line of at most [`MAX_WARNING_LEN`] bytes.
 #[must_use]
-pub fn cut(text: String) -> String {
+pub fn truncate_warning(text: String) -> String {
     let text = if text.contains(['\n', '\r']) {
         text.replace(['\n', '\r'], " ")
     } else {
         text
     };
-    if text.len() <= LONGEST_WARNING {
+    if text.len() <= MAX_WARNING_LEN {
         return text;
     }
-    let end = text.floor_char_boundary(LONGEST_WARNING - '…'.len_utf8());
+    let end = text.floor_char_boundary(MAX_WARNING_LEN - '…'.len_utf8());
     format!("{}…", &text[..end])
 }
 
@@ -213,19 +217,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_warning_is_one_line_below_256_bytes() {
-        assert_eq!(cut("a\nb".to_owned()), "a b");
-        let longest = "x".repeat(LONGEST_WARNING);
-        assert_eq!(cut(longest.clone()), longest);
-        for (start, whole) in [("", 126), ("x", 125)] {
-            let long = cut(format!("{start}{}", "ä".repeat(300)));
-            assert_eq!(long, format!("{start}{}…", "ä".repeat(whole)));
+    fn warning_is_one_line_below_256_bytes() {
+        assert_eq!(truncate_warning("a\nb".to_owned()), "a b");
+        let longest = "x".repeat(MAX_WARNING_LEN);
+        assert_eq!(truncate_warning(longest.clone()), longest);
+        for (start, remaining_chars) in [("", 126), ("x", 125)] {
+            let long = truncate_warning(format!("{start}{}", "ä".repeat(300)));
+            assert_eq!(long, format!("{start}{}…", "ä".repeat(remaining_chars)));
         }
     }
 
     #[test]
-    fn every_reason_has_a_name_of_its_own() {
-        let names: std::collections::BTreeSet<_> = Why::ALL.iter().map(|why| why.name()).collect();
-        assert_eq!(names.len(), Why::ALL.len());
+    fn reason_names_are_unique() {
+        let names: std::collections::BTreeSet<_> = BackupSkipReason::ALL
+            .iter()
+            .map(|reason| reason.name())
+            .collect();
+        assert_eq!(names.len(), BackupSkipReason::ALL.len());
     }
 }

@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 
 pub use json_patch::Patch;
 
-use super::defaults::One;
+use super::defaults::CompiledDefaults;
 
 /// Annotation that records which fields were injected, and by which BackupDefaults.
 pub const ANNOTATION: &str = "firebreak.dev/backup-injected";
@@ -22,7 +22,7 @@ pub(super) struct Additions(BTreeMap<Vec<String>, Value>);
 
 /// Path at which nothing can be added, because a parent field is not a map.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct NoPlace(pub(super) String);
+pub(super) struct InvalidParent(pub(super) String);
 
 impl Additions {
     pub(super) fn add(&mut self, path: &[&str], value: Value) {
@@ -41,25 +41,31 @@ impl Additions {
     /// Returns the value of the [`ANNOTATION`]: these additions plus the pointers in `before`,
     /// which were injected earlier. Fields that `object` already sets are omitted, because they
     /// belong to the user, who may remove them.
-    pub(super) fn note(&self, one: &One, before: &[String], object: &Value) -> String {
-        let added = self.0.keys().filter(|path| is_left_out(object, path));
+    pub(super) fn annotation_value(
+        &self,
+        defaults: &CompiledDefaults,
+        before: &[String],
+        object: &Value,
+    ) -> String {
+        let added = self.0.keys().filter(|path| is_unset(object, path));
         let added = added.map(|path| pointer(path).to_string());
         let added: BTreeSet<String> = added.chain(before.iter().cloned()).collect();
-        json!({"added": added, "generation": one.generation, "policy": one.name}).to_string()
+        json!({"added": added, "generation": defaults.generation, "policy": defaults.name})
+            .to_string()
     }
 
     /// Builds the patch that adds these values to `object`. Fields that are already set are not
     /// changed.
-    pub(super) fn patch(self, object: &Value) -> Result<Patch, NoPlace> {
+    pub(super) fn patch(self, object: &Value) -> Result<Patch, InvalidParent> {
         let mut after = object.clone();
         let mut operations = Vec::new();
         for (path, value) in self.0 {
             for depth in 1..path.len() {
-                if is_left_out(&after, &path[..depth]) {
+                if is_unset(&after, &path[..depth]) {
                     put(&mut after, &path[..depth], &json!({}), &mut operations)?;
                 }
             }
-            if is_left_out(&after, &path) {
+            if is_unset(&after, &path) {
                 put(&mut after, &path, &value, &mut operations)?;
             }
         }
@@ -69,17 +75,19 @@ impl Additions {
 
 /// Returns the JSON pointers recorded in an [`ANNOTATION`] value. The list is empty if the value is
 /// not in firebreak's format.
-pub(super) fn noted(annotation: &str) -> Vec<String> {
-    let note: Option<Value> = serde_json::from_str(annotation).ok();
-    let added = note.as_ref().and_then(|note| note.get("added")?.as_array());
+pub(super) fn injected_pointers(annotation: &str) -> Vec<String> {
+    let parsed: Option<Value> = serde_json::from_str(annotation).ok();
+    let added = parsed
+        .as_ref()
+        .and_then(|parsed| parsed.get("added")?.as_array());
     let pointers = added.into_iter().flatten().filter_map(Value::as_str);
     pointers.map(str::to_owned).collect()
 }
 
 /// Returns the injected fields of `old` that are missing from `new` and whose parent map still
 /// exists there.
-pub(super) fn lost(pointers: &[String], old: &Value, new: &Value) -> Additions {
-    let mut lost = BTreeMap::new();
+pub(super) fn removed_fields(pointers: &[String], old: &Value, new: &Value) -> Additions {
+    let mut removed = BTreeMap::new();
     for pointer in pointers {
         let Ok(parsed) = PointerBuf::parse(pointer.as_str()) else {
             continue;
@@ -88,26 +96,26 @@ pub(super) fn lost(pointers: &[String], old: &Value, new: &Value) -> Additions {
             .tokens()
             .map(|token| token.decoded().into_owned())
             .collect();
-        let Some((_, above)) = path.split_last() else {
+        let Some((_, parent)) = path.split_last() else {
             continue;
         };
-        let has_place = at(new, above).is_some_and(Value::is_object);
+        let has_parent = at(new, parent).is_some_and(Value::is_object);
         match at(old, &path) {
-            Some(value) if !value.is_null() && has_place && is_left_out(new, &path) => {
-                lost.insert(path, value.clone());
+            Some(value) if !value.is_null() && has_parent && is_unset(new, &path) => {
+                removed.insert(path, value.clone());
             }
             Some(_) | None => {}
         }
     }
-    Additions(lost)
+    Additions(removed)
 }
 
 /// Returns a copy of `object` without the fields at `pointers`.
 pub(super) fn without(object: &Value, pointers: &[String]) -> Value {
     let mut rest = object.clone();
     for pointer in pointers {
-        if let Some((above, key)) = pointer.rsplit_once('/')
-            && let Some(Value::Object(map)) = rest.pointer_mut(above)
+        if let Some((parent, key)) = pointer.rsplit_once('/')
+            && let Some(Value::Object(map)) = rest.pointer_mut(parent)
         {
             map.remove(&key.replace("~1", "/").replace("~0", "~"));
         }
@@ -138,19 +146,19 @@ pub fn additions(patch: &Patch) -> impl Iterator<Item = (String, &Value)> {
 /// Converts the `add` operations of `patch` to a JSON merge patch.
 #[must_use]
 pub fn merge_patch(patch: &Patch) -> Value {
-    let mut whole = json!({});
+    let mut root = json!({});
     for (pointer, value) in additions(patch) {
         let pointer = PointerBuf::parse(pointer).ok();
-        if let Some(at) = pointer.and_then(|pointer| place(&mut whole, &pointer)) {
+        if let Some(at) = pointer.and_then(|pointer| entry_at(&mut root, &pointer)) {
             *at = value.clone();
         }
     }
-    whole
+    root
 }
 
 /// Returns the value at `pointer`, creating it and its parent maps as needed.
-fn place<'v>(whole: &'v mut Value, pointer: &PointerBuf) -> Option<&'v mut Value> {
-    pointer.tokens().try_fold(whole, |at, token| {
+fn entry_at<'v>(root: &'v mut Value, pointer: &PointerBuf) -> Option<&'v mut Value> {
+    pointer.tokens().try_fold(root, |at, token| {
         if at.is_null() {
             *at = json!({});
         }
@@ -163,11 +171,11 @@ fn place<'v>(whole: &'v mut Value, pointer: &PointerBuf) -> Option<&'v mut Value
 }
 
 /// Appends an `add` operation that overwrites the [`ANNOTATION`].
-pub(super) fn renote(patch: &mut Patch, note: String) {
+pub(super) fn overwrite_annotation(patch: &mut Patch, annotation: String) {
     let path = ["metadata", "annotations", ANNOTATION].map(str::to_owned);
     patch.0.push(PatchOperation::Add(AddOperation {
         path: pointer(&path),
-        value: Value::String(note),
+        value: Value::String(annotation),
     }));
 }
 
@@ -180,7 +188,7 @@ pub(super) fn at<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
     path.iter().try_fold(value, |value, key| value.get(key))
 }
 
-fn is_left_out(object: &Value, path: &[String]) -> bool {
+fn is_unset(object: &Value, path: &[String]) -> bool {
     at(object, path).is_none_or(Value::is_null)
 }
 
@@ -189,13 +197,13 @@ fn put(
     path: &[String],
     value: &Value,
     operations: &mut Vec<PatchOperation>,
-) -> Result<(), NoPlace> {
-    let no_place = || NoPlace(path.join("."));
-    let (key, above) = path.split_last().ok_or_else(no_place)?;
-    let mut map: &mut Map<String, Value> = object.as_object_mut().ok_or_else(no_place)?;
-    for key in above {
+) -> Result<(), InvalidParent> {
+    let invalid_parent = || InvalidParent(path.join("."));
+    let (key, parent) = path.split_last().ok_or_else(invalid_parent)?;
+    let mut map: &mut Map<String, Value> = object.as_object_mut().ok_or_else(invalid_parent)?;
+    for key in parent {
         let inner = map.get_mut(key).and_then(Value::as_object_mut);
-        map = inner.ok_or_else(no_place)?;
+        map = inner.ok_or_else(invalid_parent)?;
     }
     map.insert(key.clone(), value.clone());
     operations.push(PatchOperation::Add(AddOperation {
@@ -231,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn null_is_left_out_and_anything_else_is_set() {
+    fn only_null_counts_as_unset() {
         for set in [json!({}), json!([]), json!(""), json!(false), json!(0)] {
             let object = json!({"spec": {"a": set}});
             assert_eq!(patched(&object, &[(&["spec", "a"], json!(1))]).0, object);
@@ -241,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn a_merge_patch_adds_the_same() {
+    fn merge_patch_has_the_same_additions() {
         let mut all = Additions::default();
         all.add(&["metadata", "annotations", "a/b~c"], json!("x"));
         all.add(&["spec", "a"], json!([{"b": 1}]));
@@ -254,24 +262,24 @@ mod tests {
     }
 
     #[test]
-    fn what_has_no_map_above_it_has_no_place() {
+    fn addition_fails_if_parent_is_not_a_map() {
         let mut all = Additions::default();
         all.add(&["spec", "a"], json!(1));
         assert_eq!(
             all.patch(&json!({"spec": "text"})),
-            Err(NoPlace("spec.a".to_owned()))
+            Err(InvalidParent("spec.a".to_owned()))
         );
     }
 
     #[test]
-    fn a_note_that_is_not_ours_tells_nothing() {
-        assert!(noted("no json").is_empty());
-        assert!(noted("[1]").is_empty());
-        assert_eq!(noted(r#"{"added":["/spec/a",1]}"#), ["/spec/a"]);
+    fn foreign_annotation_has_no_pointers() {
+        assert!(injected_pointers("no json").is_empty());
+        assert!(injected_pointers("[1]").is_empty());
+        assert_eq!(injected_pointers(r#"{"added":["/spec/a",1]}"#), ["/spec/a"]);
     }
 
     #[test]
-    fn what_is_at_a_pointer_is_left_out() {
+    fn without_removes_fields_at_pointers() {
         let object = json!({"spec": {"a/b": 1, "c": {"d": 2}}});
         let pointers = ["/spec/a~1b", "/spec/c/d/e", "/spec/x/y", "no pointer", ""];
         let rest = without(&object, &pointers.map(str::to_owned));
@@ -279,17 +287,17 @@ mod tests {
     }
 
     #[test]
-    fn what_was_lost_comes_back_where_it_still_has_a_place() {
+    fn removed_field_is_restored_only_if_its_parent_exists() {
         let old = json!({"spec": {"a": {"b": 1, "c": 2}}});
         let pointers = ["/spec/a/b", "/spec/a/c", "no pointer", ""].map(str::to_owned);
-        let found = |new: Value| lost(&pointers, &old, &new).0.len();
-        assert_eq!(found(json!({"spec": {"a": {"c": 3}}})), 1);
-        assert_eq!(found(json!({"spec": {"a": {}}})), 2);
-        assert_eq!(found(json!({"spec": {}})), 0);
+        let count_removed = |new: Value| removed_fields(&pointers, &old, &new).0.len();
+        assert_eq!(count_removed(json!({"spec": {"a": {"c": 3}}})), 1);
+        assert_eq!(count_removed(json!({"spec": {"a": {}}})), 2);
+        assert_eq!(count_removed(json!({"spec": {}})), 0);
     }
 
     #[test]
-    fn what_replaces_is_no_addition() {
+    fn replace_operation_is_not_an_addition() {
         let patch = json!([{"op": "replace", "path": "/a", "value": 1}]);
         let patch: Patch = serde_json::from_value(patch).unwrap();
         assert_eq!(additions(&patch).count(), 0);

@@ -7,27 +7,27 @@
 //! that its operator rejects is lost.
 
 mod cadence;
-mod check;
+mod validate;
 mod defaults;
 mod dialect;
 mod injection;
-mod kept;
-mod known;
+mod preserve;
+mod context;
 mod merge;
-mod refrain;
+mod skip;
 mod schema;
 pub mod spec;
 
-pub use defaults::{Defaults, KIND, OPT_OUT, One, Problem};
-pub use injection::{Injection, LONGEST_WARNING, Left, Why, cut};
-pub use known::{Around, Known, STORAGE_REACHABLE, Secret};
+pub use context::{ClusterLookup, InjectionContext, STORAGE_REACHABLE, SecretState};
+pub use defaults::{CompiledDefaults, Defaults, DefaultsError, KIND, OPT_OUT};
+pub use injection::{BackupSkip, BackupSkipReason, Injection, MAX_WARNING_LEN, truncate_warning};
 pub use merge::{ANNOTATION, Patch, additions, applied, merge_patch};
 pub use schema::Schema;
 
 use serde_json::Value;
 
-use dialect::{Case, Dialect, Proposal};
-pub use dialect::{Companions, is_beside};
+pub use dialect::{Companions, is_companion_name};
+use dialect::{Dialect, DialectContext, Proposal};
 use merge::Additions;
 use spec::OnUpdate;
 
@@ -69,7 +69,7 @@ pub fn kinds() -> impl Iterator<Item = DatabaseKind> {
 
 /// Backup configuration that a user could choose to add to an existing database.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Offer {
+pub struct BackupOffer {
     /// The possible additions, or the reason why there are none.
     pub injection: Injection,
     /// Whether the operator would restart the database to apply them.
@@ -79,35 +79,36 @@ pub struct Offer {
 /// Computes the possible additions to an existing database, regardless of the `onUpdate` setting of
 /// its defaults.
 #[must_use]
-pub fn offer(object: &Object, defaults: &Defaults, known: &Known<'_>) -> Offer {
-    let none = |left| Offer {
-        injection: Injection::left(left, Vec::new()),
+pub fn offer(object: &Object, defaults: &Defaults, context: &InjectionContext<'_>) -> BackupOffer {
+    let skipped = |skip| BackupOffer {
+        injection: Injection::skipped(skip, Vec::new()),
         restarts: false,
     };
     let Some(dialect) = Dialect::of(object) else {
-        return none(not_a_database());
+        return skipped(not_a_database());
     };
     let mut request = Request::create(object.clone(), User::default());
     request.operation = Operation::Update;
-    if let Some(left) = refrain::untouched(&request, object, dialect, known) {
-        return none(left);
+    if let Some(skip) = skip::bypass_reason(&request, object, dialect, context) {
+        return skipped(skip);
     }
-    let asked = (&request, object);
-    let answer = applying(&request, object, defaults, known)
-        .and_then(|one| propose(asked, dialect, one, known).map(|it| (one, it)));
-    match answer {
-        Err(left) => none(left),
-        Ok((_, proposal)) if proposal.only_new => none(only_new()),
-        Ok((one, proposal)) => Offer {
+    let subject = (&request, object);
+    let result = matching_defaults(&request, object, defaults, context).and_then(|selected| {
+        propose(subject.0, subject.1, dialect, selected, context).map(|it| (selected, it))
+    });
+    match result {
+        Err(skip) => skipped(skip),
+        Ok((_, proposal)) if proposal.create_only => skipped(create_only_skip()),
+        Ok((selected, proposal)) => BackupOffer {
             restarts: proposal.restarts,
-            injection: written(asked, one, proposal),
+            injection: build_injection(subject.0, subject.1, selected, proposal),
         },
     }
 }
 
-fn only_new() -> Left {
+fn create_only_skip() -> BackupSkip {
     let message = "backups can only be injected when a database of this kind is created";
-    Left::new(Why::Update, message)
+    BackupSkip::new(BackupSkipReason::Update, message)
 }
 
 /// API group and kind of the companion objects, which schedule backups separately from the database
@@ -119,109 +120,120 @@ pub const COMPANIONS: &[(&str, &str)] = &[
 
 /// Computes the patch that adds backups to the database in `request`.
 #[must_use]
-pub fn inject(request: &Request, defaults: &Defaults, known: &Known<'_>) -> Injection {
-    let updates = match request.operation {
+pub fn inject(request: &Request, defaults: &Defaults, context: &InjectionContext<'_>) -> Injection {
+    let is_update = match request.operation {
         Operation::Create => false,
         Operation::Update => true,
-        Operation::Delete | Operation::Connect => return not_asked(),
+        Operation::Delete | Operation::Connect => return not_applicable(),
     };
     let (Some(object), true) = (&request.object, request.subresource.is_empty()) else {
-        return not_asked();
+        return not_applicable();
     };
     let Some(dialect) = Dialect::of(object) else {
-        return not_asked();
+        return not_applicable();
     };
-    if let Some(left) = refrain::untouched(request, object, dialect, known) {
-        return Injection::left(left, Vec::new());
+    if let Some(skip) = skip::bypass_reason(request, object, dialect, context) {
+        return Injection::skipped(skip, Vec::new());
     }
-    if updates && let Some(kept) = kept::keep(request, object, dialect, known) {
-        return kept;
+    if is_update
+        && let Some(preserved) = preserve::preserve_injected(request, object, dialect, context)
+    {
+        return preserved;
     }
-    let answer = choose(request, object, defaults, known)
-        .and_then(|one| propose((request, object), dialect, one, known).map(|it| (one, it)));
-    match answer {
-        Ok((one, proposal)) => answered((request, object), one, proposal),
-        Err(left) => Injection::left(left, Vec::new()),
+    let result = select_defaults(request, object, defaults, context).and_then(|selected| {
+        propose(request, object, dialect, selected, context).map(|it| (selected, it))
+    });
+    match result {
+        Ok((selected, proposal)) => resolve_proposal(request, object, selected, proposal),
+        Err(skip) => Injection::skipped(skip, Vec::new()),
     }
 }
 
-fn not_asked() -> Injection {
-    Injection::left(not_a_database(), Vec::new())
+fn not_applicable() -> Injection {
+    Injection::skipped(not_a_database(), Vec::new())
 }
 
-fn not_a_database() -> Left {
-    Left::new(
-        Why::NotAsked,
+fn not_a_database() -> BackupSkip {
+    BackupSkip::new(
+        BackupSkipReason::NotAsked,
         "the request does not create or update a supported database",
     )
 }
 
 /// Returns the matching defaults, unless the request is an update and their `onUpdate` is `Never`.
-fn choose<'d>(
+fn select_defaults<'d>(
     request: &Request,
     object: &Object,
     defaults: &'d Defaults,
-    known: &Known<'_>,
-) -> Result<&'d One, Left> {
-    let one = applying(request, object, defaults, known)?;
-    if request.operation == Operation::Update && one.spec.on_update == OnUpdate::Never {
-        let message = format!("{one} does not inject on update (onUpdate is Never)");
-        return Err(Left::new(Why::Update, message));
+    context: &InjectionContext<'_>,
+) -> Result<&'d CompiledDefaults, BackupSkip> {
+    let selected = matching_defaults(request, object, defaults, context)?;
+    if request.operation == Operation::Update && selected.spec.on_update == OnUpdate::Never {
+        let message = format!("{selected} does not inject on update (onUpdate is Never)");
+        return Err(BackupSkip::new(BackupSkipReason::Update, message));
     }
-    Ok(one)
+    Ok(selected)
 }
 
 /// Returns the defaults that match the database and its namespace.
-fn applying<'d>(
+fn matching_defaults<'d>(
     request: &Request,
     object: &Object,
     defaults: &'d Defaults,
-    known: &Known<'_>,
-) -> Result<&'d One, Left> {
-    let none = || Left::new(Why::NoDefaults, "no BackupDefaults apply to this database");
+    context: &InjectionContext<'_>,
+) -> Result<&'d CompiledDefaults, BackupSkip> {
+    let no_defaults = || {
+        BackupSkip::new(
+            BackupSkipReason::NoDefaults,
+            "no BackupDefaults apply to this database",
+        )
+    };
     if defaults.all().is_empty() {
-        return Err(none());
+        return Err(no_defaults());
     }
     let name = &request.target.namespace;
-    let namespace = known.around.namespace(name);
+    let namespace = context.around.namespace(name);
     let namespace = namespace.ok_or_else(|| {
         let message = format!("namespace {name:?} is unknown; no backups are added");
-        Left::new(Why::Unknown, message)
+        BackupSkip::new(BackupSkipReason::Unknown, message)
     })?;
-    defaults.for_database(object, &namespace).ok_or_else(none)
+    defaults
+        .for_database(object, &namespace)
+        .ok_or_else(no_defaults)
 }
 
 fn propose(
-    (request, object): (&Request, &Object),
+    request: &Request,
+    object: &Object,
     dialect: &'static Dialect,
-    one: &One,
-    known: &Known<'_>,
-) -> Result<Proposal, Left> {
+    selected: &CompiledDefaults,
+    context: &InjectionContext<'_>,
+) -> Result<Proposal, BackupSkip> {
     let (namespace, name) = (&request.target.namespace, name_of(request, object));
-    let schema = known.schema.ok_or_else(|| {
+    let schema = context.schema.ok_or_else(|| {
         let message = format!(
             "the CRD schema of {} is unavailable; no backups are added",
             dialect.kind
         );
-        Left::new(Why::Unknown, message)
+        BackupSkip::new(BackupSkipReason::Unknown, message)
     })?;
-    if let Some(left) = refrain::waiting(object, (namespace, name), dialect, known) {
-        return Err(left);
+    if let Some(skip) = skip::defer_reason(object, namespace, name, dialect, context) {
+        return Err(skip);
     }
-    let case = Case {
+    let dialect_ctx = DialectContext {
         dialect,
         object,
         namespace,
         name,
-        one,
+        defaults: selected,
         schema,
-        around: known.around,
+        cluster: context.around,
     };
-    let proposal = (dialect.propose)(&case)?;
-    match misfits(schema, &proposal.additions).first() {
-        Some(misfit) => Err(Left::new(
-            Why::Impossible,
-            format!("{misfit}; no backups are added"),
+    let proposal = (dialect.propose)(&dialect_ctx)?;
+    match schema_violations(schema, &proposal.additions).first() {
+        Some(violation) => Err(BackupSkip::new(
+            BackupSkipReason::Impossible,
+            format!("{violation}; no backups are added"),
         )),
         None => Ok(proposal),
     }
@@ -235,50 +247,66 @@ fn name_of<'a>(request: &'a Request, object: &'a Object) -> &'a str {
 }
 
 /// Lists the parts of `additions` that the API server would prune or reject.
-fn misfits(schema: &Schema, additions: &Additions) -> Vec<String> {
+fn schema_violations(schema: &Schema, additions: &Additions) -> Vec<String> {
     let each = additions.iter();
-    each.flat_map(|(path, value)| schema.misfits(path, value))
+    each.flat_map(|(path, value)| schema.violations(path, value))
         .collect()
 }
 
-fn answered((request, object): (&Request, &Object), one: &One, proposal: Proposal) -> Injection {
+fn resolve_proposal(
+    request: &Request,
+    object: &Object,
+    selected: &CompiledDefaults,
+    proposal: Proposal,
+) -> Injection {
     let adds = !proposal.additions.is_empty() && request.operation == Operation::Update;
-    if adds && proposal.restarts && !one.spec.allow_restart {
+    if adds && proposal.restarts && !selected.spec.allow_restart {
         let message = "adding backups would restart the database, and allowRestart is not true";
-        return Injection::left(Left::new(Why::Update, message), Vec::new());
+        return Injection::skipped(
+            BackupSkip::new(BackupSkipReason::Update, message),
+            Vec::new(),
+        );
     }
-    if adds && proposal.only_new {
-        return Injection::left(only_new(), Vec::new());
+    if adds && proposal.create_only {
+        return Injection::skipped(create_only_skip(), Vec::new());
     }
-    written((request, object), one, proposal)
+    build_injection(request, object, selected, proposal)
 }
 
 /// Builds the patch that applies `proposal` and records the added fields in the [`ANNOTATION`].
-fn written((request, object): (&Request, &Object), one: &One, proposal: Proposal) -> Injection {
+fn build_injection(
+    request: &Request,
+    object: &Object,
+    selected: &CompiledDefaults,
+    proposal: Proposal,
+) -> Injection {
     let mut additions = proposal.additions;
     if additions.is_empty() {
-        let complete = || Left::new(Why::Complete, "there is nothing to add");
-        return Injection::left(proposal.left.unwrap_or_else(complete), proposal.warnings);
+        let complete = || BackupSkip::new(BackupSkipReason::Complete, "there is nothing to add");
+        return Injection::skipped(proposal.skip.unwrap_or_else(complete), proposal.warnings);
     }
-    let updates = request.operation == Operation::Update;
+    let is_update = request.operation == Operation::Update;
     let before = object.annotation(ANNOTATION);
-    let noted = before.map(merge::noted).unwrap_or_default();
-    let note = additions.note(one, &noted, object.value());
-    let defaults = Some(one.name.clone());
+    let previous_pointers = before.map(merge::injected_pointers).unwrap_or_default();
+    let annotation = additions.annotation_value(selected, &previous_pointers, object.value());
+    let defaults = Some(selected.name.clone());
     // On creation, an existing annotation of this name belongs to the user, who may have copied it
     // with the object.
     if before.is_none() {
-        additions.add(&["metadata", "annotations", ANNOTATION], Value::from(note));
-        return patched(additions, object, proposal.warnings, defaults);
+        additions.add(
+            &["metadata", "annotations", ANNOTATION],
+            Value::from(annotation),
+        );
+        return patch_injection(additions, object, proposal.warnings, defaults);
     }
-    let mut injection = patched(additions, object, proposal.warnings, defaults);
-    if updates && injection.left.is_none() {
-        merge::renote(&mut injection.patch, note);
+    let mut injection = patch_injection(additions, object, proposal.warnings, defaults);
+    if is_update && injection.left.is_none() {
+        merge::overwrite_annotation(&mut injection.patch, annotation);
     }
     injection
 }
 
-fn patched(
+fn patch_injection(
     additions: Additions,
     object: &Object,
     warnings: Vec<String>,
@@ -286,12 +314,15 @@ fn patched(
 ) -> Injection {
     match additions.patch(object.value()) {
         Ok(patch) => Injection::added(patch, warnings, defaults),
-        Err(place) => {
+        Err(error) => {
             let message = format!(
                 "{}: parent field is not a map; no backups are added",
-                place.0
+                error.0
             );
-            Injection::left(Left::new(Why::Unreadable, message), warnings)
+            Injection::skipped(
+                BackupSkip::new(BackupSkipReason::Unreadable, message),
+                warnings,
+            )
         }
     }
 }
@@ -307,32 +338,38 @@ fn patched(
 pub fn companions(
     object: &Object,
     defaults: &Defaults,
-    known: &Known<'_>,
-) -> Result<Companions, Left> {
+    context: &InjectionContext<'_>,
+) -> Result<Companions, BackupSkip> {
     let Some(dialect) = Dialect::of(object) else {
         return Ok(Companions::default());
     };
     let request = Request::create(object.clone(), User::default());
-    if let Some(left) = refrain::untouched(&request, object, dialect, known) {
-        return Err(left);
+    if let Some(skip) = skip::bypass_reason(&request, object, dialect, context) {
+        return Err(skip);
     }
-    let one = choose(&request, object, defaults, known)?;
+    let selected = select_defaults(&request, object, defaults, context)?;
     let reference = object.reference();
-    let named = (reference.namespace.as_str(), reference.name.as_str());
-    if let Some(left) = refrain::waiting(object, named, dialect, known) {
-        return Err(left);
+    let namespaced_name = (reference.namespace.as_str(), reference.name.as_str());
+    if let Some(skip) = skip::defer_reason(
+        object,
+        namespaced_name.0,
+        namespaced_name.1,
+        dialect,
+        context,
+    ) {
+        return Err(skip);
     }
     let empty = Schema::new(Value::Null);
-    let companions = (dialect.companions)(&Case {
+    let companions = (dialect.companions)(&DialectContext {
         dialect,
         object,
-        namespace: named.0,
-        name: named.1,
-        one,
-        schema: known.schema.unwrap_or(&empty),
-        around: known.around,
+        namespace: namespaced_name.0,
+        name: namespaced_name.1,
+        defaults: selected,
+        schema: context.schema.unwrap_or(&empty),
+        cluster: context.around,
     })?;
-    let defaults = (!companions.objects.is_empty()).then(|| one.name.clone());
+    let defaults = (!companions.objects.is_empty()).then(|| selected.name.clone());
     Ok(Companions {
         defaults,
         ..companions
@@ -341,9 +378,9 @@ pub fn companions(
 
 /// Returns why a database has no backups, or `None` if it has some or is not of a supported kind.
 #[must_use]
-pub fn unprotected(object: &Object, around: &dyn Around) -> Option<String> {
+pub fn unprotected_reason(object: &Object, cluster: &dyn ClusterLookup) -> Option<String> {
     let dialect = Dialect::of(object)?;
-    (dialect.lacks)(object, around)
+    (dialect.unprotected_reason)(object, cluster)
 }
 
 #[cfg(test)]
@@ -353,9 +390,9 @@ mod tests {
     use super::*;
 
     /// An empty cluster in which PhysicalBackups cannot be listed.
-    struct Nothing;
+    struct EmptyCluster;
 
-    impl Around for Nothing {
+    impl ClusterLookup for EmptyCluster {
         fn namespace(&self, name: &str) -> Option<Object> {
             let metadata = json!({"name": name});
             let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata});
@@ -366,8 +403,8 @@ mod tests {
             (kind != "PhysicalBackup").then(Vec::new)
         }
 
-        fn secret(&self, _: &str, _: &str) -> Secret {
-            Secret::Absent
+        fn secret(&self, _: &str, _: &str) -> SecretState {
+            SecretState::Absent
         }
 
         fn is_reachable(&self, _: &str) -> bool {
@@ -375,9 +412,9 @@ mod tests {
         }
     }
 
-    const KNOWN: Known<'static> = Known {
+    const CONTEXT: InjectionContext<'static> = InjectionContext {
         schema: None,
-        around: &Nothing,
+        around: &EmptyCluster,
         operators: &[],
     };
 
@@ -398,30 +435,30 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_database_is_said_to_be_none() {
+    fn non_database_is_skipped() {
         let pod = object(json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "x"}}));
-        let offered = offer(&pod, &defaults(), &KNOWN);
+        let offered = offer(&pod, &defaults(), &CONTEXT);
         assert_eq!(offered.injection.left, Some(not_a_database()));
-        let beside = companions(&pod, &defaults(), &KNOWN);
-        assert_eq!(beside, Ok(Companions::default()));
+        let companion_result = companions(&pod, &defaults(), &CONTEXT);
+        assert_eq!(companion_result, Ok(Companions::default()));
         let request = Request::create(pod, User::default());
-        let injection = inject(&request, &defaults(), &KNOWN);
+        let injection = inject(&request, &defaults(), &CONTEXT);
         assert_eq!(injection.left, Some(not_a_database()));
     }
 
     #[test]
-    fn what_the_schema_does_not_name_does_not_fit() {
+    fn field_missing_from_schema_is_a_violation() {
         let mut additions = Additions::default();
         additions.add(&["spec", "backup"], json!({}));
         let schema = Schema::new(json!({"type": "object"}));
         assert_eq!(
-            misfits(&schema, &additions),
+            schema_violations(&schema, &additions),
             ["spec: not in the CRD schema"]
         );
     }
 
     #[test]
-    fn a_note_that_a_new_database_brings_along_is_its_authors_own() {
+    fn existing_annotation_is_not_overwritten_on_create() {
         let database = object(json!({
             "apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
             "metadata": {"name": "db1", "namespace": "shop", "annotations": {ANNOTATION: "copied"}},
@@ -433,18 +470,18 @@ mod tests {
             request.operation = operation;
             let mut proposal = Proposal::default();
             proposal.additions.add(&["spec", "backup"], json!({}));
-            let injection = written((&request, &database), &defaults.all()[0], proposal);
+            let injection = build_injection(&request, &database, &defaults.all()[0], proposal);
             additions(&injection.patch).map(|it| it.0).collect()
         };
-        let note = "/metadata/annotations/firebreak.dev~1backup-injected";
+        let annotation = "/metadata/annotations/firebreak.dev~1backup-injected";
         assert_eq!(added(Operation::Create), ["/spec/backup"]);
-        assert_eq!(added(Operation::Update), ["/spec/backup", note]);
+        assert_eq!(added(Operation::Update), ["/spec/backup", annotation]);
     }
 
     #[test]
-    fn defaults_are_named_where_they_make_something_beside_a_database() {
+    fn companions_name_their_defaults_only_if_objects_exist() {
         let store = json!({"barmanObjectStore": {"destinationPath": "s3://b/db1"}});
-        for (api_version, kind, backup, named) in [
+        for (api_version, kind, backup, expected) in [
             ("postgresql.cnpg.io/v1", "Cluster", store, Some("default")),
             (
                 "pxc.percona.com/v1",
@@ -457,8 +494,8 @@ mod tests {
                 "apiVersion": api_version, "kind": kind,
                 "metadata": {"name": "db1", "namespace": "shop"}, "spec": {"backup": backup}
             }));
-            let made = companions(&database, &defaults(), &KNOWN).unwrap();
-            assert_eq!(made.defaults.as_deref(), named, "{kind}");
+            let result = companions(&database, &defaults(), &CONTEXT).unwrap();
+            assert_eq!(result.defaults.as_deref(), expected, "{kind}");
         }
     }
 
@@ -470,18 +507,18 @@ mod tests {
     }
 
     #[test]
-    fn a_database_that_is_not_written_is_given_nothing() {
+    fn delete_and_connect_are_skipped() {
         for operation in [Operation::Delete, Operation::Connect] {
             let mut request = Request::create(mariadb(), User::default());
             request.operation = operation;
-            assert_eq!(inject(&request, &defaults(), &KNOWN), not_asked());
+            assert_eq!(inject(&request, &defaults(), &CONTEXT), not_applicable());
         }
     }
 
     #[test]
-    fn nothing_is_made_beside_a_database_that_may_have_backups_of_its_own() {
-        let left = companions(&mariadb(), &defaults(), &KNOWN).unwrap_err();
+    fn no_companions_if_existing_backups_cannot_be_listed() {
+        let skip = companions(&mariadb(), &defaults(), &CONTEXT).unwrap_err();
         let message = "cannot determine whether the database already has backups";
-        assert_eq!(left, Left::new(Why::Unknown, message));
+        assert_eq!(skip, BackupSkip::new(BackupSkipReason::Unknown, message));
     }
 }

@@ -7,7 +7,7 @@
 use serde_json::{Map, Value};
 
 /// Maximum nesting depth that is validated.
-const DEEPEST: usize = 64;
+const MAX_DEPTH: usize = 64;
 
 /// An `openAPIV3Schema`.
 #[derive(Debug, Clone, PartialEq)]
@@ -22,10 +22,10 @@ impl Schema {
 
     /// Returns the schema of `version` in a CRD, or `None` if the CRD does not serve that version.
     #[must_use]
-    pub fn of(definition: &Value, version: &str) -> Option<Self> {
-        let versions = definition.get("spec")?.get("versions")?.as_array()?;
-        let is_it = |it: &&Value| it.get("name").and_then(Value::as_str) == Some(version);
-        let found = versions.iter().find(is_it)?;
+    pub fn of(crd: &Value, version: &str) -> Option<Self> {
+        let versions = crd.get("spec")?.get("versions")?.as_array()?;
+        let is_version = |it: &&Value| it.get("name").and_then(Value::as_str) == Some(version);
+        let found = versions.iter().find(is_version)?;
         if found.get("served") != Some(&Value::Bool(true)) {
             return None;
         }
@@ -42,10 +42,10 @@ impl Schema {
 
     /// Whether the field at `path` has no `enum`, or one that contains `value`.
     #[must_use]
-    pub fn accepts(&self, path: &str, word: &str) -> bool {
-        let words = self.find(path).and_then(|field| field.get("enum"));
-        let words = words.and_then(Value::as_array);
-        words.is_none_or(|words| words.iter().any(|known| known == word))
+    pub fn accepts(&self, path: &str, value: &str) -> bool {
+        let allowed = self.find(path).and_then(|field| field.get("enum"));
+        let allowed = allowed.and_then(Value::as_array);
+        allowed.is_none_or(|allowed| allowed.iter().any(|candidate| candidate == value))
     }
 
     fn find(&self, path: &str) -> Option<&Value> {
@@ -64,10 +64,10 @@ impl Schema {
 
     /// Validates `value` as if it were stored at `path`. Returns each violation as `path: message`.
     #[must_use]
-    pub fn misfits(&self, path: &[String], value: &Value) -> Vec<String> {
+    pub fn violations(&self, path: &[String], value: &Value) -> Vec<String> {
         let mut schema = &self.0;
         for (depth, key) in path.iter().enumerate() {
-            match member(schema, key) {
+            match property_schema(schema, key) {
                 Some(inner) => schema = inner,
                 None => {
                     return vec![format!(
@@ -77,75 +77,77 @@ impl Schema {
                 }
             }
         }
-        let mut walk = Walk {
-            wrong: Vec::new(),
-            depth: DEEPEST,
+        let mut validator = Validator {
+            violations: Vec::new(),
+            remaining_depth: MAX_DEPTH,
         };
-        walk.compare(schema, value, &path.join("."));
-        walk.wrong
+        validator.validate(schema, value, &path.join("."));
+        validator.violations
     }
 }
 
-fn member<'s>(schema: &'s Value, key: &str) -> Option<&'s Value> {
+fn property_schema<'s>(schema: &'s Value, key: &str) -> Option<&'s Value> {
     let properties = schema.get("properties");
-    let named = properties.and_then(|properties| properties.get(key));
-    let any = || {
+    let declared = properties.and_then(|properties| properties.get(key));
+    let additional = || {
         schema
             .get("additionalProperties")
-            .filter(|any| any.is_object())
+            .filter(|additional| additional.is_object())
     };
-    named.or_else(any)
+    declared.or_else(additional)
 }
 
 /// Collects violations while descending through a value and its schema.
-struct Walk {
-    wrong: Vec<String>,
-    depth: usize,
+struct Validator {
+    violations: Vec<String>,
+    remaining_depth: usize,
 }
 
-impl Walk {
-    fn compare(&mut self, schema: &Value, value: &Value, path: &str) {
-        if self.depth == 0 {
-            self.wrong.push(format!("{path}: nested too deeply"));
+impl Validator {
+    fn validate(&mut self, schema: &Value, value: &Value, path: &str) {
+        if self.remaining_depth == 0 {
+            self.violations.push(format!("{path}: nested too deeply"));
             return;
         }
         if !has_type(schema, value) {
-            self.wrong.push(format!("{path}: invalid type"));
+            self.violations.push(format!("{path}: invalid type"));
             return;
         }
-        let words = schema.get("enum").and_then(Value::as_array);
-        if words.is_some_and(|words| !words.contains(value)) {
-            self.wrong
+        let allowed = schema.get("enum").and_then(Value::as_array);
+        if allowed.is_some_and(|allowed| !allowed.contains(value)) {
+            self.violations
                 .push(format!("{path}: unsupported value {value}"));
         }
-        self.depth -= 1;
+        self.remaining_depth -= 1;
         match value {
-            Value::Object(map) => self.members(schema, map, path),
+            Value::Object(map) => self.validate_properties(schema, map, path),
             Value::Array(items) => {
                 let schema = schema.get("items").unwrap_or(&Value::Null);
                 for (index, item) in items.iter().enumerate() {
-                    self.compare(schema, item, &format!("{path}[{index}]"));
+                    self.validate(schema, item, &format!("{path}[{index}]"));
                 }
             }
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
         }
-        self.depth += 1;
+        self.remaining_depth += 1;
     }
 
-    fn members(&mut self, schema: &Value, map: &Map<String, Value>, path: &str) {
+    fn validate_properties(&mut self, schema: &Value, map: &Map<String, Value>, path: &str) {
         for (key, inner) in map {
             let path = format!("{path}.{key}");
-            match member(schema, key) {
-                Some(schema) => self.compare(schema, inner, &path),
-                None => self.wrong.push(format!("{path}: not in the CRD schema")),
+            match property_schema(schema, key) {
+                Some(schema) => self.validate(schema, inner, &path),
+                None => self
+                    .violations
+                    .push(format!("{path}: not in the CRD schema")),
             }
         }
         let required = schema.get("required").and_then(Value::as_array);
         let required = required.into_iter().flatten().filter_map(Value::as_str);
         for key in required.filter(|key| !map.contains_key(*key)) {
-            let default = member(schema, key).and_then(|it| it.get("default"));
+            let default = property_schema(schema, key).and_then(|it| it.get("default"));
             if default.is_none() {
-                self.wrong.push(format!("{path}.{key}: required"));
+                self.violations.push(format!("{path}.{key}: required"));
             }
         }
     }
@@ -186,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn a_field_is_named_within_lists_and_maps() {
+    fn fields_are_found_inside_lists_and_maps() {
         let schema = schema();
         for path in ["spec.list", "spec.list[].name", "spec.map{}.on", "spec.any"] {
             assert!(schema.has(path), "{path}");
@@ -199,9 +201,9 @@ mod tests {
     }
 
     #[test]
-    fn what_would_be_pruned_or_refused_is_told() {
-        let wrong = |key: &str, value: &Value| {
-            schema().misfits(&["spec".to_owned(), key.to_owned()], value)
+    fn pruned_and_rejected_fields_are_violations() {
+        let violations = |key: &str, value: &Value| {
+            schema().violations(&["spec".to_owned(), key.to_owned()], value)
         };
         let cases = [
             (
@@ -225,57 +227,57 @@ mod tests {
             ("none", json!(1), "spec.none: not in the CRD schema"),
         ];
         for (key, value, expected) in cases {
-            assert_eq!(wrong(key, &value), [expected]);
+            assert_eq!(violations(key, &value), [expected]);
         }
-        assert!(wrong("map", &json!({"k": {"on": true}})).is_empty());
+        assert!(violations("map", &json!({"k": {"on": true}})).is_empty());
     }
 
     #[test]
-    fn an_integer_may_be_negative_or_large() {
+    fn integer_may_be_negative_or_large() {
         let schema = json!({"type": "integer"});
-        for (value, fits) in [
+        for (value, is_valid) in [
             (json!(-1), true),
             (json!(u64::MAX), true),
             (json!(1.5), false),
         ] {
-            assert_eq!(has_type(&schema, &value), fits, "{value}");
+            assert_eq!(has_type(&schema, &value), is_valid, "{value}");
         }
     }
 
     #[test]
-    fn an_integer_or_a_text_may_be_either() {
+    fn int_or_string_accepts_both() {
         let schema = json!({"x-kubernetes-int-or-string": true});
-        for (value, fits) in [(json!(1), true), (json!("50%"), true), (json!(1.5), false)] {
-            assert_eq!(has_type(&schema, &value), fits, "{value}");
+        for (value, is_valid) in [(json!(1), true), (json!("50%"), true), (json!(1.5), false)] {
+            assert_eq!(has_type(&schema, &value), is_valid, "{value}");
         }
     }
 
     #[test]
-    fn what_is_nested_too_deep_does_not_fit() {
-        for (levels, fits) in [(DEEPEST, true), (DEEPEST + 1, false)] {
+    fn nesting_beyond_max_depth_is_a_violation() {
+        for (levels, is_valid) in [(MAX_DEPTH, true), (MAX_DEPTH + 1, false)] {
             let (mut schema, mut value) = (json!({"type": "object"}), json!({}));
             for _ in 1..levels {
                 schema = json!({"type": "object", "properties": {"a": schema}});
                 value = json!({"a": value});
             }
-            let wrong = Schema::new(schema).misfits(&[], &value);
-            assert_eq!(wrong.is_empty(), fits, "{levels}: {wrong:?}");
+            let violations = Schema::new(schema).violations(&[], &value);
+            assert_eq!(violations.is_empty(), is_valid, "{levels}: {violations:?}");
         }
     }
 
     #[test]
     fn only_a_served_version_has_a_schema() {
-        let definition = json!({"spec": {"versions": [
+        let crd = json!({"spec": {"versions": [
             {"name": "v1", "served": true, "schema": {"openAPIV3Schema": {"type": "object"}}},
             {"name": "v0", "served": false, "schema": {"openAPIV3Schema": {"type": "object"}}},
         ]}});
-        assert!(Schema::of(&definition, "v1").is_some());
-        assert!(Schema::of(&definition, "v0").is_none());
-        assert!(Schema::of(&definition, "v2").is_none());
+        assert!(Schema::of(&crd, "v1").is_some());
+        assert!(Schema::of(&crd, "v0").is_none());
+        assert!(Schema::of(&crd, "v2").is_none());
     }
 
     #[test]
-    fn nothing_fits_a_type_that_is_not_known() {
+    fn unknown_type_matches_nothing() {
         for schema in [json!({}), json!({"type": "text"})] {
             assert!(!has_type(&schema, &json!("a")), "{schema}");
         }

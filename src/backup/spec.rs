@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 use crate::policy;
 use crate::policy::spec::Selector;
 use crate::policy::spec::condition::Condition;
-use crate::policy::spec::values::Span;
+use crate::policy::spec::values::DurationString;
 
 /// Backup configuration that is added to databases that are applied without any. If several
 /// BackupDefaults match a database, the most specific one is used.
@@ -179,7 +179,7 @@ pub struct PointInTime {
     pub enabled: bool,
     /// Interval between log uploads. Defaults to the operator's own default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub interval: Option<Span>,
+    pub interval: Option<DurationString>,
 }
 
 /// A backup schedule and the number of backups to keep.

@@ -81,7 +81,7 @@ impl Choice {
 
     /// Converts draws from several sets, limited to `max_total` pods, into plain choices. If both
     /// the per-set limits and the total apply, only the lower one is used, which is an upper bound.
-    pub(super) fn of_each(sets: Vec<Self>, most: u32, copies: u32) -> Vec<Self> {
+    pub(super) fn of_each(sets: Vec<Self>, max_total: u32, copies: u32) -> Vec<Self> {
         let all = sorted(
             sets.iter()
                 .flat_map(|set| &set.candidates)
@@ -90,19 +90,19 @@ impl Choice {
         );
         let size = |ids: &[u32]| u32::try_from(ids.len()).unwrap_or(u32::MAX);
         let drawn = |set: &Self| set.most.saturating_mul(copies).min(size(&set.candidates));
-        let apart = sets.iter().map(drawn).fold(0, u32::saturating_add);
-        if apart <= most.saturating_mul(copies) {
+        let per_set_total = sets.iter().map(drawn).fold(0, u32::saturating_add);
+        if per_set_total <= max_total.saturating_mul(copies) {
             return sets;
         }
         vec![Self {
             candidates: all,
-            most,
+            most: max_total,
         }]
     }
 
     /// Returns as many wanted candidates as `copies` draws can take. Without competing draws, it
     /// does not matter which.
-    pub(super) fn taken(&self, copies: u32, wanted: impl Fn(u32) -> bool) -> Vec<u32> {
+    pub(super) fn take_wanted(&self, copies: u32, wanted: impl Fn(u32) -> bool) -> Vec<u32> {
         let wanted = self.candidates.iter().copied().filter(|id| wanted(*id));
         wanted
             .take(self.most.saturating_mul(copies) as usize)
@@ -131,8 +131,8 @@ pub(super) fn positions(ids: &[u32], others: &[u32]) -> Vec<u32> {
     let (mut at, mut other) = (0, 0);
     while let (Some(id), Some(value)) = (ids.get(at), others.get(other)) {
         match id.cmp(value) {
-            Ordering::Less => at = leap(ids, at, *value),
-            Ordering::Greater => other = leap(others, other, *id),
+            Ordering::Less => at = gallop(ids, at, *value),
+            Ordering::Greater => other = gallop(others, other, *id),
             Ordering::Equal => {
                 found.extend(u32::try_from(at));
                 at += 1;
@@ -144,7 +144,7 @@ pub(super) fn positions(ids: &[u32], others: &[u32]) -> Vec<u32> {
 }
 
 /// Returns the first position at or after `start` whose value is at least `value`.
-fn leap(ids: &[u32], start: usize, value: u32) -> usize {
+fn gallop(ids: &[u32], start: usize, value: u32) -> usize {
     let is_below = |id: &u32| *id < value;
     let (mut low, mut step) = (start, 1);
     while ids.get(low + step).is_some_and(is_below) {
@@ -160,7 +160,7 @@ mod tests {
     use super::{Choice, positions};
 
     #[test]
-    fn positions_are_those_of_the_shared_values() {
+    fn positions_returns_indexes_of_shared_values() {
         let long: Vec<u32> = (0..1000).map(|n| n * 3).collect();
         assert_eq!(positions(&[0, 1, 30, 2997, 5000], &long), [0, 2, 3]);
         assert_eq!(positions(&long, &[0, 1, 30, 2997, 5000]), [0, 10, 999]);
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn sets_stay_apart_where_all_that_they_draw_is_allowed() {
+    fn sets_stay_separate_within_total_limit() {
         let set = |candidates: &[u32]| Choice {
             candidates: candidates.to_vec(),
             most: 1,

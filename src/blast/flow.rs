@@ -10,21 +10,21 @@
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Pick<'a> {
     /// Items that may be taken.
-    pub(super) among: &'a [u32],
+    pub(super) candidates: &'a [u32],
     /// Maximum number of items taken.
-    pub(super) most: u32,
+    pub(super) limit: u32,
 }
 
 /// The items that count towards the size of a union.
 #[derive(Debug, Clone)]
-pub(super) struct Demand {
+pub(super) struct Objective {
     /// Whether each item counts.
     pub(super) wanted: Vec<bool>,
     /// An item that must be in the union; it counts too.
-    pub(super) first: Option<u32>,
+    pub(super) required: Option<u32>,
 }
 
-impl Demand {
+impl Objective {
     /// Whether `item` counts.
     pub(super) fn wants(&self, item: u32) -> bool {
         self.wanted[item as usize]
@@ -32,60 +32,67 @@ impl Demand {
 
     /// Returns how many of `items` count.
     pub(super) fn count(&self, items: &[u32]) -> u32 {
-        length(items.iter().filter(|item| self.wants(**item)))
+        count_u32(items.iter().filter(|item| self.wants(**item)))
     }
 
     /// Stops counting `item`.
-    pub(super) fn drop(&mut self, item: u32) {
+    pub(super) fn exclude(&mut self, item: u32) {
         self.wanted[item as usize] = false;
-        self.first = self.first.filter(|first| *first != item);
+        self.required = self.required.filter(|required| *required != item);
     }
 }
 
 /// Counts the items, saturating at `u32::MAX`.
-pub(super) fn length<T>(items: impl Iterator<Item = T>) -> u32 {
+pub(super) fn count_u32<T>(items: impl Iterator<Item = T>) -> u32 {
     items.fold(0, |count: u32, _| count.saturating_add(1))
 }
 
 /// Returns a largest set of wanted items that the picks can take together, or `None` if they cannot
 /// take the required item.
-pub(super) fn largest_union(picks: &[Pick<'_>], mut demand: Demand) -> Option<Vec<u32>> {
+pub(super) fn largest_union(picks: &[Pick<'_>], mut objective: Objective) -> Option<Vec<u32>> {
     let mut taken = Vec::new();
-    let contested = take_whole(picks, &mut demand, &mut taken);
-    if let ([] | [_], None) = (contested.as_slice(), demand.first) {
+    let contested = take_uncontested(picks, &mut objective, &mut taken);
+    if let ([] | [_], None) = (contested.as_slice(), objective.required) {
         // With no competing pick, it does not matter which items are taken.
         let alone = contested.iter().flat_map(|pick| {
-            let wanted = pick.among.iter().filter(|item| demand.wants(**item));
-            wanted.take(pick.most as usize)
+            let wanted = pick
+                .candidates
+                .iter()
+                .filter(|item| objective.wants(**item));
+            wanted.take(pick.limit as usize)
         });
         taken.extend(alone);
         return Some(taken);
     }
-    let mut flow = Flow::new(&contested, &demand);
-    if let Some(first) = demand.first {
-        let class = flow.class_of[first as usize];
+    let mut flow = Flow::new(&contested, &objective);
+    if let Some(required) = objective.required {
+        let class = flow.class_of[required as usize];
         flow.satisfy(class);
-        if flow.classes[class].open > 0 {
+        if flow.classes[class].unassigned > 0 {
             return None;
         }
     }
     (0..flow.classes.len()).for_each(|class| flow.satisfy(class));
-    flow.collect(&demand, &mut taken);
+    flow.collect(&objective, &mut taken);
     Some(taken)
 }
 
 /// Takes all wanted candidates of each pick that has the capacity for them, which never makes the
 /// union smaller. Returns the remaining picks, which share the rest.
-fn take_whole<'a>(picks: &[Pick<'a>], demand: &mut Demand, taken: &mut Vec<u32>) -> Vec<Pick<'a>> {
+fn take_uncontested<'a>(
+    picks: &[Pick<'a>],
+    objective: &mut Objective,
+    taken: &mut Vec<u32>,
+) -> Vec<Pick<'a>> {
     let mut contested = Vec::new();
     for pick in picks {
-        if demand.count(pick.among) > pick.most {
+        if objective.count(pick.candidates) > pick.limit {
             contested.push(*pick);
             continue;
         }
-        for item in pick.among {
-            if demand.wants(*item) {
-                demand.drop(*item);
+        for item in pick.candidates {
+            if objective.wants(*item) {
+                objective.exclude(*item);
                 taken.push(*item);
             }
         }
@@ -101,9 +108,9 @@ struct Class {
     /// Number of items assigned to each of those picks.
     held: Vec<u32>,
     /// Number of items not yet taken.
-    open: u32,
+    unassigned: u32,
     /// Number of items taken.
-    full: u32,
+    assigned: u32,
 }
 
 /// A step of the path search: `class` reaches the pick, and would move items to it from the pick
@@ -111,7 +118,7 @@ struct Class {
 #[derive(Debug, Clone, Copy)]
 struct Step {
     class: usize,
-    instead: Option<usize>,
+    replaces: Option<usize>,
 }
 
 /// The flow network.
@@ -119,7 +126,7 @@ struct Flow {
     classes: Vec<Class>,
     class_of: Vec<usize>,
     /// Remaining capacity of each pick.
-    room: Vec<u32>,
+    capacity: Vec<u32>,
     /// The classes that each pick takes from.
     holders: Vec<Vec<usize>>,
     /// Picks with no path to spare capacity. A search has failed there, so all later ones would
@@ -128,36 +135,41 @@ struct Flow {
 }
 
 impl Flow {
-    fn new(picks: &[Pick<'_>], demand: &Demand) -> Self {
+    fn new(picks: &[Pick<'_>], objective: &Objective) -> Self {
         let mut flow = Self {
             classes: vec![Class::default(), Class::default()],
-            class_of: vec![0; demand.wanted.len()],
-            room: picks.iter().map(|pick| pick.most).collect(),
+            class_of: vec![0; objective.wanted.len()],
+            capacity: picks.iter().map(|pick| pick.limit).collect(),
             holders: vec![Vec::new(); picks.len()],
             closed: vec![false; picks.len()],
         };
-        if let Some(first) = demand.first {
-            flow.class_of[first as usize] = 1;
+        if let Some(required) = objective.required {
+            flow.class_of[required as usize] = 1;
         }
         for (index, pick) in picks.iter().enumerate() {
-            flow.part(index, pick.among.iter().filter(|item| demand.wants(**item)));
+            flow.split_classes(
+                index,
+                pick.candidates
+                    .iter()
+                    .filter(|item| objective.wants(**item)),
+            );
         }
-        for (class, wanted) in flow.class_of.iter().zip(&demand.wanted) {
-            flow.classes[*class].open += u32::from(*wanted);
+        for (class, wanted) in flow.class_of.iter().zip(&objective.wanted) {
+            flow.classes[*class].unassigned += u32::from(*wanted);
         }
         flow
     }
 
     /// Splits each class into the items that the pick reaches and those it does not.
-    fn part<'i>(&mut self, pick: usize, reached: impl Iterator<Item = &'i u32>) {
+    fn split_classes<'i>(&mut self, pick: usize, reached: impl Iterator<Item = &'i u32>) {
         let classes = &mut self.classes;
-        let mut twins = vec![None; classes.len()];
+        let mut splits = vec![None; classes.len()];
         for item in reached {
             let class = &mut self.class_of[*item as usize];
-            let Some(twin) = twins.get_mut(*class) else {
+            let Some(split) = splits.get_mut(*class) else {
                 continue;
             };
-            *class = *twin.get_or_insert_with(|| {
+            *class = *split.get_or_insert_with(|| {
                 let mut picks = classes[*class].picks.clone();
                 picks.push(pick);
                 classes.push(Class {
@@ -173,9 +185,9 @@ impl Flow {
     /// Takes as many items of the class as possible, using shortest augmenting paths. Taken items
     /// stay taken, and an item that cannot be taken now cannot be taken later.
     fn satisfy(&mut self, class: usize) {
-        while self.classes[class].open > 0 {
-            let mut steps = vec![None; self.room.len()];
-            let Some(end) = self.path(class, &mut steps) else {
+        while self.classes[class].unassigned > 0 {
+            let mut steps = vec![None; self.capacity.len()];
+            let Some(end) = self.find_path(class, &mut steps) else {
                 return self.close(&steps);
             };
             self.augment(class, end, &steps);
@@ -191,28 +203,28 @@ impl Flow {
 
     /// Finds the shortest path from a class to a pick with spare capacity, through picks that other
     /// classes can release.
-    fn path(&self, class: usize, steps: &mut [Option<Step>]) -> Option<usize> {
+    fn find_path(&self, class: usize, steps: &mut [Option<Step>]) -> Option<usize> {
         let mut reached = Vec::with_capacity(steps.len());
-        let instead = None;
-        self.widen(Step { class, instead }, steps, &mut reached);
+        let replaces = None;
+        self.visit(Step { class, replaces }, steps, &mut reached);
         let mut at = 0;
         while let Some(pick) = reached.get(at).copied() {
-            if self.room[pick] > 0 {
+            if self.capacity[pick] > 0 {
                 return Some(pick);
             }
-            let instead = Some(pick);
+            let replaces = Some(pick);
             for class in self.holders[pick].iter().copied() {
                 if reached.len() == steps.len() {
                     break;
                 }
-                self.widen(Step { class, instead }, steps, &mut reached);
+                self.visit(Step { class, replaces }, steps, &mut reached);
             }
             at += 1;
         }
         None
     }
 
-    fn widen(&self, step: Step, steps: &mut [Option<Step>], reached: &mut Vec<usize>) {
+    fn visit(&self, step: Step, steps: &mut [Option<Step>], reached: &mut Vec<usize>) {
         for pick in &self.classes[step.class].picks {
             if steps[*pick].is_none() && !self.closed[*pick] {
                 steps[*pick] = Some(step);
@@ -224,17 +236,20 @@ impl Flow {
     /// Moves as many items along the path as fit.
     fn augment(&mut self, class: usize, end: usize, steps: &[Option<Step>]) {
         let amount = trace(end, steps)
-            .filter_map(|(_, step)| Some(self.held(step.class, step.instead?)))
-            .fold(self.room[end].min(self.classes[class].open), u32::min);
+            .filter_map(|(_, step)| Some(self.held(step.class, step.replaces?)))
+            .fold(
+                self.capacity[end].min(self.classes[class].unassigned),
+                u32::min,
+            );
         for (pick, step) in trace(end, steps) {
             self.take(step.class, pick, amount);
-            if let Some(instead) = step.instead {
-                self.give_up(step.class, instead, amount);
+            if let Some(replaces) = step.replaces {
+                self.release(step.class, replaces, amount);
             }
         }
-        self.room[end] -= amount;
-        self.classes[class].open -= amount;
-        self.classes[class].full += amount;
+        self.capacity[end] -= amount;
+        self.classes[class].unassigned -= amount;
+        self.classes[class].assigned += amount;
     }
 
     fn held(&self, class: usize, pick: usize) -> u32 {
@@ -260,7 +275,7 @@ impl Flow {
         }
     }
 
-    fn give_up(&mut self, class: usize, pick: usize, amount: u32) {
+    fn release(&mut self, class: usize, pick: usize, amount: u32) {
         let held = self.held_mut(class, pick);
         *held -= amount;
         if *held == 0 {
@@ -269,11 +284,11 @@ impl Flow {
     }
 
     /// Appends the taken items: from each class, as many arbitrary items as its flow.
-    fn collect(mut self, demand: &Demand, taken: &mut Vec<u32>) {
+    fn collect(mut self, objective: &Objective, taken: &mut Vec<u32>) {
         for (item, class) in (0..).zip(&self.class_of) {
-            let full = &mut self.classes[*class].full;
-            if *full > 0 && demand.wants(item) {
-                *full -= 1;
+            let assigned = &mut self.classes[*class].assigned;
+            if *assigned > 0 && objective.wants(item) {
+                *assigned -= 1;
                 taken.push(item);
             }
         }
@@ -283,7 +298,7 @@ impl Flow {
 /// Walks the path backwards from `end`, yielding each pick and the step that led to it.
 fn trace(end: usize, steps: &[Option<Step>]) -> impl Iterator<Item = (usize, Step)> {
     let at = |pick: usize| steps[pick].map(|step| (pick, step));
-    std::iter::successors(at(end), move |(_, step)| step.instead.and_then(at))
+    std::iter::successors(at(end), move |(_, step)| step.replaces.and_then(at))
 }
 
 #[cfg(test)]
@@ -291,20 +306,22 @@ mod tests {
     use super::*;
 
     /// Returns the size of the largest union of the picks that includes item 0.
-    fn taken(picks: &[(&[u32], u32)]) -> usize {
-        let picks = picks.iter().map(|&(among, most)| Pick { among, most });
+    fn union_size(picks: &[(&[u32], u32)]) -> usize {
+        let picks = picks
+            .iter()
+            .map(|&(candidates, limit)| Pick { candidates, limit });
         let picks: Vec<Pick<'_>> = picks.collect();
-        let demand = Demand {
+        let objective = Objective {
             wanted: vec![true; 6],
-            first: Some(0),
+            required: Some(0),
         };
-        largest_union(&picks, demand).unwrap().len()
+        largest_union(&picks, objective).unwrap().len()
     }
 
     #[test]
-    fn a_pick_gives_up_what_another_can_take() {
+    fn pick_releases_items_that_another_can_take() {
         // The first pick leaves item 0 to the second.
-        assert_eq!(taken(&[(&[0, 1], 1), (&[0, 2], 1), (&[2], 1)]), 3);
+        assert_eq!(union_size(&[(&[0, 1], 1), (&[0, 2], 1), (&[2], 1)]), 3);
         // It leaves two items of the same class to two other picks, one after the other.
         let alike: [(&[u32], u32); 4] = [
             (&[1, 2, 3, 4], 2),
@@ -312,7 +329,7 @@ mod tests {
             (&[1, 2], 1),
             (&[0, 3, 4], 1),
         ];
-        assert_eq!(taken(&alike), 5);
+        assert_eq!(union_size(&alike), 5);
         // Likewise for two items of different classes.
         let unlike: [(&[u32], u32); 5] = [
             (&[1, 2, 3, 4], 2),
@@ -321,17 +338,20 @@ mod tests {
             (&[0, 3, 4], 1),
             (&[5], 1),
         ];
-        assert_eq!(taken(&unlike), 6);
+        assert_eq!(union_size(&unlike), 6);
     }
 
     #[test]
-    fn a_pick_gives_up_an_item_once() {
+    fn pick_releases_an_item_only_once() {
         // The second pick has spare capacity, but the first has nothing left to release.
-        assert_eq!(taken(&[(&[0, 1, 2], 1), (&[0, 3, 4], 2), (&[3, 4], 2)]), 4);
+        assert_eq!(
+            union_size(&[(&[0, 1, 2], 1), (&[0, 3, 4], 2), (&[3, 4], 2)]),
+            4
+        );
     }
 
     #[test]
-    fn an_item_that_is_listed_twice_is_taken_once() {
-        assert_eq!(taken(&[(&[0, 1, 1, 2], 2), (&[0, 1, 2], 2)]), 3);
+    fn duplicate_item_is_taken_once() {
+        assert_eq!(union_size(&[(&[0, 1, 1, 2], 2), (&[0, 1, 2], 2)]), 3);
     }
 }

@@ -3,27 +3,31 @@
 use std::cmp::Reverse;
 
 use super::draw::{Draw, Victims, sorted};
-use super::flow::length;
+use super::flow::count_u32;
 use super::problem::Problem;
 use super::radius::{BudgetImpact, Impact};
-use super::reach::{Reach, distinct, ids};
+use super::reach::{ResolvedFault, distinct, ids};
 use crate::fault::Effect;
 use crate::inventory::{Database, Group, GroupId, Inventory, PodId, Quorum, Writer};
 
 /// The faults of the experiment together with those that are already live.
-pub(super) struct Play<'a> {
+pub(super) struct FaultSet<'a> {
     inventory: &'a Inventory,
-    own: &'a [Reach],
+    own: &'a [ResolvedFault],
     /// The live experiments, each with its faults.
-    live: &'a [Vec<Reach>],
+    live: &'a [Vec<ResolvedFault>],
     /// Draws that take pods down, from all experiments.
     losses: Vec<Draw>,
     /// Draws that hit pods, from this experiment only.
     pub(super) hits: Vec<Draw>,
 }
 
-impl<'a> Play<'a> {
-    pub(super) fn new(inventory: &'a Inventory, own: &'a [Reach], live: &'a [Vec<Reach>]) -> Self {
+impl<'a> FaultSet<'a> {
+    pub(super) fn new(
+        inventory: &'a Inventory,
+        own: &'a [ResolvedFault],
+        live: &'a [Vec<ResolvedFault>],
+    ) -> Self {
         let live_sets = live.iter().map(Vec::as_slice);
         let losses = [own].into_iter().chain(live_sets).flat_map(losses);
         Self {
@@ -31,7 +35,9 @@ impl<'a> Play<'a> {
             own,
             live,
             losses: losses.collect(),
-            hits: distinct(own.iter()).flat_map(Reach::sides).collect(),
+            hits: distinct(own.iter())
+                .flat_map(ResolvedFault::sides)
+                .collect(),
         }
     }
 
@@ -45,7 +51,7 @@ impl<'a> Play<'a> {
     }
 
     fn count_healthy(&self, pods: &[PodId]) -> u32 {
-        length(pods.iter().filter(|pod| self.healthy(pod.0)))
+        count_u32(pods.iter().filter(|pod| self.healthy(pod.0)))
     }
 
     /// Computes the impact of the faults on a group.
@@ -61,10 +67,10 @@ impl<'a> Play<'a> {
         let loss = losses.loss(|pod| self.healthy(pod));
         let healthy = self.count_healthy(members);
         let remaining = healthy.saturating_sub(loss.lost);
-        let taken = effects.iter().any(|effect| effect.takes_down());
+        let takes_down = effects.iter().any(|effect| effect.takes_down());
         let database = group.database.as_ref();
-        let primary = database.is_some_and(|it| hits_writer(it, &hit));
-        let asked = database.filter(|_| primary || taken);
+        let primary = database.is_some_and(|it| hits_primary(it, &hit));
+        let affected_database = database.filter(|_| primary || takes_down);
         Impact {
             group: id,
             size: group.size,
@@ -74,16 +80,16 @@ impl<'a> Play<'a> {
             lost: loss.lost,
             remaining,
             primary,
-            standbys_left: asked.and_then(|it| self.standbys_left(it, members, losses)),
-            quorum_kept: if taken {
-                quorum(group, remaining)
+            standbys_left: affected_database.and_then(|it| self.standbys_left(it, members, losses)),
+            quorum_kept: if takes_down {
+                keeps_quorum(group, remaining)
             } else {
                 None
             },
             effect: effects.last().copied().unwrap_or(Effect::Degraded),
             effects,
             faults,
-            witness: pods(if loss.lost > 0 {
+            witness: pod_ids(if loss.lost > 0 {
                 loss.witness
             } else {
                 hits.witness
@@ -95,14 +101,14 @@ impl<'a> Play<'a> {
     fn candidates(&self, members: &[PodId]) -> u32 {
         let selected = |pod: &&PodId| {
             let mut reaches = self.own.iter();
-            reaches.any(|reach| reach.told.candidates.binary_search(pod).is_ok())
+            reaches.any(|reach| reach.summary.candidates.binary_search(pod).is_ok())
         };
-        length(members.iter().filter(selected))
+        count_u32(members.iter().filter(selected))
     }
 
     /// Returns the indexes of the faults that can hit these pods, and their effects.
     fn effects(&self, members: &[PodId]) -> (Vec<usize>, Vec<Effect>) {
-        let effect = |reach: &'a Reach| reach.effect_on(members);
+        let effect = |reach: &'a ResolvedFault| reach.effect_on(members);
         let reaching = self.own.iter().map(effect).enumerate();
         let (faults, effects) = reaching
             .filter_map(|(fault, effect)| Some((fault, effect?)))
@@ -118,34 +124,34 @@ impl<'a> Play<'a> {
         members: &[PodId],
         losses: &Problem,
     ) -> Option<u32> {
-        let writers = match (&database.writer, database.quorum) {
-            (Writer::Known(writers), _) => writers,
+        let primaries = match (&database.writer, database.quorum) {
+            (Writer::Known(primaries), _) => primaries,
             (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => return None,
             (Writer::Any { .. } | Writer::Untold { .. }, _) => return Some(0),
         };
         let mut standbys = sorted(ids(&database.standbys));
         standbys.retain(|pod| self.healthy(*pod));
-        if !self.slows(members, writers) {
-            return losses.standbys_left(&ids(writers), &standbys);
+        if !self.degrades_primary(members, primaries) {
+            return losses.standbys_left(&ids(primaries), &standbys);
         }
         // Degrading the primary takes no pod down, so it can coincide with any draw.
         let is_standby = |pod: u32| standbys.binary_search(&pod).is_ok();
         let lost = losses.loss(is_standby).lost;
-        Some(length(standbys.iter()).saturating_sub(lost))
+        Some(count_u32(standbys.iter()).saturating_sub(lost))
     }
 
     /// Whether any fault, of this experiment or a live one, can hit a primary without taking it
     /// down.
-    fn slows(&self, members: &[PodId], writers: &[PodId]) -> bool {
+    fn degrades_primary(&self, members: &[PodId], primaries: &[PodId]) -> bool {
         let live = self.live.iter().map(Vec::as_slice);
         let mut sets = [self.own].into_iter().chain(live);
         sets.any(|set| {
-            let slow = |one: &&Reach| one.effect_on(members) == Some(Effect::Degraded);
-            let mut slowing = set
+            let degrades = |one: &&ResolvedFault| one.effect_on(members) == Some(Effect::Degraded);
+            let mut degrading = set
                 .iter()
-                .filter(slow)
-                .filter(|one| !takes_all_hit(one, set));
-            slowing.any(|one| one.effect_on(writers).is_some())
+                .filter(degrades)
+                .filter(|one| !shares_draw_with_outage(one, set));
+            degrading.any(|one| one.effect_on(primaries).is_some())
         })
     }
 
@@ -154,15 +160,15 @@ impl<'a> Play<'a> {
     /// workloads.
     pub(super) fn budget(&self, index: usize) -> Option<BudgetImpact> {
         let budget = self.inventory.budgets().get(index)?;
-        let kin = self.kin(&budget.pods);
+        let related = self.with_group_members(&budget.pods);
         let (faults, _) = self.effects(&budget.pods);
-        let effect = |fault: &usize| self.own.get(*fault)?.effect_on(&kin);
+        let effect = |fault: &usize| self.own.get(*fault)?.effect_on(&related);
         if !faults.iter().filter_map(effect).any(Effect::takes_down) {
             return None;
         }
         let covered = |pod: u32| budget.pods.binary_search(&PodId(pod)).is_ok();
         let loss = self
-            .problem(&kin, &self.losses)
+            .problem(&related, &self.losses)
             .loss(|pod| covered(pod) && self.healthy(pod));
         let allowed = self
             .count_healthy(&budget.pods)
@@ -176,7 +182,7 @@ impl<'a> Play<'a> {
     }
 
     /// Returns these pods and all members of their databases and workloads.
-    fn kin(&self, pods: &[PodId]) -> Vec<PodId> {
+    fn with_group_members(&self, pods: &[PodId]) -> Vec<PodId> {
         let groups = pods.iter().map(|pod| self.inventory.pod(*pod).group);
         let groups = sorted(groups.collect()).into_iter();
         let members = groups.flat_map(|id| &self.inventory.group(id).members);
@@ -186,43 +192,43 @@ impl<'a> Play<'a> {
 
 /// Returns the draws by which one experiment takes pods down. Of faults that share a draw, the
 /// worst counts.
-fn losses(reaches: &[Reach]) -> Vec<Draw> {
-    let taking = reaches.iter().filter(|reach| reach.takes_down());
-    let mut taking: Vec<&Reach> = taking.collect();
-    taking.sort_by_key(|reach| Reverse(reach.effect));
-    distinct(taking.into_iter())
-        .flat_map(Reach::losses)
+fn losses(reaches: &[ResolvedFault]) -> Vec<Draw> {
+    let disruptive = reaches.iter().filter(|reach| reach.takes_down());
+    let mut disruptive: Vec<&ResolvedFault> = disruptive.collect();
+    disruptive.sort_by_key(|reach| Reverse(reach.effect));
+    distinct(disruptive.into_iter())
+        .flat_map(ResolvedFault::losses)
         .collect()
 }
 
 /// Whether a fault that shares this one's draw takes down every pod it hits. False for a partition,
 /// which takes down only one side.
-fn takes_all_hit(reach: &Reach, all: &[Reach]) -> bool {
-    let sharing = |other: &&Reach| other.same_draw == reach.same_draw;
+fn shares_draw_with_outage(reach: &ResolvedFault, all: &[ResolvedFault]) -> bool {
+    let sharing = |other: &&ResolvedFault| other.same_draw == reach.same_draw;
     let mut sharing = all.iter().filter(sharing);
     let cut = |draw: &Draw| matches!(draw.victims, Victims::Cut { .. });
-    !reach.draws.iter().any(cut) && sharing.any(Reach::takes_down)
+    !reach.draws.iter().any(cut) && sharing.any(ResolvedFault::takes_down)
 }
 
 /// Whether a member that may be the primary can be hit. If any member may be the primary and a
 /// majority keeps the database serving, the quorum check decides instead.
-fn hits_writer(database: &Database, hit: &Problem) -> bool {
-    let hits = |writers: &[PodId]| {
-        let writes = |pod: u32| writers.contains(&PodId(pod));
-        hit.loss(writes).lost > 0
+fn hits_primary(database: &Database, hit: &Problem) -> bool {
+    let hits = |primaries: &[PodId]| {
+        let is_primary = |pod: u32| primaries.contains(&PodId(pod));
+        hit.loss(is_primary).lost > 0
     };
     match (&database.writer, database.quorum) {
-        (Writer::Known(writers), _) => hits(writers),
+        (Writer::Known(primaries), _) => hits(primaries),
         (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => false,
         (Writer::Any { .. } | Writer::Untold { .. }, _) => hit.loss(|_| true).lost > 0,
     }
 }
 
-fn quorum(group: &Group, remaining: u32) -> Option<bool> {
+fn keeps_quorum(group: &Group, remaining: u32) -> Option<bool> {
     let needs = group.database.as_ref()?.quorum.needs();
     (needs > 0).then_some(remaining >= needs)
 }
 
-fn pods(ids: Vec<u32>) -> Vec<PodId> {
+fn pod_ids(ids: Vec<u32>) -> Vec<PodId> {
     ids.into_iter().map(PodId).collect()
 }

@@ -11,10 +11,10 @@
 
 mod reach;
 mod draw;
-mod around;
-mod awaited;
-mod cut;
-mod helpers;
+mod spillover;
+mod future_matches;
+mod partition;
+mod dependencies;
 mod isolation;
 mod peer_ports;
 mod impact;
@@ -22,64 +22,74 @@ mod problem;
 pub mod worst_case;
 mod flow;
 mod search;
-mod ways;
+mod combinatorics;
 mod radius;
 
 pub(crate) use isolation::certainly_isolates;
-pub use radius::{BlastRadius, BudgetImpact, Concurrent, FaultReach, Impact, Unknown};
+pub use radius::{
+    BlastRadius, BudgetImpact, ConcurrentExperiment, FaultReach, Impact, UnresolvedItem,
+};
 
 use std::collections::BTreeSet;
 
-use crate::fault::{Aim, Experiment, Fault};
-use crate::inventory::{GroupId, Inventory, Past, PodId};
+use crate::fault::{Experiment, Fault, FaultTarget};
+use crate::inventory::{GroupId, Inventory, PastExperiment, PodId};
 use draw::{Draw, Victims, sorted};
-use impact::Play;
-use reach::Reach;
-use worst_case::most_hit;
+use impact::FaultSet;
+use reach::ResolvedFault;
+use worst_case::max_pods_hit;
 
 /// Computes the worst case of `experiment` on `inventory`, including the experiments that are
 /// already live.
 #[must_use]
 pub fn measure(experiment: &Experiment, inventory: &Inventory) -> BlastRadius {
-    let own = reach::reaches(experiment, inventory);
+    let own = reach::resolve_experiment(experiment, inventory);
     let candidates = candidates(&own);
     let groups = groups(&candidates, inventory);
-    let near = near(&groups, inventory);
-    let resolve = |at: &usize| Some(reach::live(inventory.active().get(*at)?, inventory));
-    let live: Vec<Vec<Reach>> = near.iter().filter_map(resolve).collect();
-    let concurrent = concurrent(&groups, near.into_iter().zip(&live), inventory);
-    let play = Play::new(inventory, &own, &live);
-    let all = most_hit(&play.hits, |node| reach::pods_on(inventory, node));
-    let namespaces = places(&candidates, |pod| inventory.pod(pod).namespace.as_str());
-    let budgets = budgets(&namespaces, inventory, &play);
+    let nearby = nearby_experiments(&groups, inventory);
+    let resolve = |at: &usize| Some(reach::resolve_live(inventory.active().get(*at)?, inventory));
+    let live: Vec<Vec<ResolvedFault>> = nearby.iter().filter_map(resolve).collect();
+    let concurrent = concurrent_experiments(&groups, nearby.into_iter().zip(&live), inventory);
+    let fault_set = FaultSet::new(inventory, &own, &live);
+    let all = max_pods_hit(&fault_set.hits, |node| reach::pods_on(inventory, node));
+    let namespaces = distinct_values(&candidates, |pod| inventory.pod(pod).namespace.as_str());
+    let budgets = budget_impacts(&namespaces, inventory, &fault_set);
     BlastRadius {
-        impacts: groups.iter().map(|group| play.impact(*group)).collect(),
+        impacts: groups
+            .iter()
+            .map(|group| fault_set.impact(*group))
+            .collect(),
         pods: all.lost,
-        nodes: nodes(&own),
+        nodes: max_nodes_hit(&own),
         namespaces,
         zones: zones(&candidates, inventory),
         witness: all.witness.into_iter().map(PodId).collect(),
         lifetime: experiment.faults.iter().map(|it| it.lifetime).max(),
         budgets,
-        unknown: unknown(experiment, inventory, &own),
+        unknown: unresolved_items(experiment, inventory, &own),
         concurrent,
         candidates,
-        faults: own.into_iter().map(|reach| reach.told).collect(),
+        faults: own.into_iter().map(|reach| reach.summary).collect(),
     }
 }
 
 /// Whether a finished experiment could reach a database or workload, or another unit of the same
 /// resource.
 #[must_use]
-pub fn reaches(past: &Past, group: GroupId, inventory: &Inventory) -> bool {
-    let work_out = || groups(&candidates(&reach::live(&past.was, inventory)), inventory);
-    meets(group, past.reached(work_out), inventory)
+pub fn reaches(past: &PastExperiment, group: GroupId, inventory: &Inventory) -> bool {
+    let compute = || {
+        groups(
+            &candidates(&reach::resolve_live(&past.was, inventory)),
+            inventory,
+        )
+    };
+    overlaps(group, past.reached(compute), inventory)
 }
 
-fn candidates(own: &[Reach]) -> Vec<PodId> {
+fn candidates(own: &[ResolvedFault]) -> Vec<PodId> {
     sorted(
         own.iter()
-            .flat_map(|reach| &reach.told.candidates)
+            .flat_map(|reach| &reach.summary.candidates)
             .copied()
             .collect(),
     )
@@ -96,31 +106,31 @@ fn groups(candidates: &[PodId], inventory: &Inventory) -> Vec<GroupId> {
 
 /// Returns the live experiments that may overlap with `groups`. Looking up by namespace is enough:
 /// a group, the other units of its resource and the PDBs of its pods all share one.
-fn near(groups: &[GroupId], inventory: &Inventory) -> BTreeSet<usize> {
-    let places = groups
+fn nearby_experiments(groups: &[GroupId], inventory: &Inventory) -> BTreeSet<usize> {
+    let namespaces = groups
         .iter()
         .map(|id| inventory.group(*id).namespace.as_str());
-    inventory.active_in(places)
+    inventory.active_in(namespaces)
 }
 
 /// Returns the distinct, non-empty values of an attribute of the candidates, sorted.
-fn places<'i>(candidates: &[PodId], place: impl Fn(PodId) -> &'i str) -> Vec<String> {
-    let mut places: Vec<&str> = candidates.iter().map(|pod| place(*pod)).collect();
-    places.dedup();
-    let mut places = sorted(places);
-    places.retain(|place| !place.is_empty());
-    places.into_iter().map(str::to_owned).collect()
+fn distinct_values<'i>(candidates: &[PodId], attribute: impl Fn(PodId) -> &'i str) -> Vec<String> {
+    let mut values: Vec<&str> = candidates.iter().map(|pod| attribute(*pod)).collect();
+    values.dedup();
+    let mut values = sorted(values);
+    values.retain(|attribute| !attribute.is_empty());
+    values.into_iter().map(str::to_owned).collect()
 }
 
 fn zones(candidates: &[PodId], inventory: &Inventory) -> Vec<String> {
-    places(candidates, |pod| {
+    distinct_values(candidates, |pod| {
         let node = inventory.pod(pod).node;
         node.map_or("", |node| inventory.node(node).zone.as_str())
     })
 }
 
 /// Returns the maximum number of nodes hit at once.
-fn nodes(own: &[Reach]) -> u32 {
+fn max_nodes_hit(own: &[ResolvedFault]) -> u32 {
     let drawn = |draw: &Draw| match &draw.victims {
         Victims::Nodes(choice) => Some(Draw {
             victims: Victims::Pods(choice.clone()),
@@ -133,28 +143,40 @@ fn nodes(own: &[Reach]) -> u32 {
     if draws.is_empty() {
         0
     } else {
-        most_hit(&draws, |_| Vec::new()).lost
+        max_pods_hit(&draws, |_| Vec::new()).lost
     }
 }
 
-fn budgets(namespaces: &[String], inventory: &Inventory, play: &Play<'_>) -> Vec<BudgetImpact> {
-    let near = namespaces
+fn budget_impacts(
+    namespaces: &[String],
+    inventory: &Inventory,
+    fault_set: &FaultSet<'_>,
+) -> Vec<BudgetImpact> {
+    let indexes = namespaces
         .iter()
         .flat_map(|namespace| inventory.budgets_in(namespace));
-    near.filter_map(|budget| play.budget(budget)).collect()
+    indexes
+        .filter_map(|budget| fault_set.budget(budget))
+        .collect()
 }
 
-fn unknown(experiment: &Experiment, inventory: &Inventory, own: &[Reach]) -> Vec<Unknown> {
-    let what = |(index, fault): (usize, &Fault)| match &fault.aim {
-        Aim::Unknown(what) => Some(Unknown {
+fn unresolved_items(
+    experiment: &Experiment,
+    inventory: &Inventory,
+    own: &[ResolvedFault],
+) -> Vec<UnresolvedItem> {
+    let describe = |(index, fault): (usize, &Fault)| match &fault.aim {
+        FaultTarget::Unknown(describe) => Some(UnresolvedItem {
             fault: Some(index),
-            what: what.clone(),
+            what: describe.clone(),
         }),
-        Aim::Nodes(target) => {
-            let found = own.get(index).is_some_and(|it| !it.told.nodes.is_empty());
+        FaultTarget::Nodes(target) => {
+            let found = own
+                .get(index)
+                .is_some_and(|it| !it.summary.nodes.is_empty());
             let machines = target.nodes.iter().flat_map(|nodes| &nodes.machines);
             let missing: Vec<&str> = machines.map(String::as_str).collect();
-            (!found && !missing.is_empty()).then(|| Unknown {
+            (!found && !missing.is_empty()).then(|| UnresolvedItem {
                 fault: Some(index),
                 what: format!(
                     "machine \"{}\" matches no node in this cluster",
@@ -162,34 +184,40 @@ fn unknown(experiment: &Experiment, inventory: &Inventory, own: &[Reach]) -> Vec
                 ),
             })
         }
-        Aim::Pods(_) | Aim::Each { .. } | Aim::Cut { .. } | Aim::Isolation(_) => None,
+        FaultTarget::Pods(_)
+        | FaultTarget::Each { .. }
+        | FaultTarget::Cut { .. }
+        | FaultTarget::Isolation(_) => None,
     };
-    let own = experiment.faults.iter().enumerate().filter_map(what);
-    let unread = inventory.unread().iter().map(|what| Unknown {
-        fault: None,
-        what: what.clone(),
-    });
+    let own = experiment.faults.iter().enumerate().filter_map(describe);
+    let unread = inventory
+        .unreadable()
+        .iter()
+        .map(|describe| UnresolvedItem {
+            fault: None,
+            what: describe.clone(),
+        });
     own.chain(unread).collect()
 }
 
 /// Whether `reached` contains the group or another unit of the same resource.
-fn meets(group: GroupId, reached: &[GroupId], inventory: &Inventory) -> bool {
+fn overlaps(group: GroupId, reached: &[GroupId], inventory: &Inventory) -> bool {
     let mut units = inventory.units(group);
     !reached.is_empty() && units.any(|unit| reached.binary_search(&unit).is_ok())
 }
 
-fn concurrent<'a>(
+fn concurrent_experiments<'a>(
     groups: &[GroupId],
-    live: impl Iterator<Item = (usize, &'a Vec<Reach>)>,
+    live: impl Iterator<Item = (usize, &'a Vec<ResolvedFault>)>,
     inventory: &Inventory,
-) -> Vec<Concurrent> {
+) -> Vec<ConcurrentExperiment> {
     let mut found = Vec::new();
     for (active, reaches) in live {
         let reached = self::groups(&candidates(reaches), inventory);
         let both = groups
             .iter()
-            .filter(|group| meets(**group, &reached, inventory));
-        found.extend(both.map(|group| Concurrent {
+            .filter(|group| overlaps(**group, &reached, inventory));
+        found.extend(both.map(|group| ConcurrentExperiment {
             active,
             group: *group,
         }));

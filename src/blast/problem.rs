@@ -41,7 +41,7 @@ impl Problem {
             .iter()
             .any(|draw| matches!(draw.victims, Victims::Nodes(_)))
         {
-            problem.host(nodes_of)
+            problem.assign_nodes(nodes_of)
         } else {
             Vec::new()
         };
@@ -52,9 +52,12 @@ impl Problem {
                 Victims::Cut { from, to } => {
                     problem.add_cut(from.within(members), to.within(members), draw.copies);
                 }
-                Victims::Each { sets, most } => {
+                Victims::Each {
+                    sets,
+                    most: max_count,
+                } => {
                     let sets = sets.iter().map(|set| set.within(members)).collect();
-                    for choice in Choice::of_each(sets, *most, draw.copies) {
+                    for choice in Choice::of_each(sets, *max_count, draw.copies) {
                         problem.add_pods(choice, draw.copies);
                     }
                 }
@@ -89,9 +92,15 @@ impl Problem {
             .iter()
             .map(|ids| positions(&problem.items, ids))
             .collect();
-        for (candidates, most, copies) in choices {
+        for (candidates, max_count, copies) in choices {
             let candidates = positions(&problem.items, &candidates);
-            problem.add_pods(Choice { candidates, most }, copies);
+            problem.add_pods(
+                Choice {
+                    candidates,
+                    most: max_count,
+                },
+                copies,
+            );
         }
         for draw in draws {
             if let Victims::Nodes(choice) = &draw.victims {
@@ -130,7 +139,7 @@ impl Problem {
     }
 
     /// Fills `nodes` and returns the id of each.
-    fn host<Nodes: IntoIterator<Item = u32>>(
+    fn assign_nodes<Nodes: IntoIterator<Item = u32>>(
         &mut self,
         nodes_of: impl Fn(u32) -> Nodes,
     ) -> Vec<u32> {
@@ -180,7 +189,10 @@ impl Draw {
             Victims::Pods(choice) => vec![choice.clone()],
             Victims::Cut { from, to } => vec![from.clone(), to.clone()],
             Victims::Nodes(_) => Vec::new(),
-            Victims::Each { sets, most } => Choice::of_each(sets.clone(), *most, self.copies),
+            Victims::Each {
+                sets,
+                most: max_count,
+            } => Choice::of_each(sets.clone(), *max_count, self.copies),
         }
     }
 }
@@ -190,7 +202,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_problem_grows_with_its_members_and_with_whom_draws_may_hit() {
+    fn size_grows_with_members_and_candidates() {
         let choice = |candidates: &[u32]| Choice {
             candidates: candidates.to_vec(),
             most: 1,

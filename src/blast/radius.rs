@@ -28,10 +28,10 @@ pub struct BlastRadius {
     /// PodDisruptionBudgets that the worst case would violate or affect.
     pub budgets: Vec<BudgetImpact>,
     /// Items that could not be resolved. Each exceeds every limit.
-    pub unknown: Vec<Unknown>,
+    pub unknown: Vec<UnresolvedItem>,
     /// Other live experiments that can reach the same databases or workloads, or other units of the
     /// same resource.
-    pub concurrent: Vec<Concurrent>,
+    pub concurrent: Vec<ConcurrentExperiment>,
 }
 
 /// The pods, nodes and workloads that one fault can reach.
@@ -109,7 +109,7 @@ pub struct BudgetImpact {
 
 /// A part of an experiment, or a live object, that could not be resolved.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Unknown {
+pub struct UnresolvedItem {
     /// Index of the fault; `None` for a live object in the cluster.
     pub fault: Option<usize>,
     /// Human-readable description of the problem.
@@ -118,7 +118,7 @@ pub struct Unknown {
 
 /// Another live experiment that can reach the same group.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Concurrent {
+pub struct ConcurrentExperiment {
     /// Index into the inventory's active experiments.
     pub active: usize,
     /// The group that both reach. The other experiment may instead reach another unit of the same

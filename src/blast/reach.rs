@@ -1,33 +1,33 @@
 //! Resolves faults into draws: what each fault can reach in the inventory, and how much of it at
 //! once.
 
-use super::around::Around;
-use super::awaited::{arm, await_pods};
-use super::cut::cut_apart;
 use super::draw::{Choice, Draw, Victims, sorted};
-use super::isolation::severed;
+use super::future_matches::{arm, record_empty_workloads};
+use super::isolation::isolated_members;
+use super::partition::partition_victims;
 use super::radius::FaultReach;
-use super::worst_case::most_hit;
+use super::spillover::SpilloverExpander;
+use super::worst_case::max_pods_hit;
 use crate::fault::{
-    Aim, Effect, Experiment, Fault, Isolation, Lifetime, NodeQuery, NodeTarget, Overlap, Spread,
-    Target, Ties,
+    DependencyClass, Effect, Experiment, Fault, FaultTarget, Isolation, Lifetime, NodeQuery,
+    NodeTarget, Overlap, Spillover, Target,
 };
-use crate::inventory::{Active, Candidates, Inventory, NodeId, PodId, View};
+use crate::inventory::{ActiveExperiment, Candidates, Inventory, NodeId, PodId, SelectionTime};
 
 /// A fault resolved against the inventory.
-pub(super) struct Reach {
+pub(super) struct ResolvedFault {
     /// Effect on the pods that it hits.
     pub(super) effect: Effect,
     /// Draws over pod and node ids. There are several if the fault affects the entire node of some
     /// pods but not of others.
     pub(super) draws: Vec<Draw>,
     /// Summary that is reported in the blast radius.
-    pub(super) told: FaultReach,
+    pub(super) summary: FaultReach,
     /// Index of the first fault of the experiment that hits the same victims by the same draw.
     pub(super) same_draw: usize,
 }
 
-impl Reach {
+impl ResolvedFault {
     /// Whether a pod that it hits no longer counts as healthy.
     pub(super) fn takes_down(&self) -> bool {
         self.effect.takes_down()
@@ -56,12 +56,12 @@ impl Reach {
     }
 
     fn effect_by(&self, draw: &Draw, pods: &[PodId]) -> Option<Effect> {
-        let touches = |choice: &Choice| !choice.is_empty() && shares(pods, &choice.candidates);
+        let touches = |choice: &Choice| !choice.is_empty() && intersects(pods, &choice.candidates);
         let touched = match &draw.victims {
             Victims::Pods(choice) => (touches(choice), true),
             Victims::Each { sets, most } => (*most > 0 && sets.iter().any(touches), true),
             Victims::Nodes(choice) => {
-                let hosted = |pod: &PodId| self.told.candidates.binary_search(pod).is_ok();
+                let hosted = |pod: &PodId| self.summary.candidates.binary_search(pod).is_ok();
                 (!choice.is_empty() && pods.iter().any(hosted), true)
             }
             Victims::Cut { from, to } if self.effect == Effect::Isolated => {
@@ -80,8 +80,8 @@ impl Reach {
 
 /// Yields one fault per draw. Two faults of one chaos object may share a draw.
 pub(super) fn distinct<'a>(
-    reaches: impl Iterator<Item = &'a Reach>,
-) -> impl Iterator<Item = &'a Reach> {
+    reaches: impl Iterator<Item = &'a ResolvedFault>,
+) -> impl Iterator<Item = &'a ResolvedFault> {
     let mut seen = Vec::new();
     reaches.filter(move |reach| {
         let new = !seen.contains(&reach.same_draw);
@@ -91,28 +91,32 @@ pub(super) fn distinct<'a>(
 }
 
 /// Whether any of the pods is in `ids`, which must be sorted.
-fn shares(pods: &[PodId], ids: &[u32]) -> bool {
+fn intersects(pods: &[PodId], ids: &[u32]) -> bool {
     pods.iter().any(|pod| ids.binary_search(&pod.0).is_ok())
 }
 
 /// Resolves every fault of the experiment, in order.
-pub(super) fn reaches(experiment: &Experiment, inventory: &Inventory) -> Vec<Reach> {
+pub(super) fn resolve_experiment(
+    experiment: &Experiment,
+    inventory: &Inventory,
+) -> Vec<ResolvedFault> {
     let faults = &experiment.faults;
-    let spread = |fault: &Fault| Spread::of(fault, experiment.tool);
+    let spillover = |fault: &Fault| Spillover::of(fault, experiment.tool);
     let same_draw = |fault: &Fault| {
-        let same = |other: &Fault| shares_draw(fault, other) && spread(fault) == spread(other);
+        let same =
+            |other: &Fault| shares_draw(fault, other) && spillover(fault) == spillover(other);
         faults.iter().position(same).unwrap_or_default()
     };
-    let goes_on = experiment.goes_on();
+    let repeats = experiment.repeats_unchecked();
     let reach = |fault: &Fault| {
-        let around = Around {
+        let expander = SpilloverExpander {
             inventory,
-            spread: spread(fault),
+            spillover: spillover(fault),
             later: fault.later,
         };
-        let mut reach = reach(fault, same_draw(fault), &around);
-        if goes_on && fault.lifetime == Lifetime::Instant {
-            await_pods(&fault.aim, inventory, &mut reach.told);
+        let mut reach = resolve_fault(fault, same_draw(fault), &expander);
+        if repeats && fault.lifetime == Lifetime::Instant {
+            record_empty_workloads(&fault.aim, inventory, &mut reach.summary);
         }
         reach
     };
@@ -132,9 +136,9 @@ fn shares_draw(one: &Fault, other: &Fault) -> bool {
 
 /// Resolves a live experiment from the targets that its tool recorded, or else from what it may
 /// draw. The records of a partition do not distinguish its sides, so both count.
-pub(super) fn live(active: &Active, inventory: &Inventory) -> Vec<Reach> {
+pub(super) fn resolve_live(active: &ActiveExperiment, inventory: &Inventory) -> Vec<ResolvedFault> {
     let Some(records) = &active.records else {
-        return reaches(&active.experiment, inventory);
+        return resolve_experiment(&active.experiment, inventory);
     };
     let records = sorted(records.clone());
     let effect = active
@@ -151,42 +155,50 @@ pub(super) fn live(active: &Active, inventory: &Inventory) -> Vec<Reach> {
         victims: Victims::Pods(choice),
         copies: 1,
     };
-    let mut told = FaultReach {
+    let mut summary = FaultReach {
         candidates: records,
         ..FaultReach::default()
     };
-    let around = Around {
+    let expander = SpilloverExpander {
         inventory,
-        spread: active.experiment.spread(),
+        spillover: active.experiment.spillover(),
         later: false,
     };
-    vec![Reach {
+    vec![ResolvedFault {
         effect: effect.unwrap_or(Effect::Down),
-        draws: around.widen(draw, &mut told),
-        told,
+        draws: expander.widen(draw, &mut summary),
+        summary,
         same_draw: 0,
     }]
 }
 
-fn reach(fault: &Fault, same_draw: usize, around: &Around<'_>) -> Reach {
-    let inventory = around.inventory;
-    let mut told = FaultReach::default();
-    let view = if fault.later { View::Later } else { View::Now };
+fn resolve_fault(
+    fault: &Fault,
+    same_draw: usize,
+    expander: &SpilloverExpander<'_>,
+) -> ResolvedFault {
+    let inventory = expander.inventory;
+    let mut summary = FaultReach::default();
+    let view = if fault.later {
+        SelectionTime::Later
+    } else {
+        SelectionTime::Now
+    };
     let victims = if fault.lifetime == Lifetime::Never {
         vec![Victims::Pods(Choice::default())]
     } else {
-        victims(&fault.aim, inventory, view, &mut told)
+        victims(&fault.aim, inventory, view, &mut summary)
     };
     let copies = copies(fault.overlap);
     let draws = victims.into_iter().map(|victims| Draw { victims, copies });
-    let draws = draws.flat_map(|draw| around.widen(draw, &mut told));
-    let mut reach = Reach {
+    let draws = draws.flat_map(|draw| expander.widen(draw, &mut summary));
+    let mut reach = ResolvedFault {
         effect: fault.effect,
         draws: draws.collect(),
-        told,
+        summary,
         same_draw,
     };
-    reach.told.hits = most_hit(&reach.sides(), |node| pods_on(inventory, node)).lost;
+    reach.summary.hits = max_pods_hit(&reach.sides(), |node| pods_on(inventory, node)).lost;
     reach
 }
 
@@ -197,84 +209,98 @@ fn copies(overlap: Overlap) -> u32 {
     }
 }
 
-fn victims(aim: &Aim, inventory: &Inventory, view: View, told: &mut FaultReach) -> Vec<Victims> {
-    match aim {
-        Aim::Pods(target) => {
-            let choice = choice(target, inventory, view, told);
-            let empty = choice.candidates.is_empty() && !names_claims(target);
-            arm(&[target], inventory, told, empty);
+fn victims(
+    fault_target: &FaultTarget,
+    inventory: &Inventory,
+    view: SelectionTime,
+    summary: &mut FaultReach,
+) -> Vec<Victims> {
+    match fault_target {
+        FaultTarget::Pods(target) => {
+            let choice = choice(target, inventory, view, summary);
+            let empty = choice.candidates.is_empty() && !selects_by_pvc(target);
+            arm(&[target], inventory, summary, empty);
             vec![Victims::Pods(choice)]
         }
-        Aim::Each { target, sets, most } => {
+        FaultTarget::Each { target, sets, most } => {
             let found = inventory.select(&target.selection, view);
-            let draw = |set: &Candidates| picked(target, set);
-            let sets = inventory.part(&found, sets).iter().map(draw).collect();
-            told.fails = found.fails;
-            arm(&[target], inventory, told, found.pods.is_empty());
-            told.candidates = found.pods;
+            let draw = |set: &Candidates| choice_of(target, set);
+            let sets = inventory.partition(&found, sets).iter().map(draw).collect();
+            summary.fails = found.fails;
+            arm(&[target], inventory, summary, found.pods.is_empty());
+            summary.candidates = found.pods;
             vec![Victims::Each { sets, most: *most }]
         }
-        Aim::Cut { from, to } => {
+        FaultTarget::Cut { from, to } => {
             let sides = (
-                choice(from, inventory, view, told),
-                choice(to, inventory, view, told),
+                choice(from, inventory, view, summary),
+                choice(to, inventory, view, summary),
             );
             let empty = sides.0.candidates.is_empty()
-                || (sides.1.candidates.is_empty() && !leads_outside(to));
-            arm(&[from, to], inventory, told, empty);
-            told.candidates = sorted(std::mem::take(&mut told.candidates));
-            cut_apart(sides, &to.selection, inventory, told)
+                || (sides.1.candidates.is_empty() && !selects_by_address(to));
+            arm(&[from, to], inventory, summary, empty);
+            summary.candidates = sorted(std::mem::take(&mut summary.candidates));
+            partition_victims(sides.0, sides.1, &to.selection, inventory, summary)
         }
-        Aim::Nodes(target) => vec![nodes(target, inventory, view, told)],
-        Aim::Isolation(isolation) => vec![isolated(isolation, inventory, told)],
-        Aim::Unknown(_) => vec![Victims::Pods(Choice::default())],
+        FaultTarget::Nodes(target) => vec![node_victims(target, inventory, view, summary)],
+        FaultTarget::Isolation(isolation) => vec![isolation_victims(isolation, inventory, summary)],
+        FaultTarget::Unknown(_) => vec![Victims::Pods(Choice::default())],
     }
 }
 
 /// Returns the victims of a NetworkPolicy, which are all cut off at once.
-fn isolated(isolation: &Isolation, inventory: &Inventory, told: &mut FaultReach) -> Victims {
-    let severed = severed(isolation, inventory);
+fn isolation_victims(
+    isolation: &Isolation,
+    inventory: &Inventory,
+    summary: &mut FaultReach,
+) -> Victims {
+    let cut_off = isolated_members(isolation, inventory);
     let all = |pods: &[PodId]| Choice {
         candidates: ids(pods),
         most: u32::MAX,
     };
-    let (from, to) = (all(&severed.from), all(&severed.to));
-    told.cuts = severed.cuts;
-    told.candidates = sorted(severed.from.into_iter().chain(severed.to).collect());
+    let (from, to) = (all(&cut_off.from), all(&cut_off.to));
+    summary.cuts = cut_off.cuts;
+    summary.candidates = sorted(cut_off.from.into_iter().chain(cut_off.to).collect());
     match isolation.ties {
-        Ties::Vital => Victims::Cut { from, to },
-        Ties::Helpful => Victims::Pods(from),
+        DependencyClass::Vital => Victims::Cut { from, to },
+        DependencyClass::Helpful => Victims::Pods(from),
     }
 }
 
 /// Whether the target selects pods by the PVCs they mount. A PVC that no pod mounts belongs to no
 /// database, except one that is not running.
-fn names_claims(target: &Target) -> bool {
+fn selects_by_pvc(target: &Target) -> bool {
     let mut queries = target.selection.queries.iter();
     queries.any(|query| query.claims.is_some())
 }
 
 /// Whether the far side of a partition is given by addresses only. If they are outside the cluster,
 /// the near side loses only external connectivity.
-fn leads_outside(target: &Target) -> bool {
+fn selects_by_address(target: &Target) -> bool {
     let queries = &target.selection.queries;
     !queries.is_empty() && queries.iter().all(|query| query.addresses.is_some())
 }
 
-fn choice(target: &Target, inventory: &Inventory, view: View, told: &mut FaultReach) -> Choice {
+fn choice(
+    target: &Target,
+    inventory: &Inventory,
+    view: SelectionTime,
+    summary: &mut FaultReach,
+) -> Choice {
     let mut found = inventory.select(&target.selection, view);
     if found.fails {
         // The tool retries until the named nodes exist, and selects from the state at that time.
-        told.fails = true;
-        found = inventory.select(&target.selection, View::Later);
+        summary.fails = true;
+        found = inventory.select(&target.selection, SelectionTime::Later);
     }
-    let choice = picked(target, &found);
-    told.candidates.extend(found.pods);
+    let choice = choice_of(target, &found);
+    summary.candidates.extend(found.pods);
     choice
 }
 
-fn picked(target: &Target, found: &Candidates) -> Choice {
-    let most = target.mode.most_draws(found.listed);
+fn choice_of(target: &Target, found: &Candidates) -> Choice {
+    let most = target.mode.max_draws(found.listed);
     Choice {
         candidates: ids(&found.pods),
         most: u32::try_from(most).unwrap_or(u32::MAX),
@@ -283,20 +309,25 @@ fn picked(target: &Target, found: &Candidates) -> Choice {
 
 /// Returns the victims of a node fault. A selection that matches no node now may match one later,
 /// and any pod may run there.
-fn nodes(target: &NodeTarget, inventory: &Inventory, view: View, told: &mut FaultReach) -> Victims {
+fn node_victims(
+    target: &NodeTarget,
+    inventory: &Inventory,
+    view: SelectionTime,
+    summary: &mut FaultReach,
+) -> Victims {
     let nodes = inventory.select_nodes(target, view);
     let hosted = nodes.iter().flat_map(|node| &inventory.node(*node).pods);
-    told.candidates = sorted(hosted.copied().collect());
+    summary.candidates = sorted(hosted.copied().collect());
     // A machine that matches no node is unresolved. It does not arm the fault.
-    let awaited = |query: &NodeQuery| query.machines.is_empty();
-    told.armed = nodes.is_empty() && target.nodes.as_ref().is_none_or(awaited);
-    if told.armed {
-        told.addressable = inventory.groups().map(|(id, _)| id).collect();
-        told.empty = (0..inventory.empty_workloads().len()).collect();
+    let may_appear = |query: &NodeQuery| query.machines.is_empty();
+    summary.armed = nodes.is_empty() && target.nodes.as_ref().is_none_or(may_appear);
+    if summary.armed {
+        summary.addressable = inventory.groups().map(|(id, _)| id).collect();
+        summary.empty = (0..inventory.empty_workloads().len()).collect();
     }
-    let most = u32::try_from(target.mode.most_draws(nodes.len())).unwrap_or(u32::MAX);
+    let most = u32::try_from(target.mode.max_draws(nodes.len())).unwrap_or(u32::MAX);
     let candidates = nodes.iter().map(|node| node.0).collect();
-    told.nodes = nodes;
+    summary.nodes = nodes;
     Victims::Nodes(Choice { candidates, most })
 }
 

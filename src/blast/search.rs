@@ -3,47 +3,47 @@
 
 use std::cmp::Reverse;
 
+use super::combinatorics::{Split, combinations, next_combination, splits};
 use super::draw::sorted;
-use super::flow::{Demand, Pick, largest_union, length};
+use super::flow::{Objective, Pick, count_u32, largest_union};
 use super::problem::Problem;
-use super::ways::{Split, advance, combinations, splits};
 
 /// The maximum number of wanted items that one joint draw may take, and a joint draw that takes
 /// that many. The witness is smaller if `max_taken` is only an upper bound.
 #[derive(Debug, Clone)]
-pub(super) struct Worst {
-    pub(super) most: u32,
+pub(super) struct WorstDraw {
+    pub(super) max_taken: u32,
     pub(super) witness: Vec<u32>,
 }
 
 /// Returns the worst joint draw, or `None` if no draw takes the required item.
-pub(super) fn worst(problem: &Problem, demand: &Demand) -> Option<Worst> {
-    let search = Search::new(problem, demand);
-    if search.is_plain() {
-        let witness = search.play(0, &[])?;
-        return Some(Worst {
-            most: length(witness.iter()),
+pub(super) fn worst_draw(problem: &Problem, objective: &Objective) -> Option<WorstDraw> {
+    let search = Search::new(problem, objective);
+    if search.needs_one_flow() {
+        let witness = search.evaluate(0, &[])?;
+        return Some(WorstDraw {
+            max_taken: count_u32(witness.iter()),
             witness,
         });
     }
-    let most = search.bound()?;
-    let mut best = Best::new(most);
-    best.offer(search.play(0, &search.fullest_nodes()));
-    let exact = best.reached || search.exhaust(&mut best);
-    let most = if exact {
-        length(best.witness.iter())
+    let max_taken = search.bound()?;
+    let mut best = BestDraw::new(max_taken);
+    best.offer(search.evaluate(0, &search.fullest_nodes()));
+    let exact = best.reached || search.search_exhaustively(&mut best);
+    let max_taken = if exact {
+        count_u32(best.witness.iter())
     } else {
-        most
+        max_taken
     };
-    Some(Worst {
-        most,
+    Some(WorstDraw {
+        max_taken,
         witness: best.witness,
     })
 }
 
 struct Search<'a> {
     problem: &'a Problem,
-    demand: &'a Demand,
+    objective: &'a Objective,
     /// The splits worth trying for each partition, largest loss first.
     splits: Vec<Vec<Split>>,
     /// Number of wanted items on each node.
@@ -51,16 +51,20 @@ struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    fn new(problem: &'a Problem, demand: &'a Demand) -> Self {
-        let splits = problem.cuts.iter().map(|cut| splits(cut, demand)).collect();
+    fn new(problem: &'a Problem, objective: &'a Objective) -> Self {
+        let splits = problem
+            .cuts
+            .iter()
+            .map(|cut| splits(cut, objective))
+            .collect();
         let weights = problem
             .nodes
             .iter()
-            .map(|items| demand.count(items))
+            .map(|items| objective.count(items))
             .collect();
         Self {
             problem,
-            demand,
+            objective,
             splits,
             weights,
         }
@@ -68,14 +72,16 @@ impl<'a> Search<'a> {
 
     /// Whether a single flow is exact: there are no draws of nodes, and every partition has one
     /// split.
-    fn is_plain(&self) -> bool {
-        self.problem.node_draws.is_empty() && self.cut_ways() == 1
+    fn needs_one_flow(&self) -> bool {
+        self.problem.node_draws.is_empty() && self.split_combinations() == 1
     }
 
-    fn cut_ways(&self) -> usize {
+    fn split_combinations(&self) -> usize {
         self.splits
             .iter()
-            .fold(1, |ways: usize, splits| ways.saturating_mul(splits.len()))
+            .fold(1, |combination_count: usize, splits| {
+                combination_count.saturating_mul(splits.len())
+            })
     }
 
     fn weight(&self, node: u32) -> u32 {
@@ -98,60 +104,61 @@ impl<'a> Search<'a> {
             (merged(hosted), heaviest.fold(0, u32::saturating_add))
         });
         let cuts = self.problem.cuts.iter().map(|cut| {
-            let side = |most: u32, items| most.min(self.demand.count(items));
+            let side = |limit: u32, items| limit.min(self.objective.count(items));
             let (from, to) = (&cut.from, &cut.to);
             let larger = side(from.most, &from.candidates).max(side(to.most, &to.candidates));
             let either = merged(from.candidates.iter().chain(&to.candidates));
             (either, larger.saturating_mul(cut.copies))
         });
-        let loose: Vec<(Vec<u32>, u32)> = nodes.chain(cuts).collect();
+        let relaxed: Vec<(Vec<u32>, u32)> = nodes.chain(cuts).collect();
         let mut picks = self.pod_picks();
-        picks.extend(
-            loose
-                .iter()
-                .map(|(among, most)| Pick { among, most: *most }),
-        );
-        Some(length(largest_union(&picks, self.demand.clone())?.iter()))
+        picks.extend(relaxed.iter().map(|(candidates, limit)| Pick {
+            candidates,
+            limit: *limit,
+        }));
+        Some(count_u32(
+            largest_union(&picks, self.objective.clone())?.iter(),
+        ))
     }
 
     fn pod_picks(&self) -> Vec<Pick<'a>> {
         let picks = self.problem.pods.iter();
         picks
             .map(|choice| Pick {
-                among: &choice.candidates,
-                most: choice.most,
+                candidates: &choice.candidates,
+                limit: choice.most,
             })
             .collect()
     }
 
     /// Returns the largest set taken with the given combination of splits and exactly these nodes.
-    fn play(&self, way: usize, nodes: &[u32]) -> Option<Vec<u32>> {
-        let mut demand = self.demand.clone();
+    fn evaluate(&self, combination: usize, nodes: &[u32]) -> Option<Vec<u32>> {
+        let mut objective = self.objective.clone();
         let mut taken = Vec::new();
         for item in nodes
             .iter()
             .flat_map(|node| &self.problem.nodes[*node as usize])
         {
-            if demand.wants(*item) {
-                demand.drop(*item);
+            if objective.wants(*item) {
+                objective.exclude(*item);
                 taken.push(*item);
             }
         }
         let mut picks = self.pod_picks();
-        let mut way = way;
+        let mut combination = combination;
         for (cut, splits) in self.problem.cuts.iter().zip(&self.splits) {
-            let (from, to) = splits[way % splits.len()];
-            way /= splits.len();
+            let (from, to) = splits[combination % splits.len()];
+            combination /= splits.len();
             picks.push(Pick {
-                among: &cut.from.candidates,
-                most: from,
+                candidates: &cut.from.candidates,
+                limit: from,
             });
             picks.push(Pick {
-                among: &cut.to.candidates,
-                most: to,
+                candidates: &cut.to.candidates,
+                limit: to,
             });
         }
-        taken.extend(largest_union(&picks, demand)?);
+        taken.extend(largest_union(&picks, objective)?);
         Some(taken)
     }
 
@@ -184,12 +191,12 @@ impl<'a> Search<'a> {
 
     /// Tries every joint draw that may be the worst. Returns false without trying if that would
     /// exceed the effort limit.
-    fn exhaust(&self, best: &mut Best) -> bool {
+    fn search_exhaustively(&self, best: &mut BestDraw) -> bool {
         let all: Vec<u32> = (0..).zip(&self.weights).map(|(node, _)| node).collect();
         let nodes = self.by_weight(&all);
         let size = self.drawable(&nodes);
-        let ways = self.cut_ways();
-        let tries = combinations(nodes.len(), size).saturating_mul(ways);
+        let combination_count = self.split_combinations();
+        let tries = combinations(nodes.len(), size).saturating_mul(combination_count);
         if tries.saturating_mul(self.problem.size()) > self.problem.effort {
             return false;
         }
@@ -197,11 +204,11 @@ impl<'a> Search<'a> {
         loop {
             let drawn: Vec<u32> = chosen.iter().map(|at| nodes[*at]).collect();
             if self.drawable(&drawn) == size {
-                (0..ways)
-                    .take_while(|way| best.offer(self.play(*way, &drawn)))
+                (0..combination_count)
+                    .take_while(|combination| best.offer(self.evaluate(*combination, &drawn)))
                     .for_each(drop);
             }
-            if best.reached || !advance(&mut chosen, nodes.len()) {
+            if best.reached || !next_combination(&mut chosen, nodes.len()) {
                 return true;
             }
         }
@@ -216,15 +223,15 @@ impl<'a> Search<'a> {
         let draws = self.problem.node_draws.iter();
         let picks: Vec<_> = draws
             .map(|draw| Pick {
-                among: &draw.candidates,
-                most: draw.most,
+                candidates: &draw.candidates,
+                limit: draw.most,
             })
             .collect();
         largest_union(
             &picks,
-            Demand {
+            Objective {
                 wanted,
-                first: None,
+                required: None,
             },
         )
         .map_or(0, |drawn| drawn.len())
@@ -232,14 +239,14 @@ impl<'a> Search<'a> {
 }
 
 /// The best joint draw so far.
-struct Best {
+struct BestDraw {
     witness: Vec<u32>,
     bound: u32,
     /// Whether the witness reaches the bound, so that no better one exists.
     reached: bool,
 }
 
-impl Best {
+impl BestDraw {
     fn new(bound: u32) -> Self {
         Self {
             witness: Vec::new(),
@@ -251,7 +258,7 @@ impl Best {
     /// Keeps `taken` if it is larger than the witness. Returns whether to continue searching.
     fn offer(&mut self, taken: Option<Vec<u32>>) -> bool {
         if let Some(taken) = taken.filter(|taken| taken.len() > self.witness.len()) {
-            self.reached = length(taken.iter()) >= self.bound;
+            self.reached = count_u32(taken.iter()) >= self.bound;
             self.witness = taken;
         }
         !self.reached
@@ -268,7 +275,7 @@ mod tests {
     use crate::blast::draw::{Choice, Draw, Victims};
 
     #[test]
-    fn each_partition_may_fall_to_either_side() {
+    fn either_side_of_each_partition_may_be_lost() {
         let side = |candidates: &[u32]| Choice {
             candidates: candidates.to_vec(),
             most: 3,
@@ -283,10 +290,13 @@ mod tests {
         // The worst is the larger side of the first and the smaller of the second.
         let draws = [cut(&[0, 1, 2], &[4]), cut(&[0, 1], &[3])];
         let problem = Problem::of_group(&[0, 1, 2, 3, 4], &draws, |_| None::<u32>);
-        let demand = Demand {
+        let objective = Objective {
             wanted: vec![true; 5],
-            first: None,
+            required: None,
         };
-        assert_eq!(worst(&problem, &demand).map(|worst| worst.most), Some(4));
+        assert_eq!(
+            worst_draw(&problem, &objective).map(|worst| worst.max_taken),
+            Some(4)
+        );
     }
 }

@@ -39,8 +39,8 @@
 //! six partitions or twelve nodes). If not, the result is the bound, and [`Loss::is_exact`] reports
 //! that.
 
-use super::flow::{Demand, length};
-use super::search::worst;
+use super::flow::{Objective, count_u32};
+use super::search::worst_draw;
 
 pub use super::draw::{Choice, Draw, Victims};
 pub use super::problem::Problem;
@@ -58,7 +58,7 @@ impl Loss {
     /// Creates the loss of one joint draw.
     fn of(witness: Vec<u32>) -> Self {
         Self {
-            lost: length(witness.iter()),
+            lost: count_u32(witness.iter()),
             witness,
         }
     }
@@ -74,27 +74,27 @@ impl Problem {
     /// Returns the maximum number of healthy members that one joint draw may take.
     #[must_use]
     pub fn loss(&self, healthy: impl Fn(u32) -> bool) -> Loss {
-        if let Some(choice) = self.alone() {
+        if let Some(choice) = self.single_draw() {
             let healthy = |item: u32| healthy(self.items[item as usize]);
-            return Loss::of(self.named(&choice.taken(1, healthy)));
+            return Loss::of(self.ids_of(&choice.take_wanted(1, healthy)));
         }
         let wanted = self.items.iter().map(|id| healthy(*id)).collect();
         // Without a required item there is always a result.
-        worst(
+        worst_draw(
             self,
-            &Demand {
+            &Objective {
                 wanted,
-                first: None,
+                required: None,
             },
         )
         .map_or_else(
             || Loss {
-                lost: length(self.items.iter()),
+                lost: count_u32(self.items.iter()),
                 witness: Vec::new(),
             },
             |worst| Loss {
-                lost: worst.most,
-                witness: self.named(&worst.witness),
+                lost: worst.max_taken,
+                witness: self.ids_of(&worst.witness),
             },
         )
     }
@@ -103,34 +103,34 @@ impl Problem {
     /// draw that takes at least one of the `primaries`. Returns `None` if no draw can take a
     /// primary.
     #[must_use]
-    pub fn standbys_left(&self, writers: &[u32], standbys: &[u32]) -> Option<u32> {
+    pub fn standbys_left(&self, primaries: &[u32], standbys: &[u32]) -> Option<u32> {
         let lists_standby = |id: u32| standbys.binary_search(&id).is_ok();
         let is_standby: Vec<bool> = self.items.iter().map(|id| lists_standby(*id)).collect();
-        let lost_with = |writer: &u32| {
-            let writer = self.items.binary_search(writer).ok()?;
+        let lost_with = |primary: &u32| {
+            let primary = self.items.binary_search(primary).ok()?;
             let mut wanted = is_standby.clone();
-            let extra = u32::from(!wanted[writer]);
-            wanted[writer] = true;
-            let first = u32::try_from(writer).ok();
+            let extra = u32::from(!wanted[primary]);
+            wanted[primary] = true;
+            let required = u32::try_from(primary).ok();
             Some(
-                worst(self, &Demand { wanted, first })?
-                    .most
+                worst_draw(self, &Objective { wanted, required })?
+                    .max_taken
                     .saturating_sub(extra),
             )
         };
-        let lost = writers.iter().filter_map(lost_with).max()?;
-        Some(length(standbys.iter()).saturating_sub(lost))
+        let lost = primaries.iter().filter_map(lost_with).max()?;
+        Some(count_u32(standbys.iter()).saturating_sub(lost))
     }
 
     /// Returns the draw of pods if it is the only draw.
-    fn alone(&self) -> Option<&Choice> {
+    fn single_draw(&self) -> Option<&Choice> {
         match self.pods.as_slice() {
             [choice] if self.cuts.is_empty() && self.node_draws.is_empty() => Some(choice),
             _ => None,
         }
     }
 
-    fn named(&self, items: &[u32]) -> Vec<u32> {
+    fn ids_of(&self, items: &[u32]) -> Vec<u32> {
         let mut ids: Vec<u32> = items
             .iter()
             .map(|item| self.items[*item as usize])
@@ -143,20 +143,20 @@ impl Problem {
 /// Returns the maximum number of distinct pods, healthy or not, that one joint draw may hit.
 /// `pods_on` returns the pods on a node. Both sides of a partition count as hit.
 #[must_use]
-pub fn most_hit(draws: &[Draw], pods_on: impl Fn(u32) -> Vec<u32>) -> Loss {
+pub fn max_pods_hit(draws: &[Draw], pods_on: impl Fn(u32) -> Vec<u32>) -> Loss {
     if let [draw] = draws
         && let Victims::Pods(choice) = &draw.victims
     {
         // Most experiments are a single draw of pods, for which any candidates will do.
-        return Loss::of(choice.taken(draw.copies, |_| true));
+        return Loss::of(choice.take_wanted(draw.copies, |_| true));
     }
-    most_classes(draws, |pod| pod, pods_on)
+    max_classes_hit(draws, |pod| pod, pods_on)
 }
 
 /// Returns the maximum number of distinct classes (namespaces, zones, nodes) that one joint draw
 /// may hit. `class_of` returns the class of a pod, and `pods_on` the pods on a node.
 #[must_use]
-pub fn most_classes(
+pub fn max_classes_hit(
     draws: &[Draw],
     class_of: impl Fn(u32) -> u32,
     pods_on: impl Fn(u32) -> Vec<u32>,

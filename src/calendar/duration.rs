@@ -20,10 +20,10 @@ const UNITS: [(&str, u64); 8] = [
 ];
 
 /// Units used for formatting, in milliseconds, largest first.
-const WORDS: [(&str, u128); 4] = [("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1)];
+const FORMAT_UNITS: [(&str, u128); 4] = [("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1)];
 
 /// Magnitude of the most negative duration: 2^63 nanoseconds, about 292 years.
-const LIMIT: u64 = 1 << 63;
+const MAX_MAGNITUDE: u64 = 1 << 63;
 
 /// Error from parsing a duration.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
@@ -88,10 +88,10 @@ pub fn parse_go_duration(text: &str) -> Result<GoDuration, DurationError> {
     }
     let mut total = 0_u64;
     while !rest.is_empty() {
-        let (part, after) = part(text, rest)?;
+        let (part, after) = parse_component(text, rest)?;
         total = total
             .checked_add(part)
-            .filter(|&sum| sum <= LIMIT)
+            .filter(|&sum| sum <= MAX_MAGNITUDE)
             .ok_or_else(|| too_long(text))?;
         rest = after;
     }
@@ -118,30 +118,30 @@ pub fn parse_duration(text: &str) -> Result<Duration, DurationError> {
 /// so a nonzero duration never prints as zero.
 #[must_use]
 pub fn format_duration(duration: Duration) -> String {
-    let mut left = duration.as_nanos().div_ceil(1_000_000);
-    if left == 0 {
+    let mut remaining = duration.as_nanos().div_ceil(1_000_000);
+    if remaining == 0 {
         return "0s".to_owned();
     }
-    if left < 120_000 && left.is_multiple_of(1_000) && !left.is_multiple_of(60_000) {
-        return format!("{}s", left / 1_000);
+    if remaining < 120_000 && remaining.is_multiple_of(1_000) && !remaining.is_multiple_of(60_000) {
+        return format!("{}s", remaining / 1_000);
     }
     let part = |(unit, size)| {
-        let count = left / size;
-        left %= size;
+        let count = remaining / size;
+        remaining %= size;
         (count > 0).then(|| format!("{count}{unit}"))
     };
-    WORDS.into_iter().filter_map(part).collect()
+    FORMAT_UNITS.into_iter().filter_map(part).collect()
 }
 
 /// Parses one number and its unit from the start of `rest`. Returns nanoseconds and the remaining
 /// input.
-fn part<'t>(text: &str, rest: &'t str) -> Result<(u64, &'t str), DurationError> {
-    let (whole, after) = split_digits(rest);
+fn parse_component<'t>(text: &str, rest: &'t str) -> Result<(u64, &'t str), DurationError> {
+    let (integer, after) = split_digits(rest);
     let (fraction, after) = match after.strip_prefix('.') {
         Some(after) => split_digits(after),
         None => ("", after),
     };
-    if whole.is_empty() && fraction.is_empty() {
+    if integer.is_empty() && fraction.is_empty() {
         return Err(malformed(text, "missing number"));
     }
     let end = after
@@ -155,10 +155,10 @@ fn part<'t>(text: &str, rest: &'t str) -> Result<(u64, &'t str), DurationError> 
         .into_iter()
         .find(|(name, _)| *name == unit)
         .ok_or_else(|| malformed(text, "unknown unit"))?;
-    let nanoseconds = leading_integer(whole)
-        .and_then(|whole| whole.checked_mul(unit))
-        .and_then(|whole| whole.checked_add(part_of_unit(fraction, unit)))
-        .filter(|&sum| sum <= LIMIT)
+    let nanoseconds = leading_integer(integer)
+        .and_then(|integer| integer.checked_mul(unit))
+        .and_then(|integer| integer.checked_add(fraction_nanos(fraction, unit)))
+        .filter(|&sum| sum <= MAX_MAGNITUDE)
         .ok_or_else(|| too_long(text))?;
     Ok((nanoseconds, after))
 }
@@ -174,7 +174,7 @@ fn leading_integer(digits: &str) -> Option<u64> {
     digits.bytes().try_fold(0_u64, |sum, digit| {
         sum.checked_mul(10)?
             .checked_add(u64::from(digit - b'0'))
-            .filter(|&sum| sum <= LIMIT)
+            .filter(|&sum| sum <= MAX_MAGNITUDE)
     })
 }
 
@@ -186,15 +186,15 @@ fn leading_integer(digits: &str) -> Option<u64> {
     clippy::cast_sign_loss,
     reason = "Go computes this in floats; the result is below one unit"
 )]
-fn part_of_unit(digits: &str, unit: u64) -> u64 {
+fn fraction_nanos(digits: &str, unit: u64) -> u64 {
     let mut value = 0_u64;
     let mut scale = 1_f64;
     for digit in digits.bytes() {
-        let longer = value
+        let extended = value
             .checked_mul(10)
             .and_then(|ten| ten.checked_add(u64::from(digit - b'0')));
-        match longer {
-            Some(longer) if longer <= LIMIT => value = longer,
+        match extended {
+            Some(extended) if extended <= MAX_MAGNITUDE => value = extended,
             Some(_) | None => break,
         }
         scale *= 10.0;
@@ -210,10 +210,10 @@ fn signed(magnitude: u64, negative: bool) -> Option<i64> {
     }
 }
 
-fn malformed(text: &str, why: &'static str) -> DurationError {
+fn malformed(text: &str, reason: &'static str) -> DurationError {
     DurationError::Malformed {
         text: text.to_owned(),
-        why,
+        why: reason,
     }
 }
 
@@ -226,7 +226,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn go_durations_read_as_go_reads_them() {
+    fn parsing_matches_go() {
         let second = 1_000_000_000;
         for (text, nanoseconds) in [
             ("0", 0),
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn what_go_refuses_is_refused_and_quoted() {
+    fn invalid_duration_is_rejected_and_quoted() {
         for text in [
             "",
             "10",
@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn our_own_durations_never_run_backward() {
+    fn parse_duration_rejects_negative_values() {
         for (text, seconds) in [
             ("90s", 90),
             ("10m", 600),
@@ -328,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn durations_are_written_in_the_largest_units() {
+    fn formatting_uses_the_largest_units() {
         for (milliseconds, text) in [
             (0, "0s"),
             (90_000, "90s"),

@@ -58,24 +58,24 @@ const BOUNDS: [Bounds; 6] = [
 
 /// Error from parsing one comma-separated item of a field.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct BadItem {
+pub(super) struct InvalidItem {
     pub(super) item: String,
     pub(super) field: &'static str,
-    pub(super) why: &'static str,
+    pub(super) reason: &'static str,
     pub(super) accepted: String,
 }
 
 /// The set of values that one cron field matches.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Field {
+pub(super) struct CronField {
     /// Bit n is set if the field matches n.
     bits: u64,
     /// Whether the field is a `*` or `?` without a step, and so unrestricted.
     star: bool,
 }
 
-impl Field {
-    pub(super) fn has(self, value: i8) -> bool {
+impl CronField {
+    pub(super) fn contains(self, value: i8) -> bool {
         u32::try_from(value)
             .ok()
             .and_then(|value| self.bits.checked_shr(value))
@@ -113,16 +113,16 @@ impl Field {
             .min()
     }
 
-    fn read(text: &str, bounds: &Bounds) -> Result<Self, BadItem> {
+    fn parse(text: &str, bounds: &Bounds) -> Result<Self, InvalidItem> {
         let mut field = Self {
             bits: 0,
             star: false,
         };
         for item in text.split(',').filter(|item| !item.is_empty()) {
-            let Self { bits, star } = read_item(item, bounds).map_err(|why| BadItem {
+            let Self { bits, star } = parse_item(item, bounds).map_err(|reason| InvalidItem {
                 item: item.to_owned(),
                 field: bounds.name,
-                why,
+                reason,
                 accepted: bounds.accepted(),
             })?;
             field.bits |= bits;
@@ -144,23 +144,23 @@ impl Bounds {
         )
     }
 
-    fn value(&self, text: &str) -> Result<u64, &'static str> {
+    fn parse_value(&self, text: &str) -> Result<u64, &'static str> {
         let name = text.to_ascii_lowercase();
         match (self.min..)
             .zip(self.names)
-            .find(|(_, known)| **known == name)
+            .find(|(_, candidate)| **candidate == name)
         {
             Some((value, _)) => Ok(value),
-            None => number(text),
+            None => parse_number(text),
         }
     }
 }
 
 /// Parses one item: `*`, `a` or `a-b`, each with an optional `/n`. `a/n` runs from `a` to the
 /// maximum.
-fn read_item(item: &str, bounds: &Bounds) -> Result<Field, &'static str> {
+fn parse_item(item: &str, bounds: &Bounds) -> Result<CronField, &'static str> {
     let (range, step) = match item.split_once('/') {
-        Some((range, step)) => (range, Some(number(step)?)),
+        Some((range, step)) => (range, Some(parse_number(step)?)),
         None => (item, None),
     };
     let (low, high) = match range.split_once('-') {
@@ -171,9 +171,9 @@ fn read_item(item: &str, bounds: &Bounds) -> Result<Field, &'static str> {
     let star = low == "*" || low == "?";
     let (start, end) = match high {
         _ if star => (bounds.min, bounds.max),
-        Some(high) => (bounds.value(low)?, bounds.value(high)?),
-        None if step.is_some() => (bounds.value(low)?, bounds.max),
-        None => bounds.value(low).map(|value| (value, value))?,
+        Some(high) => (bounds.parse_value(low)?, bounds.parse_value(high)?),
+        None if step.is_some() => (bounds.parse_value(low)?, bounds.max),
+        None => bounds.parse_value(low).map(|value| (value, value))?,
     };
     let step = step.unwrap_or(1);
     if start < bounds.min || end > bounds.max {
@@ -189,62 +189,64 @@ fn read_item(item: &str, bounds: &Bounds) -> Result<Field, &'static str> {
     let bits = (start..=end)
         .step_by(step_by)
         .fold(0, |bits, value| bits | 1 << value);
-    Ok(Field {
+    Ok(CronField {
         bits,
         star: star && step == 1,
     })
 }
 
 /// Parses a non-negative number as Go's `Atoi` does.
-fn number(text: &str) -> Result<u64, &'static str> {
+fn parse_number(text: &str) -> Result<u64, &'static str> {
     let number: i64 = text.parse().map_err(|_| "is not a number")?;
     u64::try_from(number).map_err(|_| "is negative")
 }
 
 /// The six fields of a cron expression, which match civil times.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Fields {
-    pub(super) second: Field,
-    pub(super) minute: Field,
-    pub(super) hour: Field,
-    pub(super) day: Field,
-    pub(super) month: Field,
-    pub(super) weekday: Field,
+pub(super) struct CronExpression {
+    pub(super) second: CronField,
+    pub(super) minute: CronField,
+    pub(super) hour: CronField,
+    pub(super) day: CronField,
+    pub(super) month: CronField,
+    pub(super) weekday: CronField,
     /// Whether the hour uses a wildcard or a step, so that it is periodic instead of a fixed time
     /// of day.
-    pub(super) hour_is_free: bool,
+    pub(super) hour_is_periodic: bool,
 }
 
-impl Fields {
+impl CronExpression {
     /// Parses six fields, seconds first.
-    pub(super) fn read(texts: [&str; 6]) -> Result<Self, BadItem> {
+    pub(super) fn parse(texts: [&str; 6]) -> Result<Self, InvalidItem> {
         let [second, minute, hour, day, month, weekday] = &BOUNDS;
         let [seconds, minutes, hours, days, months, weekdays] = texts;
         Ok(Self {
-            second: Field::read(seconds, second)?,
-            minute: Field::read(minutes, minute)?,
-            hour: Field::read(hours, hour)?,
-            day: Field::read(days, day)?,
-            month: Field::read(months, month)?,
-            weekday: Field::read(weekdays, weekday)?,
-            hour_is_free: hours.contains(['*', '?', '/']),
+            second: CronField::parse(seconds, second)?,
+            minute: CronField::parse(minutes, minute)?,
+            hour: CronField::parse(hours, hour)?,
+            day: CronField::parse(days, day)?,
+            month: CronField::parse(months, month)?,
+            weekday: CronField::parse(weekdays, weekday)?,
+            hour_is_periodic: hours.contains(['*', '?', '/']),
         })
     }
 
     /// Whether the date matches. If one day field is a star, the other alone decides. If both are
     /// restricted, a match of either is enough.
-    pub(super) fn has_date(&self, date: Date) -> bool {
-        let day = self.day.has(date.day());
-        let weekday = self.weekday.has(date.weekday().to_sunday_zero_offset());
+    pub(super) fn matches_date(&self, date: Date) -> bool {
+        let day = self.day.contains(date.day());
+        let weekday = self
+            .weekday
+            .contains(date.weekday().to_sunday_zero_offset());
         let both = self.day.star || self.weekday.star;
-        self.month.has(date.month()) && if both { day && weekday } else { day || weekday }
+        self.month.contains(date.month()) && if both { day && weekday } else { day || weekday }
     }
 
     /// Whether any date and time can match. A list may be empty, and a day may not exist in the
     /// given months.
     pub(super) fn is_possible(&self) -> bool {
         let times = [self.second, self.minute, self.hour, self.month];
-        if times.into_iter().any(Field::is_empty) {
+        if times.into_iter().any(CronField::is_empty) {
             return false;
         }
         let weekday = !self.weekday.is_empty();
@@ -258,14 +260,14 @@ impl Fields {
 
     fn has_calendar_day(&self) -> bool {
         // A leap year contains every possible date.
-        const LEAP: i16 = 2028;
+        const LEAP_YEAR: i16 = 2028;
         self.month
             .values()
             .zip(std::iter::repeat(self.day.first()))
             .any(|(month, first)| {
                 let date = i8::try_from(month)
                     .and_then(|month| i8::try_from(first).map(|day| (month, day)));
-                date.is_ok_and(|(month, day)| Date::new(LEAP, month, day).is_ok())
+                date.is_ok_and(|(month, day)| Date::new(LEAP_YEAR, month, day).is_ok())
             })
     }
 }

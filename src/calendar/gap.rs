@@ -5,13 +5,13 @@ use std::time::Duration;
 use jiff::civil::Date;
 use jiff::{SignedDuration, Timestamp};
 
-use super::field::Fields;
-use super::tick::{Clock, Schedule, Ticks};
+use super::field::CronExpression;
+use super::tick::{Schedule, Ticks, ZonedCron};
 
-const DAY: i64 = 86_400;
+const SECONDS_PER_DAY: i64 = 86_400;
 
 /// Number of days searched.
-const YEAR: i64 = 366;
+const DAYS_PER_YEAR: i64 = 366;
 
 impl Schedule {
     /// Returns the shortest gap between two ticks within a year. If ticks are further apart than
@@ -23,11 +23,11 @@ impl Schedule {
     #[must_use]
     pub fn shortest_gap(&self, from: Timestamp) -> Option<Duration> {
         let seconds = match &self.ticks {
-            Ticks::Beat { seconds, .. } => *seconds,
-            Ticks::Clock(clock) => {
+            Ticks::Interval { seconds, .. } => *seconds,
+            Ticks::Cron(clock) => {
                 let first = self.next_after(from)?;
-                let far = || Some(seconds_between(first, self.next_after(first)?));
-                clock.gaps(from).into_iter().min().or_else(far)?
+                let next_gap = || Some(seconds_between(first, self.next_after(first)?));
+                clock.gaps(from).into_iter().min().or_else(next_gap)?
             }
         };
         u64::try_from(seconds).ok().map(Duration::from_secs)
@@ -38,23 +38,23 @@ impl Schedule {
     #[must_use]
     pub fn period(&self, from: Timestamp) -> SignedDuration {
         let days = match &self.ticks {
-            Ticks::Beat { .. } => YEAR,
-            Ticks::Clock(clock) => clock.period(from),
+            Ticks::Interval { .. } => DAYS_PER_YEAR,
+            Ticks::Cron(clock) => clock.period(from),
         };
         SignedDuration::from_hours(24 * days)
     }
 }
 
-impl Clock {
+impl ZonedCron {
     /// Returns the period after which the ticks repeat, in days.
     fn period(&self, from: Timestamp) -> i64 {
         let fields = &self.fields;
-        let is_steady = self.zone.following(from).next().is_none();
+        let has_fixed_offset = self.zone.following(from).next().is_none();
         let any_date = fields.day.is_star() && fields.month.is_star();
-        match (is_steady && any_date, fields.weekday.is_star()) {
+        match (has_fixed_offset && any_date, fields.weekday.is_star()) {
             (true, true) => 1,
             (true, false) => 7,
-            (false, _) => YEAR,
+            (false, _) => DAYS_PER_YEAR,
         }
     }
 
@@ -64,18 +64,18 @@ impl Clock {
         let today = self.zone.to_offset(from).to_datetime(from).date();
         let mut gaps = self.fields.gaps(today);
         let year = from
-            .saturating_add(SignedDuration::from_hours(24 * YEAR))
+            .saturating_add(SignedDuration::from_hours(24 * DAYS_PER_YEAR))
             .unwrap_or(from);
         let changes = self.zone.following(from).map(|change| change.timestamp());
         for change in changes.take_while(|change| *change <= year) {
-            gaps.extend(self.gaps_over(change));
+            gaps.extend(self.gaps_across(change));
         }
         gaps
     }
 
     /// Returns the two gaps that follow the last tick before a clock change. Both are computed from
     /// the fields and also with the robfig/cron search, which may skip or add a tick at a change.
-    fn gaps_over(&self, change: Timestamp) -> impl Iterator<Item = i64> {
+    fn gaps_across(&self, change: Timestamp) -> impl Iterator<Item = i64> {
         let before = change.checked_sub(SignedDuration::from_secs(1)).ok();
         let last = before.and_then(|before| self.previous(before));
         [Self::next, Self::next_after]
@@ -90,27 +90,32 @@ impl Clock {
     }
 }
 
-impl Fields {
+impl CronExpression {
     fn gaps(&self, today: Date) -> Vec<i64> {
-        let seam = self.second.first() - self.second.last();
-        let minute_seam = (self.minute.first() - self.minute.last()) * 60 + seam;
-        let hour_seam = (self.hour.first() - self.hour.last()) * 3_600 + minute_seam;
+        let second_wrap = self.second.first() - self.second.last();
+        let minute_wrap = (self.minute.first() - self.minute.last()) * 60 + second_wrap;
+        let hour_wrap = (self.hour.first() - self.hour.last()) * 3_600 + minute_wrap;
         let second = self.second.shortest_step();
-        let minute = self.minute.shortest_step().map(|step| step * 60 + seam);
+        let minute = self
+            .minute
+            .shortest_step()
+            .map(|step| step * 60 + second_wrap);
         let hour = self
             .hour
             .shortest_step()
-            .map(|step| step * 3_600 + minute_seam);
-        let day = self.shortest_days(today).map(|step| step * DAY + hour_seam);
+            .map(|step| step * 3_600 + minute_wrap);
+        let day = self
+            .shortest_gap_in_days(today)
+            .map(|step| step * SECONDS_PER_DAY + hour_wrap);
         [second, minute, hour, day].into_iter().flatten().collect()
     }
 
     /// Returns the smallest number of days between two matching dates within a year.
-    fn shortest_days(&self, today: Date) -> Option<i64> {
+    fn shortest_gap_in_days(&self, today: Date) -> Option<i64> {
         let mut last = None;
         let mut shortest = None;
-        for (count, date) in (0..YEAR).zip(today.series(jiff::Span::new().days(1))) {
-            if self.has_date(date) {
+        for (count, date) in (0..DAYS_PER_YEAR).zip(today.series(jiff::Span::new().days(1))) {
+            if self.matches_date(date) {
                 let step = last.replace(count).map(|last| count - last);
                 shortest = [shortest, step].into_iter().flatten().min();
             }

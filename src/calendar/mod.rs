@@ -10,7 +10,7 @@ mod field;
 mod gap;
 mod notation;
 mod span;
-mod walk;
+mod robfig;
 
 pub mod tick;
 
@@ -21,5 +21,8 @@ pub mod window;
 pub use duration::{DurationError, GoDuration, format_duration, parse_duration, parse_go_duration};
 pub use notation::{Dialect, ScheduleError};
 pub use tick::Schedule;
-pub use window::{Blackout, Closed, Closing, Closure, Opening, Period, WindowError, Windows};
+pub use window::{
+    AllowedHours, Blackout, BlackoutPeriod, ClosedPeriod, ClosedReason, WindowClosing, WindowError,
+    Windows,
+};
 pub use zone::{UnknownZone, zone};

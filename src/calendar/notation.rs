@@ -4,7 +4,7 @@ use jiff::tz::TimeZone;
 use thiserror::Error;
 
 use super::duration::{DurationError, parse_go_duration};
-use super::field::{BadItem, Fields};
+use super::field::{CronExpression, InvalidItem};
 use super::zone::{UnknownZone, zone};
 
 /// Variant of cron syntax that a schedule uses.
@@ -78,9 +78,9 @@ pub enum ScheduleError {
 }
 
 /// A parsed schedule, without its time zone.
-pub(super) enum Rhythm {
-    Beat { seconds: i64 },
-    Fields(Box<Fields>),
+pub(super) enum ParsedSchedule {
+    Interval { seconds: i64 },
+    Fields(Box<CronExpression>),
 }
 
 /// Descriptors and their equivalent six fields.
@@ -95,18 +95,18 @@ const DESCRIPTORS: [(&str, [&str; 6]); 7] = [
 ];
 
 /// Parses a schedule and returns it with its time zone.
-pub(super) fn read(
+pub(super) fn parse(
     text: &str,
     dialect: Dialect,
     default_zone: &TimeZone,
-) -> Result<(Rhythm, TimeZone), ScheduleError> {
-    let (body, zone) = match prefix(text)? {
+) -> Result<(ParsedSchedule, TimeZone), ScheduleError> {
+    let (body, zone) = match split_zone_prefix(text)? {
         Some(_) if dialect == Dialect::Ours => {
             return Err(ScheduleError::Prefixed(text.to_owned()));
         }
         Some((name, body)) => (
             body,
-            zone_of(name, default_zone).map_err(|source| ScheduleError::Zone {
+            resolve_zone(name, default_zone).map_err(|source| ScheduleError::Zone {
                 text: text.to_owned(),
                 source,
             })?,
@@ -114,16 +114,16 @@ pub(super) fn read(
         None if dialect == Dialect::Ours => (text.trim(), default_zone.clone()),
         None => (text, default_zone.clone()),
     };
-    let rhythm = if body.starts_with('@') {
-        descriptor(body)
+    let parsed = if body.starts_with('@') {
+        parse_descriptor(body)
     } else {
-        expression(body, dialect)
+        parse_expression(body, dialect)
     };
-    Ok((rhythm?, zone))
+    Ok((parsed?, zone))
 }
 
 /// Splits off a time zone prefix. Returns the zone name and the rest of the input.
-fn prefix(text: &str) -> Result<Option<(&str, &str)>, ScheduleError> {
+fn split_zone_prefix(text: &str) -> Result<Option<(&str, &str)>, ScheduleError> {
     let Some(rest) = text
         .strip_prefix("TZ=")
         .or_else(|| text.strip_prefix("CRON_TZ="))
@@ -138,7 +138,7 @@ fn prefix(text: &str) -> Result<Option<(&str, &str)>, ScheduleError> {
 }
 
 /// Looks up a time zone, including the special names that Go accepts in addition to IANA names.
-fn zone_of(name: &str, default_zone: &TimeZone) -> Result<TimeZone, UnknownZone> {
+fn resolve_zone(name: &str, default_zone: &TimeZone) -> Result<TimeZone, UnknownZone> {
     match name {
         "" => Ok(TimeZone::UTC),
         "Local" => Ok(default_zone.clone()),
@@ -146,26 +146,26 @@ fn zone_of(name: &str, default_zone: &TimeZone) -> Result<TimeZone, UnknownZone>
     }
 }
 
-fn descriptor(text: &str) -> Result<Rhythm, ScheduleError> {
+fn parse_descriptor(text: &str) -> Result<ParsedSchedule, ScheduleError> {
     if let Some(duration) = text.strip_prefix("@every ") {
-        let every = |source| ScheduleError::Every {
+        let to_error = |source| ScheduleError::Every {
             text: text.to_owned(),
             source,
         };
-        let duration = parse_go_duration(duration).map_err(every)?.nanoseconds();
+        let duration = parse_go_duration(duration).map_err(to_error)?.nanoseconds();
         // The interval is truncated to whole seconds, with a minimum of one.
-        return Ok(Rhythm::Beat {
+        return Ok(ParsedSchedule::Interval {
             seconds: (duration / 1_000_000_000).max(1),
         });
     }
-    let known = DESCRIPTORS.into_iter().find(|(name, _)| *name == text);
-    let (_, fields) = known.ok_or_else(|| ScheduleError::Descriptor(text.to_owned()))?;
-    fields_of(text, fields)
+    let entry = DESCRIPTORS.into_iter().find(|(name, _)| *name == text);
+    let (_, fields) = entry.ok_or_else(|| ScheduleError::Descriptor(text.to_owned()))?;
+    parse_fields(text, fields)
 }
 
-fn expression(text: &str, dialect: Dialect) -> Result<Rhythm, ScheduleError> {
-    let words: Vec<&str> = text.split_whitespace().collect();
-    let fields = match (dialect, words.as_slice()) {
+fn parse_expression(text: &str, dialect: Dialect) -> Result<ParsedSchedule, ScheduleError> {
+    let tokens: Vec<&str> = text.split_whitespace().collect();
+    let fields = match (dialect, tokens.as_slice()) {
         (Dialect::Seconds, &[second, minute, hour, day, month]) => {
             [second, minute, hour, day, month, "*"]
         }
@@ -173,24 +173,24 @@ fn expression(text: &str, dialect: Dialect) -> Result<Rhythm, ScheduleError> {
         (Dialect::Seconds | Dialect::ChaosMesh, &[second, minute, hour, day, month, weekday]) => {
             [second, minute, hour, day, month, weekday]
         }
-        (_, words) => {
+        (_, tokens) => {
             return Err(ScheduleError::FieldCount {
                 text: text.to_owned(),
-                found: words.len(),
-                accepted: dialect.fields(),
+                found: tokens.len(),
+                accepted: dialect.accepted_fields(),
             });
         }
     };
-    fields_of(text, fields)
+    parse_fields(text, fields)
 }
 
-fn fields_of(text: &str, fields: [&str; 6]) -> Result<Rhythm, ScheduleError> {
-    match Fields::read(fields) {
-        Ok(fields) => Ok(Rhythm::Fields(Box::new(fields))),
-        Err(BadItem {
+fn parse_fields(text: &str, fields: [&str; 6]) -> Result<ParsedSchedule, ScheduleError> {
+    match CronExpression::parse(fields) {
+        Ok(fields) => Ok(ParsedSchedule::Fields(Box::new(fields))),
+        Err(InvalidItem {
             item,
             field,
-            why,
+            reason: why,
             accepted,
         }) => Err(ScheduleError::Field {
             text: text.to_owned(),
@@ -203,7 +203,7 @@ fn fields_of(text: &str, fields: [&str; 6]) -> Result<Rhythm, ScheduleError> {
 }
 
 impl Dialect {
-    fn fields(self) -> &'static str {
+    fn accepted_fields(self) -> &'static str {
         match self {
             Self::Standard | Self::Ours => "five (minute, hour, day of month, month, day of week)",
             Self::Seconds => "five or six (second, minute, hour, day of month, month, day of week)",

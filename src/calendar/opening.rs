@@ -4,14 +4,14 @@ use jiff::civil::{Date, DateTime, Time, Weekday};
 use jiff::tz::{AmbiguousOffset, TimeZone};
 use jiff::{Timestamp, ToSpan};
 
-use super::span::Span;
+use super::span::OffsetSpan;
 use super::window::WindowError;
 
-const DAY: i64 = 24 * 60;
+const MINUTES_PER_DAY: i64 = 24 * 60;
 
 /// A range of hours on some days of the week. The range may extend into the next day.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Opening {
+pub struct AllowedHours {
     /// Days on which the range starts. Empty means every day.
     days: Vec<Weekday>,
     /// Start, in minutes since midnight of the starting day.
@@ -19,7 +19,7 @@ pub struct Opening {
     to: i64,
 }
 
-impl Opening {
+impl AllowedHours {
     /// Parses a range of `HH:MM` times. `24:00` is the end of the day. If `to` is not after `from`,
     /// the range ends on the next day. An empty `days` means every day.
     ///
@@ -27,17 +27,17 @@ impl Opening {
     ///
     /// Fails if `from` or `to` is not a time of day.
     pub fn new(days: &[Weekday], from: &str, to: &str) -> Result<Self, WindowError> {
-        let begin = minutes(from).ok_or_else(|| WindowError::From(from.to_owned()))?;
+        let start = parse_minutes(from).ok_or_else(|| WindowError::From(from.to_owned()))?;
         let end = if to == "24:00" {
-            Some(DAY)
+            Some(MINUTES_PER_DAY)
         } else {
-            minutes(to)
+            parse_minutes(to)
         };
         let end = end.ok_or_else(|| WindowError::To(to.to_owned()))?;
-        let next_day = if end <= begin { DAY } else { 0 };
+        let next_day = if end <= start { MINUTES_PER_DAY } else { 0 };
         Ok(Self {
             days: days.to_vec(),
-            from: begin,
+            from: start,
             to: end + next_day,
         })
     }
@@ -46,17 +46,17 @@ impl Opening {
     ///
     /// If the clock is set back, each ambiguous bound is resolved so that the range is shorter. A
     /// range within the repeated hour may be empty on that day.
-    pub(super) fn on(&self, date: Date, zone: &TimeZone) -> Option<(Timestamp, Timestamp)> {
+    pub(super) fn range_on(&self, date: Date, zone: &TimeZone) -> Option<(Timestamp, Timestamp)> {
         if !self.days.is_empty() && !self.days.contains(&date.weekday()) {
             return None;
         }
-        let (_, from) = readings(after_midnight(date, self.from)?, zone)?;
-        let (to, _) = readings(after_midnight(date, self.to)?, zone)?;
+        let (_, from) = occurrences(after_midnight(date, self.from)?, zone)?;
+        let (to, _) = occurrences(after_midnight(date, self.to)?, zone)?;
         (from < to).then_some((from, to))
     }
 }
 
-fn minutes(text: &str) -> Option<i64> {
+fn parse_minutes(text: &str) -> Option<i64> {
     let (hours, minutes) = text.split_once(':')?;
     let two_digits = |text: &str| text.len() == 2 && text.bytes().all(|byte| byte.is_ascii_digit());
     if !two_digits(hours) || !two_digits(minutes) {
@@ -73,19 +73,19 @@ fn after_midnight(date: Date, minutes: i64) -> Option<DateTime> {
 
 /// Returns the first and last occurrence of a wall time. A time that a clock change skips resolves
 /// to the time of the change.
-fn readings(wall: DateTime, zone: &TimeZone) -> Option<(Timestamp, Timestamp)> {
+fn occurrences(wall: DateTime, zone: &TimeZone) -> Option<(Timestamp, Timestamp)> {
     match zone.to_ambiguous_timestamp(wall).offset() {
         AmbiguousOffset::Unambiguous { offset } => {
-            let instant = offset.to_timestamp(wall).ok()?;
-            Some((instant, instant))
+            let timestamp = offset.to_timestamp(wall).ok()?;
+            Some((timestamp, timestamp))
         }
         AmbiguousOffset::Fold { before, after } => Some((
             before.to_timestamp(wall).ok()?,
             after.to_timestamp(wall).ok()?,
         )),
         AmbiguousOffset::Gap { before, .. } => {
-            let leap = Span::at(zone, before.to_timestamp(wall).ok()?).start;
-            Some((leap, leap))
+            let transition = OffsetSpan::at(zone, before.to_timestamp(wall).ok()?).start;
+            Some((transition, transition))
         }
     }
 }

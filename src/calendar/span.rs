@@ -7,70 +7,70 @@ use jiff::{SignedDuration, Timestamp};
 
 /// An interval with a constant UTC offset.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Span {
+pub(super) struct OffsetSpan {
     /// Time of the clock change that starts the interval.
     pub(super) start: Timestamp,
     /// Time of the clock change that ends the interval, if any.
     pub(super) end: Option<Timestamp>,
     offset: Offset,
     /// Offset before `start`.
-    before: Offset,
+    previous_offset: Offset,
 }
 
-impl Span {
+impl OffsetSpan {
     /// Returns the interval that contains `timestamp`.
-    pub(super) fn at(zone: &TimeZone, instant: Timestamp) -> Self {
-        let after = instant
+    pub(super) fn at(zone: &TimeZone, timestamp: Timestamp) -> Self {
+        let after = timestamp
             .saturating_add(SignedDuration::from_nanos(1))
-            .unwrap_or(instant);
+            .unwrap_or(timestamp);
         let change = zone.preceding(after).next();
         let start = change.map_or(Timestamp::MIN, |change| change.timestamp());
-        let offset = zone.to_offset(instant);
+        let offset = zone.to_offset(timestamp);
         let earlier = start.checked_sub(SignedDuration::from_secs(1));
         Self {
             start,
             end: zone
-                .following(instant)
+                .following(timestamp)
                 .next()
                 .map(|change| change.timestamp()),
             offset,
-            before: earlier.map_or(offset, |earlier| zone.to_offset(earlier)),
+            previous_offset: earlier.map_or(offset, |earlier| zone.to_offset(earlier)),
         }
     }
 
-    pub(super) fn wall(&self, instant: Timestamp) -> DateTime {
-        self.offset.to_datetime(instant)
+    pub(super) fn to_wall_time(&self, timestamp: Timestamp) -> DateTime {
+        self.offset.to_datetime(timestamp)
     }
 
-    pub(super) fn instant(&self, wall: DateTime) -> Option<Timestamp> {
+    pub(super) fn to_timestamp(&self, wall: DateTime) -> Option<Timestamp> {
         self.offset.to_timestamp(wall).ok()
     }
 
     /// Returns the range of wall times that the change at `start` skipped.
     pub(super) fn skipped(&self) -> Option<(DateTime, DateTime)> {
-        let (from, until) = self.hands();
+        let (from, until) = self.wall_times_at_start();
         (from < until).then_some((from, until))
     }
 
     /// Returns the range of wall times that the change at `start` repeats.
     pub(super) fn repeated(&self) -> Option<(DateTime, DateTime)> {
-        let (from, until) = self.hands();
+        let (from, until) = self.wall_times_at_start();
         (until < from).then_some((until, from))
     }
 
     /// Returns the wall time at `start` under the old and the new offset.
-    fn hands(&self) -> (DateTime, DateTime) {
+    fn wall_times_at_start(&self) -> (DateTime, DateTime) {
         (
-            self.before.to_datetime(self.start),
+            self.previous_offset.to_datetime(self.start),
             self.offset.to_datetime(self.start),
         )
     }
 }
 
 /// Returns the seconds since the epoch, rounded down.
-pub(super) fn whole_second(instant: Timestamp) -> i64 {
-    let second = instant.as_second();
-    if instant.subsec_nanosecond() < 0 {
+pub(super) fn floor_second(timestamp: Timestamp) -> i64 {
+    let second = timestamp.as_second();
+    if timestamp.subsec_nanosecond() < 0 {
         second.saturating_sub(1)
     } else {
         second

@@ -15,18 +15,18 @@ use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 
-use super::field::{Field, Fields};
-use super::notation::{self, Rhythm};
-use super::span::{Span, whole_second};
-use super::walk;
+use super::field::{CronExpression, CronField};
+use super::notation::{self, ParsedSchedule};
+use super::robfig;
+use super::span::{OffsetSpan, floor_second};
 
 pub use super::notation::{Dialect, ScheduleError};
 
 /// Search horizon of five years. A tick beyond it counts as never.
-const FAR: SignedDuration = SignedDuration::from_hours(24 * (365 * 5 + 2));
+const SEARCH_HORIZON: SignedDuration = SignedDuration::from_hours(24 * (365 * 5 + 2));
 
 /// Upper bound on the size of a clock change.
-const MARGIN: SignedDuration = SignedDuration::from_hours(26);
+const MAX_CLOCK_CHANGE: SignedDuration = SignedDuration::from_hours(26);
 
 /// A cron expression with its time zone, or a fixed interval.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,23 +37,23 @@ pub struct Schedule {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Ticks {
-    Beat {
+    Interval {
         seconds: i64,
         anchor: Option<Timestamp>,
     },
-    Clock(Box<Clock>),
+    Cron(Box<ZonedCron>),
 }
 
 /// Six cron fields, evaluated in one time zone.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Clock {
-    pub(super) fields: Fields,
+pub(super) struct ZonedCron {
+    pub(super) fields: CronExpression,
     pub(super) zone: TimeZone,
     /// Whether a fixed time fires exactly once across a clock change. Other tools skip or repeat
     /// it.
-    ours: bool,
+    fires_once: bool,
     /// The fields compiled for `croner`, or `None` if no date and time matches them.
-    search: Option<Cron>,
+    matcher: Option<Cron>,
 }
 
 impl Schedule {
@@ -68,20 +68,23 @@ impl Schedule {
         dialect: Dialect,
         default_zone: &TimeZone,
     ) -> Result<Self, ScheduleError> {
-        let (rhythm, zone) = notation::read(text, dialect, default_zone)?;
-        let ticks = match rhythm {
-            Rhythm::Beat { seconds } => Ticks::Beat {
+        let (parsed, zone) = notation::parse(text, dialect, default_zone)?;
+        let ticks = match parsed {
+            ParsedSchedule::Interval { seconds } => Ticks::Interval {
                 seconds,
                 anchor: None,
             },
-            Rhythm::Fields(fields) => {
-                let search = fields.is_possible().then(|| search(&fields)).flatten();
-                let ours = dialect == Dialect::Ours;
-                Ticks::Clock(Box::new(Clock {
+            ParsedSchedule::Fields(fields) => {
+                let matcher = fields
+                    .is_possible()
+                    .then(|| compile_matcher(&fields))
+                    .flatten();
+                let fires_once = dialect == Dialect::Ours;
+                Ticks::Cron(Box::new(ZonedCron {
                     fields: *fields,
                     zone,
-                    ours,
-                    search,
+                    fires_once,
+                    matcher,
                 }))
             }
         };
@@ -95,7 +98,7 @@ impl Schedule {
     /// the interval is counted from the timestamp of each query.
     #[must_use]
     pub fn anchored(mut self, at: Timestamp) -> Self {
-        if let Ticks::Beat { anchor, .. } = &mut self.ticks {
+        if let Ticks::Interval { anchor, .. } = &mut self.ticks {
             *anchor = Some(at);
         }
         self
@@ -103,141 +106,150 @@ impl Schedule {
 
     /// Whether this is an `@every` schedule and not a cron expression.
     #[must_use]
-    pub fn is_beat(&self) -> bool {
-        matches!(self.ticks, Ticks::Beat { .. })
+    pub fn is_interval(&self) -> bool {
+        matches!(self.ticks, Ticks::Interval { .. })
     }
 
     /// Whether this is an `@every` schedule without an anchor, whose start is unknown.
     #[must_use]
-    pub fn is_adrift(&self) -> bool {
-        matches!(self.ticks, Ticks::Beat { anchor: None, .. })
+    pub fn is_unanchored(&self) -> bool {
+        matches!(self.ticks, Ticks::Interval { anchor: None, .. })
     }
 
     /// Whether any date and time matches. For example, February 30 never does.
     #[must_use]
     pub fn is_possible(&self) -> bool {
         match &self.ticks {
-            Ticks::Beat { .. } => true,
-            Ticks::Clock(clock) => clock.search.is_some(),
+            Ticks::Interval { .. } => true,
+            Ticks::Cron(clock) => clock.matcher.is_some(),
         }
     }
 
     /// Returns the first tick after `timestamp`, or `None` if there is none within five years.
     #[must_use]
-    pub fn next_after(&self, instant: Timestamp) -> Option<Timestamp> {
+    pub fn next_after(&self, timestamp: Timestamp) -> Option<Timestamp> {
         match &self.ticks {
-            Ticks::Beat { seconds, anchor } => next_beat(*seconds, *anchor, instant),
-            Ticks::Clock(clock) => clock.next_after(instant),
+            Ticks::Interval { seconds, anchor } => next_interval_tick(*seconds, *anchor, timestamp),
+            Ticks::Cron(clock) => clock.next_after(timestamp),
         }
     }
 
     /// Returns the last tick at or before `timestamp`, or `None` if there is none within five
     /// years. An unanchored `@every` schedule has no previous tick.
     #[must_use]
-    pub fn previous_before_or_at(&self, instant: Timestamp) -> Option<Timestamp> {
+    pub fn previous_before_or_at(&self, timestamp: Timestamp) -> Option<Timestamp> {
         match &self.ticks {
-            Ticks::Beat { seconds, anchor } => last_beat(*seconds, (*anchor)?, instant),
-            Ticks::Clock(clock) => clock.previous(instant),
+            Ticks::Interval { seconds, anchor } => {
+                last_interval_tick(*seconds, (*anchor)?, timestamp)
+            }
+            Ticks::Cron(clock) => clock.previous(timestamp),
         }
     }
 }
 
-fn next_beat(seconds: i64, anchor: Option<Timestamp>, instant: Timestamp) -> Option<Timestamp> {
-    let now = whole_second(instant);
-    let start = anchor.map_or(now, whole_second);
-    let beats = now
+fn next_interval_tick(
+    seconds: i64,
+    anchor: Option<Timestamp>,
+    timestamp: Timestamp,
+) -> Option<Timestamp> {
+    let now = floor_second(timestamp);
+    let start = anchor.map_or(now, floor_second);
+    let periods = now
         .checked_sub(start)?
         .div_euclid(seconds)
         .max(0)
         .checked_add(1)?;
-    Timestamp::from_second(start.checked_add(beats.checked_mul(seconds)?)?).ok()
+    Timestamp::from_second(start.checked_add(periods.checked_mul(seconds)?)?).ok()
 }
 
-fn last_beat(seconds: i64, anchor: Timestamp, instant: Timestamp) -> Option<Timestamp> {
-    let start = whole_second(anchor);
-    let beats = whole_second(instant)
+fn last_interval_tick(seconds: i64, anchor: Timestamp, timestamp: Timestamp) -> Option<Timestamp> {
+    let start = floor_second(anchor);
+    let periods = floor_second(timestamp)
         .checked_sub(start)?
         .div_euclid(seconds);
-    let last = start.checked_add(beats.checked_mul(seconds)?)?;
-    if beats < 1 {
+    let last = start.checked_add(periods.checked_mul(seconds)?)?;
+    if periods < 1 {
         None
     } else {
         Timestamp::from_second(last).ok()
     }
 }
 
-impl Clock {
-    pub(super) fn next_after(&self, instant: Timestamp) -> Option<Timestamp> {
-        if self.ours {
-            self.next(instant)
+impl ZonedCron {
+    pub(super) fn next_after(&self, timestamp: Timestamp) -> Option<Timestamp> {
+        if self.fires_once {
+            self.next(timestamp)
         } else {
-            walk::next(&self.fields, &self.zone, instant)
+            robfig::next(&self.fields, &self.zone, timestamp)
         }
     }
 
     /// Returns the first tick after `timestamp`, computed from the fields alone.
-    pub(super) fn next(&self, instant: Timestamp) -> Option<Timestamp> {
-        let limit = instant.checked_add(FAR).ok()?;
-        let mut from = Timestamp::from_second(whole_second(instant).checked_add(1)?).ok()?;
+    pub(super) fn next(&self, timestamp: Timestamp) -> Option<Timestamp> {
+        let limit = timestamp.checked_add(SEARCH_HORIZON).ok()?;
+        let mut from = Timestamp::from_second(floor_second(timestamp).checked_add(1)?).ok()?;
         while from <= limit {
-            let span = Span::at(&self.zone, from);
-            if from == span.start && self.makes_up(&span) {
+            let span = OffsetSpan::at(&self.zone, from);
+            if from == span.start && self.has_skipped_tick(&span) {
                 return Some(from);
             }
-            let earliest = span.wall(from).max(self.floor(&span));
-            let tick = span.instant(self.find_next(earliest)?)?;
+            let earliest = span.to_wall_time(from).max(self.earliest_wall_time(&span));
+            let tick = span.to_timestamp(self.find_next(earliest)?)?;
             let Some(end) = span.end.filter(|end| *end <= tick) else {
                 return Some(tick).filter(|tick| *tick <= limit);
             };
-            from = end.max(tick.checked_sub(MARGIN).ok()?);
+            from = end.max(tick.checked_sub(MAX_CLOCK_CHANGE).ok()?);
         }
         None
     }
 
     /// Returns the last tick at or before `timestamp`, computed from the fields alone.
-    pub(super) fn previous(&self, instant: Timestamp) -> Option<Timestamp> {
-        let limit = instant.checked_sub(FAR).ok()?;
-        let mut until = Timestamp::from_second(whole_second(instant)).ok()?;
+    pub(super) fn previous(&self, timestamp: Timestamp) -> Option<Timestamp> {
+        let limit = timestamp.checked_sub(SEARCH_HORIZON).ok()?;
+        let mut until = Timestamp::from_second(floor_second(timestamp)).ok()?;
         while until >= limit {
-            let span = Span::at(&self.zone, until);
-            let wall = self.find_previous(span.wall(until))?;
-            let tick = span.instant(wall)?;
-            if tick >= span.start && wall >= self.floor(&span) {
+            let span = OffsetSpan::at(&self.zone, until);
+            let wall = self.find_previous(span.to_wall_time(until))?;
+            let tick = span.to_timestamp(wall)?;
+            if tick >= span.start && wall >= self.earliest_wall_time(&span) {
                 return Some(tick).filter(|tick| *tick >= limit);
             }
-            if self.makes_up(&span) {
+            if self.has_skipped_tick(&span) {
                 return Some(span.start).filter(|tick| *tick >= limit);
             }
             let before = span.start.checked_sub(SignedDuration::from_secs(1)).ok()?;
-            until = before.min(tick.checked_add(MARGIN).ok()?);
+            until = before.min(tick.checked_add(MAX_CLOCK_CHANGE).ok()?);
         }
         None
     }
 
     /// Whether the clock change at the start of `span` skipped a fixed time, which then fires at
     /// the change.
-    fn makes_up(&self, span: &Span) -> bool {
+    fn has_skipped_tick(&self, span: &OffsetSpan) -> bool {
         let skipped = span
             .skipped()
-            .filter(|_| self.ours && !self.fields.hour_is_free);
+            .filter(|_| self.fires_once && !self.fields.hour_is_periodic);
         skipped.is_some_and(|(from, until)| self.find_next(from).is_some_and(|time| time < until))
     }
 
     /// Returns the earliest wall time that may fire in `span`, so that a fixed time is not
     /// repeated.
-    fn floor(&self, span: &Span) -> DateTime {
+    fn earliest_wall_time(&self, span: &OffsetSpan) -> DateTime {
         let repeated = span
             .repeated()
-            .filter(|_| self.ours && !self.fields.hour_is_free);
+            .filter(|_| self.fires_once && !self.fields.hour_is_periodic);
         repeated.map_or(DateTime::MIN, |(_, until)| until)
     }
 
     fn find_next(&self, from: DateTime) -> Option<DateTime> {
-        self.search.as_ref()?.find_next_occurrence(&from, true).ok()
+        self.matcher
+            .as_ref()?
+            .find_next_occurrence(&from, true)
+            .ok()
     }
 
     fn find_previous(&self, until: DateTime) -> Option<DateTime> {
-        self.search
+        self.matcher
             .as_ref()?
             .find_previous_occurrence(&until, true)
             .ok()
@@ -246,8 +258,8 @@ impl Clock {
 
 /// Compiles the fields for `croner` as plain lists, the only syntax that it interprets the same
 /// way.
-fn search(fields: &Fields) -> Option<Cron> {
-    let Fields {
+fn compile_matcher(fields: &CronExpression) -> Option<Cron> {
+    let CronExpression {
         second,
         minute,
         hour,
@@ -256,7 +268,7 @@ fn search(fields: &Fields) -> Option<Cron> {
         weekday,
         ..
     } = *fields;
-    let texts = [second, minute, hour, day, month, weekday].map(list);
+    let texts = [second, minute, hour, day, month, weekday].map(format_list);
     let parser = CronParser::builder()
         .seconds(Seconds::Required)
         .year(Year::Disallowed)
@@ -266,7 +278,7 @@ fn search(fields: &Fields) -> Option<Cron> {
 
 /// Formats a field as a list. An empty day field becomes a star, so that the other day field
 /// decides.
-fn list(field: Field) -> String {
+fn format_list(field: CronField) -> String {
     if field.is_star() || field.is_empty() {
         return "*".to_owned();
     }

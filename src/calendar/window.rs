@@ -13,18 +13,18 @@ use thiserror::Error;
 use super::notation::{Dialect, ScheduleError};
 use super::tick::Schedule;
 
-pub use super::opening::Opening;
+pub use super::opening::AllowedHours;
 
 /// Maximum number of adjacent ranges of allowed hours to follow. Daily ranges cover more than a
 /// year.
-const OPENINGS: usize = 400;
+const MAX_ADJACENT_RANGES: usize = 400;
 
 /// Maximum number of consecutive closed periods to follow.
-const CLOSURES: usize = 64;
+const MAX_CHAINED_CLOSURES: usize = 64;
 
 /// Number of days searched for the next allowed hours: one week, plus another in case a clock
 /// change removes them.
-const AHEAD: i64 = 15;
+const LOOKAHEAD_DAYS: i64 = 15;
 
 /// Error from building a window.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
@@ -63,7 +63,7 @@ pub struct Windows {
     /// Time zone of the allowed hours.
     pub zone: TimeZone,
     /// Allowed hours. Empty means all hours.
-    pub allow: Vec<Opening>,
+    pub allow: Vec<AllowedHours>,
     /// Blackouts, which override the allowed hours.
     pub blackouts: Vec<Blackout>,
 }
@@ -74,14 +74,14 @@ pub struct Blackout {
     /// Name used in messages.
     pub name: String,
     /// Times at which the blackout applies.
-    pub period: Period,
+    pub period: BlackoutPeriod,
     /// Whether running chaos is stopped when the blackout starts.
     pub halt_running: bool,
 }
 
 /// The times at which a blackout applies.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Period {
+pub enum BlackoutPeriod {
     /// Starts at each tick and lasts for a fixed duration.
     Recurring {
         /// Schedule of the start times.
@@ -100,7 +100,7 @@ pub enum Period {
 
 /// Reason that chaos is not allowed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Closure {
+pub enum ClosedReason {
     /// The time is outside the allowed hours.
     OutsideHours,
     /// The named blackout is in effect.
@@ -109,23 +109,23 @@ pub enum Closure {
 
 /// A current period in which chaos is not allowed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Closed {
+pub struct ClosedPeriod {
     /// Reason that chaos is not allowed.
-    pub by: Closure,
+    pub by: ClosedReason,
     /// Time at which chaos is allowed again, or `None` if the search finds no such time.
     pub until: Option<Timestamp>,
 }
 
 /// The point from which chaos is no longer allowed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Closing {
+pub struct WindowClosing {
     /// Reason that the window closes.
-    pub by: Closure,
+    pub by: ClosedReason,
     /// Time at which the window closes.
     pub at: Timestamp,
 }
 
-impl fmt::Display for Closure {
+impl fmt::Display for ClosedReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::OutsideHours => f.write_str("outside the hours allowed"),
@@ -134,7 +134,7 @@ impl fmt::Display for Closure {
     }
 }
 
-impl Period {
+impl BlackoutPeriod {
     /// Creates a recurring blackout from five cron fields in `zone`.
     ///
     /// # Errors
@@ -143,7 +143,7 @@ impl Period {
     /// is zero.
     pub fn recurring(text: &str, zone: &TimeZone, duration: Duration) -> Result<Self, WindowError> {
         let schedule = Schedule::parse(text, Dialect::Ours, zone)?;
-        if schedule.is_beat() {
+        if schedule.is_interval() {
             return Err(WindowError::Beat(text.to_owned()));
         }
         if !schedule.is_possible() {
@@ -172,24 +172,24 @@ impl Period {
 
     /// Returns the end of the occurrence that contains `timestamp`, if any. An unanchored `@every`
     /// schedule may be in effect at any time, so it is treated as never ending.
-    fn end_at(&self, instant: Timestamp) -> Option<Timestamp> {
+    fn end_at(&self, timestamp: Timestamp) -> Option<Timestamp> {
         match self {
-            Self::Recurring { schedule, .. } if schedule.is_adrift() => Some(Timestamp::MAX),
+            Self::Recurring { schedule, .. } if schedule.is_unanchored() => Some(Timestamp::MAX),
             Self::Recurring { schedule, duration } => {
-                let start = schedule.previous_before_or_at(instant)?;
-                Some(later(start, *duration)).filter(|end| instant < *end)
+                let start = schedule.previous_before_or_at(timestamp)?;
+                Some(saturating_add(start, *duration)).filter(|end| timestamp < *end)
             }
-            Self::Once { from, to } => (*from <= instant && instant < *to).then_some(*to),
+            Self::Once { from, to } => (*from <= timestamp && timestamp < *to).then_some(*to),
         }
     }
 
     /// Returns the next start after `timestamp`.
-    fn start_after(&self, instant: Timestamp) -> Option<Timestamp> {
+    fn start_after(&self, timestamp: Timestamp) -> Option<Timestamp> {
         match self {
-            Self::Recurring { schedule, duration } => {
-                schedule.next_after(instant).filter(|_| !duration.is_zero())
-            }
-            Self::Once { from, to } => Some(*from).filter(|from| instant < *from && from < to),
+            Self::Recurring { schedule, duration } => schedule
+                .next_after(timestamp)
+                .filter(|_| !duration.is_zero()),
+            Self::Once { from, to } => Some(*from).filter(|from| timestamp < *from && from < to),
         }
     }
 }
@@ -197,39 +197,39 @@ impl Period {
 impl Windows {
     /// Returns why and until when chaos is not allowed at `now`, or `None` if it is allowed.
     #[must_use]
-    pub fn closed(&self, now: Timestamp) -> Option<Closed> {
-        let (by, end) = self.closure_at(now)?;
+    pub fn closed(&self, now: Timestamp) -> Option<ClosedPeriod> {
+        let (by, end) = self.closed_reason_at(now)?;
         let next = |end: &Option<Timestamp>| {
-            let (_, next) = self.closure_at((*end)?)?;
+            let (_, next) = self.closed_reason_at((*end)?)?;
             Some(next)
         };
         // A closed period may end inside another, so use the end of the last one in the chain.
-        let mut row = std::iter::successors(Some(end), next).take(CLOSURES + 1);
-        let last = row.by_ref().take(CLOSURES).last().flatten();
-        let until = last.filter(|end| row.next().is_none() && *end < Timestamp::MAX);
-        Some(Closed { by, until })
+        let mut chain = std::iter::successors(Some(end), next).take(MAX_CHAINED_CLOSURES + 1);
+        let last = chain.by_ref().take(MAX_CHAINED_CLOSURES).last().flatten();
+        let until = last.filter(|end| chain.next().is_none() && *end < Timestamp::MAX);
+        Some(ClosedPeriod { by, until })
     }
 
     /// Returns why and when the window closes while something that starts at `now` and lasts
     /// `duration` is still running. Ending exactly when the window closes is allowed.
     #[must_use]
-    pub fn closes_within(&self, now: Timestamp, duration: Duration) -> Option<Closing> {
-        if let Some((by, _)) = self.closure_at(now) {
-            return Some(Closing { by, at: now });
+    pub fn closes_within(&self, now: Timestamp, duration: Duration) -> Option<WindowClosing> {
+        if let Some((by, _)) = self.closed_reason_at(now) {
+            return Some(WindowClosing { by, at: now });
         }
         let blackouts = self.blackouts.iter().filter_map(|blackout| {
             let at = blackout.period.start_after(now)?;
-            Some(Closing {
-                by: Closure::Blackout(blackout.name.clone()),
+            Some(WindowClosing {
+                by: ClosedReason::Blackout(blackout.name.clone()),
                 at,
             })
         });
-        let hours = self.close_of_hours(now).map(|at| Closing {
-            by: Closure::OutsideHours,
+        let hours = self.end_of_allowed_hours(now).map(|at| WindowClosing {
+            by: ClosedReason::OutsideHours,
             at,
         });
         let first = blackouts.chain(hours).min_by_key(|closing| closing.at)?;
-        Some(first).filter(|first| first.at < later(now, duration))
+        Some(first).filter(|first| first.at < saturating_add(now, duration))
     }
 
     /// Returns the blackouts in effect at `now`.
@@ -241,29 +241,31 @@ impl Windows {
 
     /// Returns why chaos is not allowed at `now`, and when that reason ends. Blackouts take
     /// precedence over allowed hours, and the blackout that ends last is reported.
-    fn closure_at(&self, now: Timestamp) -> Option<(Closure, Option<Timestamp>)> {
+    fn closed_reason_at(&self, now: Timestamp) -> Option<(ClosedReason, Option<Timestamp>)> {
         let ends = self
             .blackouts
             .iter()
             .filter_map(|b| Some((b, b.period.end_at(now)?)));
         if let Some((blackout, end)) = ends.max_by_key(|(_, end)| *end) {
-            return Some((Closure::Blackout(blackout.name.clone()), Some(end)));
+            return Some((ClosedReason::Blackout(blackout.name.clone()), Some(end)));
         }
         let closed = !self.allow.is_empty() && self.open_until(now).is_none();
-        closed.then(|| (Closure::OutsideHours, self.next_opening(now)))
+        closed.then(|| (ClosedReason::OutsideHours, self.next_opening(now)))
     }
 
     /// Returns the end of the allowed hours that contain `now`, following adjacent ranges. Returns
     /// `None` if no end is found.
-    fn close_of_hours(&self, now: Timestamp) -> Option<Timestamp> {
+    fn end_of_allowed_hours(&self, now: Timestamp) -> Option<Timestamp> {
         let open = std::iter::successors(Some(now), |end| self.open_until(*end));
-        let ends: Vec<_> = open.skip(1).take(OPENINGS).collect();
-        ends.last().copied().filter(|_| ends.len() < OPENINGS)
+        let ends: Vec<_> = open.skip(1).take(MAX_ADJACENT_RANGES).collect();
+        ends.last()
+            .copied()
+            .filter(|_| ends.len() < MAX_ADJACENT_RANGES)
     }
 
     /// Returns the latest end of the allowed ranges that contain `now`.
     fn open_until(&self, now: Timestamp) -> Option<Timestamp> {
-        let openings = self.openings(now, -1..1);
+        let openings = self.allowed_ranges(now, -1..1);
         openings
             .filter(|(from, to)| *from <= now && now < *to)
             .map(|(_, to)| to)
@@ -271,14 +273,14 @@ impl Windows {
     }
 
     fn next_opening(&self, now: Timestamp) -> Option<Timestamp> {
-        self.openings(now, 0..AHEAD)
+        self.allowed_ranges(now, 0..LOOKAHEAD_DAYS)
             .map(|(from, _)| from)
             .filter(|from| now < *from)
             .min()
     }
 
     /// Returns the allowed ranges that start on the given days, counted from the date of `now`.
-    fn openings(
+    fn allowed_ranges(
         &self,
         now: Timestamp,
         days: std::ops::Range<i64>,
@@ -288,12 +290,12 @@ impl Windows {
         dates.flat_map(move |date| {
             self.allow
                 .iter()
-                .filter_map(move |o| o.on(date, &self.zone))
+                .filter_map(move |o| o.range_on(date, &self.zone))
         })
     }
 }
 
-fn later(instant: Timestamp, duration: Duration) -> Timestamp {
+fn saturating_add(timestamp: Timestamp, duration: Duration) -> Timestamp {
     let duration = SignedDuration::try_from(duration).unwrap_or(SignedDuration::MAX);
-    instant.checked_add(duration).unwrap_or(Timestamp::MAX)
+    timestamp.checked_add(duration).unwrap_or(Timestamp::MAX)
 }

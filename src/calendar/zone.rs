@@ -10,7 +10,7 @@ use thiserror::Error;
 static ZONES: LazyLock<TimeZoneDatabase> = LazyLock::new(TimeZoneDatabase::bundled);
 
 /// Longer names are not treated as typos.
-const LONGEST_NAME: usize = 40;
+const MAX_TYPO_LENGTH: usize = 40;
 
 /// Error for an unknown time zone name.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
@@ -32,46 +32,48 @@ pub fn zone(name: &str) -> Result<TimeZone, UnknownZone> {
         Ok(zone) if zone.iana_name() == Some(name) => Ok(zone),
         Ok(_) | Err(_) => Err(UnknownZone {
             name: name.to_owned(),
-            hint: nearest(name),
+            hint: closest_name(name),
         }),
     }
 }
 
 /// Returns the zone name most similar to `name`, by edit distance to the full name or to its city.
-fn nearest(name: &str) -> String {
-    if name.is_empty() || name.len() > LONGEST_NAME {
+fn closest_name(name: &str) -> String {
+    if name.is_empty() || name.len() > MAX_TYPO_LENGTH {
         return "Europe/Prague".to_owned();
     }
     let name = name.to_ascii_lowercase().replace(' ', "_");
-    let known = ZONES.available().map(|known| known.as_str().to_owned());
-    known
-        .min_by_key(|known| unlikeness(&name, &known.to_ascii_lowercase()))
+    let candidate = ZONES
+        .available()
+        .map(|candidate| candidate.as_str().to_owned());
+    candidate
+        .min_by_key(|candidate| name_distance(&name, &candidate.to_ascii_lowercase()))
         .unwrap_or_default()
 }
 
-fn unlikeness(name: &str, known: &str) -> usize {
-    let city = known.rsplit('/').next().unwrap_or(known);
-    distance(name, known).min(distance(name, city).saturating_add(1))
+fn name_distance(name: &str, candidate: &str) -> usize {
+    let city = candidate.rsplit('/').next().unwrap_or(candidate);
+    edit_distance(name, candidate).min(edit_distance(name, city).saturating_add(1))
 }
 
 /// Returns the Levenshtein distance between two strings.
-fn distance(left: &str, right: &str) -> usize {
+fn edit_distance(left: &str, right: &str) -> usize {
     let mut row: Vec<usize> = (0..=right.len()).collect();
-    for (above, letter) in left.bytes().enumerate() {
-        let mut before = above;
-        let mut cost = above + 1;
+    for (index, letter) in left.bytes().enumerate() {
+        let mut diagonal = index;
+        let mut cost = index + 1;
         for (cell, other) in row
             .iter_mut()
             .zip(std::iter::once(letter).chain(right.bytes()))
             .skip(1)
         {
-            let change = before + usize::from(letter != other);
-            before = *cell;
-            cost = change.min(before + 1).min(cost + 1);
+            let substitution = diagonal + usize::from(letter != other);
+            diagonal = *cell;
+            cost = substitution.min(diagonal + 1).min(cost + 1);
             *cell = cost;
         }
         if let Some(first) = row.first_mut() {
-            *first = above + 1;
+            *first = index + 1;
         }
     }
     row.last().copied().unwrap_or(0)
@@ -82,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn zones_are_found_by_their_exact_names() {
+    fn lookup_requires_the_exact_name() {
         for name in [
             "UTC",
             "Etc/UTC",
@@ -108,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_zone_is_quoted_with_the_nearest_name() {
+    fn unknown_zone_error_suggests_the_closest_name() {
         for (name, hint) in [
             ("europe/prague", "Europe/Prague"),
             ("Prague", "Europe/Prague"),
@@ -122,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn distances_count_letters() {
+    fn edit_distance_counts_single_character_edits() {
         for (left, right, count) in [
             ("", "", 0),
             ("", "abc", 3),
@@ -130,7 +132,7 @@ mod tests {
             ("abc", "adc", 1),
             ("kitten", "sitting", 3),
         ] {
-            assert_eq!(distance(left, right), count, "{left} {right}");
+            assert_eq!(edit_distance(left, right), count, "{left} {right}");
         }
     }
 }

@@ -7,13 +7,13 @@ use super::value::Value;
 
 /// Remaining cost budget of an evaluation, in steps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Budget {
-    left: u64,
+pub struct CostBudget {
+    remaining: u64,
 }
 
 /// Error from evaluating an expression.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum Failure {
+pub enum EvalError {
     /// A runtime error, with a human-readable message.
     #[error("{0}")]
     Wrong(Cow<'static, str>),
@@ -26,24 +26,24 @@ pub enum Failure {
 }
 
 /// Result of evaluating an expression.
-pub type Answer<'a> = Result<Value<'a>, Failure>;
+pub type EvalResult<'a> = Result<Value<'a>, EvalError>;
 
 /// Creates a runtime error.
-pub(super) fn wrong(why: impl Into<Cow<'static, str>>) -> Failure {
-    Failure::Wrong(why.into())
+pub(super) fn eval_error(message: impl Into<Cow<'static, str>>) -> EvalError {
+    EvalError::Wrong(message.into())
 }
 
-impl Budget {
+impl CostBudget {
     /// Creates a budget of `steps` steps.
     #[must_use]
     pub fn new(steps: u64) -> Self {
-        Self { left: steps }
+        Self { remaining: steps }
     }
 
     /// Returns the number of steps remaining.
     #[must_use]
-    pub fn left(&self) -> u64 {
-        self.left
+    pub fn remaining(&self) -> u64 {
+        self.remaining
     }
 
     /// Deducts `steps` from the budget.
@@ -51,11 +51,11 @@ impl Budget {
     /// # Errors
     ///
     /// Returns `Exhausted` and empties the budget if fewer steps remain.
-    pub fn charge(&mut self, steps: usize) -> Result<(), Failure> {
+    pub fn charge(&mut self, steps: usize) -> Result<(), EvalError> {
         let steps = u64::try_from(steps).unwrap_or(u64::MAX);
-        let rest = self.left.checked_sub(steps);
-        self.left = rest.unwrap_or(0);
-        rest.map(|_| ()).ok_or(Failure::Exhausted)
+        let rest = self.remaining.checked_sub(steps);
+        self.remaining = rest.unwrap_or(0);
+        rest.map(|_| ()).ok_or(EvalError::Exhausted)
     }
 
     /// Charges for scanning or allocating `length` bytes, at one step per ten bytes.
@@ -63,7 +63,7 @@ impl Budget {
     /// # Errors
     ///
     /// See [`CostBudget::charge`].
-    pub fn charge_text(&mut self, length: usize) -> Result<(), Failure> {
+    pub fn charge_bytes(&mut self, length: usize) -> Result<(), EvalError> {
         self.charge(length.div_ceil(10))
     }
 }

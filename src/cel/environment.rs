@@ -3,26 +3,26 @@
 use std::sync::Arc;
 
 use super::check::check;
+use super::error::CompileError;
 use super::parse::parse;
 use super::program::Program;
-use super::refusal::Refusal;
 use super::signature;
-use super::types::{Record, Type};
+use super::types::{RecordType, Type};
 
 /// Declaration of a record type.
 #[derive(Debug, Clone, Copy)]
-pub struct Shape {
+pub struct RecordDecl {
     /// Type name.
     pub name: &'static str,
     /// One-sentence description.
     pub says: &'static str,
     /// Field declarations.
-    pub fields: &'static [Declared],
+    pub fields: &'static [Declaration],
 }
 
 /// Declaration of a variable or a record field.
 #[derive(Debug, Clone, Copy)]
-pub struct Declared {
+pub struct Declaration {
     /// Variable or field name.
     pub name: &'static str,
     /// Type expression, such as `list(string)`. Record types are referenced by name.
@@ -43,7 +43,7 @@ pub struct Environment {
 #[derive(Debug, Clone)]
 pub(super) struct Variable {
     pub(super) name: String,
-    pub(super) kind: Type,
+    pub(super) ty: Type,
     /// Nesting depth of the expression that defines the variable.
     pub(super) nesting: usize,
 }
@@ -52,20 +52,20 @@ impl Environment {
     /// Creates an environment. A record type may refer only to those declared before it; an
     /// unrecognized type expression becomes `dyn`.
     #[must_use]
-    pub fn new(shapes: &[Shape], variables: &[Declared]) -> Self {
+    pub fn new(record_decls: &[RecordDecl], variables: &[Declaration]) -> Self {
         let mut records: Vec<Type> = Vec::new();
-        for shape in shapes {
-            let fields = shape.fields.iter();
-            let fields = fields.map(|field| (field.name, word(field.kind, &records)));
-            let record = Record {
-                name: shape.name,
+        for decl in record_decls {
+            let fields = decl.fields.iter();
+            let fields = fields.map(|field| (field.name, type_or_dyn(field.kind, &records)));
+            let record = RecordType {
+                name: decl.name,
                 fields: fields.collect(),
             };
             records.push(Type::Record(Arc::new(record)));
         }
-        let variable = |declared: &Declared| Variable {
-            name: declared.name.to_owned(),
-            kind: word(declared.kind, &records),
+        let variable = |declaration: &Declaration| Variable {
+            name: declaration.name.to_owned(),
+            ty: type_or_dyn(declaration.kind, &records),
             nesting: 0,
         };
         Self {
@@ -77,7 +77,7 @@ impl Environment {
     pub fn declare(&mut self, name: &str, program: &Program) {
         self.variables.push(Variable {
             name: name.to_owned(),
-            kind: program.output.clone(),
+            ty: program.output.clone(),
             nesting: program.nesting,
         });
     }
@@ -85,7 +85,9 @@ impl Environment {
     /// Returns the index of a variable, in declaration order.
     #[must_use]
     pub fn slot(&self, name: &str) -> Option<usize> {
-        self.variables.iter().position(|own| own.name == name)
+        self.variables
+            .iter()
+            .position(|variable| variable.name == name)
     }
 
     /// Parses and type-checks an expression.
@@ -93,11 +95,11 @@ impl Environment {
     /// # Errors
     ///
     /// Returns the first syntax or type error, with its location.
-    pub fn compile(&self, source: &str) -> Result<Program, Refusal> {
+    pub fn compile(&self, source: &str) -> Result<Program, CompileError> {
         check(self, source, &parse(source)?)
     }
 }
 
-fn word(word: &str, records: &[Type]) -> Type {
-    signature::kind(word, records).unwrap_or(Type::Dyn)
+fn type_or_dyn(type_expr: &str, records: &[Type]) -> Type {
+    signature::parse_type(type_expr, records).unwrap_or(Type::Dyn)
 }

@@ -2,7 +2,7 @@
 
 /// A macro or operator that is not a function call.
 #[derive(Debug, Clone, Copy)]
-pub struct Form {
+pub struct SyntaxForm {
     /// Accepted syntax.
     pub forms: &'static [&'static str],
     /// One-sentence description of the result.
@@ -12,28 +12,28 @@ pub struct Form {
 }
 
 /// The macros, and the operators that control which of their operands are evaluated.
-pub const FORMS: &[Form] = &[
-    Form {
+pub const SYNTAX_FORMS: &[SyntaxForm] = &[
+    SyntaxForm {
         forms: &["has(a.b)"],
         says: "Whether the field is present. The operand itself must be present, or null.",
         examples: &[("has({'a': 1}.a)", "true"), ("has({'a': 1}.b)", "false")],
     },
-    Form {
+    SyntaxForm {
         forms: &["a && b"],
         says: "Logical AND. A false operand absorbs an error in the other.",
         examples: &[("true && false", "false"), ("1 / 0 == 1 && false", "false")],
     },
-    Form {
+    SyntaxForm {
         forms: &["a || b"],
         says: "Logical OR. A true operand absorbs an error in the other.",
         examples: &[("true || false", "true"), ("1 / 0 == 1 || true", "true")],
     },
-    Form {
+    SyntaxForm {
         forms: &["a ? b : c"],
         says: "Conditional. Only the selected branch is evaluated. Both branches must have the same type.",
         examples: &[("2 > 1 ? 'more' : 'less'", "\"more\"")],
     },
-    Form {
+    SyntaxForm {
         forms: &["a.?b"],
         says: "The field as an optional, which is empty if the field is absent.",
         examples: &[
@@ -41,7 +41,7 @@ pub const FORMS: &[Form] = &[
             ("{'a': 1}.?a.orValue(0)", "1"),
         ],
     },
-    Form {
+    SyntaxForm {
         forms: &["a[?b]"],
         says: "The value at a key or index as an optional, which is empty if there is none.",
         examples: &[
@@ -49,7 +49,7 @@ pub const FORMS: &[Form] = &[
             ("[1, 2][?5].orValue(0)", "0"),
         ],
     },
-    Form {
+    SyntaxForm {
         forms: &["[?a]", "{?k: a}"],
         says: "A list element or map entry that is omitted if the optional is empty.",
         examples: &[
@@ -57,7 +57,7 @@ pub const FORMS: &[Form] = &[
             ("{?'k': optional.of(1)}", "{\"k\": 1}"),
         ],
     },
-    Form {
+    SyntaxForm {
         forms: &[
             "list.all(x, condition)",
             "map.all(k, condition)",
@@ -70,7 +70,7 @@ pub const FORMS: &[Form] = &[
             ("{'a': 1}.all(k, v, v > 1)", "false"),
         ],
     },
-    Form {
+    SyntaxForm {
         forms: &["list.exists(x, condition)", "map.exists(k, v, condition)"],
         says: "Whether the condition is true for at least one element.",
         examples: &[
@@ -78,7 +78,7 @@ pub const FORMS: &[Form] = &[
             ("{'a': 1}.exists(k, v, v > 1)", "false"),
         ],
     },
-    Form {
+    SyntaxForm {
         forms: &[
             "list.exists_one(x, condition)",
             "map.existsOne(k, v, condition)",
@@ -89,12 +89,12 @@ pub const FORMS: &[Form] = &[
             ("[1, 2, 2].existsOne(i, x, x == 2)", "false"),
         ],
     },
-    Form {
+    SyntaxForm {
         forms: &["list.filter(x, condition)"],
         says: "The list elements or map keys for which the condition is true.",
         examples: &[("[1, 2, 3].filter(x, x > 1)", "[2, 3]")],
     },
-    Form {
+    SyntaxForm {
         forms: &["list.map(x, value)", "list.map(x, condition, value)"],
         says: "The list of transformed elements. With a condition, only matching elements are included.",
         examples: &[
@@ -102,7 +102,7 @@ pub const FORMS: &[Form] = &[
             ("[1, 2].map(x, x > 1, x * 10)", "[20]"),
         ],
     },
-    Form {
+    SyntaxForm {
         forms: &[
             "list.transformList(i, x, value)",
             "map.transformList(k, v, condition, value)",
@@ -113,7 +113,7 @@ pub const FORMS: &[Form] = &[
             "[\"0a\", \"1b\"]",
         )],
     },
-    Form {
+    SyntaxForm {
         forms: &[
             "map.transformMap(k, v, value)",
             "map.transformMap(k, v, condition, value)",
@@ -121,7 +121,7 @@ pub const FORMS: &[Form] = &[
         says: "A map with the same keys and transformed values.",
         examples: &[("{'a': 1}.transformMap(k, v, v + 1)", "{\"a\": 2}")],
     },
-    Form {
+    SyntaxForm {
         forms: &[
             "map.transformMapEntry(k, v, entry)",
             "map.transformMapEntry(k, v, condition, entry)",
@@ -132,17 +132,17 @@ pub const FORMS: &[Form] = &[
             "{\"aa\": 1}",
         )],
     },
-    Form {
+    SyntaxForm {
         forms: &["list.sortBy(x, key)"],
         says: "The list sorted by the key computed for each element.",
         examples: &[("['bb', 'a'].sortBy(x, size(x))", "[\"a\", \"bb\"]")],
     },
-    Form {
+    SyntaxForm {
         forms: &["optional.optMap(x, value)"],
         says: "An optional with the transformed value, or an empty one if the receiver is empty.",
         examples: &[("optional.of(2).optMap(x, x * 2).value()", "4")],
     },
-    Form {
+    SyntaxForm {
         forms: &["optional.optFlatMap(x, optional)"],
         says: "Like `optMap`, for an expression that itself returns an optional.",
         examples: &[(

@@ -15,22 +15,22 @@ pub struct Instant {
 }
 
 /// Unix times of the first second of year 1 and the last second of year 9999.
-const SECONDS: std::ops::RangeInclusive<i64> = -62_135_596_800..=253_402_300_799;
+const SECONDS_RANGE: std::ops::RangeInclusive<i64> = -62_135_596_800..=253_402_300_799;
 
-const NANOS_A_SECOND: i64 = 1_000_000_000;
+const NANOS_PER_SECOND: i64 = 1_000_000_000;
 
 /// Period of the Gregorian calendar, weekdays included. Dates are computed one period earlier, so
 /// that no offset takes them outside the years that `jiff` supports.
 const CYCLE_YEARS: i64 = 400;
-const CYCLE: i64 = 146_097 * 24 * 60 * 60;
+const CYCLE_SECONDS: i64 = 146_097 * 24 * 60 * 60;
 
 impl Instant {
     /// Creates a timestamp from Unix seconds and nanoseconds. Returns `None` outside the years 1 to
     /// 9999, or if `nanos` is negative or a second or more.
     #[must_use]
-    pub fn of(seconds: i64, nanos: i32) -> Option<Self> {
-        let within = SECONDS.contains(&seconds) && (0..1_000_000_000).contains(&nanos);
-        within.then_some(Self {
+    pub fn from_unix(seconds: i64, nanos: i32) -> Option<Self> {
+        let in_range = SECONDS_RANGE.contains(&seconds) && (0..1_000_000_000).contains(&nanos);
+        in_range.then_some(Self {
             seconds,
             nanos,
             offset: 0,
@@ -39,9 +39,9 @@ impl Instant {
 
     /// Returns the earliest timestamp, `0001-01-01T00:00:00Z`.
     #[must_use]
-    pub fn first() -> Self {
+    pub fn earliest() -> Self {
         Self {
-            seconds: *SECONDS.start(),
+            seconds: *SECONDS_RANGE.start(),
             nanos: 0,
             offset: 0,
         }
@@ -50,16 +50,20 @@ impl Instant {
     /// Parses a timestamp such as `2026-11-21T10:00:00Z` or `2026-11-21T10:00:00.5+02:00`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let mut rest = Rest(text);
-        let [year, month, day] = [rest.number(4)?, rest.after('-', 2)?, rest.after('-', 2)?];
+        let mut rest = Cursor(text);
+        let [year, month, day] = [
+            rest.number(4)?,
+            rest.number_after('-', 2)?,
+            rest.number_after('-', 2)?,
+        ];
         rest.skip(&['T'])?;
         // The time parser that Kubernetes uses also accepts a one-digit hour.
         let hour = rest.number(2).or_else(|| rest.number(1))?;
-        let [minute, second] = [rest.after(':', 2)?, rest.after(':', 2)?];
+        let [minute, second] = [rest.number_after(':', 2)?, rest.number_after(':', 2)?];
         let nanos = rest.fraction()?;
         let offset = rest.offset()?;
         let part = |number: i32| i8::try_from(number).ok();
-        let past = DateTime::new(
+        let shifted = DateTime::new(
             i16::try_from(i64::from(year) - CYCLE_YEARS).ok()?,
             part(month)?,
             part(day)?,
@@ -68,15 +72,16 @@ impl Instant {
             part(second)?,
             0,
         );
-        let past = Offset::UTC.to_timestamp(past.ok()?).ok()?;
-        let seconds = past.as_second() + CYCLE - i64::from(offset);
-        let whole = rest.0.is_empty();
-        whole.then(|| Self::of(seconds, nanos).map(|instant| instant.written_at(offset)))?
+        let shifted = Offset::UTC.to_timestamp(shifted.ok()?).ok()?;
+        let seconds = shifted.as_second() + CYCLE_SECONDS - i64::from(offset);
+        let at_end = rest.0.is_empty();
+        at_end
+            .then(|| Self::from_unix(seconds, nanos).map(|instant| instant.with_offset(offset)))?
     }
 
     /// Returns the same timestamp, formatted with an offset of `offset` seconds east of UTC.
     #[must_use]
-    pub fn written_at(self, offset: i32) -> Self {
+    pub fn with_offset(self, offset: i32) -> Self {
         Self { offset, ..self }
     }
 
@@ -96,34 +101,35 @@ impl Instant {
     /// range.
     #[must_use]
     pub fn plus(self, duration: i64) -> Option<Self> {
-        let nanos = i64::from(self.nanos) + duration % NANOS_A_SECOND;
-        let seconds = self.seconds + duration / NANOS_A_SECOND + nanos.div_euclid(NANOS_A_SECOND);
-        let nanos = i32::try_from(nanos.rem_euclid(NANOS_A_SECOND)).ok()?;
-        Some(Self::of(seconds, nanos)?.written_at(self.offset))
+        let nanos = i64::from(self.nanos) + duration % NANOS_PER_SECOND;
+        let seconds =
+            self.seconds + duration / NANOS_PER_SECOND + nanos.div_euclid(NANOS_PER_SECOND);
+        let nanos = i32::try_from(nanos.rem_euclid(NANOS_PER_SECOND)).ok()?;
+        Some(Self::from_unix(seconds, nanos)?.with_offset(self.offset))
     }
 
     /// Returns the civil date and time at `offset` seconds east of UTC.
     #[must_use]
-    pub fn shown_at(self, offset: i32) -> Shown {
-        let seconds = self.seconds + i64::from(offset) - CYCLE;
-        let past = jiff::Timestamp::new(seconds, self.nanos).unwrap_or(jiff::Timestamp::MAX);
-        Shown(Offset::UTC.to_datetime(past))
+    pub fn to_civil(self, offset: i32) -> CivilTime {
+        let seconds = self.seconds + i64::from(offset) - CYCLE_SECONDS;
+        let shifted = jiff::Timestamp::new(seconds, self.nanos).unwrap_or(jiff::Timestamp::MAX);
+        CivilTime(Offset::UTC.to_datetime(shifted))
     }
 
     /// Returns the nanoseconds elapsed since `other`, or `None` on overflow.
     #[must_use]
     pub fn since(self, other: Self) -> Option<i64> {
         (self.seconds - other.seconds)
-            .checked_mul(NANOS_A_SECOND)?
+            .checked_mul(NANOS_PER_SECOND)?
             .checked_add(i64::from(self.nanos - other.nanos))
     }
 }
 
 /// A civil date and time.
 #[derive(Debug, Clone, Copy)]
-pub struct Shown(DateTime);
+pub struct CivilTime(DateTime);
 
-impl Shown {
+impl CivilTime {
     /// Returns the year. It is 0 or 10000 only as the result of an offset.
     #[must_use]
     pub fn year(&self) -> i64 {
@@ -133,7 +139,7 @@ impl Shown {
     /// Returns the date and time shifted back by one calendar cycle: every field except the year is
     /// correct.
     #[must_use]
-    pub fn in_its_year(&self) -> DateTime {
+    pub fn shifted(&self) -> DateTime {
         self.0
     }
 }
@@ -141,8 +147,8 @@ impl Shown {
 /// Formats as RFC 3339, with as many fractional digits as needed.
 impl fmt::Display for Instant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let shown = self.shown_at(self.offset);
-        let (year, rest) = (shown.year(), shown.in_its_year());
+        let civil = self.to_civil(self.offset);
+        let (year, rest) = (civil.year(), civil.shifted());
         write!(f, "{year:04}{}", rest.strftime("-%m-%dT%H:%M:%S%.f"))?;
         let minutes = self.offset.unsigned_abs() / 60;
         match self.offset {
@@ -176,9 +182,9 @@ impl Ord for Instant {
 }
 
 /// The unparsed remainder of a timestamp string.
-struct Rest<'t>(&'t str);
+struct Cursor<'t>(&'t str);
 
-impl Rest<'_> {
+impl Cursor<'_> {
     /// Consumes a number of exactly `digits` digits.
     fn number(&mut self, digits: usize) -> Option<i32> {
         let (number, rest) = self.0.split_at_checked(digits)?;
@@ -191,16 +197,16 @@ impl Rest<'_> {
     }
 
     /// Consumes `separator`, then a number of exactly `digits` digits.
-    fn after(&mut self, sign: char, digits: usize) -> Option<i32> {
-        self.skip(&[sign])?;
+    fn number_after(&mut self, separator: char, digits: usize) -> Option<i32> {
+        self.skip(&[separator])?;
         self.number(digits)
     }
 
     /// Consumes one character if it is in `accepted`.
-    fn skip(&mut self, signs: &[char]) -> Option<char> {
-        let sign = self.0.chars().next().filter(|sign| signs.contains(sign))?;
-        self.0 = self.0.strip_prefix(sign)?;
-        Some(sign)
+    fn skip(&mut self, accepted: &[char]) -> Option<char> {
+        let c = self.0.chars().next().filter(|c| accepted.contains(c))?;
+        self.0 = self.0.strip_prefix(c)?;
+        Some(c)
     }
 
     /// Consumes optional fractional seconds and returns them as nanoseconds. Digits after the ninth
@@ -209,9 +215,7 @@ impl Rest<'_> {
         if self.skip(&['.', ',']).is_none() {
             return Some(0);
         }
-        let rest = self
-            .0
-            .trim_start_matches(|sign: char| sign.is_ascii_digit());
+        let rest = self.0.trim_start_matches(|c: char| c.is_ascii_digit());
         let digits = self
             .0
             .strip_suffix(rest)
@@ -227,9 +231,9 @@ impl Rest<'_> {
             '+' => 1,
             _ => -1,
         };
-        let (hours, minutes) = (self.number(2)?, self.after(':', 2)?);
-        let within = hours <= 24 && minutes <= 60;
-        within.then_some(sign * (hours * 60 + minutes) * 60)
+        let (hours, minutes) = (self.number(2)?, self.number_after(':', 2)?);
+        let in_range = hours <= 24 && minutes <= 60;
+        in_range.then_some(sign * (hours * 60 + minutes) * 60)
     }
 }
 
@@ -238,7 +242,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_is_written_as_it_was_read() {
+    fn timestamp_round_trips_through_display() {
         for text in [
             "0001-01-01T00:00:00Z",
             "2024-02-29T00:00:00Z",
@@ -249,12 +253,14 @@ mod tests {
         ] {
             assert_eq!(Instant::parse(text).unwrap().to_string(), text);
         }
-        let late = Instant::of(*SECONDS.end(), 0).unwrap().written_at(3600);
+        let late = Instant::from_unix(*SECONDS_RANGE.end(), 0)
+            .unwrap()
+            .with_offset(3600);
         assert_eq!(late.to_string(), "10000-01-01T00:59:59+01:00");
     }
 
     #[test]
-    fn what_is_no_time_is_refused() {
+    fn invalid_timestamps_are_rejected() {
         for text in [
             "",
             "2026-11-21",
@@ -277,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn odd_spellings_are_read_as_kubernetes_reads_them() {
+    fn unusual_formats_parse_as_in_kubernetes() {
         let same = Instant::parse("2026-11-21T01:02:03.5Z");
         assert!(same.is_some());
         assert_eq!(Instant::parse("2026-11-21T1:02:03,5Z"), same);
@@ -286,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn sums_stay_within_the_years() {
+    fn arithmetic_stays_within_supported_years() {
         let first = Instant::parse("0001-01-01T00:00:00Z").unwrap();
         let last = Instant::parse("9999-12-31T23:59:59.999999999Z").unwrap();
         assert!(first.plus(-1).is_none() && last.plus(1).is_none());

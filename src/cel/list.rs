@@ -13,11 +13,11 @@ pub enum List<'a> {
     /// Built by an expression.
     Built(Arc<[Value<'a>]>),
     /// Backed by a lazy view.
-    View(&'a (dyn Items + 'a)),
+    View(&'a (dyn ListView + 'a)),
 }
 
 /// A list whose elements are created on access.
-pub trait Items: Send + Sync {
+pub trait ListView: Send + Sync {
     /// Returns the number of elements.
     fn len(&self) -> usize;
 
@@ -51,7 +51,7 @@ impl<'a> List<'a> {
     #[must_use]
     pub fn get(&self, index: usize) -> Option<Value<'a>> {
         match self {
-            Self::Json(items) => items.get(index).map(Value::of),
+            Self::Json(items) => items.get(index).map(Value::from_json),
             Self::Built(items) => items.get(index).cloned(),
             Self::View(items) => items.get(index),
         }

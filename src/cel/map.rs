@@ -12,13 +12,13 @@ pub enum Map<'a> {
     /// Borrowed from a JSON object.
     Json(&'a serde_json::Map<String, serde_json::Value>),
     /// Built by an expression; sorted by key.
-    Built(Arc<[(Key<'a>, Value<'a>)]>),
+    Built(Arc<[(MapKey<'a>, Value<'a>)]>),
     /// Backed by a lazy view.
-    View(&'a (dyn Fields + 'a)),
+    View(&'a (dyn RecordView + 'a)),
 }
 
 /// A record whose field values are created on access.
-pub trait Fields: Send + Sync {
+pub trait RecordView: Send + Sync {
     /// Returns the names of the fields that are present, in order.
     fn names(&self) -> Vec<&str>;
 
@@ -28,12 +28,12 @@ pub trait Fields: Send + Sync {
 
 /// A map key: a bool, int, uint or string.
 #[derive(Debug, Clone)]
-pub struct Key<'a>(Value<'a>);
+pub struct MapKey<'a>(Value<'a>);
 
-impl<'a> Key<'a> {
+impl<'a> MapKey<'a> {
     /// Wraps `value`, or returns `None` if its type cannot be a key.
     #[must_use]
-    pub fn of(value: Value<'a>) -> Option<Self> {
+    pub fn new(value: Value<'a>) -> Option<Self> {
         matches!(
             value,
             Value::Bool(_) | Value::Int(_) | Value::Uint(_) | Value::String(_)
@@ -50,22 +50,22 @@ impl<'a> Key<'a> {
     /// Compares two keys. Ints and uints compare by numeric value.
     #[must_use]
     pub fn order(&self, other: &Value<'_>) -> Ordering {
-        order(&self.0, other)
+        compare_keys(&self.0, other)
     }
 }
 
-fn order(a: &Value<'_>, b: &Value<'_>) -> Ordering {
+fn compare_keys(a: &Value<'_>, b: &Value<'_>) -> Ordering {
     match (a, b) {
         (Value::String(a), Value::String(b)) => (**a).cmp(&**b),
         (Value::Bool(a), Value::Bool(b)) => a.cmp(b),
-        _ => match (whole(a), whole(b)) {
+        _ => match (as_integer(a), as_integer(b)) {
             (Some(a), Some(b)) => a.cmp(&b),
-            _ => rank(a).cmp(&rank(b)),
+            _ => type_rank(a).cmp(&type_rank(b)),
         },
     }
 }
 
-fn whole(value: &Value<'_>) -> Option<i128> {
+fn as_integer(value: &Value<'_>) -> Option<i128> {
     match value {
         Value::Int(number) => Some(i128::from(*number)),
         Value::Uint(number) => Some(i128::from(*number)),
@@ -78,7 +78,7 @@ fn whole(value: &Value<'_>) -> Option<i128> {
     }
 }
 
-fn rank(value: &Value<'_>) -> u8 {
+fn type_rank(value: &Value<'_>) -> u8 {
     match value {
         Value::Bool(_) => 0,
         Value::Int(_) | Value::Uint(_) => 1,
@@ -90,7 +90,7 @@ fn rank(value: &Value<'_>) -> u8 {
 impl<'a> Map<'a> {
     /// Builds a map. If a key is repeated, the last entry wins.
     #[must_use]
-    pub fn latest(mut entries: Vec<(Key<'a>, Value<'a>)>) -> Self {
+    pub fn last_wins(mut entries: Vec<(MapKey<'a>, Value<'a>)>) -> Self {
         entries.reverse();
         entries.sort_by(|a, b| a.0.order(&b.0.0));
         entries.dedup_by(|b, a| a.0.order(&b.0.0) == Ordering::Equal);
@@ -102,12 +102,12 @@ impl<'a> Map<'a> {
     /// # Errors
     ///
     /// Returns the duplicate key.
-    pub fn build(mut entries: Vec<(Key<'a>, Value<'a>)>) -> Result<Self, Key<'a>> {
+    pub fn build(mut entries: Vec<(MapKey<'a>, Value<'a>)>) -> Result<Self, MapKey<'a>> {
         entries.sort_by(|a, b| a.0.order(&b.0.0));
-        let twice = entries
+        let duplicate = entries
             .windows(2)
             .find(|pair| matches!(pair, [a, b] if a.0.order(&b.0.0) == Ordering::Equal));
-        match twice {
+        match duplicate {
             Some([(key, _), ..]) => Err(key.clone()),
             _ => Ok(Self::Built(entries.into())),
         }
@@ -133,7 +133,7 @@ impl<'a> Map<'a> {
     #[must_use]
     pub fn field(&self, name: &str) -> Option<Value<'a>> {
         match self {
-            Self::Json(entries) => entries.get(name).map(Value::of),
+            Self::Json(entries) => entries.get(name).map(Value::from_json),
             Self::View(fields) => fields.get(name),
             Self::Built(_) => self.get(&Value::text(name)),
         }
@@ -146,7 +146,7 @@ impl<'a> Map<'a> {
             (Self::Json(_) | Self::View(_), Value::String(name)) => self.field(name),
             (Self::Json(_) | Self::View(_), _) => None,
             (Self::Built(entries), key) => entries
-                .binary_search_by(|(own, _)| own.order(key))
+                .binary_search_by(|(candidate, _)| candidate.order(key))
                 .ok()
                 .and_then(|index| entries.get(index))
                 .map(|(_, value)| value.clone()),
@@ -186,7 +186,7 @@ mod tests {
     /// Counts field accesses.
     struct Counting(AtomicUsize);
 
-    impl Fields for Counting {
+    impl RecordView for Counting {
         fn names(&self) -> Vec<&str> {
             vec!["a", "b", "c"]
         }
@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_stops_early_makes_no_further_entries() {
+    fn entries_are_created_lazily() {
         let counting = Counting(AtomicUsize::new(0));
         assert!(Map::View(&counting).entries().next().is_some());
         assert_eq!(counting.0.load(Relaxed), 1);

@@ -2,21 +2,25 @@
 
 use std::cmp::Ordering;
 
-use super::budget::{Budget, Failure};
+use super::budget::{CostBudget, EvalError};
 use super::list::List;
 use super::map::Map;
 use super::value::Value;
 
 /// Whether two values are equal. Values of different types are unequal, except for numbers.
-pub(super) fn equal(a: &Value<'_>, b: &Value<'_>, budget: &mut Budget) -> Result<bool, Failure> {
+pub(super) fn equal(
+    a: &Value<'_>,
+    b: &Value<'_>,
+    budget: &mut CostBudget,
+) -> Result<bool, EvalError> {
     budget.charge(1)?;
     Ok(match (a, b) {
         (Value::String(a), Value::String(b)) => {
-            budget.charge_text(a.len().min(b.len()))?;
+            budget.charge_bytes(a.len().min(b.len()))?;
             **a == **b
         }
         (Value::Bytes(a), Value::Bytes(b)) => {
-            budget.charge_text(a.len().min(b.len()))?;
+            budget.charge_bytes(a.len().min(b.len()))?;
             a == b
         }
         (Value::Null, Value::Null) => true,
@@ -25,17 +29,17 @@ pub(super) fn equal(a: &Value<'_>, b: &Value<'_>, budget: &mut Budget) -> Result
         (Value::Duration(a), Value::Duration(b)) => a == b,
         (Value::Type(a), Value::Type(b)) => a == b,
         (Value::Opaque(a), b) => return a.equal(b, budget),
-        (Value::List(a), Value::List(b)) => return lists(a, b, budget),
-        (Value::Map(a), Value::Map(b)) => return maps(a, b, budget),
+        (Value::List(a), Value::List(b)) => return lists_equal(a, b, budget),
+        (Value::Map(a), Value::Map(b)) => return maps_equal(a, b, budget),
         (Value::Optional(a), Value::Optional(b)) => match (a, b) {
             (Some(a), Some(b)) => return equal(a, b, budget),
             (a, b) => a.is_none() && b.is_none(),
         },
-        _ => numbers(a, b) == Some(Ordering::Equal),
+        _ => compare_numbers(a, b) == Some(Ordering::Equal),
     })
 }
 
-fn lists(a: &List<'_>, b: &List<'_>, budget: &mut Budget) -> Result<bool, Failure> {
+fn lists_equal(a: &List<'_>, b: &List<'_>, budget: &mut CostBudget) -> Result<bool, EvalError> {
     if a.len() != b.len() {
         return Ok(false);
     }
@@ -47,7 +51,7 @@ fn lists(a: &List<'_>, b: &List<'_>, budget: &mut Budget) -> Result<bool, Failur
     Ok(true)
 }
 
-fn maps(a: &Map<'_>, b: &Map<'_>, budget: &mut Budget) -> Result<bool, Failure> {
+fn maps_equal(a: &Map<'_>, b: &Map<'_>, budget: &mut CostBudget) -> Result<bool, EvalError> {
     if a.len() != b.len() {
         return Ok(false);
     }
@@ -68,19 +72,19 @@ pub(super) fn compare(a: &Value<'_>, b: &Value<'_>) -> Option<Ordering> {
         (Value::Bytes(a), Value::Bytes(b)) => Some(a.cmp(b)),
         (Value::Timestamp(a), Value::Timestamp(b)) => Some(a.cmp(b)),
         (Value::Duration(a), Value::Duration(b)) => Some(a.cmp(b)),
-        _ => numbers(a, b),
+        _ => compare_numbers(a, b),
     }
 }
 
 /// Compares two numbers. An integer compared with a double is converted to the nearest double.
-fn numbers(a: &Value<'_>, b: &Value<'_>) -> Option<Ordering> {
+fn compare_numbers(a: &Value<'_>, b: &Value<'_>) -> Option<Ordering> {
     match (a, b) {
-        (Value::Double(_), _) | (_, Value::Double(_)) => double(a)?.partial_cmp(&double(b)?),
-        (a, b) => Some(whole(a)?.cmp(&whole(b)?)),
+        (Value::Double(_), _) | (_, Value::Double(_)) => as_double(a)?.partial_cmp(&as_double(b)?),
+        (a, b) => Some(as_integer(a)?.cmp(&as_integer(b)?)),
     }
 }
 
-fn whole(value: &Value<'_>) -> Option<i128> {
+fn as_integer(value: &Value<'_>) -> Option<i128> {
     match value {
         Value::Int(number) => Some(i128::from(*number)),
         Value::Uint(number) => Some(i128::from(*number)),
@@ -92,9 +96,9 @@ fn whole(value: &Value<'_>) -> Option<i128> {
     clippy::cast_precision_loss,
     reason = "rounding to the nearest double is intended"
 )]
-fn double(value: &Value<'_>) -> Option<f64> {
+fn as_double(value: &Value<'_>) -> Option<f64> {
     match value {
         Value::Double(number) => Some(*number),
-        value => whole(value).map(|number| number as f64),
+        value => as_integer(value).map(|number| number as f64),
     }
 }

@@ -1,8 +1,8 @@
 //! A type-checked expression, with variables resolved to slots and calls resolved to functions.
 
+use super::ast::ComprehensionKind;
+use super::error::Span;
 use super::functions::Function;
-use super::refusal::Span;
-use super::tree::FoldKind;
 use super::types::Type;
 use super::value::{Text, Value};
 
@@ -10,7 +10,7 @@ use super::value::{Text, Value};
 #[derive(Debug)]
 pub struct Program {
     pub(super) source: String,
-    pub(super) step: Step,
+    pub(super) root: CheckedExpr,
     pub(super) output: Type,
     pub(super) reads: Vec<usize>,
     /// Nesting depth, including the definitions of the variables it reads.
@@ -39,14 +39,14 @@ impl Program {
 
 /// A node of a program, with its source span.
 #[derive(Debug)]
-pub(super) struct Step {
-    pub(super) code: Code,
+pub(super) struct CheckedExpr {
+    pub(super) op: Op,
     pub(super) span: Span,
 }
 
 /// The operation that a node performs.
 #[derive(Debug)]
-pub(super) enum Code {
+pub(super) enum Op {
     /// A constant.
     Constant(Value<'static>),
     /// A declared variable, by slot.
@@ -54,38 +54,38 @@ pub(super) enum Code {
     /// A variable bound by a macro, indexed from the outermost.
     Local(usize),
     /// `operand.field`.
-    Field(Box<Step>, Text<'static>),
+    Field(Box<CheckedExpr>, Text<'static>),
     /// `operand.?field`.
-    OptionalField(Box<Step>, Text<'static>),
+    OptionalField(Box<CheckedExpr>, Text<'static>),
     /// `has(operand.field)`.
-    Has(Box<Step>, Text<'static>),
+    Has(Box<CheckedExpr>, Text<'static>),
     /// `operand[key]`, or `operand[?key]` if the flag is set.
-    Index(Box<[Step; 2]>, bool),
+    Index(Box<[CheckedExpr; 2]>, bool),
     /// `a && b`.
-    And(Box<[Step; 2]>),
+    And(Box<[CheckedExpr; 2]>),
     /// `a || b`.
-    Or(Box<[Step; 2]>),
+    Or(Box<[CheckedExpr; 2]>),
     /// `a ? b : c`.
-    Choice(Box<[Step; 3]>),
+    Conditional(Box<[CheckedExpr; 3]>),
     /// A function call.
-    Call(&'static str, &'static Function, Vec<Step>),
+    Call(&'static str, &'static Function, Vec<CheckedExpr>),
     /// A list literal. The flag marks optional elements.
-    List(Vec<(bool, Step)>),
+    List(Vec<(bool, CheckedExpr)>),
     /// A map literal. The flag marks optional entries.
-    Map(Vec<(bool, Step, Step)>),
+    Map(Vec<(bool, CheckedExpr, CheckedExpr)>),
     /// A comprehension.
-    Fold(Box<Fold>),
+    Comprehension(Box<Comprehension>),
     /// `optMap`, or `optFlatMap` if the flag is set.
-    Inside(Box<[Step; 2]>, bool),
+    OptMap(Box<[CheckedExpr; 2]>, bool),
 }
 
 /// A type-checked comprehension.
 #[derive(Debug)]
-pub(super) struct Fold {
-    pub(super) kind: FoldKind,
-    pub(super) range: Step,
+pub(super) struct Comprehension {
+    pub(super) kind: ComprehensionKind,
+    pub(super) range: CheckedExpr,
     /// Whether two iteration variables are bound: the key or index, and the value.
-    pub(super) pairs: bool,
-    pub(super) filter: Option<Step>,
-    pub(super) body: Step,
+    pub(super) two_variables: bool,
+    pub(super) filter: Option<CheckedExpr>,
+    pub(super) body: CheckedExpr,
 }

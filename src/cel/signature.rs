@@ -8,25 +8,25 @@ use super::types::Type;
 
 /// One overload of a function.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Signature {
+pub(super) struct Overload {
     /// Whether it is a member overload, called on a receiver as in `'a'.size()`.
     pub(super) member: bool,
     /// Parameter types, including the receiver.
-    pub(super) takes: Vec<Type>,
+    pub(super) params: Vec<Type>,
     /// Result type.
-    pub(super) gives: Type,
+    pub(super) result: Type,
     /// The signature as written in the function table.
     pub(super) text: &'static str,
 }
 
 /// A function with all of its overloads.
-pub(super) struct Entry {
+pub(super) struct FunctionEntry {
     pub(super) function: &'static Function,
-    pub(super) signatures: Vec<Signature>,
+    pub(super) overloads: Vec<Overload>,
 }
 
 /// Looks up a function by name.
-pub(super) fn find(name: &str) -> Option<(&'static str, &'static Entry)> {
+pub(super) fn find(name: &str) -> Option<(&'static str, &'static FunctionEntry)> {
     table()
         .get_key_value(name)
         .map(|(name, entry)| (*name, entry))
@@ -37,43 +37,45 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
     table().keys().copied()
 }
 
-fn table() -> &'static BTreeMap<&'static str, Entry> {
-    static TABLE: OnceLock<BTreeMap<&'static str, Entry>> = OnceLock::new();
+fn table() -> &'static BTreeMap<&'static str, FunctionEntry> {
+    static TABLE: OnceLock<BTreeMap<&'static str, FunctionEntry>> = OnceLock::new();
     TABLE.get_or_init(|| {
         let functions = LIBRARIES.iter().flat_map(|(_, functions)| *functions);
-        functions.filter_map(entry).collect()
+        functions.filter_map(parse_entry).collect()
     })
 }
 
-fn entry(function: &'static Function) -> Option<(&'static str, Entry)> {
-    let read = function.signatures.iter().map(|text| signature(text));
-    let read: Vec<(&str, Signature)> = read.collect::<Option<_>>()?;
-    let (name, _) = read.first()?;
+fn parse_entry(function: &'static Function) -> Option<(&'static str, FunctionEntry)> {
+    let parsed = function.signatures.iter().map(|text| parse_signature(text));
+    let parsed: Vec<(&str, Overload)> = parsed.collect::<Option<_>>()?;
+    let (name, _) = parsed.first()?;
     let name = *name;
-    let signatures = read.into_iter().map(|(_, signature)| signature).collect();
+    let signatures = parsed.into_iter().map(|(_, signature)| signature).collect();
     Some((
         name,
-        Entry {
+        FunctionEntry {
             function,
-            signatures,
+            overloads: signatures,
         },
     ))
 }
 
 /// Parses a signature such as `<string>.charAt(int) -> string` or `optional.of(T) -> optional(T)`.
-fn signature(text: &'static str) -> Option<(&'static str, Signature)> {
-    let (call, gives) = text.rsplit_once(" -> ")?;
+fn parse_signature(text: &'static str) -> Option<(&'static str, Overload)> {
+    let (call, result) = text.rsplit_once(" -> ")?;
     let (target, rest) = match call.strip_prefix('<') {
         Some(call) => call.split_once(">.").map(|(it, rest)| (Some(it), rest))?,
         None => (None, call),
     };
     let (name, arguments) = rest.strip_suffix(')')?.split_once('(')?;
-    let arguments = parts(arguments).into_iter();
-    let takes = target.into_iter().chain(arguments);
-    let signature = Signature {
+    let arguments = split_arguments(arguments).into_iter();
+    let params = target.into_iter().chain(arguments);
+    let signature = Overload {
         member: target.is_some(),
-        takes: takes.map(|word| kind(word, &[])).collect::<Option<_>>()?,
-        gives: kind(gives, &[])?,
+        params: params
+            .map(|type_expr| parse_type(type_expr, &[]))
+            .collect::<Option<_>>()?,
+        result: parse_type(result, &[])?,
         text,
     };
     Some((name, signature))
@@ -81,39 +83,51 @@ fn signature(text: &'static str) -> Option<(&'static str, Signature)> {
 
 /// Parses a type expression such as `list(string)`. Record types are looked up by name in
 /// `records`.
-pub(super) fn kind(word: &str, records: &[Type]) -> Option<Type> {
-    if let Some((name, inner)) = word.strip_suffix(')').and_then(|it| it.split_once('(')) {
-        let of: Vec<Type> = parts(inner)
+pub(super) fn parse_type(type_expr: &str, records: &[Type]) -> Option<Type> {
+    if let Some((name, inner)) = type_expr
+        .strip_suffix(')')
+        .and_then(|it| it.split_once('('))
+    {
+        let type_args: Vec<Type> = split_arguments(inner)
             .into_iter()
-            .map(|word| kind(word, records))
+            .map(|type_expr| parse_type(type_expr, records))
             .collect::<Option<_>>()?;
-        return match (name, <[Type; 2]>::try_from(of)) {
+        return match (name, <[Type; 2]>::try_from(type_args)) {
             ("map", Ok([key, value])) => Some(Type::Map(Box::new(key), Box::new(value))),
-            ("list", Err(of)) => of.into_iter().next().map(Box::new).map(Type::List),
-            ("optional", Err(of)) => of.into_iter().next().map(Box::new).map(Type::Optional),
-            ("type", Err(of)) => of.into_iter().next().map(Box::new).map(Type::Type),
+            ("list", Err(type_args)) => type_args.into_iter().next().map(Box::new).map(Type::List),
+            ("optional", Err(type_args)) => type_args
+                .into_iter()
+                .next()
+                .map(Box::new)
+                .map(Type::Optional),
+            ("type", Err(type_args)) => type_args.into_iter().next().map(Box::new).map(Type::Type),
             _ => None,
         };
     }
-    let plain = PLAIN.iter().find(|(own, _)| *own == word);
+    let simple = SIMPLE_TYPES
+        .iter()
+        .find(|(candidate, _)| *candidate == type_expr);
     let record = || {
-        let named = |kind: &&Type| matches!(kind, Type::Record(record) if record.name == word);
+        let named = |ty: &&Type| matches!(ty, Type::Record(record) if record.name == type_expr);
         records.iter().find(named).cloned()
     };
     let parameter = || {
-        let letter = word.as_bytes().first().filter(|_| word.len() == 1)?;
+        let letter = type_expr
+            .as_bytes()
+            .first()
+            .filter(|_| type_expr.len() == 1)?;
         letter
             .is_ascii_uppercase()
             .then(|| Type::Param(u32::from(letter - b'A')))
     };
-    plain
-        .map(|(_, kind)| kind.clone())
+    simple
+        .map(|(_, ty)| ty.clone())
         .or_else(record)
         .or_else(parameter)
 }
 
 /// Splits at commas outside parentheses.
-fn parts(text: &str) -> Vec<&str> {
+fn split_arguments(text: &str) -> Vec<&str> {
     let mut depth = 0_usize;
     let split = text.split(|c: char| {
         match c {
@@ -127,7 +141,7 @@ fn parts(text: &str) -> Vec<&str> {
 }
 
 /// Types without parameters, by name.
-const PLAIN: &[(&str, Type)] = &[
+const SIMPLE_TYPES: &[(&str, Type)] = &[
     ("dyn", Type::Dyn),
     ("null", Type::Null),
     ("bool", Type::Bool),
@@ -147,20 +161,20 @@ const PLAIN: &[(&str, Type)] = &[
 ];
 
 /// Returns the symbol of an operator, or `None` for an ordinary function.
-pub(super) fn sign(name: &str) -> Option<&str> {
+pub(super) fn operator_symbol(name: &str) -> Option<&str> {
     if name == "@in" {
         return Some("in");
     }
-    let sign = name.trim_matches('_');
-    (name.contains('_') && !sign.contains(char::is_alphabetic)).then_some(sign)
+    let symbol = name.trim_matches('_');
+    (name.contains('_') && !symbol.contains(char::is_alphabetic)).then_some(symbol)
 }
 
 /// Formats a call with the given argument types in source syntax.
-pub(super) fn called<T: AsRef<str>>(name: &str, types: &[T]) -> String {
+pub(super) fn format_call<T: AsRef<str>>(name: &str, types: &[T]) -> String {
     let types: Vec<&str> = types.iter().map(AsRef::as_ref).collect();
-    match (sign(name), types.as_slice()) {
-        (Some(sign), [a, b]) => format!("{a} {sign} {b}"),
-        (Some(sign), [a]) => format!("{sign}{a}"),
+    match (operator_symbol(name), types.as_slice()) {
+        (Some(symbol), [a, b]) => format!("{a} {symbol} {b}"),
+        (Some(symbol), [a]) => format!("{symbol}{a}"),
         _ => format!("{name}({})", types.join(", ")),
     }
 }
@@ -183,8 +197,8 @@ pub(super) fn named_type(name: &str) -> Option<(&'static str, Type)> {
         "google.protobuf.Timestamp" => ("google.protobuf.Timestamp", Type::Timestamp),
         "google.protobuf.Duration" => ("google.protobuf.Duration", Type::Duration),
         _ => {
-            let opaque = PLAIN.iter().find_map(|(_, kind)| match kind {
-                Type::Opaque(own) if *own == name => Some(*own),
+            let opaque = SIMPLE_TYPES.iter().find_map(|(_, ty)| match ty {
+                Type::Opaque(candidate) if *candidate == name => Some(*candidate),
                 _ => None,
             })?;
             (opaque, Type::Opaque(opaque))
@@ -198,14 +212,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_row_of_every_library_can_be_read_and_stands_once() {
+    fn every_library_function_parses_and_is_declared_once() {
         for (library, functions) in LIBRARIES {
             for function in *functions {
                 let names: Vec<_> = function
                     .signatures
                     .iter()
                     .map(|text| {
-                        signature(text)
+                        parse_signature(text)
                             .unwrap_or_else(|| panic!("{library}: {text}"))
                             .0
                     })
@@ -219,22 +233,22 @@ mod tests {
     }
 
     #[test]
-    fn signatures_are_read_as_they_are_written() {
-        let (name, member) = signature("<list(T)>.indexOf(T) -> int").unwrap();
+    fn signatures_parse_into_overloads() {
+        let (name, member) = parse_signature("<list(T)>.indexOf(T) -> int").unwrap();
         assert_eq!((name, member.member), ("indexOf", true));
         let param = Type::Param(u32::from(b'T' - b'A'));
-        assert_eq!(member.takes, [Type::List(Box::new(param.clone())), param]);
-        let (name, global) = signature("optional.none() -> optional(T)").unwrap();
-        assert_eq!((name, global.takes.len()), ("optional.none", 0));
-        let (_, map) = signature("f(map(string, list(int))) -> type(dyn)").unwrap();
-        assert_eq!(map.takes[0].to_string(), "map(string, list(int))");
-        for wrong in [
+        assert_eq!(member.params, [Type::List(Box::new(param.clone())), param]);
+        let (name, global) = parse_signature("optional.none() -> optional(T)").unwrap();
+        assert_eq!((name, global.params.len()), ("optional.none", 0));
+        let (_, map) = parse_signature("f(map(string, list(int))) -> type(dyn)").unwrap();
+        assert_eq!(map.params[0].to_string(), "map(string, list(int))");
+        for invalid in [
             "f(int)",
             "f(whole) -> int",
             "f(map(int)) -> int",
             "f -> int",
         ] {
-            assert_eq!(signature(wrong), None, "{wrong}");
+            assert_eq!(parse_signature(invalid), None, "{invalid}");
         }
     }
 }

@@ -1,12 +1,15 @@
 //! End-to-end tests of edge cases: compile errors, runtime errors and cost.
 
 use super::functions::LIBRARIES;
-use super::{Answer, Budget, Declared, Environment, Failure, Fields, Map, Scope, Shape, Value};
+use super::{
+    CostBudget, Declaration, Environment, EvalError, EvalResult, Map, RecordDecl, RecordView,
+    Scope, Value,
+};
 
 /// A record with one field, and the scope that binds it to `pod`.
 struct Pod;
 
-impl Fields for Pod {
+impl RecordView for Pod {
     fn names(&self) -> Vec<&str> {
         vec!["name"]
     }
@@ -17,29 +20,29 @@ impl Fields for Pod {
 }
 
 impl<'a> Scope<'a> for Pod {
-    fn variable(&self, _: usize, _: &mut Budget) -> Answer<'a> {
+    fn variable(&self, _: usize, _: &mut CostBudget) -> EvalResult<'a> {
         Ok(Value::Map(Map::View(&Pod)))
     }
 }
 
-const STEPS: u64 = 10_000;
+const COST_LIMIT: u64 = 10_000;
 
 fn environment() -> Environment {
-    let shape = Shape {
+    let record = RecordDecl {
         name: "Pod",
         says: "",
         fields: &[],
     };
-    let pod = Declared {
+    let pod = Declaration {
         name: "pod",
         kind: "Pod",
         says: "",
         example: "",
     };
-    Environment::new(&[shape], &[pod])
+    Environment::new(&[record], &[pod])
 }
 
-fn holds(expression: &str, budget: &mut Budget) -> Result<bool, Failure> {
+fn eval_bool(expression: &str, budget: &mut CostBudget) -> Result<bool, EvalError> {
     let program = environment().compile(expression).unwrap();
     let value = program.evaluate(&Pod, budget)?;
     Ok(matches!(value, Value::Bool(true)))
@@ -47,27 +50,27 @@ fn holds(expression: &str, budget: &mut Budget) -> Result<bool, Failure> {
 
 /// Returns the cost of an expression that evaluates to true.
 fn cost(expression: &str) -> u64 {
-    let mut budget = Budget::new(STEPS);
-    assert_eq!(holds(expression, &mut budget), Ok(true), "{expression}");
-    STEPS - budget.left()
+    let mut budget = CostBudget::new(COST_LIMIT);
+    assert_eq!(eval_bool(expression, &mut budget), Ok(true), "{expression}");
+    COST_LIMIT - budget.remaining()
 }
 
 fn error(expression: &str) -> String {
-    let answer = holds(expression, &mut Budget::new(STEPS));
-    answer.expect_err(expression).to_string()
+    let result = eval_bool(expression, &mut CostBudget::new(COST_LIMIT));
+    result.expect_err(expression).to_string()
 }
 
 #[test]
-fn every_function_refuses_values_that_fit_none_of_its_signatures() {
-    let given = [const { Value::Null }; 5];
+fn every_function_rejects_arguments_matching_no_overload() {
+    let args = [const { Value::Null }; 5];
     for function in LIBRARIES.iter().flat_map(|(_, functions)| *functions) {
-        let failure = (function.run)(&given, &mut Budget::new(STEPS)).err();
-        assert_eq!(failure, Some(Failure::Unfit), "{:?}", function.signatures);
+        let error = (function.run)(&args, &mut CostBudget::new(COST_LIMIT)).err();
+        assert_eq!(error, Some(EvalError::Unfit), "{:?}", function.signatures);
     }
 }
 
 #[test]
-fn a_value_of_one_type_is_not_taken_for_one_of_another() {
+fn wrong_runtime_type_has_no_matching_overload() {
     for (expression, call) in [
         ("dyn(ip('::1')).validate('a')", "validate(net.IP, string)"),
         ("dyn(ip('::1')).getHost()", "getHost(net.IP)"),
@@ -94,8 +97,8 @@ fn a_value_of_one_type_is_not_taken_for_one_of_another() {
 }
 
 #[test]
-fn what_is_known_to_be_wrong_does_not_compile() {
-    for (expression, why) in [
+fn static_errors_fail_compilation() {
+    for (expression, expected) in [
         ("Object{a: 1}", "`Object{…}` is for mutations"),
         ("JSONPatch{op: 'add'}", "`JSONPatch{…}` is for mutations"),
         ("{'a': 1}.sortBy(k, k)", "expected a list, found"),
@@ -109,13 +112,13 @@ fn what_is_known_to_be_wrong_does_not_compile() {
         ("pod + 1", "no matching overload for `Pod + int`"),
     ] {
         let message = environment().compile(expression).unwrap_err().message;
-        assert!(message.contains(why), "{expression}: {message}");
+        assert!(message.contains(expected), "{expression}: {message}");
     }
 }
 
 #[test]
-fn what_turns_out_wrong_as_it_runs_errs() {
-    for (expression, why) in [
+fn dynamic_errors_fail_evaluation() {
+    for (expression, expected) in [
         (
             "optional.of(1).optFlatMap(x, dyn(x))",
             "expected an optional, found",
@@ -130,12 +133,12 @@ fn what_turns_out_wrong_as_it_runs_errs() {
         (r"'%s'.format([[[b'\xff']]])", "bytes are not valid UTF-8"),
     ] {
         let message = error(expression);
-        assert!(message.contains(why), "{expression}: {message}");
+        assert!(message.contains(expected), "{expression}: {message}");
     }
 }
 
 #[test]
-fn what_is_seldom_written_has_its_meaning() {
+fn uncommon_expressions_evaluate_correctly() {
     for expression in [
         "-dyn(duration('1s')) == duration('-1s')",
         "timestamp('2020-01-01T10:00:00+02:00').getHours('') == 8",
@@ -145,42 +148,42 @@ fn what_is_seldom_written_has_its_meaning() {
         r"'\n'.matches('(?s).') && !'\n'.matches('.')",
         "size(dyn(pod)) == 1 && dyn(pod) == {'name': 'web'}",
     ] {
-        let answer = holds(expression, &mut Budget::new(STEPS));
-        assert_eq!(answer, Ok(true), "{expression}");
+        let result = eval_bool(expression, &mut CostBudget::new(COST_LIMIT));
+        assert_eq!(result, Ok(true), "{expression}");
     }
 }
 
 #[test]
-fn the_time_of_a_datetime_has_seconds_and_colons_and_one_line() {
-    for (time, wrong) in [
+fn datetime_format_requires_seconds_colons_and_no_newline() {
+    for (time, invalid) in [
         ("10:00:00Z", false),
         ("10:00Z", true),
         ("10-00-00Z", true),
         (r"10:00:00\n5Z", true),
     ] {
         let expression = format!("format.datetime().validate('2020-01-01T{time}').hasValue()");
-        let answer = holds(&expression, &mut Budget::new(STEPS));
-        assert_eq!(answer, Ok(wrong), "{time}");
+        let result = eval_bool(&expression, &mut CostBudget::new(COST_LIMIT));
+        assert_eq!(result, Ok(invalid), "{time}");
     }
 }
 
 #[test]
-fn the_end_of_the_budget_is_taken_for_no_answer_and_no_other_error() {
+fn cost_limit_error_is_never_absorbed() {
     for expression in [
         "1 / 0 == 1 || 1 < 2",
         "{'a': 1}[?'a'].hasValue()",
         "isCIDR('10.0.0.0/8')",
     ] {
         for steps in 0..cost(expression) {
-            let answer = holds(expression, &mut Budget::new(steps));
-            assert_eq!(answer, Err(Failure::Exhausted), "{expression}: {steps}");
+            let result = eval_bool(expression, &mut CostBudget::new(steps));
+            assert_eq!(result, Err(EvalError::Exhausted), "{expression}: {steps}");
         }
     }
 }
 
 #[test]
-fn every_part_of_a_url_is_paid_for_when_it_is_compared() {
-    for shape in [
+fn url_comparison_charges_for_every_component() {
+    for template in [
         "X://h",
         "s:X",
         "s://X@h",
@@ -190,8 +193,8 @@ fn every_part_of_a_url_is_paid_for_when_it_is_compared() {
         "/?X",
         "/#X",
     ] {
-        let text = shape.replace('X', &"a".repeat(500));
+        let text = template.replace('X', &"a".repeat(500));
         let with = |body: &str| cost(&format!("[url('{text}')].all(u, {body})"));
-        assert!(with("u == u") >= with("true") + 50, "{shape}");
+        assert!(with("u == u") >= with("true") + 50, "{template}");
     }
 }

@@ -37,32 +37,32 @@ pub enum Type {
     /// An opaque type from one of the Kubernetes libraries.
     Opaque(&'static str),
     /// A record whose fields are declared.
-    Record(Arc<Record>),
+    Record(Arc<RecordType>),
     /// A type parameter, written as a capital letter in signatures and bound per call.
     Param(u32),
 }
 
 /// A named record type with typed fields.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Record {
+pub struct RecordType {
     /// Type name.
     pub name: &'static str,
     /// Field names and types.
     pub fields: Vec<(&'static str, Type)>,
 }
 
-impl Record {
+impl RecordType {
     /// Returns the type of a field.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<&Type> {
         let mut fields = self.fields.iter();
-        fields.find(|(own, _)| *own == name).map(|(_, kind)| kind)
+        fields.find(|(field, _)| *field == name).map(|(_, ty)| ty)
     }
 }
 
 impl fmt::Display for Type {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let word = match self {
+        let label = match self {
             Self::Dyn | Self::Param(_) => "dyn",
             Self::Null => "null",
             Self::Bool => "bool",
@@ -78,8 +78,8 @@ impl fmt::Display for Type {
             Self::List(item) => return write!(f, "list({item})"),
             Self::Map(key, value) => return write!(f, "map({key}, {value})"),
             Self::Optional(inner) => return write!(f, "optional({inner})"),
-            Self::Type(of) => return write!(f, "type({of})"),
+            Self::Type(described) => return write!(f, "type({described})"),
         };
-        f.write_str(word)
+        f.write_str(label)
     }
 }

@@ -101,11 +101,11 @@ impl<'a> Value<'a> {
     /// Converts JSON to a value. As in the API server, integers become `int` and all other numbers
     /// `double`.
     #[must_use]
-    pub fn of(json: &'a serde_json::Value) -> Self {
+    pub fn from_json(json: &'a serde_json::Value) -> Self {
         use serde_json::Value as Json;
         match json {
             Json::Null => Self::Null,
-            Json::Bool(truth) => Self::Bool(*truth),
+            Json::Bool(boolean) => Self::Bool(*boolean),
             Json::Number(number) => number.as_i64().map_or_else(
                 || Self::Double(number.as_f64().unwrap_or(f64::NAN)),
                 Self::Int,

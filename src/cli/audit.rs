@@ -8,17 +8,17 @@ use clap::Args;
 use jiff::Timestamp;
 
 use super::Outcome;
-use super::check::{Asking, Question};
-use super::inputs::cluster::{recorded, told};
-use super::inputs::databases::Sight;
-use super::inputs::live::{Found, Live, unlisted};
-use super::inputs::manifest::{Manifest, Reader};
-use super::inputs::policies::Instead;
-use super::inputs::vicinity::Vicinity;
-use super::inputs::{Loaded, Places, Subject};
-use super::report::{Failure, Source};
-use crate::controller::audit::{Court, chaos, is_database};
-use crate::controller::run::experiments;
+use super::check::{JudgeInput, VerdictArgs};
+use super::inputs::cluster::{read_world, split_policies};
+use super::inputs::databases::BackupContextSource;
+use super::inputs::live::{LiveClusterArgs, LiveClusterState, list_failures};
+use super::inputs::manifest::{Manifest, ManifestReader};
+use super::inputs::manifest_lookup::ManifestLookup;
+use super::inputs::policies::PolicyOverride;
+use super::inputs::{FieldPositions, InputRequest, LoadedInputs};
+use super::report::{InputFailure, SourceLocation};
+use crate::controller::audit::{AuditContext, is_database, select_chaos};
+use crate::controller::run::list_experiments;
 use crate::inventory::Origin;
 use crate::judge::judge;
 use crate::k8s::account;
@@ -31,140 +31,152 @@ use crate::run::sanctioned::KIND;
 
 /// Arguments of `audit`.
 #[derive(Debug, Clone, Args)]
-pub struct Auditing {
+pub struct AuditArgs {
     /// Files or directories to audit, or `-` for standard input. If omitted, audits the whole
     /// cluster: chaos objects that can still inject faults, sanctioned experiments and databases
     paths: Vec<String>,
     #[command(flatten)]
-    asking: Asking,
+    verdict_args: VerdictArgs,
 }
 
 /// The loaded inputs, and the subjects to judge in addition to the databases.
-type Read = (Loaded, Vec<Subject>);
+type AuditInput = (LoadedInputs, Vec<InputRequest>);
 
-impl Auditing {
+impl AuditArgs {
     /// Judges all existing objects and writes the verdicts.
     ///
     /// # Errors
     /// Fails if the cluster or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let instead = Instead::read(&self.asking.policy)?;
-        let (loaded, more) = self.read(!instead.has_policies())?;
-        let (user, account) = (self.asking.user(), account(NAMESPACE));
-        let again = |subject: &Subject, loaded: &Loaded, policies: &PolicySet| {
+        let overrides = PolicyOverride::read(&self.verdict_args.policy)?;
+        let (loaded, extra_subjects) = self.read(!overrides.has_policies())?;
+        let (user, account) = (self.verdict_args.user(), account(NAMESPACE));
+        let rejudge = |subject: &InputRequest, loaded: &LoadedInputs, policies: &PolicySet| {
             let Some(object) = &subject.request.object else {
                 return judge(&loaded.inventory, policies, &subject.request, loaded.now);
             };
-            let court = Court {
+            let context = AuditContext {
                 inventory: &loaded.inventory,
                 policies,
                 account: &account,
                 now: loaded.now,
             };
-            court.judge(object, &user).verdict
+            context.judge(object, &user).verdict
         };
-        let question = Question {
+        let input = JudgeInput {
             command: "firebreak audit",
-            instead,
+            overrides,
             loaded,
-            more,
+            extra_subjects,
         };
-        self.asking.answer(question, again, out)
+        self.verdict_args.judge_and_write(input, rejudge, out)
     }
 
     /// Loads the objects to audit. With `with_policies`, also loads the policies of a live cluster.
-    fn read(&self, policed: bool) -> anyhow::Result<Read> {
-        let inputs = &self.asking.inputs;
+    fn read(&self, with_policies: bool) -> anyhow::Result<AuditInput> {
+        let inputs = &self.verdict_args.inputs;
         if !self.paths.is_empty() {
-            let loaded = inputs.load(&self.paths, &self.asking.user(), policed)?;
+            let loaded = inputs.load(&self.paths, &self.verdict_args.user(), with_policies)?;
             return Ok((loaded, Vec::new()));
         }
         let now = inputs.now;
         if inputs.meant.is_live()? {
-            return live(&inputs.meant.live, policed, now);
+            return load_live(&inputs.meant.live, with_policies, now);
         }
         if inputs.meant.world.is_empty() {
             bail!("nothing to audit: specify PATHS, --world or --context");
         }
-        world(&Reader::at(&inputs.home()?), &inputs.meant.world, now)
+        load_recorded(
+            &ManifestReader::with_namespace(&inputs.default_namespace()?),
+            &inputs.meant.world,
+            now,
+        )
     }
 }
 
 /// Loads the existing objects of a live cluster.
-fn live(access: &Live, policed: bool, now: Option<Timestamp>) -> anyhow::Result<Read> {
-    let Found { cluster, permitted } = access.read(policed)?;
+fn load_live(
+    access: &LiveClusterArgs,
+    with_policies: bool,
+    now: Option<Timestamp>,
+) -> anyhow::Result<AuditInput> {
+    let LiveClusterState { cluster, permitted } = access.read(with_policies)?;
     let inventory = cluster.inventory();
-    let standing = chaos(cluster.whole(), |it| it, &inventory).into_iter();
-    let mut standing: Vec<Object> = standing.cloned().collect();
-    let mut failures = unlisted(&cluster, "judged");
-    match access.asking(experiments)? {
-        Ok(experiments) => standing.extend(experiments),
-        Err(why) => failures.push(Failure::at(
-            Source::whole("the live cluster"),
-            format!("skipped SanctionedExperiments: {why}"),
+    let existing = select_chaos(cluster.full_objects(), |it| it, &inventory).into_iter();
+    let mut existing: Vec<Object> = existing.cloned().collect();
+    let mut failures = list_failures(&cluster, "judged");
+    match access.with_client(list_experiments)? {
+        Ok(experiments) => existing.extend(experiments),
+        Err(error) => failures.push(InputFailure::at(
+            SourceLocation::without_line("the live cluster"),
+            format!("skipped SanctionedExperiments: {error}"),
         )),
     }
-    let sight = Sight::of(access, &cluster);
-    let databases = sight.databases().into_iter();
+    let cluster_access = BackupContextSource::from_cluster(access, &cluster);
+    let databases = cluster_access.databases().into_iter();
     let databases = databases.filter_map(|it| it.request.object);
-    let loaded = Loaded {
-        subjects: databases.map(subject).collect(),
+    let loaded = LoadedInputs {
+        subjects: databases.map(live_subject).collect(),
         inventory,
         permitted,
-        sight,
+        sight: cluster_access,
         now: now.unwrap_or_else(Timestamp::now),
         skipped: Vec::new(),
         failures,
-        places: Places::new(),
+        places: FieldPositions::new(),
     };
-    Ok((loaded, standing.into_iter().map(subject).collect()))
+    Ok((loaded, existing.into_iter().map(live_subject).collect()))
 }
 
 /// Wraps an object of a live cluster. It has no file, so a path built from its name stands in for
 /// output formats that need one.
-fn subject(object: Object) -> Subject {
+fn live_subject(object: Object) -> InputRequest {
     let it = object.reference();
-    let place = ["cluster", &it.namespace, &it.kind, &it.name];
-    let place = place.into_iter().filter(|it| !it.is_empty());
-    Subject {
-        source: Source::whole(place.collect::<Vec<_>>().join("/")),
+    let segments = ["cluster", &it.namespace, &it.kind, &it.name];
+    let segments = segments.into_iter().filter(|it| !it.is_empty());
+    InputRequest {
+        source: SourceLocation::without_line(segments.collect::<Vec<_>>().join("/")),
         request: Request::create(object, User::default()),
     }
 }
 
 /// Loads the existing objects of a recorded cluster.
-fn world(reader: &Reader<'_>, paths: &[String], now: Option<Timestamp>) -> anyhow::Result<Read> {
-    let mut world = recorded(reader, paths)?;
-    let mut vicinity = Vicinity::default();
+fn load_recorded(
+    reader: &ManifestReader<'_>,
+    paths: &[String],
+    now: Option<Timestamp>,
+) -> anyhow::Result<AuditInput> {
+    let mut world = read_world(reader, paths)?;
+    let mut related = ManifestLookup::default();
     for manifest in &world.manifests {
-        vicinity.put(&manifest.object);
+        related.put(&manifest.object);
     }
     let all = world.manifests.iter();
     let experiments = all.filter(|it| it.object.is(GROUP, KIND)).cloned();
     let mut others: Vec<Manifest> = experiments.collect();
-    let (inventory, permitted) = told(&mut world, Origin::Recorded);
+    let (inventory, permitted) = split_policies(&mut world, Origin::Recorded);
     let (databases, rest): (Vec<Manifest>, Vec<Manifest>) = world
         .manifests
         .into_iter()
         .partition(|it| is_database(&it.object));
-    others.extend(chaos(rest.into_iter(), |it| &it.object, &inventory));
-    let placed = |it: &Manifest| ((it.file.clone(), it.line), it.positions.clone());
-    let loaded = Loaded {
-        places: databases.iter().chain(&others).map(placed).collect(),
-        subjects: databases.into_iter().map(written).collect(),
+    others.extend(select_chaos(rest.into_iter(), |it| &it.object, &inventory));
+    let positions_of = |it: &Manifest| ((it.file.clone(), it.line), it.positions.clone());
+    let loaded = LoadedInputs {
+        places: databases.iter().chain(&others).map(positions_of).collect(),
+        subjects: databases.into_iter().map(manifest_subject).collect(),
         inventory,
         permitted,
-        sight: Sight::Files(Box::new(vicinity)),
+        sight: BackupContextSource::Files(Box::new(related)),
         now: now.unwrap_or_else(Timestamp::now),
-        skipped: world.skipped.iter().map(Source::from).collect(),
+        skipped: world.skipped.iter().map(SourceLocation::from).collect(),
         failures: Vec::new(),
     };
-    Ok((loaded, others.into_iter().map(written).collect()))
+    Ok((loaded, others.into_iter().map(manifest_subject).collect()))
 }
 
-fn written(manifest: Manifest) -> Subject {
-    Subject {
-        source: Source::from(&manifest),
+fn manifest_subject(manifest: Manifest) -> InputRequest {
+    InputRequest {
+        source: SourceLocation::from(&manifest),
         request: Request::create(manifest.object, User::default()),
     }
 }

@@ -5,29 +5,29 @@ use std::io::Write;
 use serde::Serialize;
 use similar::TextDiff;
 
-use super::inputs::databases::Asked;
-use super::inputs::vicinity::database;
-use super::report::{Named, Source};
-use super::snapshot::document;
+use super::inputs::databases::DatabaseQuery;
+use super::inputs::manifest_lookup::database_kind;
+use super::report::{ReportedObject, SourceLocation};
+use super::snapshot::to_yaml;
 use super::style::Paint;
-use crate::backup::{self, Companions, Injection, Why, additions};
+use crate::backup::{self, BackupSkipReason, Companions, Injection, additions};
 use crate::object::Object;
 use crate::request::Request;
 
 /// Number of context lines around each change in a diff.
-const CONTEXT: usize = 3;
+const DIFF_CONTEXT_LINES: usize = 3;
 
 /// The backup configuration that one database would receive.
-pub struct Answer {
-    source: Source,
+pub struct BackupPreview {
+    source: SourceLocation,
     before: Object,
     after: Object,
     injection: Injection,
-    beside: Companions,
+    companions: Companions,
     /// Reason that the database has no backups as submitted.
-    lacks: Option<String>,
+    missing_before: Option<String>,
     /// Reason that it still has no backups after the defaults are applied.
-    remains: Option<String>,
+    missing_after: Option<String>,
     /// Additional notes for the user.
     notes: Vec<String>,
     assumed: Vec<String>,
@@ -35,11 +35,11 @@ pub struct Answer {
 
 /// A database without backups.
 #[derive(Debug, Clone, Serialize)]
-pub struct Unprotected {
+pub struct UnprotectedDatabase {
     /// Location of the manifest.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Identity of the database.
-    pub object: Named,
+    pub object: ReportedObject,
     /// Reason that it has no backups.
     pub reason: String,
     /// Name of the BackupDefaults that would add backups when it is applied, or `null` if none
@@ -49,66 +49,70 @@ pub struct Unprotected {
     pub left: String,
 }
 
-impl Unprotected {
+impl UnprotectedDatabase {
     /// Returns the message that follows "NAME has".
     #[must_use]
-    pub fn sentence(&self) -> String {
-        let what = match &self.defaults {
+    pub fn message(&self) -> String {
+        let detail = match &self.defaults {
             Some(name) => format!("BackupDefaults {name} would add them"),
             None => self.left.clone(),
         };
-        format!("no backups: {}; {what}", self.reason)
+        format!("no backups: {}; {detail}", self.reason)
     }
 }
 
 /// Computes the backups that a database would receive. Returns `None` if the subject is not a
 /// database.
 #[must_use]
-pub fn answer(asked: &Asked<'_>) -> Option<Answer> {
-    let (request, defaults, known) = (&asked.subject.request, asked.defaults, asked.known);
+pub fn preview(input: &DatabaseQuery<'_>) -> Option<BackupPreview> {
+    let (request, defaults, context) = (&input.subject.request, input.defaults, input.known);
     let before = request.object.clone()?;
-    database(&before)?;
-    let injection = backup::inject(request, defaults, known);
+    database_kind(&before)?;
+    let injection = backup::inject(request, defaults, context);
     let mut notes = Vec::new();
-    if asked.is_undefined() && is(&injection, Why::Unknown) {
-        notes.push(missing_definition(&before));
+    if input.is_crd_missing() && was_skipped_for(&injection, BackupSkipReason::Unknown) {
+        notes.push(missing_crd_hint(&before));
     }
     let after = patched(request, &injection).unwrap_or_else(|| before.clone());
-    let beside = backup::companions(&after, defaults, known);
-    let beside = beside.unwrap_or_else(|left| {
-        if !is(&injection, left.why) && injection.left.is_none() || is(&injection, Why::Companions)
+    let companions = backup::companions(&after, defaults, context);
+    let companions = companions.unwrap_or_else(|skipped| {
+        if !was_skipped_for(&injection, skipped.why) && injection.left.is_none()
+            || was_skipped_for(&injection, BackupSkipReason::Companions)
         {
-            notes.push(left.message);
+            notes.push(skipped.message);
         }
         Companions::default()
     });
-    let remains = backup::unprotected(&after, known.around);
-    Some(Answer {
-        source: asked.subject.source.clone(),
-        lacks: backup::unprotected(&before, known.around),
-        remains: remains.filter(|_| beside.objects.is_empty()),
-        assumed: asked.assumed(),
+    let missing_after = backup::unprotected_reason(&after, context.around);
+    Some(BackupPreview {
+        source: input.subject.source.clone(),
+        missing_before: backup::unprotected_reason(&before, context.around),
+        missing_after: missing_after.filter(|_| companions.objects.is_empty()),
+        assumed: input.assumptions(),
         before,
         after,
         injection,
-        beside,
+        companions,
         notes,
     })
 }
 
 /// Formats the location and name of an object.
 #[must_use]
-pub fn title(source: &Source, it: &Named) -> String {
-    format!("{}{it}", source.place())
+pub fn title(source: &SourceLocation, it: &ReportedObject) -> String {
+    format!("{}{it}", source.prefix())
 }
 
-fn is(injection: &Injection, why: Why) -> bool {
-    injection.left.as_ref().is_some_and(|left| left.why == why)
+fn was_skipped_for(injection: &Injection, reason: BackupSkipReason) -> bool {
+    injection
+        .left
+        .as_ref()
+        .is_some_and(|left| left.why == reason)
 }
 
 /// Returns a hint that tells the user how to supply a missing schema.
 #[must_use]
-pub fn missing_definition(object: &Object) -> String {
+pub fn missing_crd_hint(object: &Object) -> String {
     let reference = object.reference();
     format!(
         "the schema of {} is unknown: include the CRD from {} in the inputs",
@@ -123,7 +127,7 @@ fn patched(request: &Request, injection: &Injection) -> Option<Object> {
     Some(after.in_namespace(&request.target.namespace))
 }
 
-impl Answer {
+impl BackupPreview {
     /// Returns the database as submitted.
     #[must_use]
     pub fn object(&self) -> &Object {
@@ -132,21 +136,21 @@ impl Answer {
 
     /// Whether the database is patched or gets companion objects.
     #[must_use]
-    pub fn gets(&self) -> bool {
-        !self.injection.patch.is_empty() || !self.beside.objects.is_empty()
+    pub fn has_additions(&self) -> bool {
+        !self.injection.patch.is_empty() || !self.companions.objects.is_empty()
     }
 
     fn title(&self) -> String {
-        title(&self.source, &Named::from(self.before.reference()))
+        title(&self.source, &ReportedObject::from(self.before.reference()))
     }
 
     /// Explains why no backups are added.
-    fn left(&self) -> String {
-        let left = self.injection.left.as_ref();
-        let message = left.filter(|it| it.why != Why::Companions);
+    fn skip_reason(&self) -> String {
+        let skipped = self.injection.left.as_ref();
+        let message = skipped.filter(|it| it.why != BackupSkipReason::Companions);
         let message = message.map(|it| it.message.clone());
-        let idle = || "the added settings would not take any backups".to_owned();
-        let message = message.or_else(|| self.gets().then(idle));
+        let no_effect = || "the added settings would not take any backups".to_owned();
+        let message = message.or_else(|| self.has_additions().then(no_effect));
         message
             .into_iter()
             .chain(self.notes.clone())
@@ -157,77 +161,88 @@ impl Answer {
     /// Returns a short summary: the JSON pointers and kinds that are added, or the reason that
     /// nothing is.
     #[must_use]
-    pub fn gist(&self) -> String {
+    pub fn summary(&self) -> String {
         let pointers = additions(&self.injection.patch).map(|(pointer, _)| pointer);
         let pointers = pointers.filter(|it| it.starts_with("/spec"));
-        let beside = self.beside.objects.iter();
-        let kinds = beside.filter_map(|it| it.get("kind")?.as_str().map(str::to_owned));
+        let companions = self.companions.objects.iter();
+        let kinds = companions.filter_map(|it| it.get("kind")?.as_str().map(str::to_owned));
         let mut added: Vec<String> = pointers.chain(kinds).collect();
         added.dedup();
         match &self.injection.left {
-            Some(left) if added.is_empty() => format!("Leave {}", left.why.name()),
+            Some(skipped) if added.is_empty() => format!("Leave {}", skipped.why.name()),
             Some(_) | None => format!("Add {}", added.join(", ")),
         }
     }
 
     /// Returns the report entry for the database if it has no backups as submitted.
     #[must_use]
-    pub fn unprotected(&self) -> Option<Unprotected> {
-        let reason = self.lacks.clone()?;
-        let gets = self.remains.is_none();
-        Some(Unprotected {
+    pub fn unprotected(&self) -> Option<UnprotectedDatabase> {
+        let reason = self.missing_before.clone()?;
+        let gets_backups = self.missing_after.is_none();
+        Some(UnprotectedDatabase {
             source: self.source.clone(),
-            object: Named::from(self.before.reference()),
+            object: ReportedObject::from(self.before.reference()),
             reason,
-            defaults: gets.then(|| self.defaults()).flatten(),
-            left: if gets { String::new() } else { self.left() },
+            defaults: gets_backups.then(|| self.defaults_name()).flatten(),
+            left: if gets_backups {
+                String::new()
+            } else {
+                self.skip_reason()
+            },
         })
     }
 
     /// Returns the name of the BackupDefaults that applies.
-    fn defaults(&self) -> Option<String> {
+    fn defaults_name(&self) -> Option<String> {
         self.injection
             .defaults
             .clone()
-            .or_else(|| self.beside.defaults.clone())
+            .or_else(|| self.companions.defaults.clone())
     }
 
     /// Writes the additions as a diff of the stored object.
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn diff(&self, out: &mut dyn Write) -> anyhow::Result<()> {
+    pub fn write_diff(&self, out: &mut dyn Write) -> anyhow::Result<()> {
         let title = self.title();
-        match (self.defaults().filter(|_| self.gets()), &self.remains) {
+        match (
+            self.defaults_name().filter(|_| self.has_additions()),
+            &self.missing_after,
+        ) {
             (Some(name), None) => {
                 writeln!(out, "{title} gets backups from BackupDefaults {name}")?;
             }
-            (Some(name), Some(why)) => {
+            (Some(name), Some(reason)) => {
                 writeln!(
                     out,
-                    "{title} still has no backups with BackupDefaults {name}: {why}"
+                    "{title} still has no backups with BackupDefaults {name}: {reason}"
                 )?;
             }
-            (None, _) => writeln!(out, "{title} is unchanged: {}", self.left())?,
+            (None, _) => writeln!(out, "{title} is unchanged: {}", self.skip_reason())?,
         }
-        self.remarks(out)?;
+        self.write_warnings(out)?;
         if !self.injection.patch.is_empty() {
-            let name = self.defaults().unwrap_or_default();
-            stored(out, (&self.source, &name), (&self.before, &self.after))?;
+            let name = self.defaults_name().unwrap_or_default();
+            write_object_diff(out, &self.source, &name, &self.before, &self.after)?;
         }
-        for object in &self.beside.objects {
+        for object in &self.companions.objects {
             let object = Object::new(object.clone())?;
             let titles = ("/dev/null".to_owned(), object.reference().to_string());
-            unified(out, ("", &document(&object)?), &titles)?;
+            write_unified_diff(out, "", &to_yaml(&object)?, &titles)?;
         }
         writeln!(out)?;
         Ok(())
     }
 
-    fn remarks(&self, out: &mut dyn Write) -> anyhow::Result<()> {
-        let left = self.injection.left.as_ref().map(|it| &it.message);
-        let warnings = self.injection.warnings.iter().chain(&self.beside.warnings);
-        for warning in warnings.filter(|it| Some(*it) != left) {
+    fn write_warnings(&self, out: &mut dyn Write) -> anyhow::Result<()> {
+        let skip_message = self.injection.left.as_ref().map(|it| &it.message);
+        let warnings = self
+            .injection
+            .warnings
+            .iter()
+            .chain(&self.companions.warnings);
+        for warning in warnings.filter(|it| Some(*it) != skip_message) {
             writeln!(out, "  {}", Paint::warning(&format!("warning: {warning}")))?;
         }
         for assumed in &self.assumed {
@@ -241,23 +256,30 @@ impl Answer {
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn stored(
+pub fn write_object_diff(
     out: &mut dyn Write,
-    (source, name): (&Source, &str),
-    (before, after): (&Object, &Object),
+    source: &SourceLocation,
+    name: &str,
+    before: &Object,
+    after: &Object,
 ) -> anyhow::Result<()> {
     let titles = (source.to_string(), format!("with BackupDefaults {name}"));
-    unified(out, (&document(before)?, &document(after)?), &titles)
+    write_unified_diff(out, &to_yaml(before)?, &to_yaml(after)?, &titles)
 }
 
-fn unified(
+fn write_unified_diff(
     out: &mut dyn Write,
-    (before, after): (&str, &str),
+    before: &str,
+    after: &str,
     (old, new): &(String, String),
 ) -> anyhow::Result<()> {
     let diff = TextDiff::from_lines(before, after);
     let mut diff = diff.unified_diff();
-    write!(out, "{}", diff.context_radius(CONTEXT).header(old, new))?;
+    write!(
+        out,
+        "{}",
+        diff.context_radius(DIFF_CONTEXT_LINES).header(old, new)
+    )?;
     Ok(())
 }
 
@@ -266,13 +288,13 @@ fn unified(
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn notices(out: &mut dyn Write, answers: &[Answer]) -> anyhow::Result<()> {
+pub fn write_notices(out: &mut dyn Write, previews: &[BackupPreview]) -> anyhow::Result<()> {
     let mut any = false;
-    for answer in answers {
-        let Some(found) = answer.unprotected() else {
+    for preview in previews {
+        let Some(unprotected) = preview.unprotected() else {
             continue;
         };
-        let text = format!("{} has {}", answer.title(), found.sentence());
+        let text = format!("{} has {}", preview.title(), unprotected.message());
         writeln!(out, "{}", Paint::warning(&text))?;
         any = true;
     }

@@ -9,42 +9,42 @@ use clap::builder::PossibleValue;
 use clap::{Args, ValueEnum};
 use indicatif::{ProgressBar, ProgressStyle};
 
-use super::backups::{self, Answer};
-use super::formats::place::Tree;
-use super::formats::{Entry, Findings, Written};
-use super::inputs::policies::{Instead, Rules};
-use super::inputs::{Inputs, Loaded, Subject, Submitter};
-use super::report::{self, CheckReport, Source, Summary, VERSION};
-use super::shown::shown;
+use super::backups::{self, BackupPreview};
+use super::formats::location::RepoRoot;
+use super::formats::{Findings, ReportEntry, ReportFormat};
+use super::inputs::policies::{ActivePolicies, PolicyOverride};
+use super::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
+use super::report::{self, CheckReport, SourceLocation, Summary, VERSION};
+use super::sanitize::write_sanitized;
 use super::style::Paint;
-use super::{Format, Outcome, closing};
-use crate::judge::{NOBODY, Verdict, judge_again};
+use super::{Format, Outcome, footer};
+use crate::judge::{NO_MATCHING_PODS, Verdict, judge_again};
 use crate::policy::PolicySet;
 use crate::request::User;
 
 /// Arguments of `check`.
 #[derive(Debug, Clone, Args)]
-pub struct Check {
+pub struct CheckArgs {
     /// Files or directories to check, or `-` for standard input. Accepts YAML, JSON, Lists and Helm
     /// output
     #[arg(required = true)]
     paths: Vec<String>,
     #[command(flatten)]
-    asking: Asking,
+    verdict_args: VerdictArgs,
 }
 
 /// Arguments shared by `check` and `audit`: the cluster, policies, user and output format.
 #[derive(Debug, Clone, Args)]
-pub(super) struct Asking {
+pub(super) struct VerdictArgs {
     #[command(flatten)]
-    pub(super) inputs: Inputs,
+    pub(super) inputs: InputArgs,
     /// Files or directories with policies and exemptions to use instead of those in the world or
     /// live cluster. If omitted, the cluster's policies apply, or the built-in default if it has
     /// none
     #[arg(long)]
     pub(super) policy: Vec<String>,
     #[command(flatten)]
-    submitter: Submitter,
+    submitter: SubmitterArgs,
     /// Output format
     #[arg(
         long,
@@ -53,34 +53,34 @@ pub(super) struct Asking {
         value_enum,
         default_value_t
     )]
-    format: Wanted,
+    format: VerdictFormat,
     /// Base URL of firebreak's `docs` directory, for links in SARIF and Markdown output
-    #[arg(long, value_name = "URL", value_parser = address)]
+    #[arg(long, value_name = "URL", value_parser = parse_base_url)]
     docs: Option<String>,
 }
 
 /// Output format of verdicts: the common formats, plus `diff`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Wanted {
+enum VerdictFormat {
     /// A format that other commands also support.
-    As(Written),
+    Common(ReportFormat),
     /// Text, with a diff of the backups added to each database.
     Diff,
 }
 
-impl Default for Wanted {
+impl Default for VerdictFormat {
     fn default() -> Self {
-        Self::As(Written::default())
+        Self::Common(ReportFormat::default())
     }
 }
 
-impl ValueEnum for Wanted {
+impl ValueEnum for VerdictFormat {
     fn value_variants<'a>() -> &'a [Self] {
-        static ALL: LazyLock<Vec<Wanted>> = LazyLock::new(|| {
-            let usual = Written::value_variants().iter();
-            usual
-                .map(|it| Wanted::As(*it))
-                .chain([Wanted::Diff])
+        static ALL: LazyLock<Vec<VerdictFormat>> = LazyLock::new(|| {
+            let common = ReportFormat::value_variants().iter();
+            common
+                .map(|it| VerdictFormat::Common(*it))
+                .chain([VerdictFormat::Diff])
                 .collect()
         });
         &ALL
@@ -88,7 +88,7 @@ impl ValueEnum for Wanted {
 
     fn to_possible_value(&self) -> Option<PossibleValue> {
         match self {
-            Self::As(written) => written.to_possible_value(),
+            Self::Common(format) => format.to_possible_value(),
             Self::Diff => {
                 let help = "Text, with a diff of the backups added to each database";
                 Some(PossibleValue::new("diff").help(help))
@@ -98,12 +98,12 @@ impl ValueEnum for Wanted {
 }
 
 /// Parses a base URL that paths can be appended to.
-fn address(text: &str) -> Result<String, String> {
-    let is_one = ["https://", "http://"]
+fn parse_base_url(text: &str) -> Result<String, String> {
+    let has_scheme = ["https://", "http://"]
         .iter()
         .any(|it| text.starts_with(it));
     let plain = |c: char| c.is_ascii_alphanumeric() || "-._~:/%@+=,".contains(c);
-    if !is_one || !text.chars().all(plain) {
+    if !has_scheme || !text.chars().all(plain) {
         return Err(
             "must be an http:// or https:// URL without characters that need escaping".to_owned(),
         );
@@ -112,51 +112,55 @@ fn address(text: &str) -> Result<String, String> {
 }
 
 /// The objects to judge and the policies to judge them with.
-pub(super) struct Question {
+pub(super) struct JudgeInput {
     /// Name of the calling command.
     pub(super) command: &'static str,
     /// Policies that override those loaded from the cluster.
-    pub(super) instead: Instead,
+    pub(super) overrides: PolicyOverride,
     /// The loaded inputs.
-    pub(super) loaded: Loaded,
+    pub(super) loaded: LoadedInputs,
     /// Additional subjects to judge. None of them is a database.
-    pub(super) more: Vec<Subject>,
+    pub(super) extra_subjects: Vec<InputRequest>,
 }
 
 /// A verdict and the location of its object.
-struct Judged {
-    source: Source,
+struct LocatedVerdict {
+    source: SourceLocation,
     verdict: Verdict,
 }
 
-impl Check {
+impl CheckArgs {
     /// Judges all objects and writes the verdicts.
     ///
     /// # Errors
     /// Fails if the world or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let instead = Instead::read(&self.asking.policy)?;
-        let (user, policed) = (self.asking.user(), !instead.has_policies());
-        let question = Question {
+        let overrides = PolicyOverride::read(&self.verdict_args.policy)?;
+        let (user, with_policies) = (self.verdict_args.user(), !overrides.has_policies());
+        let input = JudgeInput {
             command: "firebreak check",
-            instead,
-            loaded: self.asking.inputs.load(&self.paths, &user, policed)?,
-            more: Vec::new(),
+            overrides,
+            loaded: self
+                .verdict_args
+                .inputs
+                .load(&self.paths, &user, with_policies)?,
+            extra_subjects: Vec::new(),
         };
-        self.asking.answer(question, answered, out)
+        self.verdict_args
+            .judge_and_write(input, webhook_verdict, out)
     }
 }
 
 /// Returns the verdict that the webhook would give. As in the webhook, BackupDefaults and
 /// SanctionedExperiments have their own validation and do not go through `judge`.
-fn answered(subject: &Subject, loaded: &Loaded, policies: &PolicySet) -> Verdict {
+fn webhook_verdict(subject: &InputRequest, loaded: &LoadedInputs, policies: &PolicySet) -> Verdict {
     let request = &subject.request;
-    let written = crate::webhook::backup::verdict(request, Arc::default);
-    let written = written.or_else(|| crate::webhook::run::in_itself(request));
-    written.unwrap_or_else(|| judge_again(&loaded.inventory, policies, request, loaded.now))
+    let verdict = crate::webhook::backup::verdict(request, Arc::default);
+    let verdict = verdict.or_else(|| crate::webhook::run::offline_verdict(request));
+    verdict.unwrap_or_else(|| judge_again(&loaded.inventory, policies, request, loaded.now))
 }
 
-impl Asking {
+impl VerdictArgs {
     /// Returns the user who would submit the objects.
     pub(super) fn user(&self) -> User {
         self.submitter.user()
@@ -166,62 +170,71 @@ impl Asking {
     ///
     /// # Errors
     /// Fails if a policy is invalid, or the output cannot be written.
-    pub(super) fn answer(
+    pub(super) fn judge_and_write(
         &self,
-        question: Question,
-        judge: impl Fn(&Subject, &Loaded, &PolicySet) -> Verdict,
+        input: JudgeInput,
+        judge: impl Fn(&InputRequest, &LoadedInputs, &PolicySet) -> Verdict,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        let Question {
+        let JudgeInput {
             command,
-            instead,
+            overrides,
             mut loaded,
-            more,
-        } = question;
-        let alone = self.inputs.meant.is_absent()?;
-        if alone && !self.policy.is_empty() {
+            extra_subjects,
+        } = input;
+        let no_cluster = self.inputs.meant.is_absent()?;
+        if no_cluster && !self.policy.is_empty() {
             // Policies among the inputs were passed in to be checked, so validate them even though
             // `--policy` overrides them.
-            loaded.permitted.must_be_usable()?;
+            loaded.permitted.validate()?;
         }
-        let rules = Rules::choose(instead, std::mem::take(&mut loaded.permitted))?;
-        let answers = loaded.backups(&rules, backups::answer)?;
-        loaded.subjects.extend(more);
+        let rules = ActivePolicies::choose(overrides, std::mem::take(&mut loaded.permitted))?;
+        let previews = loaded.inspect_databases(&rules, backups::preview)?;
+        loaded.subjects.extend(extra_subjects);
         let judged = judge_all(&mut loaded, |it, loaded| {
             let verdict = judge(it, loaded, &rules.set);
-            if alone { doubted(verdict) } else { verdict }
+            if no_cluster {
+                warn_if_no_pods_match(verdict)
+            } else {
+                verdict
+            }
         });
         let summary = summary(&judged, &loaded);
-        let outcome = Outcome::of(summary.denied, summary.failed);
-        let session = Session {
+        let outcome = Outcome::from_counts(summary.denied, summary.failed);
+        let output = CheckOutput {
             command,
             judged,
-            answers,
+            previews,
             loaded,
             rules,
             summary,
         };
         match self.format {
-            Wanted::As(Written::In(form)) => {
-                session.findings(self.docs.clone()).write(out, form)?;
+            VerdictFormat::Common(ReportFormat::In(form)) => {
+                output.findings(self.docs.clone()).write(out, form)?;
             }
-            Wanted::As(Written::Plain(Format::Json)) => session.json(out)?,
-            Wanted::As(Written::Plain(Format::Text)) | Wanted::Diff => {
-                shown(out, |out| session.text(out, self.format == Wanted::Diff))?;
+            VerdictFormat::Common(ReportFormat::Plain(Format::Json)) => output.write_json(out)?,
+            VerdictFormat::Common(ReportFormat::Plain(Format::Text)) | VerdictFormat::Diff => {
+                write_sanitized(out, |out| {
+                    output.write_text(out, self.format == VerdictFormat::Diff)
+                })?;
             }
         }
         Ok(outcome)
     }
 }
 
-fn judge_all(loaded: &mut Loaded, judge: impl Fn(&Subject, &Loaded) -> Verdict) -> Vec<Judged> {
-    let bar = progress(loaded.subjects.len());
+fn judge_all(
+    loaded: &mut LoadedInputs,
+    judge: impl Fn(&InputRequest, &LoadedInputs) -> Verdict,
+) -> Vec<LocatedVerdict> {
+    let bar = progress_bar(loaded.subjects.len());
     let subjects = std::mem::take(&mut loaded.subjects).into_iter();
     let judged = subjects.map(|subject| {
         bar.inc(1);
         let verdict = judge(&subject, loaded);
         let source = subject.source;
-        Judged { source, verdict }
+        LocatedVerdict { source, verdict }
     });
     let judged = judged.collect();
     bar.finish_and_clear();
@@ -230,18 +243,22 @@ fn judge_all(loaded: &mut Loaded, judge: impl Fn(&Subject, &Loaded) -> Verdict) 
 
 /// Adds a warning if the verdict says that no pods match, which means little when no cluster was
 /// given.
-fn doubted(mut verdict: Verdict) -> Verdict {
-    const DOUBT: &str =
+fn warn_if_no_pods_match(mut verdict: Verdict) -> Verdict {
+    const NO_CLUSTER_WARNING: &str =
         "no cluster was given, so the affected pods are unknown: specify --world or --context";
-    if verdict.headline.iter().any(|it| it.sentence == NOBODY) {
-        verdict.warnings.push(DOUBT.to_owned());
+    if verdict
+        .headline
+        .iter()
+        .any(|it| it.sentence == NO_MATCHING_PODS)
+    {
+        verdict.warnings.push(NO_CLUSTER_WARNING.to_owned());
     }
     verdict
 }
 
 /// Creates a progress bar on stderr. It is drawn only on a terminal, and only if judging takes
 /// long.
-fn progress(length: usize) -> ProgressBar {
+fn progress_bar(length: usize) -> ProgressBar {
     let bar = ProgressBar::new(length as u64);
     let style = ProgressStyle::with_template("{pos} of {len} objects judged {wide_bar}");
     if let Ok(style) = style {
@@ -251,41 +268,41 @@ fn progress(length: usize) -> ProgressBar {
     bar
 }
 
-fn summary(judged: &[Judged], loaded: &Loaded) -> Summary {
+fn summary(judged: &[LocatedVerdict], loaded: &LoadedInputs) -> Summary {
     let mut summary = Summary {
         failed: loaded.failures.len(),
         skipped: loaded.skipped.len(),
         ..Summary::default()
     };
-    for Judged { verdict, .. } in judged {
+    for LocatedVerdict { verdict, .. } in judged {
         summary.count(verdict);
     }
     summary
 }
 
 /// All output of one invocation.
-struct Session {
+struct CheckOutput {
     command: &'static str,
-    judged: Vec<Judged>,
-    answers: Vec<Answer>,
-    loaded: Loaded,
-    rules: Rules,
+    judged: Vec<LocatedVerdict>,
+    previews: Vec<BackupPreview>,
+    loaded: LoadedInputs,
+    rules: ActivePolicies,
     summary: Summary,
 }
 
-impl Session {
-    fn policies(&self) -> Vec<String> {
+impl CheckOutput {
+    fn policy_names(&self) -> Vec<String> {
         let policies = self.rules.set.policies().iter();
         policies.map(|policy| policy.name.clone()).collect()
     }
 
-    fn json(self, out: &mut dyn Write) -> anyhow::Result<()> {
-        let policies = self.policies();
+    fn write_json(self, out: &mut dyn Write) -> anyhow::Result<()> {
+        let policies = self.policy_names();
         let assumed = self.loaded.inventory.assumed();
         let chaos = self.judged.into_iter();
         let results = chaos
             .filter(|judged| judged.verdict.passed.is_none())
-            .map(|judged| report::result(judged.source, &judged.verdict, assumed))
+            .map(|judged| report::check_result(judged.source, &judged.verdict, assumed))
             .collect();
         let report = CheckReport {
             version: VERSION,
@@ -293,9 +310,9 @@ impl Session {
             policies_from: self.rules.origin,
             results,
             unprotected: self
-                .answers
+                .previews
                 .iter()
-                .filter_map(Answer::unprotected)
+                .filter_map(BackupPreview::unprotected)
                 .collect(),
             skipped: self.loaded.skipped,
             failures: self.loaded.failures,
@@ -306,64 +323,72 @@ impl Session {
 
     /// Converts the results to `Findings` for the CI output formats.
     fn findings(&self, docs: Option<String>) -> Findings {
-        let tree = Tree::here();
-        let bare = self.answers.iter().filter_map(Answer::unprotected);
-        let key = |source: &Source, name: &str| (source.file.clone(), source.line, name.to_owned());
-        let bare = bare.map(|it| (key(&it.source, &it.object.name), it));
-        let bare: BTreeMap<_, _> = bare.collect();
-        let judged = self.judged.iter().map(|Judged { source, verdict }| {
-            let place = (source.file.clone(), source.line);
-            let positions = self.loaded.places.get(&place);
-            let entry = Entry::judged(&tree, (source, positions), verdict);
-            match bare.get(&key(source, &verdict.subject.name)) {
-                Some(found) => entry.without_backups(found),
-                None => entry,
-            }
-        });
+        let tree = RepoRoot::discover();
+        let unprotected = self.previews.iter().filter_map(BackupPreview::unprotected);
+        let key = |source: &SourceLocation, name: &str| {
+            (source.file.clone(), source.line, name.to_owned())
+        };
+        let unprotected = unprotected.map(|it| (key(&it.source, &it.object.name), it));
+        let unprotected: BTreeMap<_, _> = unprotected.collect();
+        let judged = self
+            .judged
+            .iter()
+            .map(|LocatedVerdict { source, verdict }| {
+                let location = (source.file.clone(), source.line);
+                let positions = self.loaded.places.get(&location);
+                let entry = ReportEntry::from_verdict(&tree, source, positions, verdict);
+                match unprotected.get(&key(source, &verdict.subject.name)) {
+                    Some(database) => entry.without_backups(database),
+                    None => entry,
+                }
+            });
         let skipped = self.loaded.skipped.iter();
-        let skipped = skipped.map(|it| Entry::skipped(&tree, it, "not a Kubernetes object"));
+        let skipped = skipped.map(|it| ReportEntry::skipped(&tree, it, "not a Kubernetes object"));
         let failures = self.loaded.failures.iter();
-        let failures = failures.map(|it| Entry::unread(&tree, it));
-        let mut entries: Vec<Entry> = judged.chain(skipped).chain(failures).collect();
+        let failures = failures.map(|it| ReportEntry::from_failure(&tree, it));
+        let mut entries: Vec<ReportEntry> = judged.chain(skipped).chain(failures).collect();
         entries.sort_by(|a, b| a.place.cmp(&b.place));
         Findings {
             command: self.command,
             entries,
-            counts: counts(&self.summary),
-            remarks: vec![closing::policies(&self.policies(), self.rules.origin)],
+            counts: counts_line(&self.summary),
+            remarks: vec![footer::policies_line(
+                &self.policy_names(),
+                self.rules.origin,
+            )],
             docs,
         }
     }
 
-    fn text(&self, out: &mut dyn Write, with_diff: bool) -> anyhow::Result<()> {
+    fn write_text(&self, out: &mut dyn Write, with_diff: bool) -> anyhow::Result<()> {
         for judged in &self.judged {
             if judged.verdict.passed.is_none() {
-                judged.text(out)?;
+                judged.write_text(out)?;
             }
         }
         if with_diff {
-            for answer in &self.answers {
-                answer.diff(out)?;
+            for preview in &self.previews {
+                preview.write_diff(out)?;
             }
         } else {
-            backups::notices(out, &self.answers)?;
+            backups::write_notices(out, &self.previews)?;
         }
-        closing::left_aside(out, &self.loaded.skipped, &self.loaded.failures)?;
-        let policies = closing::policies(&self.policies(), self.rules.origin);
+        footer::write_skipped(out, &self.loaded.skipped, &self.loaded.failures)?;
+        let policies = footer::policies_line(&self.policy_names(), self.rules.origin);
         writeln!(out, "{policies}")?;
-        closing::not_judged(out, "not judged", &self.summary.not_judged)?;
-        writeln!(out, "{}", counts(&self.summary))?;
+        footer::write_not_judged(out, "not judged", &self.summary.not_judged)?;
+        writeln!(out, "{}", counts_line(&self.summary))?;
         Ok(())
     }
 }
 
-impl Judged {
-    fn text(&self, out: &mut dyn Write) -> anyhow::Result<()> {
-        let (place, verdict) = (self.source.place(), &self.verdict);
+impl LocatedVerdict {
+    fn write_text(&self, out: &mut dyn Write) -> anyhow::Result<()> {
+        let (prefix, verdict) = (self.source.prefix(), &self.verdict);
         let text = verdict.explain();
         let (first, rest) = text.split_once('\n').unwrap_or((&text, ""));
         let first = Paint::decision(verdict.decision, first);
-        writeln!(out, "{place}{first}\n{rest}")?;
+        writeln!(out, "{prefix}{first}\n{rest}")?;
         for warning in &verdict.warnings {
             writeln!(out, "  {}", Paint::warning(&format!("warning: {warning}")))?;
         }
@@ -374,13 +399,13 @@ impl Judged {
     }
 }
 
-fn counts(summary: &Summary) -> String {
+fn counts_line(summary: &Summary) -> String {
     let unreadable = format!("denied ({} not understood)", summary.unreadable);
     let denied = match summary.unreadable {
         0 => "denied",
         _ => &unreadable,
     };
-    closing::counts(
+    footer::counts_line(
         summary.read,
         &[
             (summary.denied, denied),
@@ -388,7 +413,7 @@ fn counts(summary: &Summary) -> String {
             (summary.allowed, "allowed"),
         ],
         &[
-            (closing::total(&summary.not_judged), "not judged"),
+            (footer::total(&summary.not_judged), "not judged"),
             (summary.skipped, "skipped"),
             (summary.failed, "unreadable"),
         ],

@@ -6,7 +6,7 @@ use super::Outcome;
 
 /// firebreak's CRDs. A test generates these files and keeps them current. They are embedded because
 /// the generator is several times their size and the binary does not otherwise need it.
-const DEFINITIONS: [&str; 7] = [
+const CRDS: [&str; 7] = [
     include_str!("../../manifests/crds/blastradiuspolicies.yaml"),
     include_str!("../../manifests/crds/exemptions.yaml"),
     include_str!("../../manifests/crds/backupdefaults.yaml"),
@@ -21,10 +21,10 @@ const DEFINITIONS: [&str; 7] = [
 /// # Errors
 /// Fails if the output cannot be written.
 pub fn run(out: &mut dyn Write) -> anyhow::Result<Outcome> {
-    for definition in DEFINITIONS {
+    for crd in CRDS {
         // Drop the first line, a comment that says how the file was generated.
-        let (_, written) = definition.split_once('\n').unwrap_or_default();
-        writeln!(out, "---\n{}", written.trim_end())?;
+        let (_, yaml) = crd.split_once('\n').unwrap_or_default();
+        writeln!(out, "---\n{}", yaml.trim_end())?;
     }
     Ok(Outcome::Fine)
 }

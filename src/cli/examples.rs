@@ -6,10 +6,10 @@ use include_dir::{Dir, include_dir};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::inputs::Subject;
-use super::inputs::manifest::{Manifest, Reader, Reading};
-use super::inputs::vicinity::{Vicinity, database};
-use super::report::Source;
+use super::inputs::InputRequest;
+use super::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
+use super::inputs::manifest_lookup::{ManifestLookup, database_kind};
+use super::report::SourceLocation;
 use crate::backup::Defaults;
 use crate::object::Object;
 use crate::request::{Request, User};
@@ -20,10 +20,10 @@ static EXAMPLES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/examples");
 pub const NOW: &str = "2026-11-21T10:00:00Z";
 
 /// Directory of the example databases.
-const DATABASES: &str = "databases/";
+const DATABASES_DIR: &str = "databases/";
 
 /// Directories that hold no chaos examples: the cluster, the databases and the playground.
-const APART: [&str; 3] = ["world/", DATABASES, "playground/"];
+const NON_CHAOS_DIRS: [&str; 3] = ["world/", DATABASES_DIR, "playground/"];
 
 /// The built-in BackupDefaults.
 const BACKUP_DEFAULTS: [(&str, &str); 2] = [
@@ -70,7 +70,9 @@ pub fn world() -> anyhow::Result<Vec<Manifest>> {
     let mut all = Vec::new();
     for (file, text) in files() {
         if file.starts_with("world/") {
-            all.extend(whole(Reader::default().read_text(&file, text))?);
+            all.extend(require_all(
+                ManifestReader::default().read_text(&file, text),
+            )?);
         }
     }
     Ok(all)
@@ -79,10 +81,10 @@ pub fn world() -> anyhow::Result<Vec<Manifest>> {
 /// Returns every embedded YAML file, sorted by path.
 fn files() -> Vec<(String, &'static str)> {
     let mut files = Vec::new();
-    let mut folders = vec![&EXAMPLES];
-    while let Some(folder) = folders.pop() {
-        folders.extend(folder.dirs());
-        for file in folder.files() {
+    let mut dirs = vec![&EXAMPLES];
+    while let Some(dir) = dirs.pop() {
+        dirs.extend(dir.dirs());
+        for file in dir.files() {
             let path = file.path().to_string_lossy().replace('\\', "/");
             if let (true, Some(text)) = (is_yaml(file.path()), file.contents_utf8()) {
                 files.push((path, text));
@@ -102,48 +104,48 @@ fn is_yaml(path: &std::path::Path) -> bool {
 ///
 /// # Errors
 /// Returns the first parse failure.
-pub fn whole(reading: Reading) -> anyhow::Result<Vec<Manifest>> {
-    let reading = reading.whole();
+pub fn require_all(reading: ManifestSet) -> anyhow::Result<Vec<Manifest>> {
+    let reading = reading.into_result();
     let reading = reading.context("failed to parse an embedded example")?;
     Ok(reading.manifests)
 }
 
 /// The example databases, their expected results, and related objects.
-pub struct Databases {
+pub struct ExampleDatabases {
     /// The databases, sorted by file.
-    pub subjects: Vec<Subject>,
+    pub subjects: Vec<InputRequest>,
     /// Expected result for each database, from the first line of its file.
     pub expected: Vec<String>,
     /// Related objects, such as Namespaces, Secrets and CRDs.
-    pub vicinity: Vicinity,
+    pub vicinity: ManifestLookup,
 }
 
 /// Returns the example databases.
 ///
 /// # Errors
 /// Fails if an embedded file cannot be parsed or has no `# expect:` line.
-pub fn databases() -> anyhow::Result<Databases> {
-    let mut found = Databases {
+pub fn databases() -> anyhow::Result<ExampleDatabases> {
+    let mut databases = ExampleDatabases {
         subjects: Vec::new(),
         expected: Vec::new(),
-        vicinity: Vicinity::default(),
+        vicinity: ManifestLookup::default(),
     };
     for (file, text) in files() {
-        if !file.starts_with(DATABASES) {
+        if !file.starts_with(DATABASES_DIR) {
             continue;
         }
         let expected = text.lines().next().unwrap_or_default();
-        for manifest in whole(Reader::default().read_text(&file, text))? {
-            found.vicinity.put(&manifest.object);
-            if database(&manifest.object).is_none() {
+        for manifest in require_all(ManifestReader::default().read_text(&file, text))? {
+            databases.vicinity.put(&manifest.object);
+            if database_kind(&manifest.object).is_none() {
                 continue;
             }
             let expected = expected.strip_prefix("# expect: ");
             let expected =
                 expected.with_context(|| format!("examples/{file}: missing `# expect:` line"))?;
-            found.expected.push(expected.to_owned());
-            found.subjects.push(Subject {
-                source: Source {
+            databases.expected.push(expected.to_owned());
+            databases.subjects.push(InputRequest {
+                source: SourceLocation {
                     file: format!("examples/{file}"),
                     line: manifest.line,
                 },
@@ -151,17 +153,19 @@ pub fn databases() -> anyhow::Result<Databases> {
             });
         }
     }
-    Ok(found)
+    Ok(databases)
 }
 
 /// Returns the built-in BackupDefaults as uncompiled objects.
 ///
 /// # Errors
 /// Fails if they cannot be parsed.
-pub fn written_defaults() -> anyhow::Result<Vec<Object>> {
+pub fn backup_default_objects() -> anyhow::Result<Vec<Object>> {
     let mut all = Vec::new();
     for (file, text) in BACKUP_DEFAULTS {
-        all.extend(whole(Reader::default().read_text(file, text))?);
+        all.extend(require_all(
+            ManifestReader::default().read_text(file, text),
+        )?);
     }
     Ok(all.into_iter().map(|it| it.object).collect())
 }
@@ -171,7 +175,7 @@ pub fn written_defaults() -> anyhow::Result<Vec<Object>> {
 /// # Errors
 /// Fails if they are invalid.
 pub fn backup_defaults() -> anyhow::Result<Defaults> {
-    Defaults::compile(&written_defaults()?).map_err(|problems| {
+    Defaults::compile(&backup_default_objects()?).map_err(|problems| {
         let first = problems.first().map(ToString::to_string);
         anyhow::anyhow!("{}", first.unwrap_or_default())
     })
@@ -184,11 +188,11 @@ pub fn backup_defaults() -> anyhow::Result<Defaults> {
 pub fn examples() -> anyhow::Result<Vec<Example>> {
     let mut examples = Vec::new();
     for (file, text) in files() {
-        if APART.iter().any(|folder| file.starts_with(folder)) {
+        if NON_CHAOS_DIRS.iter().any(|dir| file.starts_with(dir)) {
             continue;
         }
-        let expected = expectation(text).with_context(|| format!("examples/{file}"))?;
-        for manifest in whole(Reader::default().read_text(&file, text))? {
+        let expected = parse_expectation(text).with_context(|| format!("examples/{file}"))?;
+        for manifest in require_all(ManifestReader::default().read_text(&file, text))? {
             let review = review(&manifest.object, &format!("example-{}", examples.len()));
             examples.push(Example {
                 file: file.clone(),
@@ -204,7 +208,7 @@ pub fn examples() -> anyhow::Result<Vec<Example>> {
 ///
 /// # Errors
 /// Fails if the first line has another form.
-pub fn expectation(text: &str) -> anyhow::Result<Expectation> {
+pub fn parse_expectation(text: &str) -> anyhow::Result<Expectation> {
     let line = text.lines().next().unwrap_or_default();
     let expected = line
         .strip_prefix("# expect: ")

@@ -7,16 +7,16 @@ use anyhow::bail;
 use clap::Args;
 
 use super::Outcome;
-use super::inputs::manifest::{Manifest, Reader};
-use super::shown::say;
-use super::snapshot::{document, nothing};
-use crate::hashed::Hashing;
+use super::inputs::manifest::{Manifest, ManifestReader};
+use super::sanitize::print_diagnostic;
+use super::snapshot::{empty_list, to_yaml};
 use crate::object::Object;
+use crate::pseudonymize::Pseudonymizer;
 use crate::webhook::record::salt;
 
 /// Arguments of `hash-names`.
 #[derive(Debug, Clone, Args)]
-pub struct HashNames {
+pub struct HashNamesArgs {
     /// Files or directories to pseudonymize, or `-` for standard input. Accepts the same input as
     /// `check`
     #[arg(required_unless_present = "text")]
@@ -29,24 +29,24 @@ pub struct HashNames {
     text: Option<String>,
 }
 
-impl HashNames {
+impl HashNamesArgs {
     /// Writes all inputs with pseudonymized names as one YAML stream. Writes nothing unless every
     /// input can be read.
     ///
     /// # Errors
     /// Fails if an input cannot be read or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let hashing = salted(&self.salt)?;
+        let pseudonymizer = with_salt(&self.salt)?;
         if let Some(text) = &self.text {
-            writeln!(out, "{}", hashing.text(text))?;
+            writeln!(out, "{}", pseudonymizer.text(text))?;
             return Ok(Outcome::Fine);
         }
-        let reader = Reader::default().of_worlds();
+        let reader = ManifestReader::default().without_size_limit();
         let reading = reader.read(&self.paths, &mut std::io::stdin().lock());
-        let reading = reading.whole()?;
+        let reading = reading.into_result()?;
         for Manifest { object, .. } in &reading.manifests {
-            let (text, doubts) = hashed(&hashing, object)?;
-            tell(&doubts);
+            let (text, warnings) = pseudonymize(&pseudonymizer, object)?;
+            print_warnings(&warnings);
             write!(out, "---\n{text}")?;
         }
         for (group, kind) in &reading.none {
@@ -55,7 +55,7 @@ impl HashNames {
             } else {
                 format!("{group}/v1")
             };
-            write!(out, "---\n{}", nothing(&version, kind))?;
+            write!(out, "---\n{}", empty_list(&version, kind))?;
         }
         Ok(Outcome::Fine)
     }
@@ -63,7 +63,7 @@ impl HashNames {
 
 /// Arguments that control pseudonymization of a snapshot.
 #[derive(Debug, Clone, Args)]
-pub struct Naming {
+pub struct PseudonymizeArgs {
     /// Replace all names with pseudonyms so that the snapshot can be shared. Verdicts are unchanged
     /// (see docs/live.md)
     #[arg(long)]
@@ -74,32 +74,32 @@ pub struct Naming {
     salt: Option<String>,
 }
 
-impl Naming {
+impl PseudonymizeArgs {
     /// Returns the pseudonymizer if `--hash-names` is set.
     ///
     /// # Errors
     /// Fails if the salt is empty.
-    pub fn hashing(&self) -> anyhow::Result<Option<Hashing>> {
+    pub fn pseudonymizer(&self) -> anyhow::Result<Option<Pseudonymizer>> {
         match &self.salt {
             _ if !self.hash_names => Ok(None),
-            Some(salt) => salted(salt).map(Some),
+            Some(salt) => with_salt(salt).map(Some),
             None => {
                 let salt = salt();
-                say(&format!(
+                print_diagnostic(&format!(
                     "names are hashed with the salt {salt}: save it and keep it secret; use \
                      `hash-names --salt {salt}` to give other files the same pseudonyms"
                 ));
-                salted(&salt).map(Some)
+                with_salt(&salt).map(Some)
             }
         }
     }
 }
 
-fn salted(salt: &str) -> anyhow::Result<Hashing> {
+fn with_salt(salt: &str) -> anyhow::Result<Pseudonymizer> {
     if salt.is_empty() {
         bail!("--salt must not be empty: use a string that cannot be guessed");
     }
-    Ok(Hashing::new(salt))
+    Ok(Pseudonymizer::new(salt))
 }
 
 /// Returns the pseudonymized object as YAML, with warnings about values whose meaning may have
@@ -107,16 +107,19 @@ fn salted(salt: &str) -> anyhow::Result<Hashing> {
 ///
 /// # Errors
 /// Fails if the object cannot be serialized.
-pub fn hashed(hashing: &Hashing, object: &Object) -> anyhow::Result<(String, Vec<String>)> {
-    let hashed = hashing.object(object)?;
-    Ok((document(&hashed.object)?, hashed.doubts))
+pub fn pseudonymize(
+    pseudonymizer: &Pseudonymizer,
+    object: &Object,
+) -> anyhow::Result<(String, Vec<String>)> {
+    let hashed = pseudonymizer.object(object)?;
+    Ok((to_yaml(&hashed.object)?, hashed.doubts))
 }
 
 /// Prints warnings about values whose meaning may have changed.
-pub fn tell(doubts: &[String]) {
-    for doubt in doubts {
-        say(&format!(
-            "{doubt}; names are hashed as whole words, so its meaning may have changed"
+pub fn print_warnings(warnings: &[String]) {
+    for warning in warnings {
+        print_diagnostic(&format!(
+            "{warning}; names are hashed as whole words, so its meaning may have changed"
         ));
     }
 }

@@ -13,7 +13,7 @@ use crate::inventory;
 
 /// Arguments of `kinds`.
 #[derive(Debug, Clone, Args)]
-pub struct Listing {
+pub struct KindsArgs {
     /// Output format
     #[arg(
         long,
@@ -30,14 +30,14 @@ pub struct Listing {
 #[serde(rename_all = "camelCase")]
 struct KindsReport {
     version: &'static str,
-    chaos: Vec<Chaos>,
-    databases: Vec<Family>,
+    chaos: Vec<ChaosKind>,
+    databases: Vec<DatabaseKind>,
     engines: Vec<&'static str>,
 }
 
 /// A kind of chaos object.
 #[derive(Debug, Serialize)]
-struct Chaos {
+struct ChaosKind {
     group: &'static str,
     /// `*` stands for every kind of the group that is not listed separately. Those kinds are
     /// denied.
@@ -47,7 +47,7 @@ struct Chaos {
 /// The custom resource of a database operator.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Family {
+struct DatabaseKind {
     group: &'static str,
     kind: &'static str,
     api_versions: &'static [&'static str],
@@ -55,7 +55,7 @@ struct Family {
     newest_known: String,
 }
 
-impl Listing {
+impl KindsArgs {
     /// Writes the tables.
     ///
     /// # Errors
@@ -64,20 +64,20 @@ impl Listing {
         let report = KindsReport {
             version: VERSION,
             chaos: fault::kinds()
-                .map(|(group, kind)| Chaos { group, kind })
+                .map(|(group, kind)| ChaosKind { group, kind })
                 .collect(),
-            databases: inventory::families().map(Family::from).collect(),
+            databases: inventory::families().map(DatabaseKind::from).collect(),
             engines: inventory::engines(),
         };
         match self.format {
-            Format::Text => text(out, &report)?,
+            Format::Text => write_text(out, &report)?,
             Format::Json => report::write(out, &report)?,
         }
         Ok(Outcome::Fine)
     }
 }
 
-impl From<inventory::FamilyKind> for Family {
+impl From<inventory::FamilyKind> for DatabaseKind {
     fn from(family: inventory::FamilyKind) -> Self {
         let (major, minor) = family.newest;
         Self {
@@ -89,9 +89,9 @@ impl From<inventory::FamilyKind> for Family {
     }
 }
 
-fn text(out: &mut dyn Write, report: &KindsReport) -> anyhow::Result<()> {
+fn write_text(out: &mut dyn Write, report: &KindsReport) -> anyhow::Result<()> {
     writeln!(out, "chaos objects, and objects that may cause chaos")?;
-    for Chaos { group, kind } in &report.chaos {
+    for ChaosKind { group, kind } in &report.chaos {
         let group = if group.is_empty() { "(core)" } else { group };
         match *kind {
             "*" => writeln!(out, "  {:<26}{group}: denied", "every other kind")?,

@@ -7,45 +7,47 @@ use clap::{Args, Subcommand};
 use serde_json::Value;
 
 use super::Outcome;
-use crate::manifests::backups::injections;
-use crate::manifests::rbac::rights;
-use crate::manifests::webhooks::{Conditions, deletions, webhooks};
+use crate::manifests::backups::mutating_configuration;
+use crate::manifests::rbac::roles_and_bindings;
+use crate::manifests::webhooks::{
+    MatchConditionSupport, deletion_configuration, validating_configuration,
+};
 
 /// Arguments of `manifests`.
 #[derive(Debug, Clone, Args)]
-pub struct Manifests {
+pub struct ManifestsArgs {
     #[command(subcommand)]
-    part: Part,
+    part: ManifestPart,
 }
 
 /// A generated installation manifest.
 #[derive(Debug, Clone, Copy, Subcommand)]
-pub enum Part {
+pub enum ManifestPart {
     /// Print the main validating webhook configuration
-    Webhooks(Age),
+    Webhooks(CompatibilityArgs),
     /// Print the configuration of the webhooks that validate pod deletions
-    Deletions(Age),
+    Deletions(CompatibilityArgs),
     /// Print the configuration of the mutating webhook that adds backups to databases
-    Backups(Age),
+    Backups(CompatibilityArgs),
     /// Print the RBAC roles and bindings
     Rbac,
 }
 
 /// Arguments for compatibility with older API servers.
 #[derive(Debug, Clone, Copy, Args)]
-pub struct Age {
+pub struct CompatibilityArgs {
     /// Omit `matchConditions`, which API servers before 1.30 may not support
     #[arg(long)]
     pub without_conditions: bool,
 }
 
-impl Manifests {
+impl ManifestsArgs {
     /// Writes the objects as YAML documents.
     ///
     /// # Errors
     /// Fails if the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        out.write_all(text(self.part)?.as_bytes())?;
+        out.write_all(to_yaml(self.part)?.as_bytes())?;
         Ok(Outcome::Fine)
     }
 }
@@ -54,7 +56,7 @@ impl Manifests {
 ///
 /// # Errors
 /// Fails if an object cannot be serialized.
-pub fn text(part: Part) -> anyhow::Result<String> {
+pub fn to_yaml(part: ManifestPart) -> anyhow::Result<String> {
     let mut text = String::new();
     for object in objects(part) {
         text += "---\n";
@@ -63,21 +65,27 @@ pub fn text(part: Part) -> anyhow::Result<String> {
     Ok(text)
 }
 
-fn objects(part: Part) -> Vec<Value> {
+fn objects(part: ManifestPart) -> Vec<Value> {
     match part {
-        Part::Webhooks(age) => vec![webhooks(age.conditions())],
-        Part::Deletions(age) => vec![deletions(age.conditions())],
-        Part::Backups(age) => vec![injections(age.conditions())],
-        Part::Rbac => rights(),
+        ManifestPart::Webhooks(compatibility) => {
+            vec![validating_configuration(compatibility.conditions())]
+        }
+        ManifestPart::Deletions(compatibility) => {
+            vec![deletion_configuration(compatibility.conditions())]
+        }
+        ManifestPart::Backups(compatibility) => {
+            vec![mutating_configuration(compatibility.conditions())]
+        }
+        ManifestPart::Rbac => roles_and_bindings(),
     }
 }
 
-impl Age {
-    fn conditions(self) -> Conditions {
+impl CompatibilityArgs {
+    fn conditions(self) -> MatchConditionSupport {
         if self.without_conditions {
-            Conditions::Unknown
+            MatchConditionSupport::Unknown
         } else {
-            Conditions::Known
+            MatchConditionSupport::Known
         }
     }
 }

@@ -7,7 +7,7 @@
 )]
 
 // ── input ────────────────────────────────────────────────────────────────────────────────────
-pub mod program;
+pub mod invocation;
 pub mod inputs;
 pub mod examples;
 pub mod lookup;
@@ -16,8 +16,8 @@ pub mod windows;
 pub mod report;
 pub mod formats;
 pub mod backups;
-pub mod closing;
-pub mod shown;
+pub mod footer;
+pub mod sanitize;
 pub mod style;
 // ── subcommands ──────────────────────────────────────────────────────────────────────────────
 pub mod check;
@@ -44,29 +44,29 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand, ValueEnum};
 
-use audit::Auditing;
-use check::Check;
-use demo::Demo;
-use dr::Disasters;
-use hash_names::HashNames;
-use kinds::Listing;
-use manifests::Manifests;
-use plan::Planning;
-use program::{Completions, Manual};
-use replay::Replaying;
-use review::Reviewing;
-use rules::RulesCommand;
-use runs::{Approving, Running, Stopping};
-use schedule::Schedules;
-use serve::Serve;
-use snapshot::Snapshot;
-use status::Telling;
-use test::Testing;
+use audit::AuditArgs;
+use check::CheckArgs;
+use demo::DemoArgs;
+use dr::DrArgs;
+use hash_names::HashNamesArgs;
+use invocation::{CompletionsArgs, ManArgs};
+use kinds::KindsArgs;
+use manifests::ManifestsArgs;
+use plan::PlanArgs;
+use replay::ReplayArgs;
+use review::ReviewArgs;
+use rules::RulesArgs;
+use runs::{ApproveArgs, RunArgs, StopArgs};
+use schedule::ScheduleArgs;
+use serve::ServeArgs;
+use snapshot::SnapshotArgs;
+use status::StatusArgs;
+use test::TestArgs;
 
 /// Computes the worst case of chaos experiments and denies those that violate policy.
 #[derive(Debug, Parser)]
 #[command(version, about)]
-struct Arguments {
+struct Cli {
     #[command(subcommand)]
     command: Command,
 }
@@ -76,60 +76,60 @@ enum Command {
     /// Check chaos objects against policies
     ///
     /// Exits with 1 if any object is denied.
-    Check(Check),
+    Check(CheckArgs),
     /// Check existing objects in a cluster against policies
     ///
     /// Exits with 1 if any object would be denied now.
-    Audit(Auditing),
+    Audit(AuditArgs),
     /// Show the worst-case blast radius of chaos objects
-    Plan(Planning),
+    Plan(PlanArgs),
     /// Compare the verdicts of two versions of policies
     ///
     /// Checks the same chaos objects against both versions, and shows which are newly denied or
     /// newly allowed.
-    Review(Reviewing),
+    Review(ReviewArgs),
     /// Run policy tests
     ///
     /// Exits with 1 if any test fails.
-    Test(Testing),
+    Test(TestArgs),
     /// Run the bundled examples against a local webhook
     ///
     /// Starts the webhook on loopback with the example cluster, and sends it every example.
-    Demo(Demo),
+    Demo(DemoArgs),
     /// Run the admission webhooks and controllers
-    Serve(Serve),
+    Serve(ServeArgs),
     /// List the supported kinds of chaos objects and databases
-    Kinds(Listing),
+    Kinds(KindsArgs),
     /// Evaluate CEL rule expressions
-    Rules(RulesCommand),
+    Rules(RulesArgs),
     /// Preview experiment schedules
-    Schedule(Schedules),
+    Schedule(ScheduleArgs),
     /// Validate and import disaster recovery scenarios
-    Dr(Disasters),
+    Dr(DrArgs),
     /// Run a sanctioned experiment now
-    Run(Running),
+    Run(RunArgs),
     /// Stop one experiment run, or all runs
-    Stop(Stopping),
+    Stop(StopArgs),
     /// Approve a run that is waiting for approval
-    Approve(Approving),
+    Approve(ApproveArgs),
     /// Show experiment runs and emergency stops
-    Status(Telling),
+    Status(StatusArgs),
     /// Save the state of a live cluster for use with `--world`
-    Snapshot(Snapshot),
+    Snapshot(SnapshotArgs),
     /// Replay admission reviews recorded by `serve --record`
     ///
     /// Exits with 1 if any verdict differs from the recorded one.
-    Replay(Replaying),
+    Replay(ReplayArgs),
     /// Pseudonymize manifests to match `snapshot --hash-names`
-    HashNames(HashNames),
+    HashNames(HashNamesArgs),
     /// Print the CustomResourceDefinitions
     Crds,
     /// Print the generated installation manifests
-    Manifests(Manifests),
+    Manifests(ManifestsArgs),
     /// Print a shell completion script
-    Completions(Completions),
+    Completions(CompletionsArgs),
     /// Write the man pages to a directory
-    Man(Manual),
+    Man(ManArgs),
 }
 
 /// Headings of the top-level help, each with its subcommands in display order.
@@ -204,7 +204,7 @@ pub enum Outcome {
 impl Outcome {
     /// Returns the outcome for the given numbers of denials and unreadable inputs.
     #[must_use]
-    pub fn of(denied: usize, failed: usize) -> Self {
+    pub fn from_counts(denied: usize, failed: usize) -> Self {
         match (denied, failed) {
             (_, 1..) => Self::Failed,
             (1.., 0) => Self::Denied,
@@ -219,31 +219,31 @@ impl Outcome {
 /// unreadable input.
 #[must_use]
 pub fn run() -> ExitCode {
-    let arguments = program::arguments();
+    let cli = invocation::parse_args();
     let mut out = anstream::AutoStream::auto(std::io::stdout()).lock();
-    let outcome = match &arguments.command {
+    let outcome = match &cli.command {
         Command::Check(check) => check.run(&mut out),
-        Command::Audit(auditing) => auditing.run(&mut out),
-        Command::Plan(planning) => planning.run(&mut out),
-        Command::Review(reviewing) => reviewing.run(&mut out),
-        Command::Test(testing) => testing.run(&mut out),
+        Command::Audit(audit) => audit.run(&mut out),
+        Command::Plan(plan) => plan.run(&mut out),
+        Command::Review(review) => review.run(&mut out),
+        Command::Test(test) => test.run(&mut out),
         Command::Demo(demo) => demo.run(&mut out),
         Command::Serve(serve) => serve.run(&mut out),
-        Command::Kinds(listing) => listing.run(&mut out),
+        Command::Kinds(kinds) => kinds.run(&mut out),
         Command::Rules(rules) => rules.run(&mut out),
-        Command::Schedule(schedules) => schedules.run(&mut out),
-        Command::Dr(disasters) => disasters.run(&mut out),
-        Command::Run(running) => running.run(&mut out),
-        Command::Stop(stopping) => stopping.run(&mut out),
-        Command::Approve(approving) => approving.run(&mut out),
-        Command::Status(telling) => telling.run(&mut out),
+        Command::Schedule(schedule) => schedule.run(&mut out),
+        Command::Dr(dr) => dr.run(&mut out),
+        Command::Run(run) => run.run(&mut out),
+        Command::Stop(stop) => stop.run(&mut out),
+        Command::Approve(approve) => approve.run(&mut out),
+        Command::Status(status) => status.run(&mut out),
         Command::Snapshot(snapshot) => snapshot.run(&mut out),
-        Command::Replay(replaying) => replaying.run(&mut out),
-        Command::HashNames(hashing) => hashing.run(&mut out),
+        Command::Replay(replay) => replay.run(&mut out),
+        Command::HashNames(hash_names) => hash_names.run(&mut out),
         Command::Crds => crds::run(&mut out),
         Command::Manifests(manifests) => manifests.run(&mut out),
         Command::Completions(completions) => completions.run(&mut out),
-        Command::Man(manual) => manual.run(),
+        Command::Man(man) => man.run(),
     };
     match outcome {
         Ok(Outcome::Fine) => ExitCode::SUCCESS,
@@ -252,7 +252,7 @@ pub fn run() -> ExitCode {
         Ok(Outcome::Ended(code)) => ExitCode::from(code),
         Err(error) if is_broken_pipe(&error) => ExitCode::from(2),
         Err(error) => {
-            shown::say(&format!("{error:#}"));
+            sanitize::print_diagnostic(&format!("{error:#}"));
             ExitCode::from(2)
         }
     }
@@ -275,7 +275,7 @@ mod tests {
 
     #[test]
     fn every_subcommand_is_in_exactly_one_group() {
-        let command = Arguments::command();
+        let command = Cli::command();
         let mut defined: Vec<&str> = command
             .get_subcommands()
             .map(clap::Command::get_name)
@@ -289,7 +289,7 @@ mod tests {
     /// clap does not wrap the template, so each row has to fit a standard terminal.
     #[test]
     fn help_describes_each_subcommand_within_80_columns() {
-        let command = Arguments::command();
+        let command = Cli::command();
         let help = with_grouped_help(command.clone()).render_help().to_string();
         for subcommand in command.get_subcommands() {
             let prefix = format!("  {} ", subcommand.get_name());

@@ -7,10 +7,10 @@ use std::io::Write;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::backups::Unprotected;
-use super::shown::harmless_json;
+use super::backups::UnprotectedDatabase;
+use super::sanitize::escape_ci_commands_in_json;
 use crate::judge::{Decision, Verdict};
-use crate::object::{ObjectRef, on_one_line};
+use crate::object::{ObjectRef, escape_to_one_line};
 use crate::policy::{Enforcement, Reason, Violation};
 
 /// Version of the JSON schemas.
@@ -29,11 +29,11 @@ pub struct CheckReport {
     /// One result per chaos object, sorted by file and line.
     pub results: Vec<CheckResult>,
     /// Databases without backups. These do not cause a denial.
-    pub unprotected: Vec<Unprotected>,
+    pub unprotected: Vec<UnprotectedDatabase>,
     /// Documents found in directories that are not Kubernetes objects and were not judged.
-    pub skipped: Vec<Source>,
+    pub skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<InputFailure>,
     /// Totals.
     pub summary: Summary,
 }
@@ -54,15 +54,15 @@ pub enum PolicyOrigin {
 #[derive(Debug, Serialize)]
 pub struct CheckResult {
     /// Location of the manifest.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Identity of the object.
-    pub object: Named,
+    pub object: ReportedObject,
     /// `Allow`, `Warn` or `Deny`.
     pub decision: &'static str,
     /// Worst-case effects, one line each.
     pub worst: Vec<String>,
     /// All violations.
-    pub violations: Vec<Broken>,
+    pub violations: Vec<ReportedViolation>,
     /// Warnings for the author.
     pub warnings: Vec<String>,
     /// Changes that together would make the object allowed. Empty if none are known.
@@ -73,30 +73,30 @@ pub struct CheckResult {
 
 /// A location in a file.
 #[derive(Debug, Clone, Serialize)]
-pub struct Source {
+pub struct SourceLocation {
     /// Path as given, or `-` for standard input.
     pub file: String,
     /// First line of the object, 1-based.
     pub line: usize,
 }
 
-impl std::fmt::Display for Source {
+impl std::fmt::Display for SourceLocation {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}:{}", on_one_line(&self.file), self.line)
+        write!(f, "{}:{}", escape_to_one_line(&self.file), self.line)
     }
 }
 
-impl Source {
+impl SourceLocation {
     /// Creates a source without a line: a whole file, or a name that stands in for one.
     #[must_use]
-    pub fn whole(file: impl Into<String>) -> Self {
+    pub fn without_line(file: impl Into<String>) -> Self {
         let (file, line) = (file.into(), 0);
         Self { file, line }
     }
 
     /// Returns the `file:line: ` prefix for messages, or an empty string if there is no line.
     #[must_use]
-    pub fn place(&self) -> String {
+    pub fn prefix(&self) -> String {
         match self.line {
             0 => String::new(),
             _ => format!("{self}: "),
@@ -107,7 +107,7 @@ impl Source {
 /// Identity of an object in a report.
 #[derive(Debug, Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Named {
+pub struct ReportedObject {
     /// Group and version.
     pub api_version: String,
     /// Kind.
@@ -118,7 +118,7 @@ pub struct Named {
     pub name: String,
 }
 
-impl std::fmt::Display for Named {
+impl std::fmt::Display for ReportedObject {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self.namespace.as_str() {
             "" => write!(f, "{} {}", self.kind, self.name),
@@ -130,7 +130,7 @@ impl std::fmt::Display for Named {
 /// A violated limit.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Broken {
+pub struct ReportedViolation {
     /// Machine-readable reason. A rule may define its own.
     pub reason: String,
     /// Name of the policy.
@@ -164,7 +164,7 @@ pub struct Change {
 
 /// An input that could not be read.
 #[derive(Debug, Clone, Serialize)]
-pub struct Failure {
+pub struct InputFailure {
     /// Path as given.
     pub file: String,
     /// Line, 1-based. 0 if unknown.
@@ -175,10 +175,10 @@ pub struct Failure {
     pub message: String,
 }
 
-impl Failure {
+impl InputFailure {
     /// Creates a failure at a location, without a column.
     #[must_use]
-    pub fn at(Source { file, line }: Source, message: impl Into<String>) -> Self {
+    pub fn at(SourceLocation { file, line }: SourceLocation, message: impl Into<String>) -> Self {
         Self {
             file,
             line,
@@ -188,9 +188,9 @@ impl Failure {
     }
 }
 
-impl std::fmt::Display for Failure {
+impl std::fmt::Display for InputFailure {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let (file, message) = (on_one_line(&self.file), &self.message);
+        let (file, message) = (escape_to_one_line(&self.file), &self.message);
         match (self.line, self.column) {
             (0, _) => write!(f, "{file}: {message}"),
             (line, 0) => write!(f, "{file}:{line}: {message}"),
@@ -224,7 +224,7 @@ pub struct Summary {
     pub not_judged: NotJudged,
 }
 
-impl From<&ObjectRef> for Named {
+impl From<&ObjectRef> for ReportedObject {
     fn from(reference: &ObjectRef) -> Self {
         Self {
             api_version: reference.api_version(),
@@ -235,10 +235,10 @@ impl From<&ObjectRef> for Named {
     }
 }
 
-impl From<&Violation> for Broken {
+impl From<&Violation> for ReportedViolation {
     fn from(violation: &Violation) -> Self {
         Self {
-            reason: violation.word().to_owned(),
+            reason: violation.reason_name().to_owned(),
             policy: violation.policy.clone(),
             limit: violation.limit.clone(),
             measured: violation.measured.clone(),
@@ -264,38 +264,42 @@ impl Summary {
     /// Adds a verdict to the totals.
     pub fn count(&mut self, verdict: &Verdict) {
         self.read += 1;
-        if let Some(why) = verdict.passed {
-            return pass(&mut self.not_judged, why, &verdict.subject.kind);
+        if let Some(reason) = verdict.passed {
+            return count_not_judged(&mut self.not_judged, reason, &verdict.subject.kind);
         }
         match verdict.decision {
             Decision::Allow => self.allowed += 1,
             Decision::Warn => self.warned += 1,
             Decision::Deny => self.denied += 1,
         }
-        let mut counting = verdict.counting(Enforcement::Deny);
-        self.unreadable += usize::from(counting.any(|it| it.reason == Reason::Unreadable));
+        let mut denials = verdict.enforced(Enforcement::Deny);
+        self.unreadable += usize::from(denials.any(|it| it.reason == Reason::Unreadable));
     }
 }
 
 /// Counts an object that was not judged.
-pub fn pass(not_judged: &mut NotJudged, why: &'static str, kind: &str) {
-    let kinds = not_judged.entry(why).or_default();
+pub fn count_not_judged(not_judged: &mut NotJudged, reason: &'static str, kind: &str) {
+    let kinds = not_judged.entry(reason).or_default();
     *kinds.entry(kind.to_owned()).or_default() += 1;
 }
 
 /// Builds the report entry for one object.
 #[must_use]
-pub fn result(source: Source, verdict: &Verdict, assumed: bool) -> CheckResult {
+pub fn check_result(source: SourceLocation, verdict: &Verdict, assumed: bool) -> CheckResult {
     let changes = verdict
         .suggestion
         .iter()
         .flat_map(|suggestion| &suggestion.changes);
     CheckResult {
         source,
-        object: Named::from(&verdict.subject),
+        object: ReportedObject::from(&verdict.subject),
         decision: verdict.decision.name(),
         worst: verdict.headline.iter().map(ToString::to_string).collect(),
-        violations: verdict.violations.iter().map(Broken::from).collect(),
+        violations: verdict
+            .violations
+            .iter()
+            .map(ReportedViolation::from)
+            .collect(),
         warnings: verdict.warnings.clone(),
         suggestion: changes
             .map(|change| Change {
@@ -312,7 +316,7 @@ pub fn result(source: Source, verdict: &Verdict, assumed: bool) -> CheckResult {
 /// # Errors
 /// Fails if the output cannot be written.
 pub fn write(out: &mut dyn Write, report: &impl Serialize) -> anyhow::Result<()> {
-    let json = harmless_json(&serde_json::to_string_pretty(report)?);
+    let json = escape_ci_commands_in_json(&serde_json::to_string_pretty(report)?);
     out.write_all(json.as_bytes())?;
     writeln!(out)?;
     Ok(())

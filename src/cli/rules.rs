@@ -6,32 +6,32 @@ use anyhow::Context as _;
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 
-use super::inputs::cluster::world;
-use super::inputs::manifest::Reader;
+use super::inputs::cluster::read_world_inventory;
+use super::inputs::manifest::ManifestReader;
 use super::{Outcome, inputs, report};
 use crate::blast;
 use crate::fault;
 use crate::inventory::Inventory;
 use crate::object::Object;
-use crate::policy::rules::{Facts, Known, ask};
+use crate::policy::rules::{MaybeKnown, RuleInputs, evaluate_expression};
 use crate::request::{Operation, Request, User};
 
 /// Arguments of `rules`.
 #[derive(Debug, Clone, Args)]
-pub struct RulesCommand {
+pub struct RulesArgs {
     #[command(subcommand)]
-    command: RulesTask,
+    command: RulesSubcommand,
 }
 
 #[derive(Debug, Clone, Subcommand)]
-enum RulesTask {
+enum RulesSubcommand {
     /// Evaluate an expression for an object and print the result as JSON
-    Eval(Eval),
+    Eval(EvalArgs),
 }
 
 /// Arguments of `rules eval`.
 #[derive(Debug, Clone, Args)]
-struct Eval {
+struct EvalArgs {
     /// CEL expression, as written in a policy
     expression: String,
     /// File with the object or an AdmissionReview for it, or `-` for standard input
@@ -58,66 +58,66 @@ struct Eval {
     now: Option<Timestamp>,
 }
 
-impl RulesCommand {
+impl RulesArgs {
     /// Runs the subcommand.
     ///
     /// # Errors
     /// Fails if an input cannot be read, or the expression cannot be evaluated.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match &self.command {
-            RulesTask::Eval(eval) => eval.run(out),
+            RulesSubcommand::Eval(eval) => eval.run(out),
         }
     }
 }
 
-impl Eval {
+impl EvalArgs {
     fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let reader = Reader {
+        let reader = ManifestReader {
             namespace: &self.namespace,
-            ..Reader::default()
+            ..ManifestReader::default()
         };
         let inventory = match self.world.as_slice() {
-            [] => Inventory::unlisted("no cluster state was given; specify --world"),
-            paths => world(&reader, paths)?,
+            [] => Inventory::new_unavailable("no cluster state was given; specify --world"),
+            paths => read_world_inventory(&reader, paths)?,
         };
         let request = self.request(&reader)?;
         let now = self.now.unwrap_or_else(Timestamp::now);
         let experiment = experiment(&request, &inventory);
         let experiment = experiment.as_ref().map_err(Clone::clone);
         let blast = match (inventory.unavailable(), &experiment) {
-            (Some(why), _) => Err(why.to_owned()),
+            (Some(reason), _) => Err(reason.to_owned()),
             (None, Ok(experiment)) => Ok(blast::measure(experiment, &inventory)),
-            (None, Err(why)) => Err(why.clone()),
+            (None, Err(reason)) => Err(reason.clone()),
         };
         let blast = blast.as_ref().map_err(Clone::clone);
-        let facts = Facts::new((&request, &inventory, now), experiment, blast);
-        let value = ask(&self.expression, &facts).map_err(anyhow::Error::msg)?;
+        let facts = RuleInputs::for_request(&request, &inventory, now, experiment, blast);
+        let value = evaluate_expression(&self.expression, &facts).map_err(anyhow::Error::msg)?;
         report::write(out, &value)?;
         Ok(Outcome::Fine)
     }
 
-    fn request(&self, reader: &Reader<'_>) -> anyhow::Result<Request> {
+    fn request(&self, reader: &ManifestReader<'_>) -> anyhow::Result<Request> {
         let user = User {
             groups: self.groups.clone(),
             ..User::named(&self.user)
         };
-        let request = inputs::request(one(reader, &self.object)?, &user)?;
+        let request = inputs::request(read_single_object(reader, &self.object)?, &user)?;
         let Some(old) = &self.old else {
             return Ok(request);
         };
         Ok(Request {
             operation: Operation::Update,
-            old_object: Some(one(reader, old)?),
+            old_object: Some(read_single_object(reader, old)?),
             ..request
         })
     }
 }
 
 /// Reads a file that must contain exactly one object.
-fn one(reader: &Reader<'_>, path: &str) -> anyhow::Result<Object> {
+fn read_single_object(reader: &ManifestReader<'_>, path: &str) -> anyhow::Result<Object> {
     let paths = [path.to_owned()];
     let reading = reader.read(&paths, &mut std::io::stdin().lock());
-    let reading = reading.whole()?;
+    let reading = reading.into_result()?;
     let count = reading.manifests.len();
     let mut manifests = reading.manifests.into_iter();
     let first = manifests.next().filter(|_| count == 1);
@@ -126,11 +126,11 @@ fn one(reader: &Reader<'_>, path: &str) -> anyhow::Result<Object> {
 }
 
 /// Returns the experiment that the request would start, or the reason that it is unknown.
-fn experiment(request: &Request, inventory: &Inventory) -> Known<fault::Experiment> {
+fn experiment(request: &Request, inventory: &Inventory) -> MaybeKnown<fault::Experiment> {
     let object = request.object.as_ref().or(request.old_object.as_ref());
     let object = object.ok_or_else(|| "the request has no object".to_owned())?;
     let reading = match &request.object {
-        Some(object) => fault::read(object, inventory.surroundings()),
+        Some(object) => fault::read(object, inventory.referenced_objects()),
         None => fault::read_removal(object, request.grace),
     };
     let experiment = reading.map_err(|problem| problem.to_string())?;

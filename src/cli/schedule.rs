@@ -9,21 +9,21 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::Serialize;
 
-use super::inputs::manifest::{Reader, Reading};
+use super::inputs::manifest::{ManifestReader, ManifestSet};
 use super::report::{self, VERSION};
-use super::shown::shown;
+use super::sanitize::write_sanitized;
 use super::style::Paint;
-use super::windows::{Beside, Closed, Held, told};
+use super::windows::{BlockingWindow, ClusterPolicies, ClusterPolicyArgs, describe_closed};
 use super::{Format, Outcome};
 use crate::calendar::{Dialect, Schedule, zone};
-use crate::fault::Surroundings;
+use crate::fault::ReferencedObjects;
 use crate::object::Object;
 use crate::policy::spec::GROUP;
-use crate::run::sanctioned::{KIND, Sanctioned};
+use crate::run::sanctioned::{CompiledExperiment, KIND};
 
 /// Arguments of `schedule`.
 #[derive(Debug, Clone, Args)]
-pub struct Schedules {
+pub struct ScheduleArgs {
     #[command(subcommand)]
     command: Command,
 }
@@ -31,11 +31,11 @@ pub struct Schedules {
 #[derive(Debug, Clone, Subcommand)]
 enum Command {
     /// Print the upcoming ticks of SanctionedExperiments or of a schedule expression
-    Next(Next),
+    Next(NextArgs),
 }
 
 #[derive(Debug, Clone, Args)]
-struct Next {
+struct NextArgs {
     /// Files with SanctionedExperiments
     #[arg(required_unless_present = "schedule")]
     paths: Vec<String>,
@@ -53,7 +53,7 @@ struct Next {
     #[arg(long, default_value_t = 5)]
     count: usize,
     #[command(flatten)]
-    beside: Beside,
+    cluster_policies: ClusterPolicyArgs,
     /// Output format
     #[arg(
         long,
@@ -70,13 +70,13 @@ struct Next {
 #[serde(rename_all = "camelCase")]
 struct TicksReport {
     version: &'static str,
-    schedules: Vec<Listed>,
+    schedules: Vec<ScheduleTicks>,
 }
 
 /// A schedule and its ticks.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Listed {
+struct ScheduleTicks {
     #[serde(skip_serializing_if = "Option::is_none")]
     experiment: Option<String>,
     schedule: String,
@@ -85,25 +85,25 @@ struct Listed {
     /// tick.
     #[serde(skip_serializing_if = "Option::is_none")]
     unknown: Option<String>,
-    ticks: Vec<Row>,
+    ticks: Vec<TickRow>,
 }
 
 /// A tick, or a time that is dropped because of a clock change.
 #[derive(Debug, Serialize)]
-struct Row {
+struct TickRow {
     #[serde(rename = "utc")]
     instant: Timestamp,
     local: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     note: Option<&'static str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    closed: Vec<Closed>,
+    closed: Vec<BlockingWindow>,
 }
 
 const SHIFTED: &str = "shifted: the scheduled time is skipped when clocks go forward";
 const DROPPED: &str = "dropped: the scheduled time repeats when clocks go back";
 
-impl Schedules {
+impl ScheduleArgs {
     /// Runs the subcommand.
     ///
     /// # Errors
@@ -114,15 +114,15 @@ impl Schedules {
     }
 }
 
-impl Next {
+impl NextArgs {
     fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let from = self.from.unwrap_or_else(Timestamp::now);
         let mut read = read(&self.paths)?;
-        let ours = sanctioned(&read);
-        let held = self.beside.read(&mut read)?;
+        let experiments = filter_experiments(&read);
+        let cluster = self.cluster_policies.read(&mut read)?;
         let schedules = match &self.schedule {
-            Some(text) => vec![self.listed(None, (text, &self.time_zone), (from, &held))?],
-            None => self.of_files(&ours, (from, &held))?,
+            Some(text) => vec![self.schedule_ticks(None, text, &self.time_zone, from, &cluster)?],
+            None => self.experiment_ticks(&experiments, (from, &cluster))?,
         };
         if schedules.is_empty() {
             let paths = self.paths.join(", ");
@@ -134,69 +134,80 @@ impl Next {
         };
         match self.format {
             Format::Json => report::write(out, &report)?,
-            Format::Text => shown(out, |out| text(out, &report))?,
+            Format::Text => write_sanitized(out, |out| write_text(out, &report))?,
         }
         Ok(Outcome::Fine)
     }
 
-    fn of_files(
+    fn experiment_ticks(
         &self,
         experiments: &[Object],
-        against: (Timestamp, &Held),
-    ) -> anyhow::Result<Vec<Listed>> {
+        context: (Timestamp, &ClusterPolicies),
+    ) -> anyhow::Result<Vec<ScheduleTicks>> {
         let mut all = Vec::new();
         for object in experiments {
-            let sanctioned = compiled(object)?;
+            let sanctioned = compile_experiment(object)?;
             for tick in &sanctioned.spec.schedules {
-                let named = tick.time_zone.as_deref().unwrap_or("UTC");
-                let written = (tick.schedule.as_str(), named);
-                all.push(self.listed(Some(&sanctioned), written, against)?);
+                let zone_name = tick.time_zone.as_deref().unwrap_or("UTC");
+                let expression = (tick.schedule.as_str(), zone_name);
+                all.push(self.schedule_ticks(
+                    Some(&sanctioned),
+                    expression.0,
+                    expression.1,
+                    context.0,
+                    context.1,
+                )?);
             }
         }
         Ok(all)
     }
 
-    fn listed(
+    fn schedule_ticks(
         &self,
-        of: Option<&Sanctioned>,
-        (text, named): (&str, &str),
-        (from, held): (Timestamp, &Held),
-    ) -> anyhow::Result<Listed> {
-        let zone = zone(named)?;
+        experiment: Option<&CompiledExperiment>,
+        text: &str,
+        zone_name: &str,
+        from: Timestamp,
+        cluster: &ClusterPolicies,
+    ) -> anyhow::Result<ScheduleTicks> {
+        let zone = zone(zone_name)?;
         // An experiment that has not been applied yet is treated as created at `from`.
-        let created = of.map(|it| it.timetable.created);
+        let created = experiment.map(|it| it.timetable.created);
         let anchor = created.filter(|it| *it != Timestamp::UNIX_EPOCH);
         let anchor = anchor.unwrap_or(from);
         let anchored = |dialect| {
             let schedule = Schedule::parse(text, dialect, &zone)?;
             Ok::<_, anyhow::Error>(schedule.anchored(anchor))
         };
-        let ours = anchored(Dialect::Ours).with_context(|| format!("invalid schedule {text:?}"))?;
-        if !ours.is_possible() {
+        let timetable =
+            anchored(Dialect::Ours).with_context(|| format!("invalid schedule {text:?}"))?;
+        if !timetable.is_possible() {
             bail!("schedule {text:?} matches no date");
         }
-        let plain = anchored(Dialect::Standard)?;
-        let mut ticks = rows(&ours, &plain, (from, &zone), self.count);
+        let standard = anchored(Dialect::Standard)?;
+        let mut ticks = tick_rows(&timetable, &standard, from, &zone, self.count);
         for row in ticks.iter_mut().filter(|row| row.note != Some(DROPPED)) {
-            row.closed = held.closed(of, row.instant);
+            row.closed = cluster.closed_windows(experiment, row.instant);
         }
         let closed = ticks.iter().any(|row| !row.closed.is_empty());
-        Ok(Listed {
-            experiment: of.map(|it| format!("{}/{}", it.namespace, it.name)),
+        Ok(ScheduleTicks {
+            experiment: experiment.map(|it| format!("{}/{}", it.namespace, it.name)),
             schedule: text.to_owned(),
-            time_zone: named.to_owned(),
-            unknown: of.filter(|_| closed).and_then(|it| held.unknown(it)),
+            time_zone: zone_name.to_owned(),
+            unknown: experiment
+                .filter(|_| closed)
+                .and_then(|it| cluster.unknown_target_reason(it)),
             ticks,
         })
     }
 }
 
-fn read(paths: &[String]) -> anyhow::Result<Reading> {
-    let read = Reader::default().read(paths, &mut std::io::stdin());
-    Ok(read.whole()?)
+fn read(paths: &[String]) -> anyhow::Result<ManifestSet> {
+    let read = ManifestReader::default().read(paths, &mut std::io::stdin());
+    Ok(read.into_result()?)
 }
 
-fn sanctioned(read: &Reading) -> Vec<Object> {
+fn filter_experiments(read: &ManifestSet) -> Vec<Object> {
     let objects = read.manifests.iter().map(|it| &it.object);
     objects.filter(|it| it.is(GROUP, KIND)).cloned().collect()
 }
@@ -205,41 +216,42 @@ fn sanctioned(read: &Reading) -> Vec<Object> {
 ///
 /// # Errors
 /// Fails if an input cannot be read.
-pub fn experiments(paths: &[String]) -> anyhow::Result<Vec<Object>> {
-    Ok(sanctioned(&read(paths)?))
+pub fn read_experiments(paths: &[String]) -> anyhow::Result<Vec<Object>> {
+    Ok(filter_experiments(&read(paths)?))
 }
 
 /// Validates and compiles a SanctionedExperiment.
 ///
 /// # Errors
 /// Returns all validation errors in one message.
-pub fn compiled(object: &Object) -> anyhow::Result<Sanctioned> {
-    Sanctioned::compile(object, Surroundings::NONE).map_err(|wrong| {
-        let wrong: Vec<String> = wrong.iter().map(ToString::to_string).collect();
-        anyhow::anyhow!("{}: {}", object.reference(), wrong.join("; "))
+pub fn compile_experiment(object: &Object) -> anyhow::Result<CompiledExperiment> {
+    CompiledExperiment::compile(object, ReferencedObjects::NONE).map_err(|errors| {
+        let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
+        anyhow::anyhow!("{}: {}", object.reference(), errors.join("; "))
     })
 }
 
 /// Returns the ticks, merged with those that a Kubernetes CronJob would fire but firebreak drops.
-fn rows(
-    ours: &Schedule,
-    plain: &Schedule,
-    (from, zone): (Timestamp, &TimeZone),
+fn tick_rows(
+    schedule: &Schedule,
+    standard: &Schedule,
+    from: Timestamp,
+    zone: &TimeZone,
     count: usize,
-) -> Vec<Row> {
-    let ticks = following(ours, from, |_, found| found < count);
+) -> Vec<TickRow> {
+    let ticks = ticks_after(schedule, from, |_, so_far| so_far < count);
     let last = ticks.last().copied().unwrap_or(from);
-    let others = following(plain, from, |tick, _| tick <= last);
-    let shifted = |tick: &Timestamp| (!others.contains(tick)).then_some(SHIFTED);
+    let standard_ticks = ticks_after(standard, from, |tick, _| tick <= last);
+    let shifted = |tick: &Timestamp| (!standard_ticks.contains(tick)).then_some(SHIFTED);
     let mut rows: Vec<(Timestamp, Option<&str>)> =
         ticks.iter().map(|tick| (*tick, shifted(tick))).collect();
-    let dropped = others.iter().filter(|tick| !ticks.contains(tick));
+    let dropped = standard_ticks.iter().filter(|tick| !ticks.contains(tick));
     rows.extend(dropped.map(|tick| (*tick, Some(DROPPED))));
     rows.sort_by_key(|row| row.0);
     rows.into_iter()
-        .map(|(instant, note)| Row {
+        .map(|(instant, note)| TickRow {
             instant,
-            local: zone_time(instant, zone),
+            local: format_local(instant, zone),
             note,
             closed: Vec::new(),
         })
@@ -248,39 +260,39 @@ fn rows(
 
 /// Collects the ticks after `from` while `keep_going` returns true. It is called with each tick and
 /// the number collected so far.
-fn following(
+fn ticks_after(
     schedule: &Schedule,
     from: Timestamp,
-    wanted: impl Fn(Timestamp, usize) -> bool,
+    keep_going: impl Fn(Timestamp, usize) -> bool,
 ) -> Vec<Timestamp> {
     let mut all: Vec<Timestamp> = Vec::new();
     while let Some(next) = schedule.next_after(all.last().copied().unwrap_or(from))
-        && wanted(next, all.len())
+        && keep_going(next, all.len())
     {
         all.push(next);
     }
     all
 }
 
-fn zone_time(instant: Timestamp, zone: &TimeZone) -> String {
+fn format_local(instant: Timestamp, zone: &TimeZone) -> String {
     let local = instant.to_zoned(zone.clone());
     local.strftime("%a %Y-%m-%d %H:%M:%S %Z").to_string()
 }
 
-fn text(out: &mut dyn Write, report: &TicksReport) -> anyhow::Result<()> {
-    for (at, listed) in report.schedules.iter().enumerate() {
-        if at > 0 {
+fn write_text(out: &mut dyn Write, report: &TicksReport) -> anyhow::Result<()> {
+    for (index, entry) in report.schedules.iter().enumerate() {
+        if index > 0 {
             writeln!(out)?;
         }
-        let of = listed.experiment.as_ref();
-        let of = of.map_or_else(String::new, |name| format!("{name}: "));
-        writeln!(out, "{of}{} in {}", listed.schedule, listed.time_zone)?;
-        if let Some(why) = &listed.unknown {
-            let warning = format!("{why}, so the windows of every policy are applied");
+        let prefix = entry.experiment.as_ref();
+        let prefix = prefix.map_or_else(String::new, |name| format!("{name}: "));
+        writeln!(out, "{prefix}{} in {}", entry.schedule, entry.time_zone)?;
+        if let Some(reason) = &entry.unknown {
+            let warning = format!("{reason}, so the windows of every policy are applied");
             writeln!(out, "  {}", Paint::warning(&warning))?;
         }
-        for row in &listed.ticks {
-            let closed = told(&row.closed);
+        for row in &entry.ticks {
+            let closed = describe_closed(&row.closed);
             let parts = [&row.local, row.note.unwrap_or_default(), &closed];
             let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
             writeln!(out, "  {}  {}", row.instant, parts.join("  "))?;

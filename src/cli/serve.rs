@@ -11,14 +11,14 @@ use jiff::Timestamp;
 
 use super::Outcome;
 use crate::config;
-use crate::config::{Config, SETTINGS, Sources};
-use crate::server::serve::{Parts, Server};
-use crate::server::signals::signals;
+use crate::config::{Config, ConfigSources, SETTINGS};
+use crate::server::serve::{Server, ServerDeps};
+use crate::server::signals::shutdown_signals;
 use crate::telemetry::logging;
 
 /// Arguments of `serve`.
 #[derive(Debug, Clone, Args)]
-pub struct Serve {
+pub struct ServeArgs {
     /// Path of the configuration file [env: FIREBREAK_CONFIG]
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
@@ -26,24 +26,24 @@ pub struct Serve {
     #[arg(long)]
     print_config: bool,
     #[command(flatten)]
-    flags: Flags,
+    flags: SettingFlags,
 }
 
 /// Settings passed as flags, by key. The flags are generated from `SETTINGS`.
 #[derive(Debug, Clone, Default)]
-struct Flags(BTreeMap<&'static str, String>);
+struct SettingFlags(BTreeMap<&'static str, String>);
 
-impl Args for Flags {
+impl Args for SettingFlags {
     fn augment_args(mut command: Command) -> Command {
         for setting in SETTINGS {
             let flag: &'static str = String::leak(setting.flag());
             let help = setting.says.trim_end_matches('.');
-            let shown = if setting.default.is_empty() {
+            let default_note = if setting.default.is_empty() {
                 String::new()
             } else {
                 format!(", default: {}", setting.default)
             };
-            let help = format!("{help} [env: {}{shown}]", setting.variable());
+            let help = format!("{help} [env: {}{default_note}]", setting.env_var());
             let arg = Arg::new(setting.key)
                 .long(flag)
                 .value_name("VALUE")
@@ -58,13 +58,13 @@ impl Args for Flags {
     }
 }
 
-impl FromArgMatches for Flags {
+impl FromArgMatches for SettingFlags {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
-        let given = SETTINGS.iter().filter_map(|setting| {
+        let values = SETTINGS.iter().filter_map(|setting| {
             let text = matches.get_one::<String>(setting.key)?;
             Some((setting.key, text.clone()))
         });
-        Ok(Self(given.collect()))
+        Ok(Self(values.collect()))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
@@ -73,15 +73,15 @@ impl FromArgMatches for Flags {
     }
 }
 
-impl Serve {
+impl ServeArgs {
     /// Serves until the process receives a shutdown signal.
     ///
     /// # Errors
     /// Fails if the configuration is invalid or a port is in use.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let variable = |name: &str| std::env::var(name).ok();
+        let env_var = |name: &str| std::env::var(name).ok();
         let path = self.config.clone();
-        let path = path.or_else(|| variable("FIREBREAK_CONFIG").map(PathBuf::from));
+        let path = path.or_else(|| env_var("FIREBREAK_CONFIG").map(PathBuf::from));
         let file = match &path {
             None => None,
             Some(path) => {
@@ -90,16 +90,16 @@ impl Serve {
                 Some((name, text))
             }
         };
-        let sources = Sources {
+        let sources = ConfigSources {
             file: file
                 .as_ref()
                 .map(|(name, text)| (name.as_str(), text.as_str())),
-            variable: &variable,
+            variable: &env_var,
             flags: &self.flags.0,
         };
         let config = Config::read(&sources)?;
         if self.print_config {
-            write!(out, "{}", config::effective(&sources))?;
+            write!(out, "{}", config::render_effective(&sources))?;
             return Ok(Outcome::Fine);
         }
         serve(&config)
@@ -107,14 +107,14 @@ impl Serve {
 }
 
 fn serve(config: &Config) -> anyhow::Result<Outcome> {
-    logging::start(config.log)?;
+    logging::init(config.log)?;
     let runtime = tokio::runtime::Runtime::new().context("failed to start the async runtime")?;
-    let served = runtime.block_on(async {
-        let signals = signals()?;
-        let parts = Parts::of(config, Arc::new(Timestamp::now)).await?;
+    let result = runtime.block_on(async {
+        let signals = shutdown_signals()?;
+        let parts = ServerDeps::from_config(config, Arc::new(Timestamp::now)).await?;
         Server::bind(config, parts)?.run(signals).await
     });
     // Remaining tasks have already had their grace period, so do not wait for them.
     runtime.shutdown_background();
-    served.map(|()| Outcome::Fine)
+    result.map(|()| Outcome::Fine)
 }

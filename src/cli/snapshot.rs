@@ -9,22 +9,22 @@ use clap::Args;
 use jiff::Timestamp;
 
 use super::Outcome;
-use super::hash_names::{Naming, hashed, tell};
+use super::hash_names::{PseudonymizeArgs, print_warnings, pseudonymize};
 use super::inputs::files;
-use super::inputs::live::Live;
-use crate::fault::Surroundings;
-use crate::hashed::Hashing;
-use crate::inventory::excerpt;
-use crate::k8s::watch::{Seen, Served};
+use super::inputs::live::LiveClusterArgs;
+use crate::fault::ReferencedObjects;
+use crate::inventory::trim_for_recording;
+use crate::k8s::watch::{ListedKind, ServedKind};
 use crate::object::Object;
+use crate::pseudonymize::Pseudonymizer;
 
 /// Arguments of `snapshot`.
 #[derive(Debug, Clone, Args)]
-pub struct Snapshot {
+pub struct SnapshotArgs {
     #[command(flatten)]
-    live: Live,
+    live: LiveClusterArgs,
     #[command(flatten)]
-    naming: Naming,
+    pseudonyms: PseudonymizeArgs,
     /// Directory to write to, with one file per kind. Created if it does not exist, and must not
     /// contain manifests. If omitted, writes one YAML stream to standard output
     #[arg(long, short, value_name = "FOLDER")]
@@ -32,14 +32,14 @@ pub struct Snapshot {
 }
 
 /// The recorded objects of one kind.
-struct Part {
+struct KindSnapshot {
     resource: String,
     objects: usize,
     documents: Vec<String>,
-    doubts: Vec<String>,
+    warnings: Vec<String>,
 }
 
-impl Snapshot {
+impl SnapshotArgs {
     /// Records the cluster. Writes a complete snapshot or nothing, because the files would not show
     /// what is missing.
     ///
@@ -47,27 +47,27 @@ impl Snapshot {
     /// Fails if the cluster is unreachable, a kind cannot be listed, or the output cannot be
     /// written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        if let Some(folder) = &self.output {
-            must_be_free(folder)?;
+        if let Some(dir) = &self.output {
+            ensure_no_manifests(dir)?;
         }
-        let hashing = self.naming.hashing()?;
-        let put = |recorded: &mut Recorded, object| {
-            recorded.extend(record(&object, hashing.as_ref()).transpose());
+        let pseudonymizer = self.pseudonyms.pseudonymizer()?;
+        let put = |recorded: &mut RecordedObjects, object| {
+            recorded.extend(record(&object, pseudonymizer.as_ref()).transpose());
         };
-        let seen = self.live.lists(|_| true, put)?;
+        let lists = self.live.lists(|_| true, put)?;
         let now = Timestamp::now();
-        let parts = whole(seen)?;
+        let parts = require_all_kinds(lists)?;
         for part in &parts {
-            tell(&part.doubts);
+            print_warnings(&part.warnings);
         }
-        let names = hashing.map_or("", |_| "; names are hashed");
-        let head = format!(
-            "# recorded at {now:.0} by firebreak {}: use `--now {now:.0}` to judge as of that time{names}\n",
+        let hash_note = pseudonymizer.map_or("", |_| "; names are hashed");
+        let header = format!(
+            "# recorded at {now:.0} by firebreak {}: use `--now {now:.0}` to judge as of that time{hash_note}\n",
             env!("CARGO_PKG_VERSION")
         );
         match &self.output {
-            Some(folder) => write(folder, &head, &parts, out)?,
-            None => stream(&head, &parts, out)?,
+            Some(dir) => write_directory(dir, &header, &parts, out)?,
+            None => write_stream(&header, &parts, out)?,
         }
         Ok(Outcome::Fine)
     }
@@ -75,18 +75,18 @@ impl Snapshot {
 
 /// For each object, its YAML and pseudonymization warnings, or the error that prevented recording
 /// it.
-type Recorded = Vec<anyhow::Result<(String, Vec<String>)>>;
+type RecordedObjects = Vec<anyhow::Result<(String, Vec<String>)>>;
 
 fn record(
     object: &Object,
-    hashing: Option<&Hashing>,
+    pseudonymizer: Option<&Pseudonymizer>,
 ) -> anyhow::Result<Option<(String, Vec<String>)>> {
-    let Some(excerpt) = excerpt(object) else {
+    let Some(trimmed) = trim_for_recording(object) else {
         return Ok(None);
     };
-    let recorded = match hashing {
-        Some(hashing) => hashed(hashing, &excerpt)?,
-        None => (document(&excerpt)?, Vec::new()),
+    let recorded = match pseudonymizer {
+        Some(pseudonymizer) => pseudonymize(pseudonymizer, &trimmed)?,
+        None => (to_yaml(&trimmed)?, Vec::new()),
     };
     Ok(Some(recorded))
 }
@@ -95,17 +95,17 @@ fn record(
 ///
 /// # Errors
 /// Fails if the object cannot be serialized.
-pub fn document(object: &Object) -> anyhow::Result<String> {
+pub fn to_yaml(object: &Object) -> anyhow::Result<String> {
     let text = serde_saphyr::to_string(object.value());
     text.with_context(|| format!("failed to serialize {}", object.reference()))
 }
 
-fn whole(seen: Vec<Seen<Recorded>>) -> anyhow::Result<Vec<Part>> {
+fn require_all_kinds(lists: Vec<ListedKind<RecordedObjects>>) -> anyhow::Result<Vec<KindSnapshot>> {
     let (mut parts, mut missing) = (Vec::new(), Vec::new());
-    for Seen { served, objects } in seen {
+    for ListedKind { served, objects } in lists {
         match objects {
-            Err(why) => missing.push(why),
-            Ok(documents) => parts.push(part(&served, documents)?),
+            Err(error) => missing.push(error),
+            Ok(documents) => parts.push(kind_snapshot(&served, documents)?),
         }
     }
     if !missing.is_empty() {
@@ -116,41 +116,42 @@ fn whole(seen: Vec<Seen<Recorded>>) -> anyhow::Result<Vec<Part>> {
     Ok(parts)
 }
 
-fn part(served: &Served, documents: Recorded) -> anyhow::Result<Part> {
+fn kind_snapshot(served: &ServedKind, documents: RecordedObjects) -> anyhow::Result<KindSnapshot> {
     let recorded = documents.into_iter().collect::<Result<Vec<_>, _>>()?;
-    let (documents, doubts): (Vec<String>, Vec<Vec<String>>) = recorded.into_iter().unzip();
+    let (documents, warnings): (Vec<String>, Vec<Vec<String>>) = recorded.into_iter().unzip();
     let (objects, kind) = (
         documents.len(),
         (served.group.as_str(), served.kind.as_str()),
     );
-    let matters = Surroundings::kinds().any(|it| it == kind);
-    let nothing = (objects == 0 && matters).then(|| nothing(&served.api_version(), &served.kind));
-    Ok(Part {
+    let is_referenced = ReferencedObjects::kinds().any(|it| it == kind);
+    let placeholder =
+        (objects == 0 && is_referenced).then(|| empty_list(&served.api_version(), &served.kind));
+    Ok(KindSnapshot {
         resource: served.resource(),
         objects,
-        documents: documents.into_iter().chain(nothing).collect(),
-        doubts: doubts.concat(),
+        documents: documents.into_iter().chain(placeholder).collect(),
+        warnings: warnings.concat(),
     })
 }
 
 /// Returns an empty List, which records that a kind has no objects. Without it, a referenced object
 /// that is missing from the snapshot could still exist.
 #[must_use]
-pub fn nothing(version: &str, kind: &str) -> String {
+pub fn empty_list(version: &str, kind: &str) -> String {
     format!("apiVersion: {version}\nkind: {kind}List\nitems: []\n")
 }
 
 /// Fails if the directory contains manifests, which would later be read as part of the cluster.
-fn must_be_free(folder: &Path) -> anyhow::Result<()> {
-    if !folder.exists() {
+fn ensure_no_manifests(dir: &Path) -> anyhow::Result<()> {
+    if !dir.exists() {
         return Ok(());
     }
-    let there = files::below(folder);
-    let failure = there.failures.into_iter().next();
+    let existing = files::find_manifests(dir);
+    let failure = existing.failures.into_iter().next();
     if let Some((path, error)) = failure {
         return Err(error).with_context(|| path.display().to_string());
     }
-    match there.files.first() {
+    match existing.files.first() {
         Some(file) => bail!(
             "{:?} already exists: --output must be a directory without manifests",
             file.display().to_string()
@@ -161,34 +162,39 @@ fn must_be_free(folder: &Path) -> anyhow::Result<()> {
 
 /// Writes one file per kind and then lists the files. On failure, removes the files that it
 /// created.
-fn write(folder: &Path, head: &str, parts: &[Part], out: &mut dyn Write) -> anyhow::Result<()> {
-    let told = |path: &Path| path.display().to_string();
-    fs::create_dir_all(folder).with_context(|| told(folder))?;
-    let mut made: Vec<PathBuf> = Vec::new();
+fn write_directory(
+    dir: &Path,
+    header: &str,
+    parts: &[KindSnapshot],
+    out: &mut dyn Write,
+) -> anyhow::Result<()> {
+    let display = |path: &Path| path.display().to_string();
+    fs::create_dir_all(dir).with_context(|| display(dir))?;
+    let mut created: Vec<PathBuf> = Vec::new();
     for part in parts {
-        let path = folder.join(format!("{}.yaml", part.resource));
-        let written = fs::File::create_new(&path).map_err(anyhow::Error::from);
-        let written = written.and_then(|mut file| {
-            made.push(path.clone());
-            stream(head, std::slice::from_ref(part), &mut file)
+        let path = dir.join(format!("{}.yaml", part.resource));
+        let result = fs::File::create_new(&path).map_err(anyhow::Error::from);
+        let result = result.and_then(|mut file| {
+            created.push(path.clone());
+            write_stream(header, std::slice::from_ref(part), &mut file)
         });
-        if written.is_err() {
-            for path in &made {
+        if result.is_err() {
+            for path in &created {
                 // Cleanup is best effort. The write error is reported either way.
                 let _ = fs::remove_file(path);
             }
         }
-        written.with_context(|| told(&path))?;
+        result.with_context(|| display(&path))?;
     }
-    for (path, part) in made.iter().zip(parts) {
-        writeln!(out, "{}: {}", told(path), part.objects)?;
+    for (path, part) in created.iter().zip(parts) {
+        writeln!(out, "{}: {}", display(path), part.objects)?;
     }
     Ok(())
 }
 
-fn stream(head: &str, parts: &[Part], out: &mut dyn Write) -> anyhow::Result<()> {
+fn write_stream(header: &str, parts: &[KindSnapshot], out: &mut dyn Write) -> anyhow::Result<()> {
     let mut out = std::io::BufWriter::new(out);
-    out.write_all(head.as_bytes())?;
+    out.write_all(header.as_bytes())?;
     for document in parts.iter().flat_map(|part| &part.documents) {
         write!(out, "---\n{document}")?;
     }

@@ -3,7 +3,7 @@
 use anstyle::{AnsiColor, Style};
 
 use crate::judge::Decision;
-use crate::run::spec::status::OutcomeWord;
+use crate::run::spec::status::RunOutcome;
 
 /// Colours text according to its meaning.
 pub struct Paint;
@@ -22,11 +22,11 @@ impl Paint {
 
     /// Colours text by the outcome of a run.
     #[must_use]
-    pub fn outcome(outcome: OutcomeWord, text: &str) -> String {
+    pub fn outcome(outcome: RunOutcome, text: &str) -> String {
         let colour = match outcome {
-            OutcomeWord::Passed => AnsiColor::Green,
-            OutcomeWord::Failed | OutcomeWord::Error => AnsiColor::Red,
-            OutcomeWord::Aborted | OutcomeWord::Inconclusive | OutcomeWord::Skipped => {
+            RunOutcome::Passed => AnsiColor::Green,
+            RunOutcome::Failed | RunOutcome::Error => AnsiColor::Red,
+            RunOutcome::Aborted | RunOutcome::Inconclusive | RunOutcome::Skipped => {
                 AnsiColor::Yellow
             }
         };

@@ -7,28 +7,28 @@ use clap::Args;
 use jiff::Timestamp;
 use serde::Serialize;
 
-use super::inputs::cluster::Meant;
-use super::inputs::manifest::Reading;
-use super::inputs::policies::{Instead, Rules};
-use crate::controller::run::shut;
+use super::inputs::cluster::ClusterArgs;
+use super::inputs::manifest::ManifestSet;
+use super::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::controller::run::closed_windows;
 use crate::inventory::Inventory;
 use crate::k8s::account;
 use crate::manifests::NAMESPACE;
-use crate::policy::{PolicySet, Shut, may_shut};
-use crate::run::sanctioned::Sanctioned;
+use crate::policy::{ClosedWindow, PolicySet, possibly_closed_windows};
+use crate::run::sanctioned::CompiledExperiment;
 
 /// Arguments that select the policies and the cluster to evaluate against.
 #[derive(Debug, Clone, Args)]
-pub struct Beside {
+pub struct ClusterPolicyArgs {
     /// Files or directories with policies to use instead of those in the world or live cluster
     #[arg(long)]
     policy: Vec<String>,
     #[command(flatten)]
-    meant: Meant,
+    target: ClusterArgs,
 }
 
 /// Policies, and the cluster state that determines what they protect.
-pub struct Held {
+pub struct ClusterPolicies {
     /// The cluster state.
     pub inventory: Inventory,
     /// The policies.
@@ -37,7 +37,7 @@ pub struct Held {
 
 /// A closed window that prevents a tick from starting a run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Closed {
+pub struct BlockingWindow {
     /// Name of the policy.
     policy: String,
     /// Name of the blackout, or the allowed hours.
@@ -48,17 +48,17 @@ pub struct Closed {
     certain: bool,
 }
 
-impl Beside {
+impl ClusterPolicyArgs {
     /// Whether a cluster was specified.
     ///
     /// # Errors
     /// Fails if policies are given without a cluster, or two clusters are given.
     pub fn is_given(&self) -> anyhow::Result<bool> {
-        let cluster = self.meant.is_live()? || !self.meant.world.is_empty();
-        if !cluster && !self.policy.is_empty() {
+        let has_cluster = self.target.is_live()? || !self.target.world.is_empty();
+        if !has_cluster && !self.policy.is_empty() {
             bail!("--policy requires a cluster: specify --world or --context");
         }
-        Ok(cluster)
+        Ok(has_cluster)
     }
 
     /// Loads the cluster and the policies. If no cluster is specified, the manifests serve as the
@@ -67,68 +67,84 @@ impl Beside {
     /// # Errors
     /// Fails if an input is unreadable or invalid. Continuing without a policy would make
     /// everything look permitted.
-    pub fn read(&self, manifests: &mut Reading) -> anyhow::Result<Held> {
-        let instead = Instead::read(&self.policy)?;
-        let policed = !instead.has_policies();
-        let (inventory, permitted) = self.meant.read(manifests, policed)?;
-        let policies = Rules::choose(instead, permitted)?.set;
+    pub fn read(&self, manifests: &mut ManifestSet) -> anyhow::Result<ClusterPolicies> {
+        let overrides = PolicyOverride::read(&self.policy)?;
+        let with_policies = !overrides.has_policies();
+        let (inventory, permitted) = self.target.read(manifests, with_policies)?;
+        let policies = ActivePolicies::choose(overrides, permitted)?.set;
         if let Some(broken) = policies.broken().first() {
             bail!("failed to load policies, specify them with --policy: {broken}");
         }
-        Ok(Held {
+        Ok(ClusterPolicies {
             inventory,
             policies,
         })
     }
 }
 
-impl Held {
+impl ClusterPolicies {
     /// Returns the windows that prevent a run from starting at `tick`. For a bare schedule, or an
     /// experiment whose database or workload is unknown, returns the closed windows of every
     /// policy.
     #[must_use]
-    pub fn closed(&self, sanctioned: Option<&Sanctioned>, tick: Timestamp) -> Vec<Closed> {
-        let known = sanctioned.map(|it| {
-            shut(
-                (it, &account(NAMESPACE)),
-                (&self.inventory, &self.policies),
+    pub fn closed_windows(
+        &self,
+        sanctioned: Option<&CompiledExperiment>,
+        tick: Timestamp,
+    ) -> Vec<BlockingWindow> {
+        let resolved = sanctioned.map(|it| {
+            closed_windows(
+                it,
+                &account(NAMESPACE),
+                &self.inventory,
+                &self.policies,
                 tick,
             )
         });
-        let lasts = sanctioned.map_or(Duration::ZERO, |it| it.plan.longest());
-        let (found, certain) = match known {
-            Some(Ok(found)) => (found, true),
-            Some(Err(_)) | None => (may_shut(&self.policies, (tick, lasts)), false),
+        let duration = sanctioned.map_or(Duration::ZERO, |it| it.plan.max_duration());
+        let (windows, certain) = match resolved {
+            Some(Ok(windows)) => (windows, true),
+            Some(Err(_)) | None => (
+                possibly_closed_windows(&self.policies, (tick, duration)),
+                false,
+            ),
         };
-        let told = |shut: Shut| Closed {
-            policy: shut.policy,
-            window: shut.window,
-            message: shut.why,
+        let convert = |window: ClosedWindow| BlockingWindow {
+            policy: window.policy,
+            window: window.window,
+            message: window.why,
             certain,
         };
-        found.into_iter().map(told).collect()
+        windows.into_iter().map(convert).collect()
     }
 
     /// Returns the reason that an experiment's target is unknown, or `None` if it is known.
     #[must_use]
-    pub fn unknown(&self, sanctioned: &Sanctioned) -> Option<String> {
+    pub fn unknown_target_reason(&self, sanctioned: &CompiledExperiment) -> Option<String> {
         let at = Timestamp::UNIX_EPOCH;
-        let whose = (sanctioned, &*account(NAMESPACE));
-        shut(whose, (&self.inventory, &self.policies), at).err()
+        let requester = (sanctioned, &*account(NAMESPACE));
+        closed_windows(
+            requester.0,
+            requester.1,
+            &self.inventory,
+            &self.policies,
+            at,
+        )
+        .err()
     }
 }
 
 /// Describes why a tick is or may be skipped. Returns an empty string if no window is closed.
 #[must_use]
-pub fn told(closed: &[Closed]) -> String {
+pub fn describe_closed(closed: &[BlockingWindow]) -> String {
     let Some(first) = closed.first() else {
         return String::new();
     };
-    let word = if first.certain {
+    let label = if first.certain {
         "skipped"
     } else {
         "may be skipped"
     };
     let all: Vec<&str> = closed.iter().map(|it| it.message.as_str()).collect();
-    format!("{word}: {}", all.join("; "))
+    format!("{label}: {}", all.join("; "))
 }

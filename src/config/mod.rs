@@ -5,7 +5,7 @@
     reason = "the shell does I/O and reads the clock"
 )]
 
-mod given;
+mod sources;
 mod table;
 
 use std::fmt::Write as _;
@@ -14,9 +14,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use crate::fault::Accounts;
-use given::Given;
-pub use given::Sources;
-pub use table::{Accepts, SETTINGS, Setting};
+pub use sources::ConfigSources;
+use sources::RawSettings;
+pub use table::{SETTINGS, Setting, SettingType};
 
 /// Validated configuration of `firebreak serve`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub struct Config {
     /// Kubeconfig context. `None` uses the current context.
     pub context: Option<String>,
     /// Source of the serving certificate.
-    pub certificates: Certificates,
+    pub certificates: CertificateSource,
     /// Path of the CA bundle that verifies client certificates. `None` disables client
     /// authentication.
     pub client_authority: Option<PathBuf>,
@@ -43,20 +43,20 @@ pub struct Config {
     /// Interval between audits of existing objects. Zero disables audits.
     pub audit: Duration,
     /// Graceful shutdown settings.
-    pub drain: Drain,
+    pub drain: DrainConfig,
     /// Logging settings.
-    pub log: Log,
+    pub log: LogConfig,
     /// URL of the OTLP collector, if tracing is enabled.
     pub traces: Option<String>,
     /// Accounts of chaos tools and database operators, in addition to the built-in ones.
     pub accounts: Accounts,
     /// Settings for recording admission reviews, if enabled.
-    pub record: Option<Recording>,
+    pub record: Option<RecordingConfig>,
 }
 
 /// Source of the serving certificate.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Certificates {
+pub enum CertificateSource {
     /// firebreak issues the certificate from its own CA.
     SelfSigned {
         /// Name of the Secret that stores the CA and the certificate.
@@ -77,7 +77,7 @@ pub enum Certificates {
 
 /// Graceful shutdown settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Drain {
+pub struct DrainConfig {
     /// Time during which new connections are still accepted.
     pub delay: Duration,
     /// Time to wait for in-flight requests after `delay`.
@@ -86,16 +86,16 @@ pub struct Drain {
 
 /// Logging settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Log {
+pub struct LogConfig {
     /// Minimum level.
-    pub level: Level,
+    pub level: LogLevel,
     /// Output format.
-    pub format: Format,
+    pub format: LogFormat,
 }
 
 /// Settings for recording admission reviews.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Recording {
+pub struct RecordingConfig {
     /// Output directory.
     pub folder: PathBuf,
     /// Maximum total size of the files, in bytes.
@@ -106,7 +106,7 @@ pub struct Recording {
 
 /// Minimum log level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Level {
+pub enum LogLevel {
     /// Failures that stop firebreak from working.
     Error,
     /// Problems that an administrator should investigate.
@@ -122,7 +122,7 @@ pub enum Level {
 
 /// Log output format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Format {
+pub enum LogFormat {
     /// Machine-readable JSON.
     #[default]
     Json,
@@ -130,20 +130,20 @@ pub enum Format {
     Text,
 }
 
-const LEVELS: &[(&str, Level)] = &[
-    ("error", Level::Error),
-    ("warn", Level::Warn),
-    ("info", Level::Info),
-    ("debug", Level::Debug),
-    ("trace", Level::Trace),
+const LEVELS: &[(&str, LogLevel)] = &[
+    ("error", LogLevel::Error),
+    ("warn", LogLevel::Warn),
+    ("info", LogLevel::Info),
+    ("debug", LogLevel::Debug),
+    ("trace", LogLevel::Trace),
 ];
 
-const FORMATS: &[(&str, Format)] = &[("Json", Format::Json), ("Text", Format::Text)];
+const FORMATS: &[(&str, LogFormat)] = &[("Json", LogFormat::Json), ("Text", LogFormat::Text)];
 
 /// Invalid configuration, with one message for each problem.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{}", .0.join("\n  "))]
-pub struct Unusable(pub Vec<String>);
+pub struct ConfigError(pub Vec<String>);
 
 impl Config {
     /// Merges and validates the settings from `sources`.
@@ -151,49 +151,49 @@ impl Config {
     /// # Errors
     ///
     /// Fails if a key is unknown, a value is invalid, or settings contradict each other.
-    pub fn read(sources: &Sources<'_>) -> Result<Self, Unusable> {
-        let mut given = Given::of(sources);
+    pub fn read(sources: &ConfigSources<'_>) -> Result<Self, ConfigError> {
+        let mut raw = RawSettings::merge(sources);
         let config = Self {
-            listen: given.address("listen"),
-            ops: given.address("ops"),
-            namespace: given.name("namespace"),
-            kubeconfig: given.path("kubeconfig"),
-            context: given.optional("context"),
-            certificates: certificates(&mut given),
-            client_authority: given.path("clientCaFile"),
-            client_names: given.texts("clientNames"),
-            staleness: given.span("staleness"),
-            audit: given.span("audit"),
-            drain: Drain {
-                delay: given.span("drain.delay"),
-                timeout: given.span("drain.timeout"),
+            listen: raw.address("listen"),
+            ops: raw.address("ops"),
+            namespace: raw.required("namespace"),
+            kubeconfig: raw.path("kubeconfig"),
+            context: raw.optional("context"),
+            certificates: certificates(&mut raw),
+            client_authority: raw.path("clientCaFile"),
+            client_names: raw.strings("clientNames"),
+            staleness: raw.duration("staleness"),
+            audit: raw.duration("audit"),
+            drain: DrainConfig {
+                delay: raw.duration("drain.delay"),
+                timeout: raw.duration("drain.timeout"),
             },
-            log: Log {
-                level: given.word("log.level", LEVELS),
-                format: given.word("log.format", FORMATS),
+            log: LogConfig {
+                level: raw.choice("log.level", LEVELS),
+                format: raw.choice("log.format", FORMATS),
             },
-            traces: given.url("traces.endpoint"),
+            traces: raw.url("traces.endpoint"),
             accounts: Accounts {
-                tools: given.texts("accounts.tools"),
-                operators: given.texts("accounts.operators"),
+                tools: raw.strings("accounts.tools"),
+                operators: raw.strings("accounts.operators"),
             },
-            record: recording(&mut given),
+            record: recording(&mut raw),
         };
-        contradictions(&mut given);
-        if given.problems.is_empty() {
+        check_dependencies(&mut raw);
+        if raw.problems.is_empty() {
             Ok(config)
         } else {
-            Err(Unusable(given.problems))
+            Err(ConfigError(raw.problems))
         }
     }
 }
 
-fn recording(given: &mut Given) -> Option<Recording> {
-    let most = given.bytes("recordSize");
-    let hashed = given.word("recordNames", &[("Plain", false), ("Hashed", true)]);
-    given.path("record").map(|folder| Recording {
-        folder,
-        most,
+fn recording(raw: &mut RawSettings) -> Option<RecordingConfig> {
+    let max_bytes = raw.bytes("recordSize");
+    let hashed = raw.choice("recordNames", &[("Plain", false), ("Hashed", true)]);
+    raw.path("record").map(|directory| RecordingConfig {
+        folder: directory,
+        most: max_bytes,
         hashed,
     })
 }
@@ -205,44 +205,44 @@ enum Mode {
     Files,
 }
 
-fn certificates(given: &mut Given) -> Certificates {
+fn certificates(raw: &mut RawSettings) -> CertificateSource {
     let modes = [("SelfSigned", Mode::SelfSigned), ("Files", Mode::Files)];
-    match given.word("certificates.mode", &modes) {
-        Mode::SelfSigned => Certificates::SelfSigned {
-            secret: given.name("certificates.secret"),
-            service: given.name("certificates.service"),
-            webhooks: given.texts("certificates.webhooks"),
+    match raw.choice("certificates.mode", &modes) {
+        Mode::SelfSigned => CertificateSource::SelfSigned {
+            secret: raw.required("certificates.secret"),
+            service: raw.required("certificates.service"),
+            webhooks: raw.strings("certificates.webhooks"),
         },
-        Mode::Files => Certificates::Files {
-            certificate: given.name("certificates.certificate").into(),
-            key: given.name("certificates.key").into(),
+        Mode::Files => CertificateSource::Files {
+            certificate: raw.required("certificates.certificate").into(),
+            key: raw.required("certificates.key").into(),
         },
     }
 }
 
 /// Dependencies between settings: key, required key, and required value (empty for any). A setting
 /// that has no effect without another is probably a mistake.
-const NEEDS: &[(&str, &str, &str)] = &[
+const DEPENDENCIES: &[(&str, &str, &str)] = &[
     ("certificates.certificate", "certificates.mode", "Files"),
     ("certificates.key", "certificates.mode", "Files"),
     ("clientNames", "clientCaFile", ""),
     ("context", "kubeconfig", ""),
 ];
 
-fn contradictions(given: &mut Given) {
-    for (key, needed, value) in NEEDS {
-        let (text, found) = (given.text(key), given.text(needed));
-        let met = if value.is_empty() {
-            !found.is_empty()
+fn check_dependencies(raw: &mut RawSettings) {
+    for (key, required_key, value) in DEPENDENCIES {
+        let (text, actual) = (raw.string(key), raw.string(required_key));
+        let satisfied = if value.is_empty() {
+            !actual.is_empty()
         } else {
-            found == *value
+            actual == *value
         };
-        if text.is_empty() || met {
+        if text.is_empty() || satisfied {
             continue;
         }
-        let origin = given.set.get(key).map(|set| set.origin.to_string());
-        given.problems.push(format!(
-            "{}: {key}: {text:?} is set, but {needed} is {found:?}, expected {}",
+        let origin = raw.entries.get(key).map(|entry| entry.origin.to_string());
+        raw.problems.push(format!(
+            "{}: {key}: {text:?} is set, but {required_key} is {actual:?}, expected {}",
             origin.unwrap_or_default(),
             if value.is_empty() { "a value" } else { value }
         ));
@@ -251,36 +251,40 @@ fn contradictions(given: &mut Given) {
 
 /// Renders the effective settings as a configuration file, with the origin of each in a comment.
 #[must_use]
-pub fn effective(sources: &Sources<'_>) -> String {
-    let given = Given::of(sources);
+pub fn render_effective(sources: &ConfigSources<'_>) -> String {
+    let raw = RawSettings::merge(sources);
     // Writing to a `String` cannot fail.
-    let mut page = String::new();
+    let mut output = String::new();
     let mut section = "";
     for setting in SETTINGS {
-        let (within, name) = setting.key.rsplit_once('.').unwrap_or(("", setting.key));
-        if within != section && !within.is_empty() {
-            let _ = writeln!(page, "{within}:");
+        let (parent, name) = setting.key.rsplit_once('.').unwrap_or(("", setting.key));
+        if parent != section && !parent.is_empty() {
+            let _ = writeln!(output, "{parent}:");
         }
-        section = within;
-        let indent = if within.is_empty() { "" } else { "  " };
-        let Some(set) = given.set.get(setting.key) else {
+        section = parent;
+        let indent = if parent.is_empty() { "" } else { "  " };
+        let Some(entry) = raw.entries.get(setting.key) else {
             continue;
         };
         let value = match setting.accepts {
-            Accepts::Texts => serde_json::json!(set.texts).to_string(),
-            Accepts::Address
-            | Accepts::Text
-            | Accepts::Path
-            | Accepts::Url
-            | Accepts::Span
-            | Accepts::AtLeast(_)
-            | Accepts::Bytes
-            | Accepts::Word(_) => serde_json::json!(set.texts.first()).to_string(),
+            SettingType::Texts => serde_json::json!(entry.values).to_string(),
+            SettingType::Address
+            | SettingType::Text
+            | SettingType::Path
+            | SettingType::Url
+            | SettingType::Span
+            | SettingType::AtLeast(_)
+            | SettingType::Bytes
+            | SettingType::Word(_) => serde_json::json!(entry.values.first()).to_string(),
         };
-        let _ = writeln!(page, "{indent}{name}: {value} # {}", set.origin);
+        let _ = writeln!(output, "{indent}{name}: {value} # {}", entry.origin);
         for alias in setting.spellings().filter(|it| it.key != setting.key) {
-            let _ = writeln!(page, "{}: {value} # deprecated alias of {name}", alias.key);
+            let _ = writeln!(
+                output,
+                "{}: {value} # deprecated alias of {name}",
+                alias.key
+            );
         }
     }
-    page
+    output
 }

@@ -19,17 +19,17 @@ use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use crate::k8s::{Clock, Task};
 use crate::telemetry::metrics::{Family, metrics};
-use crate::webhook::listener::Phase;
+use crate::webhook::listener::ListenerPhase;
 
 /// A leader-only task. Started on acquiring leadership and cancelled on losing it.
-pub type Duty = Box<dyn Fn() -> Task + Send + Sync>;
+pub type LeaderTask = Box<dyn Fn() -> Task + Send + Sync>;
 
 /// Delay before a failed leader task is restarted.
-const AGAIN: Duration = Duration::from_secs(10);
+const RESTART_DELAY: Duration = Duration::from_secs(10);
 
 /// Timing of the leader election.
 #[derive(Debug, Clone, Copy)]
-pub struct Terms {
+pub struct LeaseConfig {
     /// Time after the last renewal before another replica may take over, in whole seconds.
     pub lease: Duration,
     /// Renew deadline: the leader steps down after this long without a renewal. Less than `lease`.
@@ -38,7 +38,7 @@ pub struct Terms {
     pub retry: Duration,
 }
 
-impl Default for Terms {
+impl Default for LeaseConfig {
     fn default() -> Self {
         Self {
             lease: Duration::from_secs(15),
@@ -49,59 +49,61 @@ impl Default for Terms {
 }
 
 /// One replica's part in the leader election.
-pub struct Candidate {
+pub struct LeaderElector {
     leases: Api<Lease>,
     name: String,
     identity: String,
-    terms: Terms,
-    now: Clock,
+    config: LeaseConfig,
+    clock: Clock,
     /// Last observed spec of the Lease, and when it was seen to change.
     observed: Option<(LeaseSpec, Instant)>,
     /// Start time of the last successful renewal.
-    renewed: Instant,
+    last_renewal: Instant,
 }
 
-impl Candidate {
+impl LeaderElector {
     /// Creates an elector for the Lease `name` in `namespace`.
     #[must_use]
-    pub fn new(
-        (client, namespace): (Client, &str),
-        (name, identity): (&str, &str),
-        terms: Terms,
-        now: Clock,
+    pub fn for_lease(
+        client: Client,
+        namespace: &str,
+        name: &str,
+        identity: &str,
+        config: LeaseConfig,
+        clock: Clock,
     ) -> Self {
         Self {
             leases: Api::namespaced(client, namespace),
             name: name.to_owned(),
             identity: identity.to_owned(),
-            terms,
-            now,
+            config,
+            clock,
             observed: None,
-            renewed: Instant::now(),
+            last_renewal: Instant::now(),
         }
     }
 
     /// Runs `tasks` whenever this replica is the leader. Releases the Lease and returns on
     /// shutdown.
-    pub async fn lead(mut self, duties: Vec<Duty>, phase: watch::Receiver<Phase>) {
-        let duties: Vec<Arc<Duty>> = duties.into_iter().map(Arc::new).collect();
-        let leaving = leaving(phase);
-        tokio::pin!(leaving);
+    pub async fn run(mut self, tasks: Vec<LeaderTask>, phase: watch::Receiver<ListenerPhase>) {
+        let tasks: Vec<Arc<LeaderTask>> = tasks.into_iter().map(Arc::new).collect();
+        let shutdown = wait_for_shutdown(phase);
+        tokio::pin!(shutdown);
         loop {
             tokio::select! {
-                () = &mut leaving => return,
-                () = self.gain() => tracing::info!(identity = self.identity, "acquired leader Lease"),
+                () = &mut shutdown => return,
+                () = self.acquire() => tracing::info!(identity = self.identity, "acquired leader Lease"),
             }
             metrics().set(Family::Leader, &[], 1.0);
-            let each = duties.iter().map(|duty| go_on(Arc::clone(duty)));
-            let mut work: JoinSet<()> = each.collect();
-            let ending = tokio::select! {
-                () = &mut leaving => true,
-                () = self.keep() => false,
+            let supervised = tasks.iter().map(|task| supervise(Arc::clone(task)));
+            let mut running: JoinSet<()> = supervised.collect();
+            let shutting_down = tokio::select! {
+                () = &mut shutdown => true,
+                () = self.renew_until_lost() => false,
             };
-            work.shutdown().await;
+            running.shutdown().await;
             metrics().set(Family::Leader, &[], 0.0);
-            metrics().follow();
+            metrics().clear_leader_gauges();
             if let Err(error) = self.release().await {
                 tracing::warn!(error, "failed to release leader Lease");
             }
@@ -109,33 +111,33 @@ impl Candidate {
                 identity = self.identity,
                 "stepped down as holder of the leader Lease"
             );
-            if ending {
+            if shutting_down {
                 return;
             }
         }
     }
 
-    async fn gain(&mut self) {
+    async fn acquire(&mut self) {
         loop {
-            match timeout(self.terms.renewal, self.attempt()).await {
+            match timeout(self.config.renewal, self.try_acquire_or_renew()).await {
                 Ok(Ok(true)) => return,
                 Ok(Ok(false)) => {}
                 Ok(Err(error)) => tracing::debug!(error, "failed to acquire leader Lease"),
                 Err(_) => tracing::debug!("timed out acquiring leader Lease"),
             }
-            sleep(self.terms.retry).await;
+            sleep(self.config.retry).await;
         }
     }
 
     /// Renews the Lease until another replica holds it or the renew deadline passes.
-    async fn keep(&mut self) {
+    async fn renew_until_lost(&mut self) {
         loop {
-            let end = self.renewed + self.terms.renewal;
+            let deadline = self.last_renewal + self.config.renewal;
             let renewal = async {
-                sleep(self.terms.retry).await;
-                self.attempt().await
+                sleep(self.config.retry).await;
+                self.try_acquire_or_renew().await
             };
-            match timeout_at(end, renewal).await {
+            match timeout_at(deadline, renewal).await {
                 Ok(Ok(true)) => {}
                 Ok(Ok(false)) => return,
                 Ok(Err(error)) => tracing::warn!(error, "failed to renew leader Lease"),
@@ -148,31 +150,39 @@ impl Candidate {
     }
 
     /// Acquires or renews the Lease. Returns false while another replica holds it.
-    async fn attempt(&mut self) -> Result<bool, String> {
-        let begun = Instant::now();
+    async fn try_acquire_or_renew(&mut self) -> Result<bool, String> {
+        let started = Instant::now();
         let found = self.leases.get_opt(&self.name).await;
         let Some(lease) = found.map_err(|error| error.to_string())? else {
             let lease = self.lease(ObjectMeta::default(), &LeaseSpec::default());
-            let made = self.leases.create(&PostParams::default(), &lease).await;
-            return self.taken(made, begun);
+            let created = self.leases.create(&PostParams::default(), &lease).await;
+            return self.record_write(created, started);
         };
         let spec = lease.spec.unwrap_or_default();
-        if self.observed.as_ref().is_none_or(|(seen, _)| *seen != spec) {
+        if self
+            .observed
+            .as_ref()
+            .is_none_or(|(observed_spec, _)| *observed_spec != spec)
+        {
             self.observed = Some((spec.clone(), Instant::now()));
         }
-        if self.is_anothers(&spec) {
+        if self.is_held_by_other(&spec) {
             return Ok(false);
         }
         let (lease, params) = (self.lease(lease.metadata, &spec), PostParams::default());
         let replaced = self.leases.replace(&self.name, &params, &lease).await;
-        self.taken(replaced, begun)
+        self.record_write(replaced, started)
     }
 
-    fn taken(&mut self, answer: kube::Result<Lease>, begun: Instant) -> Result<bool, String> {
-        match answer {
+    fn record_write(
+        &mut self,
+        response: kube::Result<Lease>,
+        started: Instant,
+    ) -> Result<bool, String> {
+        match response {
             Ok(lease) => {
-                self.observed = Some((lease.spec.unwrap_or_default(), begun));
-                self.renewed = begun;
+                self.observed = Some((lease.spec.unwrap_or_default(), started));
+                self.last_renewal = started;
                 Ok(true)
             }
             // Another replica wrote first. The next attempt reads its update.
@@ -183,23 +193,23 @@ impl Candidate {
         }
     }
 
-    fn is_anothers(&self, spec: &LeaseSpec) -> bool {
+    fn is_held_by_other(&self, spec: &LeaseSpec) -> bool {
         let holder = spec.holder_identity.as_deref().unwrap_or_default();
         if holder.is_empty() || holder == self.identity {
             return false;
         }
-        let lasts = spec.lease_duration_seconds.unwrap_or_default();
-        let lasts = Duration::from_secs(u64::try_from(lasts).unwrap_or_default());
-        let seen = self.observed.as_ref().map(|(_, seen)| *seen);
-        seen.is_none_or(|seen| seen.elapsed() < lasts)
+        let duration = spec.lease_duration_seconds.unwrap_or_default();
+        let duration = Duration::from_secs(u64::try_from(duration).unwrap_or_default());
+        let observed_at = self.observed.as_ref().map(|(_, observed_at)| *observed_at);
+        observed_at.is_none_or(|observed_at| observed_at.elapsed() < duration)
     }
 
     /// Builds the Lease with this replica as its holder.
     fn lease(&self, metadata: ObjectMeta, before: &LeaseSpec) -> Lease {
-        let now = Some(MicroTime((self.now)()));
+        let now = Some(MicroTime((self.clock)()));
         let held = before.holder_identity.as_ref() == Some(&self.identity);
         let transitions = before.lease_transitions.unwrap_or_default();
-        let lease = self.terms.lease.as_secs();
+        let lease = self.config.lease.as_secs();
         let spec = LeaseSpec {
             holder_identity: Some(self.identity.clone()),
             lease_duration_seconds: Some(i32::try_from(lease).unwrap_or(i32::MAX)),
@@ -229,16 +239,16 @@ impl Candidate {
             if spec.holder_identity.as_ref() != Some(&self.identity) {
                 return Ok(());
             }
-            let mut given = self.lease(lease.metadata, &spec);
-            if let Some(spec) = &mut given.spec {
+            let mut vacated = self.lease(lease.metadata, &spec);
+            if let Some(spec) = &mut vacated.spec {
                 spec.holder_identity = Some(String::new());
                 spec.lease_duration_seconds = Some(1);
             }
             let params = PostParams::default();
-            let replaced = self.leases.replace(&self.name, &params, &given);
+            let replaced = self.leases.replace(&self.name, &params, &vacated);
             replaced.await.map(drop)
         };
-        let released = timeout(self.terms.retry, release).await;
+        let released = timeout(self.config.retry, release).await;
         let released = released.map_err(|_| "request timed out".to_owned())?;
         released.map_err(|error: kube::Error| error.to_string())
     }
@@ -247,24 +257,26 @@ impl Candidate {
 /// Runs a task for as long as this replica is the leader. A task that exits has failed and is
 /// restarted after a delay. The other tasks keep running meanwhile, most importantly the one that
 /// ends faults.
-async fn go_on(duty: Arc<Duty>) {
+async fn supervise(task: Arc<LeaderTask>) {
     loop {
-        let done = AssertUnwindSafe(async { duty().await }).catch_unwind();
+        let done = AssertUnwindSafe(async { task().await }).catch_unwind();
         let failed = done.await.is_err();
         tracing::error!(failed, "leader task exited unexpectedly, restarting");
-        sleep(AGAIN).await;
+        sleep(RESTART_DELAY).await;
     }
 }
 
 /// Waits until the process starts to shut down.
-async fn leaving(mut phase: watch::Receiver<Phase>) {
+async fn wait_for_shutdown(mut phase: watch::Receiver<ListenerPhase>) {
     // A dropped sender also means shutdown.
-    let _ = phase.wait_for(|phase| *phase > Phase::Serving).await;
+    let _ = phase
+        .wait_for(|phase| *phase > ListenerPhase::Serving)
+        .await;
 }
 
 /// Returns a holder identity that is unique to this process.
 #[must_use]
-pub fn identity(host: &str, now: &Clock) -> Arc<str> {
-    let (process, instant) = (std::process::id(), now().as_nanosecond());
-    format!("{host}-{process:x}-{instant:x}").into()
+pub fn identity(host: &str, clock: &Clock) -> Arc<str> {
+    let (pid, nanos) = (std::process::id(), clock().as_nanosecond());
+    format!("{host}-{pid:x}-{nanos:x}").into()
 }

@@ -11,80 +11,87 @@ use std::time::Duration;
 use jiff::Timestamp;
 use tokio::time::{Instant, timeout};
 
-use crate::k8s::ledger_store::{Page, Refused, Store};
-use crate::k8s::view::Outlook;
+use crate::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
+use crate::k8s::view::ViewSource;
 use crate::ledger::{Reservation, settle};
-use crate::telemetry::metrics::gauges::reservations;
+use crate::telemetry::metrics::gauges::reservation_gauges;
 use crate::telemetry::metrics::{Family, metrics};
 
 /// Interval between reconcile passes.
-const EVERY: Duration = Duration::from_secs(5);
+const RECONCILE_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Timeout of one pass. A request that hangs must not keep reservations in place forever.
-const LONGEST: Duration = Duration::from_secs(30);
+const RECONCILE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Time at which this replica first saw each reservation, keyed by ledger, UID and `since`. Neither
 /// the UID nor the time alone distinguishes two attempts of one request.
-type Known = HashMap<(String, String, String), Instant>;
+type FirstSeen = HashMap<(String, String, String), Instant>;
 
 /// Reconciles the ledgers until cancelled.
-pub async fn keep(store: Arc<dyn Store>, outlook: Arc<dyn Outlook>) {
-    let mut known = Known::new();
+pub async fn run(store: Arc<dyn LedgerStore>, views: Arc<dyn ViewSource>) {
+    let mut first_seen = FirstSeen::new();
     loop {
-        let looked = pass(store.as_ref(), outlook.as_ref(), &mut known);
-        match timeout(LONGEST, looked).await {
+        let reconciling = reconcile(store.as_ref(), views.as_ref(), &mut first_seen);
+        match timeout(RECONCILE_TIMEOUT, reconciling).await {
             Ok(Ok(())) => {}
             Ok(Err(refused)) => tracing::warn!(%refused, "failed to list ledgers"),
-            Err(_) => tracing::warn!("ledger reconcile timed out after {LONGEST:?}"),
+            Err(_) => tracing::warn!("ledger reconcile timed out after {RECONCILE_TIMEOUT:?}"),
         }
-        tokio::time::sleep(EVERY).await;
+        tokio::time::sleep(RECONCILE_INTERVAL).await;
     }
 }
 
-async fn pass(store: &dyn Store, outlook: &dyn Outlook, known: &mut Known) -> Result<(), Refused> {
-    let pages = store.all().await?;
-    let ledgers = pages.iter().map(|(_, page)| &page.ledger);
-    metrics().replace(&[Family::Reservations], &reservations(ledgers));
-    let inventory = outlook.view(Timestamp::now()).inventory;
+async fn reconcile(
+    store: &dyn LedgerStore,
+    views: &dyn ViewSource,
+    first_seen: &mut FirstSeen,
+) -> Result<(), StoreError> {
+    let stored_ledgers = store.all().await?;
+    let ledgers = stored_ledgers.iter().map(|(_, stored)| &stored.ledger);
+    metrics().replace(&[Family::Reservations], &reservation_gauges(ledgers));
+    let inventory = views.view(Timestamp::now()).inventory;
     let now = Instant::now();
-    let keys = pages.iter().flat_map(|(name, page)| {
-        let reservations = page.ledger.reservations.iter();
-        reservations.map(|it| key(name, it))
+    let keys = stored_ledgers.iter().flat_map(|(name, stored)| {
+        let reservations = stored.ledger.reservations.iter();
+        reservations.map(|it| reservation_key(name, it))
     });
-    *known = keys
+    *first_seen = keys
         .map(|key| {
-            let since = known.get(&key).copied().unwrap_or(now);
+            let since = first_seen.get(&key).copied().unwrap_or(now);
             (key, since)
         })
         .collect();
-    for (name, page) in &pages {
-        let waited = |it: &Reservation| {
-            let since = known.get(&key(name, it)).copied().unwrap_or(now);
+    for (name, stored) in &stored_ledgers {
+        let age = |it: &Reservation| {
+            let since = first_seen
+                .get(&reservation_key(name, it))
+                .copied()
+                .unwrap_or(now);
             now.saturating_duration_since(since)
         };
-        let ledger = settle(&page.ledger, &inventory, waited);
-        if ledger != page.ledger || ledger.reservations.is_empty() {
-            let version = page.version.clone();
-            put(store, name, &Page { ledger, version }).await;
+        let ledger = settle(&stored.ledger, &inventory, age);
+        if ledger != stored.ledger || ledger.reservations.is_empty() {
+            let version = stored.version.clone();
+            write_or_delete(store, name, &VersionedLedger { ledger, version }).await;
         }
     }
     Ok(())
 }
 
-fn key(name: &str, it: &Reservation) -> (String, String, String) {
+fn reservation_key(name: &str, it: &Reservation) -> (String, String, String) {
     (name.to_owned(), it.uid.clone(), it.since.clone())
 }
 
 /// Writes a ledger, or deletes it if it is empty. A conflict is left to the next pass.
-async fn put(store: &dyn Store, name: &str, page: &Page) {
-    let put = if page.ledger.reservations.is_empty() {
-        store.remove(name, page).await
+async fn write_or_delete(store: &dyn LedgerStore, name: &str, stored: &VersionedLedger) {
+    let result = if stored.ledger.reservations.is_empty() {
+        store.remove(name, stored).await
     } else {
-        store.write(name, page).await
+        store.write(name, stored).await
     };
-    match put {
-        Ok(()) | Err(Refused::Conflict) => {}
-        Err(Refused::Failed(why)) => {
+    match result {
+        Ok(()) | Err(StoreError::Conflict) => {}
+        Err(StoreError::Failed(why)) => {
             tracing::warn!(ledger = name, why, "failed to update ledger");
         }
     }

@@ -14,10 +14,10 @@ use kube::{Client, Resource};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use super::audit::{Auditor, Told};
-use super::leader::Duty;
+use super::audit::{AuditStatus, Auditor};
+use super::leader::LeaderTask;
 use crate::inventory::Inventory;
-use crate::k8s::view::Outlook;
+use crate::k8s::view::ViewSource;
 use crate::object::Object;
 use crate::policy::PolicySet;
 use crate::policy::spec::condition::Condition;
@@ -25,90 +25,94 @@ use crate::policy::spec::exemption::{Exemption, ExemptionState};
 use crate::policy::spec::{BlastRadiusPolicy, BlastRadiusPolicyStatus};
 
 /// Interval between reconcile passes.
-const EVERY: Duration = Duration::from_secs(15);
+const RECONCILE_INTERVAL: Duration = Duration::from_secs(15);
 
 /// Minimum interval between writes that change only the counts. Pods come and go, and every write
 /// is sent to every watcher.
-const COUNTS: Duration = Duration::from_mins(5);
+const COUNTS_WRITE_INTERVAL: Duration = Duration::from_mins(5);
 
 /// Type of the condition that reports the last audit.
 const AUDITED: &str = "Audited";
 
 /// Returns the leader task that maintains the status of policies and exemptions.
 #[must_use]
-pub fn duty((client, outlook): (&Client, &Arc<dyn Outlook>), auditor: &Arc<Auditor>) -> Duty {
-    let (client, outlook) = (client.clone(), Arc::clone(outlook));
+pub fn leader_task(
+    client: &Client,
+    views: &Arc<dyn ViewSource>,
+    auditor: &Arc<Auditor>,
+) -> LeaderTask {
+    let (client, views) = (client.clone(), Arc::clone(views));
     let auditor = Arc::clone(auditor);
     Box::new(move || {
-        let (outlook, auditor) = (Arc::clone(&outlook), Arc::clone(&auditor));
-        Box::pin(keep(client.clone(), outlook, auditor))
+        let (views, auditor) = (Arc::clone(&views), Arc::clone(&auditor));
+        Box::pin(run(client.clone(), views, auditor))
     })
 }
 
 /// Reconciles the status of policies and exemptions until cancelled.
-async fn keep(client: Client, outlook: Arc<dyn Outlook>, auditor: Arc<Auditor>) {
-    let mut keeper = Keeper {
+async fn run(client: Client, views: Arc<dyn ViewSource>, auditor: Arc<Auditor>) {
+    let mut reconciler = StatusReconciler {
         auditor,
-        policies: Objects::of::<BlastRadiusPolicy>(&client),
-        exemptions: Objects::of::<Exemption>(&client),
-        counted: HashMap::new(),
+        policies: UntypedApi::of::<BlastRadiusPolicy>(&client),
+        exemptions: UntypedApi::of::<Exemption>(&client),
+        counts_written_at: HashMap::new(),
     };
     loop {
-        if let Err(error) = keeper.pass(outlook.as_ref()).await {
+        if let Err(error) = reconciler.reconcile(views.as_ref()).await {
             tracing::warn!(%error, "failed to reconcile status of BlastRadiusPolicies and Exemptions");
         }
-        tokio::time::sleep(EVERY).await;
+        tokio::time::sleep(RECONCILE_INTERVAL).await;
     }
 }
 
-struct Keeper {
+struct StatusReconciler {
     auditor: Arc<Auditor>,
-    policies: Objects,
-    exemptions: Objects,
+    policies: UntypedApi,
+    exemptions: UntypedApi,
     /// Time at which the counts were last written, by policy name.
-    counted: HashMap<String, Instant>,
+    counts_written_at: HashMap<String, Instant>,
 }
 
 /// Untyped API for one of firebreak's kinds. An older build may fail to parse an object that a
 /// newer one admitted, and that must not hide the other objects.
-struct Objects(Api<DynamicObject>);
+struct UntypedApi(Api<DynamicObject>);
 
-impl Objects {
+impl UntypedApi {
     fn of<K: Resource<DynamicType = ()>>(client: &Client) -> Self {
         let kind = ApiResource::erase::<K>(&());
         Self(Api::all_with(client.clone(), &kind))
     }
 
-    async fn all(&self) -> Result<Vec<Object>, kube::Error> {
+    async fn list(&self) -> Result<Vec<Object>, kube::Error> {
         let found = self.0.list(&ListParams::default()).await?;
         let read = |it: DynamicObject| Object::new(serde_json::to_value(it).ok()?).ok();
         Ok(found.into_iter().filter_map(read).collect())
     }
 
     /// Merge-patches the status, which preserves the fields that others write.
-    async fn write(&self, name: &str, status: &Value) -> Result<(), kube::Error> {
-        let (how, patch) = (
+    async fn patch_status(&self, name: &str, status: &Value) -> Result<(), kube::Error> {
+        let (params, patch) = (
             PatchParams::default(),
             Patch::Merge(json!({ "status": status })),
         );
-        self.0.patch_status(name, &how, &patch).await.map(drop)
+        self.0.patch_status(name, &params, &patch).await.map(drop)
     }
 }
 
-impl Keeper {
-    async fn pass(&mut self, outlook: &dyn Outlook) -> Result<(), kube::Error> {
+impl StatusReconciler {
+    async fn reconcile(&mut self, views: &dyn ViewSource) -> Result<(), kube::Error> {
         let now = Timestamp::now();
-        let inventory = outlook.view(now).inventory;
-        let policies = self.policies.all().await?;
-        self.counted
+        let inventory = views.view(now).inventory;
+        let policies = self.policies.list().await?;
+        self.counts_written_at
             .retain(|name, _| policies.iter().any(|it| it.reference().name == *name));
         for policy in &policies {
-            let written = self.write_policy(policy, &inventory, now).await;
-            told(&policy.reference().name, written);
+            let result = self.write_policy(policy, &inventory, now).await;
+            log_write_error(&policy.reference().name, result);
         }
-        for exemption in self.exemptions.all().await? {
-            let written = self.write_exemption(&exemption, now).await;
-            told(&exemption.reference().name, written);
+        for exemption in self.exemptions.list().await? {
+            let result = self.write_exemption(&exemption, now).await;
+            log_write_error(&exemption.reference().name, result);
         }
         Ok(())
     }
@@ -120,22 +124,23 @@ impl Keeper {
         now: Timestamp,
     ) -> Result<(), kube::Error> {
         let name = &policy.reference().name;
-        let before = status(policy);
-        let told = self.auditor.told(name);
-        let after = policy_status(policy, (inventory, told), now);
-        let recently = self.counted.get(name);
-        let counted = before.workloads.is_some();
-        let recently = counted && recently.is_some_and(|at| at.elapsed() < COUNTS);
-        let same = BlastRadiusPolicyStatus {
+        let before = stored_status(policy);
+        let audit = self.auditor.status_for(name);
+        let after = policy_status(policy, inventory, audit, now);
+        let counts_are_recent = self.counts_written_at.get(name);
+        let has_counts = before.workloads.is_some();
+        let counts_are_recent =
+            has_counts && counts_are_recent.is_some_and(|at| at.elapsed() < COUNTS_WRITE_INTERVAL);
+        let with_old_counts = BlastRadiusPolicyStatus {
             workloads: before.workloads,
             databases: before.databases,
             ..after.clone()
         };
-        if before == after || before == same && recently {
+        if before == after || before == with_old_counts && counts_are_recent {
             return Ok(());
         }
-        self.policies.write(name, &json!(after)).await?;
-        self.counted.insert(name.clone(), Instant::now());
+        self.policies.patch_status(name, &json!(after)).await?;
+        self.counts_written_at.insert(name.clone(), Instant::now());
         Ok(())
     }
 
@@ -148,19 +153,19 @@ impl Keeper {
             return Ok(());
         }
         let (name, status) = (&object.reference().name, json!({"state": state}));
-        self.exemptions.write(name, &status).await
+        self.exemptions.patch_status(name, &status).await
     }
 }
 
 /// Logs a failed status write. The pass continues with the other objects.
-fn told(name: &str, written: Result<(), kube::Error>) {
-    if let Err(error) = written {
+fn log_write_error(name: &str, result: Result<(), kube::Error>) {
+    if let Err(error) = result {
         tracing::warn!(name, %error, "failed to update status of BlastRadiusPolicy or Exemption");
     }
 }
 
 /// Returns the stored status of a policy.
-fn status(policy: &Object) -> BlastRadiusPolicyStatus {
+fn stored_status(policy: &Object) -> BlastRadiusPolicyStatus {
     let status = policy.value().get("status").cloned();
     serde_json::from_value(status.unwrap_or_default()).unwrap_or_default()
 }
@@ -169,21 +174,22 @@ fn status(policy: &Object) -> BlastRadiusPolicyStatus {
 /// unavailable.
 fn policy_status(
     policy: &Object,
-    (inventory, told): (&Inventory, Told),
+    inventory: &Inventory,
+    audit: AuditStatus,
     now: Timestamp,
 ) -> BlastRadiusPolicyStatus {
-    let before = status(policy);
-    let compiled = compiled(policy);
+    let before = stored_status(policy);
+    let compiled = compile(policy);
     let counts = compiled.as_ref().ok();
     let counts = counts.filter(|_| inventory.unavailable().is_none());
     let (workloads, databases) = match counts {
-        Some(set) => protected(set, inventory),
+        Some(set) => count_protected(set, inventory),
         None => (before.workloads, before.databases),
     };
-    let ready = ready(&compiled, policy.generation(), now);
-    let audited = audited(told, &before.conditions, now);
+    let ready = ready_condition(&compiled, policy.generation(), now);
+    let audited = audited_condition(audit, &before.conditions, now);
     let conditions = [Some(ready), audited].into_iter().flatten();
-    let conditions = conditions.map(|it| it.as_before(&before.conditions));
+    let conditions = conditions.map(|it| it.preserve_transition_time(&before.conditions));
     BlastRadiusPolicyStatus {
         observed_generation: policy.generation(),
         workloads,
@@ -193,7 +199,7 @@ fn policy_status(
 }
 
 /// Compiles a single policy. The error lists all of its problems.
-fn compiled(policy: &Object) -> Result<PolicySet, String> {
+fn compile(policy: &Object) -> Result<PolicySet, String> {
     PolicySet::compile([policy]).map_err(|problems| {
         let problems = problems.iter().map(|it| it.problem.to_string());
         problems.collect::<Vec<_>>().join("; ")
@@ -201,7 +207,7 @@ fn compiled(policy: &Object) -> Result<PolicySet, String> {
 }
 
 /// Counts the workloads and the databases that the policies in `set` protect.
-fn protected(set: &PolicySet, inventory: &Inventory) -> (Option<u32>, Option<u32>) {
+fn count_protected(set: &PolicySet, inventory: &Inventory) -> (Option<u32>, Option<u32>) {
     let covered = inventory.groups().filter(|(_, group)| {
         let mut policies = set.policies().iter();
         policies.any(|policy| policy.protects.covers(group, &[], inventory))
@@ -212,31 +218,49 @@ fn protected(set: &PolicySet, inventory: &Inventory) -> (Option<u32>, Option<u32
     (count(workloads), count(databases))
 }
 
-fn ready(
+fn ready_condition(
     compiled: &Result<PolicySet, String>,
     generation: Option<i64>,
     now: Timestamp,
 ) -> Condition {
-    let said = match compiled {
+    let reason_and_message = match compiled {
         Ok(_) => (
             "Compiled",
             "chaos objects are evaluated against this policy",
         ),
         Err(problems) => ("PolicyInvalid", problems.as_str()),
     };
-    Condition::new("Ready", compiled.is_ok(), said, (generation, now))
+    Condition::with_status(
+        "Ready",
+        compiled.is_ok(),
+        reason_and_message.0,
+        reason_and_message.1,
+        generation,
+        now,
+    )
 }
 
 /// Returns the `Audited` condition. A new leader keeps its predecessor's condition until its own
 /// first audit.
-fn audited(told: Told, before: &[Condition], now: Timestamp) -> Option<Condition> {
-    let (reported, reason, message) = match told {
-        Told::AsBefore => return before.iter().find(|it| it.type_ == AUDITED).cloned(),
-        Told::Nothing => return None,
-        Told::Audited(reported, reason, message) => (reported, reason, message),
+fn audited_condition(
+    audit: AuditStatus,
+    before: &[Condition],
+    now: Timestamp,
+) -> Option<Condition> {
+    let (reported, reason, message) = match audit {
+        AuditStatus::AsBefore => return before.iter().find(|it| it.type_ == AUDITED).cloned(),
+        AuditStatus::Nothing => return None,
+        AuditStatus::Audited(reported, reason, message) => (reported, reason, message),
     };
-    let said = (reason, message.as_str());
-    Some(Condition::new(AUDITED, reported, said, (None, now)))
+    let reason_and_message = (reason, message.as_str());
+    Some(Condition::with_status(
+        AUDITED,
+        reported,
+        reason_and_message.0,
+        reason_and_message.1,
+        None,
+        now,
+    ))
 }
 
 fn exemption_state(exemption: &Exemption, now: Timestamp) -> ExemptionState {
@@ -276,17 +300,17 @@ mod tests {
     }
 
     #[test]
-    fn a_policy_says_what_it_protects_and_a_broken_one_why_it_does_not() {
+    fn status_reports_protected_counts_or_compile_error() {
         let policy = |spec: Value| policy(&spec, &Value::Null);
-        let sound = policy(json!({"limits": {"minHealthy": 1}}));
-        let told = || Told::Audited(true, "Reported", "1 fail".to_owned());
-        let status = policy_status(&sound, (&cluster(), told()), now());
+        let valid = policy(json!({"limits": {"minHealthy": 1}}));
+        let audit = || AuditStatus::Audited(true, "Reported", "1 fail".to_owned());
+        let status = policy_status(&valid, &cluster(), audit(), now());
         assert_eq!((status.workloads, status.databases), (Some(1), Some(1)));
         assert_eq!(status.observed_generation, Some(3));
         assert_eq!(status.conditions[0].status, "True");
         assert_eq!(status.conditions[1].message, "1 fail");
         let broken = policy(json!({"rules": [{"name": "r", "expression": "blast.nosuch > 1"}]}));
-        let status = policy_status(&broken, (&cluster(), told()), now());
+        let status = policy_status(&broken, &cluster(), audit(), now());
         assert_eq!(status.conditions[0].status, "False");
         assert!(
             status.conditions[0].message.contains("nosuch"),
@@ -295,23 +319,26 @@ mod tests {
     }
 
     #[test]
-    fn a_condition_that_stays_keeps_its_time_and_counts_stay_while_nothing_is_known() {
+    fn status_is_stable_when_unchanged_or_inventory_is_unavailable() {
         let spec = json!({"limits": {"minHealthy": 1}});
-        let told = Told::Audited(false, "NoReports", String::new());
+        let audit = AuditStatus::Audited(false, "NoReports", String::new());
         let new = policy(&spec, &Value::Null);
-        let first = policy_status(&new, (&cluster(), told.clone()), now());
+        let first = policy_status(&new, &cluster(), audit.clone(), now());
         let policy = policy(&spec, &json!(first));
         let later = now() + jiff::SignedDuration::from_hours(1);
-        assert_eq!(policy_status(&policy, (&cluster(), told), later), first);
-        let unlisted = Inventory::unlisted("not listed yet");
-        let as_before = (&unlisted, Told::AsBefore);
-        assert_eq!(policy_status(&policy, as_before, later), first);
-        let without = policy_status(&policy, (&cluster(), Told::Nothing), later);
+        assert_eq!(policy_status(&policy, &cluster(), audit, later), first);
+        let unlisted = Inventory::new_unavailable("not listed yet");
+        let as_before = (&unlisted, AuditStatus::AsBefore);
+        assert_eq!(
+            policy_status(&policy, as_before.0, as_before.1, later),
+            first
+        );
+        let without = policy_status(&policy, &cluster(), AuditStatus::Nothing, later);
         assert_eq!(without.conditions.len(), 1);
     }
 
     #[test]
-    fn an_exemption_is_pending_active_and_expired() {
+    fn exemption_is_pending_then_active_then_expired() {
         let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
             "metadata": {"name": "e"}, "spec": {"reason": "drill", "approvedBy": "dba", "policies": ["p"],
                 "permits": ["NoTarget"], "objects": {"kinds": ["PodChaos"]},

@@ -3,8 +3,8 @@
 //! In a cluster, a controller is recognized by its permissions. The names here are a fallback for
 //! when nothing is known about RBAC, as in `check` against files without RoleBindings.
 
-use super::{CHAOS_MESH, CHAOSBLADE, GROUPS_OF_TOOLS, LITMUS, argo};
-use crate::request::{User, fits};
+use super::{CHAOS_MESH, CHAOSBLADE, LITMUS, TOOL_GROUPS, argo};
+use crate::request::{User, matches_glob};
 
 /// The ServiceAccount with which Chaos Mesh creates the runs of Schedules and the steps of
 /// workflows.
@@ -112,28 +112,28 @@ impl Permission {
 
 /// Decides whether the sender of a request is a controller: by the settings, then by authorization, then by name.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Trust<'a> {
+pub(crate) struct ControllerTrust<'a> {
     pub(crate) accounts: &'a Accounts,
     pub(crate) recognition: Recognition,
 }
 
-impl Trust<'_> {
+impl ControllerTrust<'_> {
     pub(crate) fn is_tool(self, user: &User) -> bool {
         self.recognition == Recognition::Tool
             || self.accounts.is_added_tool(user)
-            || self.believes_names() && has_tool_name(user)
+            || self.trusts_names() && has_tool_name(user)
     }
 
     pub(crate) fn is_operator(self, user: &User) -> bool {
         self.recognition == Recognition::Operator
             || self.accounts.is_added_operator(user)
-            || self.believes_names() && has_operator_name(user)
+            || self.trusts_names() && has_operator_name(user)
     }
 
     /// Returns true if the user is the controller of this API group, by the settings or by name.
     pub(crate) fn is_named_controller(self, user: &User, group: &str) -> bool {
-        (self.believes_names() || self.accounts.is_added_tool(user))
-            && self.accounts.keeps_books(user, group)
+        (self.trusts_names() || self.accounts.is_added_tool(user))
+            && self.accounts.is_controller_of(user, group)
     }
 
     /// Returns true if the user is the controller of this API group.
@@ -142,7 +142,7 @@ impl Trust<'_> {
             || self.recognition == Recognition::Tool && is_tool_group(group)
     }
 
-    fn believes_names(self) -> bool {
+    fn trusts_names(self) -> bool {
         [Recognition::Unchecked, Recognition::ByName].contains(&self.recognition)
     }
 }
@@ -159,7 +159,7 @@ pub(crate) fn has_operator_name(user: &User) -> bool {
 }
 
 fn is_tool_group(group: &str) -> bool {
-    group == argo::GROUP || GROUPS_OF_TOOLS.contains(&group)
+    group == argo::GROUP || TOOL_GROUPS.contains(&group)
 }
 
 /// Recognized controller users: the built-in lists plus those added in the settings. In added
@@ -188,14 +188,14 @@ impl Accounts {
     /// Whether the user is a controller that stores its state in objects of this API group. An
     /// added user is not tied to one tool, so it counts for all of them.
     #[must_use]
-    pub fn keeps_books(&self, user: &User, group: &str) -> bool {
-        let known = TOOLS.iter().any(|row| row.0 == user.name && row.1 == group);
-        known || is_tool_group(group) && self.is_added_tool(user)
+    pub fn is_controller_of(&self, user: &User, group: &str) -> bool {
+        let recognized = TOOLS.iter().any(|row| row.0 == user.name && row.1 == group);
+        recognized || is_tool_group(group) && self.is_added_tool(user)
     }
 
     fn is_added_tool(&self, user: &User) -> bool {
         let mut added = self.tools.iter();
-        added.any(|pattern| fits(pattern, &user.name))
+        added.any(|pattern| matches_glob(pattern, &user.name))
     }
 
     /// Whether the user is a database operator.
@@ -209,7 +209,7 @@ impl Accounts {
             return false;
         };
         let mut added = self.operators.iter();
-        added.any(|pattern| fits(pattern, name) || fits(pattern, &user.name))
+        added.any(|pattern| matches_glob(pattern, name) || matches_glob(pattern, &user.name))
     }
 }
 
@@ -231,34 +231,34 @@ mod tests {
     }
 
     #[test]
-    fn an_operator_is_known_by_the_name_of_its_account_in_any_namespace() {
-        let known = |name| Accounts::BUILT_IN.is_operator(&user(name));
-        assert!(known(
+    fn operator_is_recognized_by_service_account_name_in_any_namespace() {
+        let recognized = |name| Accounts::BUILT_IN.is_operator(&user(name));
+        assert!(recognized(
             "system:serviceaccount:pxc:percona-xtradb-cluster-operator"
         ));
-        assert!(known("system:serviceaccount:cnpg-system:cnpg-manager"));
-        assert!(!known("cnpg-manager"));
-        assert!(!known("system:serviceaccount:cnpg-manager:default"));
+        assert!(recognized("system:serviceaccount:cnpg-system:cnpg-manager"));
+        assert!(!recognized("cnpg-manager"));
+        assert!(!recognized("system:serviceaccount:cnpg-manager:default"));
     }
 
     #[test]
     fn accounts_can_be_added_by_patterns() {
         let tool = user("system:serviceaccount:litmus-staging:runner");
         let operator = user("system:serviceaccount:db:our-operator");
-        let known = |accounts: &Accounts| {
+        let recognized = |accounts: &Accounts| {
             let built_in = user("system:serviceaccount:litmus:litmus");
             assert!(accounts.is_tool(&built_in) && !accounts.is_operator(&built_in));
             [accounts.is_tool(&tool), accounts.is_operator(&operator)]
         };
-        assert_eq!(known(Accounts::BUILT_IN), [false, false]);
-        let texts = |texts: &[&str]| texts.iter().map(|&text| text.to_owned()).collect();
+        assert_eq!(recognized(Accounts::BUILT_IN), [false, false]);
+        let strings = |strings: &[&str]| strings.iter().map(|&text| text.to_owned()).collect();
         let added = Accounts {
-            tools: texts(&["system:serviceaccount:litmus*:*"]),
-            operators: texts(&["our-*"]),
+            tools: strings(&["system:serviceaccount:litmus*:*"]),
+            operators: strings(&["our-*"]),
         };
-        assert_eq!(known(&added), [true, true]);
-        assert!(added.keeps_books(&tool, "chaos-mesh.org"));
-        assert!(!added.keeps_books(&tool, "networking.k8s.io"));
+        assert_eq!(recognized(&added), [true, true]);
+        assert!(added.is_controller_of(&tool, "chaos-mesh.org"));
+        assert!(!added.is_controller_of(&tool, "networking.k8s.io"));
         assert!(!added.is_operator(&user("our-operator")));
         assert!(!added.is_tool(&operator));
     }

@@ -1,7 +1,7 @@
 //! Parses bandwidth rates in the notation of chaos tools.
 
 /// Rate in bits per second below which no useful traffic passes, so that a pod counts as cut off.
-const TRICKLE: u64 = 64_000;
+const MIN_USABLE_RATE: u64 = 64_000;
 
 /// Units in bits per second. `bps` means bytes. Chaos Mesh scales those by 1,024, so its rates are
 /// slightly higher.
@@ -25,7 +25,7 @@ pub(super) fn cuts_off(rate: &str) -> Option<bool> {
     let unit = rate.trim_start_matches(|c: char| c.is_ascii_digit());
     let number: u64 = rate.strip_suffix(unit)?.parse().ok()?;
     let (_, factor) = UNITS.iter().find(|(name, _)| *name == unit.trim_start())?;
-    Some(number.saturating_mul(*factor) < TRICKLE)
+    Some(number.saturating_mul(*factor) < MIN_USABLE_RATE)
 }
 
 #[cfg(test)]
@@ -33,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_rate_cuts_off_under_64_kilobits_a_second_in_whichever_unit() {
+    fn rate_below_64_kbit_cuts_off_in_any_unit() {
         let rows = [
             ("0bps", Some(true)),
             ("1kbit", Some(true)),

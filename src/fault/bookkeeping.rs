@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::LITMUS;
-use super::writes::{RECORDS, arms, deeds, is_bookkeeping, is_internal};
+use super::writes::{RECORDS, arms, is_bookkeeping, is_internal, read_without_notes};
 use crate::object::Object;
 
 /// Returns Chaos Mesh's records of the targets of an experiment.
@@ -57,5 +57,5 @@ pub(crate) fn is_controller_update(old: &Object, new: &Object) -> bool {
 }
 
 fn describes_same_faults(old: &Object, new: &Object) -> bool {
-    old.at(&["spec"]) == new.at(&["spec"]) || deeds(old) == deeds(new)
+    old.at(&["spec"]) == new.at(&["spec"]) || read_without_notes(old) == read_without_notes(new)
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::network_policy::NetworkPolicy;
-use super::target::{NodeTarget, Sets, Target};
+use super::target::{NodeTarget, SetGrouping, Target};
 use crate::object::{ObjectRef, Unreadable};
 
 /// The faults that one chaos object may have live at the same time.
@@ -34,12 +34,12 @@ impl Experiment {
     /// Whether the experiment repeats without further admission requests, because a process loops
     /// or a workload restarts it.
     #[must_use]
-    pub fn goes_on(&self) -> bool {
+    pub fn repeats_unchecked(&self) -> bool {
         let repeats = self.schedule.is_some() && !self.tool.runs_are_objects();
         let ObjectRef { group, kind, .. } = &self.object;
-        let starts_anew = group == "apps" || kind == "ReplicationController";
-        let strikes = |fault: &Fault| fault.lifetime == Lifetime::Instant;
-        repeats || starts_anew && self.faults.iter().any(strikes)
+        let restarts = group == "apps" || kind == "ReplicationController";
+        let is_instant = |fault: &Fault| fault.lifetime == Lifetime::Instant;
+        repeats || restarts && self.faults.iter().any(is_instant)
     }
 }
 
@@ -88,7 +88,7 @@ pub struct Fault {
     /// Effect on a pod that it hits.
     pub effect: Effect,
     /// Target of the fault.
-    pub aim: Aim,
+    pub aim: FaultTarget,
     /// Time from the first injection to the last recovery.
     pub lifetime: Lifetime,
     /// Number of draws that may be in effect together, because the fault repeats before earlier
@@ -110,12 +110,12 @@ pub struct Fault {
 impl Fault {
     /// Creates a fault at `field` whose behaviour cannot be determined in advance. It may do
     /// anything, indefinitely.
-    pub(super) fn untold(field: impl Into<String>, what: impl Into<String>) -> Self {
+    pub(super) fn unresolved(field: impl Into<String>, description: impl Into<String>) -> Self {
         let field = field.into();
         Self {
             action: Action::ArbitraryCode,
             effect: Effect::Corrupting,
-            aim: Aim::Unknown(what.into()),
+            aim: FaultTarget::Unknown(description.into()),
             lifetime: Lifetime::Forever,
             overlap: Overlap::AtMost(1),
             intensity: Intensity::default(),
@@ -128,7 +128,7 @@ impl Fault {
 
 /// The target of a fault.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Aim {
+pub enum FaultTarget {
     /// Pods.
     Pods(Target),
     /// Pods that are split into sets, each of which is drawn from separately.
@@ -136,7 +136,7 @@ pub enum Aim {
         /// The pods, and how many are drawn from each set.
         target: Target,
         /// Criterion by which the pods are split.
-        sets: Sets,
+        sets: SetGrouping,
         /// Maximum number of pods over all sets.
         most: u32,
     },
@@ -161,12 +161,12 @@ pub struct Isolation {
     /// The policy.
     pub policy: NetworkPolicy,
     /// Class of the connections to check.
-    pub ties: Ties,
+    pub ties: DependencyClass,
 }
 
 /// Class of the connections that a database member depends on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Ties {
+pub enum DependencyClass {
     /// Needed to serve: the other members, external clients, and the API server if it is used for
     /// leader election.
     Vital,
@@ -210,15 +210,15 @@ pub enum Overlap {
 impl Overlap {
     /// Multiplies two counts of draws.
     pub(super) fn times(self, other: Self) -> Self {
-        self.with(other, u32::saturating_mul)
+        self.combine(other, u32::saturating_mul)
     }
 
     /// Adds two counts of draws.
     pub(super) fn plus(self, other: Self) -> Self {
-        self.with(other, u32::saturating_add)
+        self.combine(other, u32::saturating_add)
     }
 
-    fn with(self, other: Self, join: fn(u32, u32) -> u32) -> Self {
+    fn combine(self, other: Self, join: fn(u32, u32) -> u32) -> Self {
         match (self, other) {
             (Self::AtMost(one), Self::AtMost(other)) => Self::AtMost(join(one, other)),
             (Self::Unbounded, _) | (_, Self::Unbounded) => Self::Unbounded,
@@ -247,8 +247,8 @@ pub struct Intensity {
 
 /// Returns the total CPU load in percent of `workers` that each load one CPU by `percent_each`. The
 /// CPU count of the pod or node is unknown, so one is assumed.
-pub(super) fn cpu_load(workers: u32, each: u32) -> u32 {
-    each.saturating_mul(workers).min(100)
+pub(super) fn cpu_load(workers: u32, percent_each: u32) -> u32 {
+    percent_each.saturating_mul(workers).min(100)
 }
 
 /// The schedule of a recurring experiment.
@@ -281,7 +281,7 @@ pub(super) const EXTREME_DELAY: Duration = Duration::from_secs(10);
 pub const EXTREME_LOSS: u32 = 20;
 
 /// Disk usage in percent at which a node starts to evict pods.
-pub(super) const EVICTING: u32 = 85;
+pub(super) const EVICTION_DISK_PERCENT: u32 = 85;
 
 /// Effect of a fault on a pod, ordered by severity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]

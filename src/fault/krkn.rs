@@ -2,8 +2,8 @@
 //! effects but not their definitions. Scenarios in ConfigMaps are not read, because krkn may have
 //! others.
 
-use super::workload::{experiment, image, untold};
-use super::{Fault, Reading, Surroundings, Tool, Unreadable};
+use super::workload::{experiment, image, unresolved_faults};
+use super::{Fault, ReadResult, ReferencedObjects, Tool, Unreadable};
 use crate::object::{Field, Object};
 
 /// Image names, without registry and tag.
@@ -17,13 +17,13 @@ const IMAGES: &[&str] = &[
 ];
 
 /// Executable names that may appear in a command.
-const PROGRAMS: &[&str] = &["run_kraken.py", "krknctl"];
+const EXECUTABLES: &[&str] = &["run_kraken.py", "krknctl"];
 
 /// Kinds of the krkn operator that run scenarios.
 pub const RUNS: &[&str] = &["KrknAIRun", "KrknGraphRun", "KrknScenarioRun"];
 
 /// Kinds of the krkn operator that run nothing.
-const HARMLESS: &[&str] = &[
+const HARMLESS_KINDS: &[&str] = &[
     "KrknCategory",
     "KrknFileType",
     "KrknOperatorTarget",
@@ -35,19 +35,19 @@ const HARMLESS: &[&str] = &[
     "KrknUserGroup",
 ];
 
-const UNTOLD: &str = "krkn loads its scenarios from its own files, so its actions and \
+const UNRESOLVED_MESSAGE: &str = "krkn loads its scenarios from its own files, so its actions and \
     targets cannot be determined from the object";
 
 /// Reads a workload whose containers run krkn.
-pub(super) fn read(object: &Object, _: &Surroundings) -> Reading {
-    let faults = untold(object, UNTOLD, runs_krkn)?;
+pub(super) fn read(object: &Object, _: &ReferencedObjects) -> ReadResult {
+    let faults = unresolved_faults(object, UNRESOLVED_MESSAGE, runs_krkn)?;
     Ok((!faults.is_empty()).then(|| experiment(object, Tool::Krkn, faults)))
 }
 
 /// Reads a custom resource of the krkn operator.
-pub(super) fn read_object(object: &Object) -> Reading {
+pub(super) fn read_object(object: &Object) -> ReadResult {
     let kind = object.reference().kind.as_str();
-    if HARMLESS.contains(&kind) {
+    if HARMLESS_KINDS.contains(&kind) {
         return Ok(None);
     }
     if !RUNS.contains(&kind) {
@@ -55,16 +55,16 @@ pub(super) fn read_object(object: &Object) -> Reading {
         let accepted = format!("one of {}", RUNS.join(", "));
         return Err(Unreadable::new("kind", found, accepted));
     }
-    let faults = vec![Fault::untold("spec", UNTOLD)];
+    let faults = vec![Fault::unresolved("spec", UNRESOLVED_MESSAGE)];
     Ok(Some(experiment(object, Tool::Krkn, faults)))
 }
 
 fn runs_krkn(container: &Field<'_>) -> bool {
-    let words = ["command", "args"].map(|list| container.get(list).texts().ok().flatten());
-    let mut words = words.into_iter().flatten().flatten();
+    let args = ["command", "args"].map(|list| container.get(list).strings().ok().flatten());
+    let mut args = args.into_iter().flatten().flatten();
     let calls = |text: &str| {
-        let mut words = text.split_whitespace();
-        words.any(|word| PROGRAMS.contains(&word.rsplit('/').next().unwrap_or_default()))
+        let mut args = text.split_whitespace();
+        args.any(|arg| EXECUTABLES.contains(&arg.rsplit('/').next().unwrap_or_default()))
     };
-    IMAGES.contains(&image(container)) || words.any(|word| calls(&word))
+    IMAGES.contains(&image(container)) || args.any(|arg| calls(&arg))
 }

@@ -9,9 +9,9 @@ use std::time::Duration;
 
 use super::workload::experiment;
 use super::{
-    Action, Aim, Effect, Experiment, Fault, Intensity, Lifetime, Listing, Mode, Namespaces, Note,
-    Overlap, Phases, PodQuery, Reading, Recurrence, Selection, Surroundings, Target, Tool,
-    Unreadable,
+    Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
+    Note, Overlap, Phases, PodQuery, ReadResult, Recurrence, ReferencedObjects, Selection, Target,
+    Tool, Unreadable,
 };
 use crate::object::{Field, Object};
 use crate::selector::{LabelSelector, Requirement};
@@ -28,12 +28,12 @@ const KINDS: &[&str] = &["DaemonSet", "Deployment", "StatefulSet"];
 const MODES: &str = "one of fixed, fixed-percent, random-max-percent, kill-all";
 
 /// Time from the end of one day's hours (16:00) to the start of the next day's (10:00).
-const NIGHT: Duration = Duration::from_hours(18);
+const OVERNIGHT_GAP: Duration = Duration::from_hours(18);
 
 /// Grace period of a killed pod.
-const GRACE: Duration = Duration::from_secs(5);
+const GRACE_PERIOD: Duration = Duration::from_secs(5);
 
-const UNSEEN: &str = "the kube-monkey configuration is not visible to firebreak; \
+const DEFAULTS_ASSUMED_NOTE: &str = "the kube-monkey configuration is not visible to firebreak; \
     assuming that it kills pods on weekdays from 10:00 to 16:00";
 
 /// Whether the workload has opted in.
@@ -59,12 +59,12 @@ pub(super) fn enrols(old: &Object, new: &Object) -> bool {
     clippy::unnecessary_wraps,
     reason = "must match the signature of a reader"
 )]
-pub(super) fn read(object: &Object, _: &Surroundings) -> Reading {
+pub(super) fn read(object: &Object, _: &ReferencedObjects) -> ReadResult {
     if !is_enrolled(object) {
         return Ok(None);
     }
     let labels = object.root().get("metadata").get("labels");
-    let enrolled = match enrolment(object, &labels) {
+    let enrolled = match read_enrolment(object, &labels) {
         Ok(enrolled) => enrolled,
         Err(problem) => Experiment {
             refusals: vec![problem],
@@ -74,14 +74,17 @@ pub(super) fn read(object: &Object, _: &Surroundings) -> Reading {
     Ok(Some(enrolled))
 }
 
-fn enrolment(object: &Object, labels: &Field<'_>) -> Result<Experiment, Unreadable> {
+fn read_enrolment(object: &Object, labels: &Field<'_>) -> Result<Experiment, Unreadable> {
     let mtbf = labels.get(MTBF);
-    let days = mtbf.required_text()?.parse::<u32>().ok();
+    let days = mtbf.required_string()?.parse::<u32>().ok();
     if days.is_none_or(|days| days == 0) {
         return Err(mtbf.unreadable("a quoted integer number of days, at least 1"));
     }
-    let fault = kill(object, labels)?;
-    let notes = [Some((labels.path(), UNSEEN)), apart(object, labels)?];
+    let fault = kill_fault(object, labels)?;
+    let notes = [
+        Some((labels.path(), DEFAULTS_ASSUMED_NOTE)),
+        identifier_mismatch(object, labels)?,
+    ];
     let note = |(field, message): (&str, &str)| Note {
         field: field.to_owned(),
         message: message.to_owned(),
@@ -92,7 +95,7 @@ fn enrolment(object: &Object, labels: &Field<'_>) -> Result<Experiment, Unreadab
             schedules: vec!["weekdays".to_owned()],
             field: mtbf.path().to_owned(),
             time_zone: None,
-            shortest_gap: NIGHT,
+            shortest_gap: OVERNIGHT_GAP,
         }),
         notes: notes.into_iter().flatten().map(note).collect(),
         ..experiment(object, Tool::KubeMonkey, vec![fault])
@@ -100,13 +103,13 @@ fn enrolment(object: &Object, labels: &Field<'_>) -> Result<Experiment, Unreadab
 }
 
 /// Returns a warning if the pod template does not carry the identifier of its workload.
-fn apart<'m>(
+fn identifier_mismatch<'m>(
     object: &Object,
     labels: &Field<'m>,
 ) -> Result<Option<(&'static str, &'m str)>, Unreadable> {
     const FIELD: &str = "spec.template.metadata.labels";
     let template = object.spec().get("template").get("metadata").get("labels");
-    let same = template.get(IDENTIFIER).text()? == labels.get(IDENTIFIER).text()?;
+    let same = template.get(IDENTIFIER).string()? == labels.get(IDENTIFIER).string()?;
     let message = "the pod template lacks the same kube-monkey/identifier, so pods of other workloads are hit";
     Ok((!same).then_some((FIELD, message)))
 }
@@ -122,16 +125,17 @@ fn victims(
         labels: LabelSelector::read(&object.spec().get("selector"))?,
         ..identified.clone()
     };
-    let carried = apart(object, labels)?.is_none() && !own.labels.requirements.is_empty();
+    let carried =
+        identifier_mismatch(object, labels)?.is_none() && !own.labels.requirements.is_empty();
     Ok([Some(identified), carried.then_some(own)]
         .into_iter()
         .flatten()
         .collect())
 }
 
-fn kill(object: &Object, labels: &Field<'_>) -> Result<Fault, Unreadable> {
+fn kill_fault(object: &Object, labels: &Field<'_>) -> Result<Fault, Unreadable> {
     let identifier = labels.get(IDENTIFIER);
-    let requirement = Requirement::equals(IDENTIFIER, identifier.required_text()?);
+    let requirement = Requirement::equals(IDENTIFIER, identifier.required_string()?);
     let query = PodQuery {
         namespaces: Namespaces::of(&object.reference().namespace),
         labels: LabelSelector {
@@ -147,12 +151,12 @@ fn kill(object: &Object, labels: &Field<'_>) -> Result<Fault, Unreadable> {
     Ok(Fault {
         action: Action::PodKill,
         effect: Effect::Down,
-        aim: Aim::Pods(Target {
+        aim: FaultTarget::Pods(Target {
             selection: Selection {
                 queries: victims(object, labels, query)?,
                 list: Listing::ByName,
             },
-            mode: draws(&mode, &value)?,
+            mode: read_mode(&mode, &value)?,
             mode_field: mode.path().to_owned(),
             value_field: value.path().to_owned(),
             selector_field: identifier.path().to_owned(),
@@ -160,7 +164,7 @@ fn kill(object: &Object, labels: &Field<'_>) -> Result<Fault, Unreadable> {
         lifetime: Lifetime::Instant,
         overlap: Overlap::AtMost(1),
         intensity: Intensity {
-            grace: Some(GRACE),
+            grace: Some(GRACE_PERIOD),
             ..Intensity::default()
         },
         field: labels.path().to_owned(),
@@ -169,14 +173,14 @@ fn kill(object: &Object, labels: &Field<'_>) -> Result<Fault, Unreadable> {
     })
 }
 
-fn draws(mode: &Field<'_>, value: &Field<'_>) -> Result<Mode, Unreadable> {
-    let number = |most: u64, accepted: &str| {
-        let number = value.required_text()?.parse::<u64>().ok();
-        let number = number.filter(|number| *number <= most);
+fn read_mode(mode: &Field<'_>, value: &Field<'_>) -> Result<Mode, Unreadable> {
+    let number = |max: u64, accepted: &str| {
+        let number = value.required_string()?.parse::<u64>().ok();
+        let number = number.filter(|number| *number <= max);
         number.ok_or_else(|| value.unreadable(accepted))
     };
     let percent = || number(100, "a quoted integer from 0 to 100");
-    match mode.required_text()? {
+    match mode.required_string()? {
         "kill-all" => Ok(Mode::All),
         "fixed" => Ok(Mode::Fixed(number(u64::MAX, "a quoted integer")?)),
         "fixed-percent" | "random-max-percent" => Ok(Mode::Nearest {
@@ -194,11 +198,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_more_than_a_hundred_percent_are_drawn() {
+    fn percentage_above_100_is_rejected() {
         let drawn = |percent: &str| {
             let labels = json!({"mode": "fixed-percent", "value": percent});
             let labels = Field::at("metadata.labels", &labels);
-            draws(&labels.get("mode"), &labels.get("value")).ok()
+            read_mode(&labels.get("mode"), &labels.get("value")).ok()
         };
         let all = Mode::Nearest {
             percent: 100,
@@ -209,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn the_pods_of_a_workload_are_meant_where_they_are_to_carry_its_identifier() {
+    fn own_pods_are_targeted_if_template_has_identifier() {
         let queries = |selector: &Value, carried: &str| {
             let object = Object::new(json!({
                 "apiVersion": "apps/v1", "kind": "StatefulSet",

@@ -4,9 +4,9 @@
 // Tool-independent model of chaos objects.
 pub mod experiment;
 pub mod target;
-mod spread;
-mod surroundings;
-mod rhythm;
+mod spillover;
+mod referenced;
+mod recurrence;
 mod bandwidth;
 mod network_policy;
 mod labels;
@@ -25,7 +25,7 @@ mod kube_monkey;
 mod raw;
 mod nodes;
 mod removal;
-mod maker;
+mod parent;
 
 // Classification of writes, and the users whose writes are never denied.
 mod writes;
@@ -33,36 +33,36 @@ mod bookkeeping;
 mod accounts;
 
 pub use accounts::{Accounts, OPERATORS, Recognition, TOOLS, is_system_account};
-pub(crate) use accounts::{Permission, Trust, has_operator_name, has_tool_name};
+pub(crate) use accounts::{ControllerTrust, Permission, has_operator_name, has_tool_name};
 pub(crate) use bookkeeping::{
     is_controller_update, may_select_again, recorded_pods, records, writes_only_status,
 };
 pub use experiment::{
-    Action, Aim, EXTREME_LOSS, Effect, Experiment, Fault, Intensity, Isolation, Lifetime, Note,
-    Overlap, Recurrence, Ties, Tool,
+    Action, DependencyClass, EXTREME_LOSS, Effect, Experiment, Fault, FaultTarget, Intensity,
+    Isolation, Lifetime, Note, Overlap, Recurrence, Tool,
 };
 pub use krkn::RUNS as RUNS_OF_KRKN;
 pub(crate) use labels::NEGATIVE_VALUES;
 pub use labels::{POLICY_LABELS, PROGRAM_LABELS};
 pub(crate) use litmus::is_account_of_engine;
-pub use maker::{account_of_runs, maker_of};
 pub use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
 pub(crate) use operators::{DATABASE_RESOURCES, DatabaseResource};
+pub use parent::{child_creator_account, parent_of};
 pub use raw::read_opened;
 pub(crate) use raw::{is_granted, is_marked as is_labelled_as_chaos};
+pub use referenced::ReferencedObjects;
 pub use removal::read_removal;
-pub use spread::Spread;
-pub use surroundings::Surroundings;
+pub use spillover::Spillover;
 pub use target::{
-    EXPELLING, Listing, Mode, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodField,
-    PodQuery, Scaling, Selection, Sets, Taint, Target,
+    Listing, Mode, NO_EXECUTE, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodField,
+    PodQuery, Scaling, Selection, SetGrouping, Taint, Target,
 };
-pub use workload::{is_workload, may_be_live, runs_once, strikes};
+pub use workload::{is_active_fault, is_workload, may_be_live, runs_once};
 pub(crate) use workload::{mounts_for_audit, runs_for_audit};
 pub(crate) use writes::STOP_LABEL;
 pub use writes::{
-    INTERNAL, PAUSE, arms, awaits_schedule, carries_out, engine_is_at_work, forged_change,
-    forged_status, is_bookkeeping, is_internal, is_paused, rests, stops,
+    INTERNAL, PAUSE, arms, awaits_schedule, engine_is_busy, executes_fault, forged_change,
+    forged_status, is_bookkeeping, is_internal, is_paused, only_suspends, stops,
 };
 
 pub use crate::object::Unreadable;
@@ -71,28 +71,28 @@ use crate::object::{Object, ObjectRef};
 
 const CHAOS_MESH: &str = "chaos-mesh.org";
 /// Also the API group of TiDB Operator, whose databases are not chaos objects.
-const CHAOS_MESH_BEFORE_1: &str = "pingcap.com";
+const CHAOS_MESH_LEGACY: &str = "pingcap.com";
 const LITMUS: &str = "litmuschaos.io";
 const CHAOSBLADE: &str = "chaosblade.io";
 const KRKN: &str = "krkn.krkn-chaos.dev";
-const KRKN_BEFORE_1: &str = "krkn-chaos.krkn-chaos.dev";
+const KRKN_LEGACY: &str = "krkn-chaos.krkn-chaos.dev";
 
 /// Result of a reader; `None` if the object is not a chaos object.
-type Reading = Result<Option<Experiment>, Unreadable>;
+type ReadResult = Result<Option<Experiment>, Unreadable>;
 
 /// Reads the objects of one kind.
 struct Reader {
     group: &'static str,
     kind: &'static str,
-    read: Read,
+    read: ReadFn,
 }
 
 /// The function of a reader, by the inputs that it needs.
-enum Read {
+enum ReadFn {
     /// Needs only the object.
-    Alone(fn(&Object) -> Reading),
+    Standalone(fn(&Object) -> ReadResult),
     /// Also needs the objects that it refers to.
-    Around(fn(&Object, &Surroundings) -> Reading),
+    WithReferences(fn(&Object, &ReferencedObjects) -> ReadResult),
 }
 
 /// Matches every kind of a group that has no earlier row.
@@ -124,82 +124,102 @@ const READERS: &[Reader] = &[
     reader(CHAOS_MESH, "PhysicalMachine", chaos_mesh::read_harmless),
     reader(CHAOS_MESH, "StatusCheck", chaos_mesh::read_check),
     reader(CHAOS_MESH, ANY_KIND, chaos_mesh::read_unknown),
-    reader(CHAOS_MESH_BEFORE_1, "IoChaos", chaos_mesh::read_unknown),
-    reader(CHAOS_MESH_BEFORE_1, "KernelChaos", chaos_mesh::read_unknown),
-    reader(
-        CHAOS_MESH_BEFORE_1,
-        "NetworkChaos",
-        chaos_mesh::read_unknown,
-    ),
-    reader(CHAOS_MESH_BEFORE_1, "PodChaos", chaos_mesh::read_unknown),
-    reader(CHAOS_MESH_BEFORE_1, "StressChaos", chaos_mesh::read_unknown),
-    reader(CHAOS_MESH_BEFORE_1, "TimeChaos", chaos_mesh::read_unknown),
-    around(LITMUS, "ChaosEngine", litmus::read),
-    around(LITMUS, "ChaosSchedule", litmus::read_schedule),
-    around(LITMUS, "ChaosExperiment", litmus::read_definition),
+    reader(CHAOS_MESH_LEGACY, "IoChaos", chaos_mesh::read_unknown),
+    reader(CHAOS_MESH_LEGACY, "KernelChaos", chaos_mesh::read_unknown),
+    reader(CHAOS_MESH_LEGACY, "NetworkChaos", chaos_mesh::read_unknown),
+    reader(CHAOS_MESH_LEGACY, "PodChaos", chaos_mesh::read_unknown),
+    reader(CHAOS_MESH_LEGACY, "StressChaos", chaos_mesh::read_unknown),
+    reader(CHAOS_MESH_LEGACY, "TimeChaos", chaos_mesh::read_unknown),
+    reader_with_refs(LITMUS, "ChaosEngine", litmus::read),
+    reader_with_refs(LITMUS, "ChaosSchedule", litmus::read_schedule),
+    reader_with_refs(LITMUS, "ChaosExperiment", litmus::read_definition),
     reader(LITMUS, "ChaosResult", litmus::read_result),
     reader(LITMUS, ANY_KIND, litmus::read_unknown),
-    around(argo::GROUP, "Workflow", argo::read),
-    around(argo::GROUP, "CronWorkflow", argo::read),
-    around(argo::GROUP, "WorkflowTemplate", argo::read),
-    around(argo::GROUP, "ClusterWorkflowTemplate", argo::read),
+    reader_with_refs(argo::GROUP, "Workflow", argo::read),
+    reader_with_refs(argo::GROUP, "CronWorkflow", argo::read),
+    reader_with_refs(argo::GROUP, "WorkflowTemplate", argo::read),
+    reader_with_refs(argo::GROUP, "ClusterWorkflowTemplate", argo::read),
     reader(CHAOSBLADE, "ChaosBlade", chaosblade::read),
     reader(CHAOSBLADE, ANY_KIND, chaosblade::read),
     reader(KRKN, "KrknAIRun", krkn::read_object),
     reader(KRKN, "KrknGraphRun", krkn::read_object),
     reader(KRKN, "KrknScenarioRun", krkn::read_object),
     reader(KRKN, ANY_KIND, krkn::read_object),
-    reader(KRKN_BEFORE_1, ANY_KIND, krkn::read_object),
-    around("networking.k8s.io", "NetworkPolicy", raw::read_policy),
+    reader(KRKN_LEGACY, ANY_KIND, krkn::read_object),
+    reader_with_refs("networking.k8s.io", "NetworkPolicy", raw::read_policy),
     reader(
         "cilium.io",
         "CiliumClusterwideNetworkPolicy",
-        raw::read_foreign,
+        raw::read_third_party_policy,
     ),
-    reader("cilium.io", "CiliumNetworkPolicy", raw::read_foreign),
+    reader(
+        "cilium.io",
+        "CiliumNetworkPolicy",
+        raw::read_third_party_policy,
+    ),
     reader(
         "crd.projectcalico.org",
         "GlobalNetworkPolicy",
-        raw::read_foreign,
+        raw::read_third_party_policy,
     ),
-    reader("crd.projectcalico.org", "NetworkPolicy", raw::read_foreign),
+    reader(
+        "crd.projectcalico.org",
+        "NetworkPolicy",
+        raw::read_third_party_policy,
+    ),
     reader(
         "projectcalico.org",
         "GlobalNetworkPolicy",
-        raw::read_foreign,
+        raw::read_third_party_policy,
     ),
-    reader("projectcalico.org", "NetworkPolicy", raw::read_foreign),
-    reader("policy.networking.k8s.io", ANY_KIND, raw::read_foreign),
-    reader("networking.istio.io", "VirtualService", raw::read_foreign),
-    around("", "Pod", workload::read),
-    around("", "ReplicationController", workload::read),
-    around("apps", "DaemonSet", workload::read),
-    around("apps", "Deployment", workload::read),
-    around("apps", "ReplicaSet", workload::read),
-    around("apps", "StatefulSet", workload::read),
-    around("batch", "CronJob", workload::read),
-    around("batch", "Job", workload::read),
+    reader(
+        "projectcalico.org",
+        "NetworkPolicy",
+        raw::read_third_party_policy,
+    ),
+    reader(
+        "policy.networking.k8s.io",
+        ANY_KIND,
+        raw::read_third_party_policy,
+    ),
+    reader(
+        "networking.istio.io",
+        "VirtualService",
+        raw::read_third_party_policy,
+    ),
+    reader_with_refs("", "Pod", workload::read),
+    reader_with_refs("", "ReplicationController", workload::read),
+    reader_with_refs("apps", "DaemonSet", workload::read),
+    reader_with_refs("apps", "Deployment", workload::read),
+    reader_with_refs("apps", "ReplicaSet", workload::read),
+    reader_with_refs("apps", "StatefulSet", workload::read),
+    reader_with_refs("batch", "CronJob", workload::read),
+    reader_with_refs("batch", "Job", workload::read),
 ];
 
 /// Reads the effect of an update on the cluster from the old and new object.
-type ReadChange = fn(&Object, &Object) -> Reading;
+type ReadChange = fn(&Object, &Object) -> ReadResult;
 
 /// Kinds that are not chaos objects but whose updates can be chaos: API group, kind and reader.
-const CHANGES: &[(&str, &str, ReadChange)] = &[("", "Node", nodes::read_change)];
+const CHANGE_READERS: &[(&str, &str, ReadChange)] = &[("", "Node", nodes::read_change)];
 
 /// Creates a reader for self-contained objects.
-const fn reader(group: &'static str, kind: &'static str, read: fn(&Object) -> Reading) -> Reader {
-    let read = Read::Alone(read);
+const fn reader(
+    group: &'static str,
+    kind: &'static str,
+    read: fn(&Object) -> ReadResult,
+) -> Reader {
+    let read = ReadFn::Standalone(read);
     Reader { group, kind, read }
 }
 
 /// Creates a reader for objects that refer to others.
-const fn around(
+const fn reader_with_refs(
     group: &'static str,
     kind: &'static str,
-    read: fn(&Object, &Surroundings) -> Reading,
+    read: fn(&Object, &ReferencedObjects) -> ReadResult,
 ) -> Reader {
-    let read = Read::Around(read);
+    let read = ReadFn::WithReferences(read);
     Reader { group, kind, read }
 }
 
@@ -212,27 +232,30 @@ const fn around(
 /// # Errors
 /// Fails if a chaos object has a field that cannot be interpreted. Such an object exceeds every
 /// limit.
-pub fn read(object: &Object, surroundings: &Surroundings) -> Reading {
+pub fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
     let reference = object.reference();
-    let fits = |reader: &&Reader| {
+    let applies = |reader: &&Reader| {
         reader.group == reference.group && [ANY_KIND, &reference.kind].contains(&reader.kind)
     };
-    let Some(reader) = READERS.iter().find(fits) else {
+    let Some(reader) = READERS.iter().find(applies) else {
         return Ok(None);
     };
     match reader.read {
-        Read::Alone(read) => read(object),
-        Read::Around(read) => read(object, surroundings),
+        ReadFn::Standalone(read) => read(object),
+        ReadFn::WithReferences(read) => read(object, referenced),
     }
 }
 
 /// Reads the worst case of an object that does not declare itself as chaos: what its unresolved commands, its RBAC
 /// permissions and its access to nodes would allow. Returns `None` if that is no more than [`read`] finds.
-pub(crate) fn read_suspicion(object: &Object, surroundings: &Surroundings) -> Option<Experiment> {
-    let read = if argo::is_one(object) {
-        argo::read_suspicion(object, surroundings)
+pub(crate) fn read_suspicion(
+    object: &Object,
+    referenced: &ReferencedObjects,
+) -> Option<Experiment> {
+    let read = if argo::is_argo_kind(object) {
+        argo::read_suspicion(object, referenced)
     } else if is_workload(object) {
-        raw::read_suspicion(object, surroundings)
+        raw::read_suspicion(object, referenced)
     } else {
         return None;
     };
@@ -242,7 +265,7 @@ pub(crate) fn read_suspicion(object: &Object, surroundings: &Surroundings) -> Op
 /// Whether updates of this object may be chaos, although the object itself is not.
 #[must_use]
 pub fn acts_by_change(object: &Object) -> bool {
-    CHANGES
+    CHANGE_READERS
         .iter()
         .any(|(group, kind, _)| object.is(group, kind))
 }
@@ -251,9 +274,9 @@ pub fn acts_by_change(object: &Object) -> bool {
 ///
 /// # Errors
 /// Fails if the update cannot be interpreted.
-pub fn read_change(old: &Object, new: &Object) -> Reading {
-    let fits = |(group, kind, _): &&(&str, &str, ReadChange)| new.is(group, kind);
-    match CHANGES.iter().find(fits) {
+pub fn read_change(old: &Object, new: &Object) -> ReadResult {
+    let applies = |(group, kind, _): &&(&str, &str, ReadChange)| new.is(group, kind);
+    match CHANGE_READERS.iter().find(applies) {
         None => Ok(None),
         Some((_, _, read)) => read(old, new),
     }
@@ -263,21 +286,25 @@ pub fn read_change(old: &Object, new: &Object) -> Reading {
 /// of a group that has no earlier row; such objects are denied.
 pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     let readers = READERS.iter().map(|reader| (reader.group, reader.kind));
-    readers.chain(CHANGES.iter().map(|(group, kind, _)| (*group, *kind)))
+    readers.chain(
+        CHANGE_READERS
+            .iter()
+            .map(|(group, kind, _)| (*group, *kind)),
+    )
 }
 
 /// API groups of chaos tools, whose objects serve only for chaos.
-const GROUPS_OF_TOOLS: &[&str] = &[CHAOS_MESH, LITMUS, CHAOSBLADE, KRKN, KRKN_BEFORE_1];
+const TOOL_GROUPS: &[&str] = &[CHAOS_MESH, LITMUS, CHAOSBLADE, KRKN, KRKN_LEGACY];
 
 /// Whether the object belongs to a chaos tool, as opposed to a Kubernetes object that may be chaos.
 #[must_use]
-pub fn is_of_a_tool(object: &Object) -> bool {
-    GROUPS_OF_TOOLS.contains(&object.reference().group.as_str())
+pub fn is_tool_object(object: &Object) -> bool {
+    TOOL_GROUPS.contains(&object.reference().group.as_str())
 }
 
 /// Whether there is a reader for this API group and kind.
 #[must_use]
-pub fn is_read((group, kind): (&str, &str)) -> bool {
+pub fn has_reader(group: &str, kind: &str) -> bool {
     let mut readers = READERS.iter();
     readers.any(|reader| reader.group == group && [ANY_KIND, kind].contains(&reader.kind))
 }
@@ -292,17 +319,17 @@ pub fn live_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
 /// and each of those is judged and counted separately.
 #[must_use]
 pub fn acts_through_others(object: &Object) -> bool {
-    argo::is_one(object)
+    argo::is_argo_kind(object)
 }
 
 /// Label by which Chaos Mesh links the objects of a workflow to the workflow.
-const WORKFLOW: &str = "chaos-mesh.org/workflow";
+const WORKFLOW_LABEL: &str = "chaos-mesh.org/workflow";
 
 /// Returns the name of the Chaos Mesh workflow that an object is labelled as a step of.
 #[must_use]
 pub fn workflow_of(object: &Object) -> Option<&str> {
     let of_tool = object.reference().group == CHAOS_MESH;
-    object.label(WORKFLOW).filter(|_| of_tool)
+    object.label(WORKFLOW_LABEL).filter(|_| of_tool)
 }
 
 /// Whether an object is labelled as a workflow step and `other`, which may be that workflow or one
@@ -311,28 +338,33 @@ pub fn workflow_of(object: &Object) -> Option<&str> {
 #[must_use]
 pub fn is_step_of(object: &Object, other: &ObjectRef) -> bool {
     let own = object.reference();
-    let near = own.group == other.group && own.namespace == other.namespace;
-    let tells = |workflow: &str| {
+    let same_scope = own.group == other.group && own.namespace == other.namespace;
+    let describes_step = |workflow: &str| {
         other.kind == "WorkflowNode" || other.kind == "Workflow" && other.name == workflow
     };
-    near && workflow_of(object).is_some_and(tells)
+    same_scope && workflow_of(object).is_some_and(describes_step)
 }
 
 /// Returns a workload or NetworkPolicy without the label that attributes it to a ChaosEngine,
 /// unless `user` is the ServiceAccount of that engine. Returns `None` if there is no label to
 /// remove.
 #[must_use]
-pub fn disowned(object: &Object, user: &str, around: &Surroundings) -> Option<Object> {
-    let of_engines = is_workload(object) || object.is("networking.k8s.io", "NetworkPolicy");
-    let disowned = || litmus::disowned(object, user, around);
-    of_engines.then(disowned).flatten()
+pub fn strip_forged_engine_label(
+    object: &Object,
+    user: &str,
+    referenced: &ReferencedObjects,
+) -> Option<Object> {
+    let may_belong_to_engine =
+        is_workload(object) || object.is("networking.k8s.io", "NetworkPolicy");
+    let strip = || litmus::strip_unverified_label(object, user, referenced);
+    may_belong_to_engine.then(strip).flatten()
 }
 
 /// Returns the faults that an experiment injects directly, leaving out scheduled runs, which are
 /// separate objects. For a workflow with a Schedule step, the other steps remain. For any other
 /// recurring experiment, nothing does.
 #[must_use]
-pub fn standing(mut experiment: Experiment) -> Option<Experiment> {
+pub fn without_scheduled_faults(mut experiment: Experiment) -> Option<Experiment> {
     if experiment.schedule.is_none() {
         return Some(experiment);
     }
@@ -348,11 +380,11 @@ pub fn standing(mut experiment: Experiment) -> Option<Experiment> {
 /// its workflow.
 #[must_use]
 pub fn may_be_run_in(object: &Object, other: &Experiment) -> bool {
-    let (own, above) = (object.reference(), &other.object);
-    let near = own.group == above.group && own.namespace == above.namespace;
-    let has_schedule = above.kind == "Workflow" && other.schedule.is_some();
+    let (own, parent) = (object.reference(), &other.object);
+    let same_scope = own.group == parent.group && own.namespace == parent.namespace;
+    let has_schedule = parent.kind == "Workflow" && other.schedule.is_some();
     let is_run = || object.controller().is_some_and(|it| it.0 == "Schedule");
-    near && has_schedule && is_run()
+    same_scope && has_schedule && is_run()
 }
 
 /// Whether a ChaosEngine is the one that a ChaosSchedule starts. The schedule starts no other while
@@ -378,33 +410,33 @@ mod tests {
     }
 
     #[test]
-    fn a_database_in_the_group_that_chaos_mesh_had_is_no_chaos_object() {
+    fn database_in_legacy_chaos_mesh_group_is_not_chaos() {
         let database = object("pingcap.com/v1alpha1", "TidbCluster");
-        assert_eq!(read(&database, Surroundings::NONE), Ok(None));
-        assert!(!is_read(("pingcap.com", "TidbCluster")));
+        assert_eq!(read(&database, ReferencedObjects::NONE), Ok(None));
+        assert!(!has_reader("pingcap.com", "TidbCluster"));
         let chaos = object("pingcap.com/v1alpha1", "PodChaos");
-        assert!(read(&chaos, Surroundings::NONE).is_err());
+        assert!(read(&chaos, ReferencedObjects::NONE).is_err());
     }
 
     #[test]
-    fn the_runs_of_krkn_are_of_a_tool_whatever_their_group_is_called() {
-        for group in [KRKN, KRKN_BEFORE_1] {
+    fn krkn_runs_are_tool_objects_in_both_api_groups() {
+        for group in [KRKN, KRKN_LEGACY] {
             let run = object(&format!("{group}/v1alpha1"), "KrknScenarioRun");
-            assert!(is_of_a_tool(&run), "{group}");
+            assert!(is_tool_object(&run), "{group}");
         }
     }
 
     #[test]
-    fn an_object_of_a_foreign_group_is_no_chaos_object() {
+    fn object_of_unrelated_group_is_not_chaos() {
         let object = object("rbac.authorization.k8s.io/v1", "Role");
-        assert_eq!(read(&object, Surroundings::NONE), Ok(None));
+        assert_eq!(read(&object, ReferencedObjects::NONE), Ok(None));
     }
 
     #[test]
-    fn an_unknown_kind_of_a_chaos_group_is_unreadable() {
+    fn unknown_chaos_mesh_kind_is_unreadable() {
         let error = read(
             &object("chaos-mesh.org/v1alpha1", "MoonChaos"),
-            Surroundings::NONE,
+            ReferencedObjects::NONE,
         )
         .unwrap_err();
         assert_eq!(error.field, "kind");
@@ -412,7 +444,7 @@ mod tests {
     }
 
     #[test]
-    fn an_engine_is_started_by_the_schedule_of_its_name() {
+    fn engine_belongs_to_schedule_of_same_name() {
         let of_litmus = |kind: &str| object("litmuschaos.io/v1alpha1", kind);
         let engine = of_litmus("ChaosEngine");
         let schedule = of_litmus("ChaosSchedule");
@@ -421,7 +453,7 @@ mod tests {
     }
 
     #[test]
-    fn a_step_is_of_the_workflow_that_it_names() {
+    fn step_belongs_to_workflow_in_its_label() {
         let mut step = object("chaos-mesh.org/v1", "PodChaos").value().clone();
         step["metadata"]["labels"] = json!({"chaos-mesh.org/workflow": "x"});
         let step = Object::new(step).unwrap();
@@ -450,12 +482,12 @@ mod tests {
             {"name": "once", "templateType": "PodChaos", "deadline": "1m", "podChaos": kill},
             {"name": "again", "templateType": "Schedule", "deadline": "9h", "schedule": schedule}
         ]});
-        let read = read(&Object::new(workflow).unwrap(), Surroundings::NONE);
+        let read = read(&Object::new(workflow).unwrap(), ReferencedObjects::NONE);
         read.unwrap().unwrap()
     }
 
     #[test]
-    fn what_a_schedule_among_the_steps_does_its_runs_do() {
+    fn schedule_step_faults_are_left_to_its_runs() {
         let fields = |experiment: Experiment| -> Vec<String> {
             let faults = experiment.faults.into_iter();
             faults.map(|fault| fault.field).collect()
@@ -465,11 +497,14 @@ mod tests {
             "spec.templates[2].schedule.podChaos",
         );
         assert_eq!(fields(recurring()), [once, again]);
-        assert_eq!(fields(standing(recurring()).unwrap()), [once]);
+        assert_eq!(
+            fields(without_scheduled_faults(recurring()).unwrap()),
+            [once]
+        );
     }
 
     #[test]
-    fn a_run_may_be_of_any_workflow_with_a_schedule_in_its_namespace() {
+    fn run_may_belong_to_any_scheduled_workflow_in_namespace() {
         let mut run = object("chaos-mesh.org/v1alpha1", "PodChaos")
             .value()
             .clone();
@@ -492,16 +527,16 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_kind_of_litmus_or_krkn_is_unreadable() {
+    fn unknown_litmus_or_krkn_kind_is_unreadable() {
         for group in [LITMUS, KRKN] {
             let unknown = object(&format!("{group}/v1alpha1"), "Moon");
-            let error = read(&unknown, Surroundings::NONE).unwrap_err();
+            let error = read(&unknown, ReferencedObjects::NONE).unwrap_err();
             assert_eq!(error.field, "kind", "{group}");
         }
     }
 
     #[test]
-    fn the_change_of_what_does_not_act_by_change_does_nothing() {
+    fn update_without_change_reader_is_not_chaos() {
         let map = object("v1", "ConfigMap");
         assert_eq!(read_change(&map, &map), Ok(None));
     }

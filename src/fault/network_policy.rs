@@ -70,9 +70,9 @@ pub enum PortNumber {
     Named(String),
 }
 
-const DIRECTIONS: &str = "one of Ingress, Egress";
+const EXPECTED_POLICY_TYPE: &str = "one of Ingress, Egress";
 const PROTOCOLS: &[&str] = &["TCP", "UDP", "SCTP"];
-const PORTS: &str = "a port number from 1 to 65535, or a port name";
+const EXPECTED_PORT: &str = "a port number from 1 to 65535, or a port name";
 
 impl NetworkPolicy {
     /// Reads a NetworkPolicy.
@@ -101,7 +101,7 @@ impl NetworkPolicy {
     /// Whether it blocks anything for the pods it selects.
     #[must_use]
     pub fn isolates(&self) -> bool {
-        let blocks = |rules: &Vec<Rule>| !rules.iter().any(Rule::lets_all);
+        let blocks = |rules: &Vec<Rule>| !rules.iter().any(Rule::allows_all);
         [&self.ingress, &self.egress]
             .into_iter()
             .flatten()
@@ -111,18 +111,18 @@ impl NetworkPolicy {
 
 impl Rule {
     /// Whether the rule allows all traffic.
-    fn lets_all(&self) -> bool {
+    fn allows_all(&self) -> bool {
         self.peers.is_empty() && self.ports.is_empty()
     }
 }
 
 fn types(field: &Field<'_>) -> Result<Vec<String>, Unreadable> {
-    let types = field.texts()?.unwrap_or_default();
-    let known = |each: &String| ["Ingress", "Egress"].contains(&each.as_str());
-    if types.iter().all(known) {
+    let types = field.strings()?.unwrap_or_default();
+    let is_valid = |each: &String| ["Ingress", "Egress"].contains(&each.as_str());
+    if types.iter().all(is_valid) {
         Ok(types)
     } else {
-        Err(field.unreadable(DIRECTIONS))
+        Err(field.unreadable(EXPECTED_POLICY_TYPE))
     }
 }
 
@@ -131,14 +131,14 @@ fn rules(field: &Field<'_>, peers: &str) -> Result<Vec<Rule>, Unreadable> {
     let rules = field.items()?;
     let rule = |rule: &Field<'_>| {
         Ok(Rule {
-            peers: each(&rule.get(peers), peer)?,
-            ports: each(&rule.get("ports"), port)?,
+            peers: read_list(&rule.get(peers), peer)?,
+            ports: read_list(&rule.get("ports"), port)?,
         })
     };
     rules.iter().filter(|it| it.is_set()).map(rule).collect()
 }
 
-fn each<T>(
+fn read_list<T>(
     field: &Field<'_>,
     read: fn(&Field<'_>) -> Result<T, Unreadable>,
 ) -> Result<Vec<T>, Unreadable> {
@@ -167,21 +167,21 @@ fn peer(field: &Field<'_>) -> Result<Peer, Unreadable> {
 
 fn block(field: &Field<'_>) -> Result<Peer, Unreadable> {
     let within = cidr(&field.get("cidr"))?;
-    let except = each(&field.get("except"), cidr)?;
+    let except = read_list(&field.get("except"), cidr)?;
     Ok(Peer::Block { within, except })
 }
 
 fn cidr(field: &Field<'_>) -> Result<String, Unreadable> {
-    let text = field.required_text()?;
+    let text = field.required_string()?;
     let read = |(address, prefix): (&str, &str)| {
-        let longest = match address.parse().ok()? {
+        let max_prefix = match address.parse().ok()? {
             IpAddr::V4(_) => 32,
             IpAddr::V6(_) => 128,
         };
         prefix
             .parse()
             .ok()
-            .filter(|prefix: &u32| *prefix <= longest)
+            .filter(|prefix: &u32| *prefix <= max_prefix)
     };
     text.split_once('/')
         .and_then(read)
@@ -191,7 +191,7 @@ fn cidr(field: &Field<'_>) -> Result<String, Unreadable> {
 
 fn port(field: &Field<'_>) -> Result<Port, Unreadable> {
     let protocol = field.get("protocol");
-    let name = protocol.text()?.unwrap_or("TCP");
+    let name = protocol.string()?.unwrap_or("TCP");
     if !PROTOCOLS.contains(&name) {
         return Err(protocol.unreadable("one of TCP, UDP, SCTP"));
     }
@@ -211,7 +211,7 @@ fn port_number(field: &Field<'_>, end: &Field<'_>) -> Result<PortNumber, Unreada
     };
     if let Some(name) = value.as_str() {
         return if name.is_empty() || end.is_set() {
-            Err(field.unreadable(PORTS))
+            Err(field.unreadable(EXPECTED_PORT))
         } else {
             Ok(PortNumber::Named(name.to_owned()))
         };
@@ -230,7 +230,7 @@ fn number(field: &Field<'_>) -> Result<u32, Unreadable> {
         .and_then(|number| u16::try_from(number).ok());
     match number {
         Some(number) if number > 0 => Ok(number.into()),
-        Some(_) | None => Err(field.unreadable(PORTS)),
+        Some(_) | None => Err(field.unreadable(EXPECTED_PORT)),
     }
 }
 
@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn the_directions_are_those_of_the_types_else_of_the_rules() {
+    fn directions_follow_policy_types_or_else_rules() {
         let governed = |spec: Value| {
             let policy = read(&spec).unwrap();
             (policy.ingress.is_some(), policy.egress.is_some())
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rule_without_peers_and_ports_leaves_its_direction_open() {
+    fn empty_rule_allows_all_traffic_in_its_direction() {
         let isolates = |spec: Value| read(&spec).unwrap().isolates();
         assert!(isolates(json!({})));
         assert!(isolates(json!({"ingress": [null]})));
@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_policy_may_say_is_unreadable() {
+    fn invalid_policy_is_unreadable() {
         let ingress = |rule: Value| json!({"ingress": [rule]});
         let cases = [
             (json!({"policyTypes": ["Ingres"]}), "spec.policyTypes"),
@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn a_prefix_is_at_most_as_long_as_its_address() {
+    fn cidr_prefix_is_bounded_by_address_length() {
         let is_read = |block: &str| cidr(&Field::at("cidr", &json!(block))).is_ok();
         assert_eq!(["10.0.0.1/32", "10.0.0.1/33"].map(is_read), [true, false]);
         assert_eq!(["fd00::1/128", "fd00::1/129"].map(is_read), [true, false]);

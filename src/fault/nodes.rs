@@ -8,44 +8,46 @@ use serde_json::Value;
 
 use super::workload::experiment;
 use super::{
-    Action, Aim, EXPELLING, Effect, Experiment, Fault, Intensity, Lifetime, Note, Overlap,
-    PodField, PodQuery, Reading, Taint, Target, Tool,
+    Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, NO_EXECUTE, Note, Overlap,
+    PodField, PodQuery, ReadResult, Taint, Target, Tool,
 };
 use crate::object::{Field, Object};
 
 /// Taint that marks a machine as shut down, so that its pods may start elsewhere.
-const OFF: &str = "node.kubernetes.io/out-of-service";
+const OUT_OF_SERVICE_TAINT: &str = "node.kubernetes.io/out-of-service";
 
 /// Reads an update of a Node.
-pub(super) fn read_change(old: &Object, new: &Object) -> Reading {
+pub(super) fn read_change(old: &Object, new: &Object) -> ReadResult {
     let before = old.spec().get("taints");
-    let known: Vec<&Value> = before.items()?.iter().filter_map(Field::value).collect();
+    let existing: Vec<&Value> = before.items()?.iter().filter_map(Field::value).collect();
     let mut faults = Vec::new();
     let mut notes = Vec::new();
     for taint in new.spec().get("taints").items()? {
         if taint
             .value()
-            .is_some_and(|taint| known.iter().any(|it| same(it, taint)))
+            .is_some_and(|taint| existing.iter().any(|it| is_same_taint(it, taint)))
         {
             continue;
         }
         // On a node that is not ready, this taint only removes pods that are already lost.
-        if taint.get("key").text()? == Some(OFF) && !new.has_condition(&["Ready"]) {
+        if taint.get("key").string()? == Some(OUT_OF_SERVICE_TAINT)
+            && !new.has_condition(&["Ready"])
+        {
             continue;
         }
-        if taint.get("effect").text()? == Some(EXPELLING) {
-            faults.push(expulsion(new, &taint));
+        if taint.get("effect").string()? == Some(NO_EXECUTE) {
+            faults.push(eviction_fault(new, &taint));
             notes.push(note(
                 &taint,
                 "a NoExecute taint removes pods without respecting their PodDisruptionBudgets",
             ));
         } else {
-            notes.push(note(&taint, BARRED));
+            notes.push(note(&taint, UNSCHEDULABLE_NOTE));
         }
     }
     let unschedulable = new.spec().get("unschedulable");
     if unschedulable.boolean()? == Some(true) && !is_cordoned(old) {
-        notes.push(note(&unschedulable, BARRED));
+        notes.push(note(&unschedulable, UNSCHEDULABLE_NOTE));
     }
     let idle = faults.is_empty() && notes.is_empty();
     Ok((!idle).then(|| Experiment {
@@ -55,7 +57,7 @@ pub(super) fn read_change(old: &Object, new: &Object) -> Reading {
     }))
 }
 
-const BARRED: &str = "no pod is evicted, but a deleted pod cannot be rescheduled onto \
+const UNSCHEDULABLE_NOTE: &str = "no pod is evicted, but a deleted pod cannot be rescheduled onto \
     this node; the evictions of a drain are judged one by one";
 
 fn note(field: &Field<'_>, message: &str) -> Note {
@@ -66,13 +68,13 @@ fn note(field: &Field<'_>, message: &str) -> Note {
 }
 
 /// Whether two taints are equal, ignoring `timeAdded`.
-fn same(one: &Value, other: &Value) -> bool {
+fn is_same_taint(one: &Value, other: &Value) -> bool {
     ["key", "value", "effect"]
         .iter()
-        .all(|key| text(one, key) == text(other, key))
+        .all(|key| taint_field(one, key) == taint_field(other, key))
 }
 
-fn text<'a>(taint: &'a Value, key: &str) -> &'a str {
+fn taint_field<'a>(taint: &'a Value, key: &str) -> &'a str {
     taint.get(key).and_then(Value::as_str).unwrap_or_default()
 }
 
@@ -82,9 +84,14 @@ fn is_cordoned(node: &Object) -> bool {
 
 /// Returns the fault of a `NoExecute` taint: every pod on the node that does not tolerate it is
 /// evicted, now or after a delay.
-fn expulsion(node: &Object, taint: &Field<'_>) -> Fault {
+fn eviction_fault(node: &Object, taint: &Field<'_>) -> Fault {
     let field = taint.path().to_owned();
-    let key = |name| taint.value().map_or("", |it| text(it, name)).to_owned();
+    let key = |name| {
+        taint
+            .value()
+            .map_or("", |it| taint_field(it, name))
+            .to_owned()
+    };
     let query = PodQuery {
         fields: vec![(PodField::NodeName, node.reference().name.clone())],
         expelled_by: Some(Taint {
@@ -96,7 +103,7 @@ fn expulsion(node: &Object, taint: &Field<'_>) -> Fault {
     Fault {
         action: Action::NodeDrain,
         effect: Effect::Down,
-        aim: Aim::Pods(Target::all_of(query, &field)),
+        aim: FaultTarget::Pods(Target::all_of(query, &field)),
         // The pods return on another node, or when the taint is removed.
         lifetime: Lifetime::Forever,
         overlap: Overlap::AtMost(1),
@@ -114,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_node_that_was_cordoned_before_is_not_cordoned_now() {
+    fn already_cordoned_node_is_not_reported_again() {
         let node = |unschedulable: bool| {
             Object::new(json!({
                 "apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"},

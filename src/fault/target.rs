@@ -38,7 +38,7 @@ impl Target {
     /// Whether the pods are those that the tool has already drawn and recorded, so that no mode or
     /// value can reduce them.
     #[must_use]
-    pub fn is_drawn(&self) -> bool {
+    pub fn is_recorded(&self) -> bool {
         self.mode_field.split('.').eq(RECORDS.iter().copied())
     }
 }
@@ -97,7 +97,7 @@ pub struct PodQuery {
 }
 
 /// The taint effect that evicts running pods.
-pub const EXPELLING: &str = "NoExecute";
+pub const NO_EXECUTE: &str = "NoExecute";
 
 /// A taint with the effect `NoExecute`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -247,7 +247,7 @@ pub enum Mode {
 
 /// Criterion for splitting candidates into sets that are drawn from separately.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Sets {
+pub enum SetGrouping {
     /// By the pod's value for any of these labels; a missing value is a value too (ChaosBlade).
     Labels(Vec<String>),
     /// By controlling owner; a pod without one is a set of its own (chaoskube).
@@ -257,7 +257,7 @@ pub enum Sets {
 impl Mode {
     /// Returns the maximum number of draws from a list of `listed` entries.
     #[must_use]
-    pub fn most_draws(self, listed: usize) -> usize {
+    pub fn max_draws(self, listed: usize) -> usize {
         let percent = |percent: u32| listed.saturating_mul(percent as usize);
         match self {
             Self::One => listed.min(1),
@@ -267,7 +267,7 @@ impl Mode {
             Self::AtLeastOne(p) => (percent(p.min(100)) / 100).max(1).min(listed),
             Self::Nearest { percent: p, most } => {
                 let nearest = percent(p).saturating_add(50) / 100;
-                nearest.min(Self::Fixed(most).most_draws(listed))
+                nearest.min(Self::Fixed(most).max_draws(listed))
             }
         }
     }
@@ -275,7 +275,7 @@ impl Mode {
     /// Returns the largest value for which this mode draws at most `draws` of `listed` entries.
     /// Returns `None` if no positive value does, or if the mode takes no value.
     #[must_use]
-    pub fn at_most(self, draws: u64, listed: usize) -> Option<u64> {
+    pub fn max_value_for(self, draws: u64, listed: usize) -> Option<u64> {
         let listed = u64::try_from(listed).unwrap_or(u64::MAX).max(1);
         let number = match self {
             Self::One | Self::All => return None,
@@ -297,7 +297,7 @@ impl Mode {
 
     /// Returns the minimum number of draws from a list of `listed` entries.
     #[must_use]
-    pub fn fewest_draws(self, listed: usize) -> usize {
+    pub fn min_draws(self, listed: usize) -> usize {
         match self {
             Self::UpToPercent(_) => 0,
             Self::One
@@ -305,7 +305,7 @@ impl Mode {
             | Self::Fixed(_)
             | Self::Percent(_)
             | Self::AtLeastOne(_)
-            | Self::Nearest { .. } => self.most_draws(listed),
+            | Self::Nearest { .. } => self.max_draws(listed),
         }
     }
 }
@@ -328,7 +328,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pod_keeps_its_name_and_not_its_phase() {
+    fn phase_is_volatile_and_name_is_not() {
         assert!(!PodField::Name.is_volatile());
         assert!(PodField::Phase.is_volatile());
     }

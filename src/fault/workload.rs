@@ -4,17 +4,17 @@
 use serde_json::Value;
 
 use super::{
-    Action, Aim, Experiment, Fault, Note, Reading, Recurrence, Surroundings, Tool, Unreadable,
-    chaoskube, krkn, kube_monkey, litmus, raw,
+    Action, Experiment, Fault, FaultTarget, Note, ReadResult, Recurrence, ReferencedObjects, Tool,
+    Unreadable, chaoskube, krkn, kube_monkey, litmus, raw,
 };
 use crate::object::{Field, Object};
 
 /// A reader of one aspect of a workload. Returns `None` if that aspect is absent.
-type Part = fn(&Object, &Surroundings) -> Reading;
+type WorkloadReader = fn(&Object, &ReferencedObjects) -> ReadResult;
 
 /// All readers that may find chaos in a workload. Their results are merged.
-const PARTS: &[Part] = &[
-    raw::read_program,
+const WORKLOAD_READERS: &[WorkloadReader] = &[
+    raw::read_workload,
     krkn::read,
     litmus::read_program,
     kube_monkey::read,
@@ -38,16 +38,16 @@ const TEMPLATES: &[(&str, &str, &[&str])] = &[
 ];
 
 /// Reads all chaos in a workload, assuming that it all happens at the same time.
-pub(super) fn read(object: &Object, around: &Surroundings) -> Reading {
-    let mut joined: Option<Experiment> = None;
-    for part in PARTS {
-        let found = part(object, around)?;
-        joined = match (joined, found) {
-            (Some(one), Some(other)) => Some(join(one, other)),
+pub(super) fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
+    let mut merged: Option<Experiment> = None;
+    for reader in WORKLOAD_READERS {
+        let found = reader(object, referenced)?;
+        merged = match (merged, found) {
+            (Some(one), Some(other)) => Some(merge(one, other)),
             (one, other) => one.or(other),
         };
     }
-    Ok(joined)
+    Ok(merged)
 }
 
 /// Whether a workload may be live chaos, regardless of the objects it refers to: it declares itself
@@ -55,9 +55,9 @@ pub(super) fn read(object: &Object, around: &Surroundings) -> Reading {
 #[must_use]
 pub fn may_be_live(object: &Object) -> bool {
     let labelled = raw::is_marked(object);
-    let acts = |it: &Experiment| runs_once(object) && it.faults.iter().any(strikes);
+    let acts = |it: &Experiment| runs_once(object) && it.faults.iter().any(is_active_fault);
     labelled
-        || match read(object, Surroundings::NONE) {
+        || match read(object, ReferencedObjects::NONE) {
             Ok(found) => found.is_some_and(|it| it.declared || acts(&it)),
             Err(_) => true,
         }
@@ -66,20 +66,20 @@ pub fn may_be_live(object: &Object) -> bool {
 /// Returns true if the audit needs the commands of a workload: they are evidence or a suspicion. A workload with an owner
 /// is audited through that owner.
 pub(crate) fn runs_for_audit(object: &Object) -> bool {
-    let is_found = |read: Reading| {
+    let is_found = |read: ReadResult| {
         read.ok()
             .flatten()
-            .is_some_and(|it| it.faults.iter().any(strikes))
+            .is_some_and(|it| it.faults.iter().any(is_active_fault))
     };
     object.controller().is_none()
         && is_workload(object)
-        && (is_found(raw::read_program(object, Surroundings::NONE))
-            || is_found(raw::read_suspicion(object, Surroundings::NONE)))
+        && (is_found(raw::read_workload(object, ReferencedObjects::NONE))
+            || is_found(raw::read_suspicion(object, ReferencedObjects::NONE)))
 }
 
 /// Returns true if the audit needs the volumes of a CronJob: it mounts a PVC for writing.
 pub(crate) fn mounts_for_audit(object: &Object) -> bool {
-    let read = || raw::read_program(object, Surroundings::NONE);
+    let read = || raw::read_workload(object, ReferencedObjects::NONE);
     object.is("batch", "CronJob") && read().is_ok_and(|it| it.is_some())
 }
 
@@ -93,17 +93,17 @@ pub fn runs_once(object: &Object) -> bool {
 /// Whether a fault of a workload is an action. Mounting a PVC is not, because the workload may
 /// never touch it.
 #[must_use]
-pub fn strikes(fault: &Fault) -> bool {
-    fault.action != Action::DiskCorruption || !matches!(fault.aim, Aim::Pods(_))
+pub fn is_active_fault(fault: &Fault) -> bool {
+    fault.action != Action::DiskCorruption || !matches!(fault.aim, FaultTarget::Pods(_))
 }
 
 /// Merges two experiments that run at the same time.
-pub(super) fn join(one: Experiment, other: Experiment) -> Experiment {
+pub(super) fn merge(one: Experiment, other: Experiment) -> Experiment {
     let gap = |recurrence: &Recurrence| recurrence.shortest_gap;
     Experiment {
-        faults: joined::<Fault>(one.faults, other.faults),
-        notes: joined::<Note>(one.notes, other.notes),
-        refusals: joined::<Unreadable>(one.refusals, other.refusals),
+        faults: concat::<Fault>(one.faults, other.faults),
+        notes: concat::<Note>(one.notes, other.notes),
+        refusals: concat::<Unreadable>(one.refusals, other.refusals),
         // Only one schedule can be reported. Each fault's overlap already reflects its own.
         schedule: one
             .schedule
@@ -122,7 +122,7 @@ pub(super) fn join(one: Experiment, other: Experiment) -> Experiment {
     }
 }
 
-fn joined<T>(mut some: Vec<T>, more: Vec<T>) -> Vec<T> {
+fn concat<T>(mut some: Vec<T>, more: Vec<T>) -> Vec<T> {
     some.extend(more);
     some
 }
@@ -137,7 +137,7 @@ pub fn is_workload(object: &Object) -> bool {
 ///
 /// A workload scaled to zero runs nothing, and stopping chaos that way must not be denied. When it
 /// is scaled up, its pods are judged one by one.
-fn running(object: &Object) -> Option<Field<'_>> {
+fn running_template(object: &Object) -> Option<Field<'_>> {
     let scaled = object.at(&["spec", "replicas"]);
     let stopped = scaled.and_then(Value::as_u64) == Some(0);
     template(object).filter(|_| !stopped)
@@ -154,7 +154,7 @@ fn template(object: &Object) -> Option<Field<'_>> {
 /// Returns the containers that an object runs. Init containers come first; they may keep running as
 /// sidecars.
 pub(super) fn containers(object: &Object) -> Result<Vec<Field<'_>>, Unreadable> {
-    let Some(template) = running(object) else {
+    let Some(template) = running_template(object) else {
         return Ok(Vec::new());
     };
     let pod = template.get("spec");
@@ -164,19 +164,21 @@ pub(super) fn containers(object: &Object) -> Result<Vec<Field<'_>>, Unreadable> 
 }
 
 /// Returns an unresolved fault for each container that `predicate` matches.
-pub(super) fn untold(
+pub(super) fn unresolved_faults(
     object: &Object,
-    what: &str,
-    runs_it: fn(&Field<'_>) -> bool,
+    description: &str,
+    predicate: fn(&Field<'_>) -> bool,
 ) -> Result<Vec<Fault>, Unreadable> {
     let containers = containers(object)?;
-    let running = containers.iter().filter(|it| runs_it(it));
-    Ok(running.map(|it| Fault::untold(it.path(), what)).collect())
+    let running = containers.iter().filter(|it| predicate(it));
+    Ok(running
+        .map(|it| Fault::unresolved(it.path(), description))
+        .collect())
 }
 
 /// Returns the name of a container's image, without registry, tag and digest.
 pub(super) fn image<'a>(container: &Field<'a>) -> &'a str {
-    let image = container.get("image").text().ok().flatten();
+    let image = container.get("image").string().ok().flatten();
     let untagged = image.unwrap_or_default().split('@').next();
     let name = untagged.unwrap_or_default().rsplit('/').next();
     name.unwrap_or_default()
@@ -206,24 +208,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_two_readers_find_is_joined() {
+    fn results_of_two_readers_are_merged() {
         let experiment = |field: &str, declared: bool| Experiment {
             dormant: !declared,
             declared,
             ..super::experiment(
                 &object("apps/v1", "Deployment"),
                 Tool::Kubernetes,
-                vec![Fault::untold(field, "it is code")],
+                vec![Fault::unresolved(field, "it is code")],
             )
         };
-        let both = join(experiment("a", false), experiment("b", true));
+        let both = merge(experiment("a", false), experiment("b", true));
         let fields: Vec<&str> = both.faults.iter().map(|it| it.field.as_str()).collect();
         assert_eq!(fields, ["a", "b"]);
         assert!(both.declared && !both.dormant);
     }
 
     #[test]
-    fn pods_are_described_where_their_kind_says() {
+    fn template_path_depends_on_kind() {
         let path = |api_version, kind| {
             let object = object(api_version, kind);
             template(&object).map(|field| field.get("spec").path().to_owned())
@@ -242,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_pods_anew_does_not_run_once() {
+    fn deployment_does_not_run_once() {
         assert!(runs_once(&object("v1", "Pod")));
         assert!(!runs_once(&object("apps/v1", "Deployment")));
         assert!(is_workload(&object("apps/v1", "Deployment")));
@@ -250,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn a_program_may_be_live_where_it_strikes_and_runs_once() {
+    fn workload_may_be_live_if_it_acts_and_runs_once() {
         let is_live = |api_version: &str, kind: &str, spec: &Value| {
             let mut value = object(api_version, kind).value().clone();
             value["spec"] = json!(spec);

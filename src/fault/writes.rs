@@ -6,7 +6,7 @@
 
 use serde_json::Value;
 
-use super::{CHAOS_MESH, Experiment, LITMUS, Surroundings, Unreadable, argo, kube_monkey};
+use super::{CHAOS_MESH, Experiment, LITMUS, ReferencedObjects, Unreadable, argo, kube_monkey};
 use crate::object::Object;
 
 /// The annotation that pauses an experiment or a Schedule of Chaos Mesh.
@@ -15,9 +15,9 @@ pub const PAUSE: &str = "experiment.chaos-mesh.org/pause";
 pub(super) const FORCED_CLEANUP: &str = "chaos-mesh.chaos-mesh.org/cleanFinalizer";
 /// The label by which a Chaos Mesh Schedule finds its runs, in any namespace and regardless of
 /// their creator. They are paused and resumed with it.
-pub(super) const OWNER: &str = "managed-by";
+pub(super) const SCHEDULE_LABEL: &str = "managed-by";
 const FINALIZERS: &[&str] = &["metadata", "finalizers"];
-const RECOVERY: &str = "chaos-mesh/records";
+const RECOVERY_FINALIZER: &str = "chaos-mesh/records";
 /// Path at which Chaos Mesh records the target pods of an experiment.
 pub(super) const RECORDS: &[&str] = &["status", "experiment", "containerRecords"];
 const DESIRED_PHASE: &[&str] = &["status", "experiment", "desiredPhase"];
@@ -28,10 +28,10 @@ const SCHEDULE_STATE: &[&str] = &["spec", "scheduleState"];
 /// an engine.
 pub(crate) const STOP_LABEL: &str = "chaosUID";
 /// The finalizer with which Litmus aborts an engine before it is deleted.
-pub(super) const ABORT: &str = "chaosengine.litmuschaos.io/finalizer";
+pub(super) const ABORT_FINALIZER: &str = "chaosengine.litmuschaos.io/finalizer";
 
 /// API group and spec field that stop a workload when set to zero or true.
-const RESTING: &[(&str, &str)] = &[
+const SUSPEND_FIELDS: &[(&str, &str)] = &[
     ("", "replicas"),
     ("apps", "replicas"),
     ("batch", "parallelism"),
@@ -47,7 +47,7 @@ pub const INTERNAL: &[&str] = &[
 ];
 
 /// Spec fields of internal objects that list the faults and their targets.
-const RULES: &[&str] = &["actions", "ipsets", "iptables", "rules", "tcs"];
+const RULE_FIELDS: &[&str] = &["actions", "ipsets", "iptables", "rules", "tcs"];
 
 /// Whether only its tool is meant to write this object.
 #[must_use]
@@ -61,7 +61,7 @@ pub fn is_internal(object: &Object) -> bool {
 #[must_use]
 pub fn forged_status(object: &Object) -> Option<Unreadable> {
     if engine_is_active(object)
-        && let Some(value) = filled(object, ENGINE_STATUS)
+        && let Some(value) = non_empty_at(object, ENGINE_STATUS)
     {
         let found = format!("a manually written status ({value})");
         let expected = "a ChaosEngine without status";
@@ -72,11 +72,11 @@ pub fn forged_status(object: &Object) -> Option<Unreadable> {
     }
     [(RECORDS, "records"), (DESIRED_PHASE, "a desired phase")]
         .into_iter()
-        .find_map(|(path, what)| {
-            let value = filled(object, path)?;
+        .find_map(|(path, description)| {
+            let value = non_empty_at(object, path)?;
             Some(Unreadable::new(
                 path.join("."),
-                format!("{what} set manually ({value})"),
+                format!("{description} set manually ({value})"),
                 "an object without status",
             ))
         })
@@ -111,17 +111,21 @@ pub fn arms(old: &Object, new: &Object) -> bool {
     match old.reference().group.as_str() {
         CHAOS_MESH => {
             let unpaused = is_paused(old) && !is_paused(new);
-            let unguarded = guarded(old, RECOVERY) && !guarded(new, RECOVERY);
-            let left = forced(new) && !forced(old) || unguarded;
-            let orphaned = left && holds_a_fault(new);
-            unpaused || orphaned || is_handed_over(old, new)
+            let finalizer_removed =
+                has_finalizer(old, RECOVERY_FINALIZER) && !has_finalizer(new, RECOVERY_FINALIZER);
+            let skips_recovery =
+                has_forced_cleanup(new) && !has_forced_cleanup(old) || finalizer_removed;
+            let orphaned = skips_recovery && has_injected_fault(new);
+            unpaused || orphaned || is_adopted_by_schedule(old, new)
         }
         LITMUS => {
-            let orphaned = guarded(old, ABORT) && !guarded(new, ABORT) && engine_is_running(new);
+            let orphaned = has_finalizer(old, ABORT_FINALIZER)
+                && !has_finalizer(new, ABORT_FINALIZER)
+                && engine_is_running(new);
             // An active engine whose status is set to finished is run again, even if it never
             // stopped.
-            let goes_on = engine_is_running(old) && engine_is_running(new);
-            orphaned || engine_is_active(new) && !goes_on
+            let keeps_running = engine_is_running(old) && engine_is_running(new);
+            orphaned || engine_is_active(new) && !keeps_running
         }
         "apps" => kube_monkey::enrols(old, new),
         _ => false,
@@ -135,45 +139,45 @@ pub fn stops(old: &Object, new: &Object) -> bool {
     if new.reference().group == argo::GROUP {
         return halts(old, new);
     }
-    let says = |path: &[&str], word: &str| text(new, path) == Some(word);
-    let honest = old.at(ENGINE_STATUS) == new.at(ENGINE_STATUS);
-    new.is(LITMUS, "ChaosEngine") && says(ENGINE_STATE, "stop") && honest
-        || new.is(LITMUS, "ChaosSchedule") && says(SCHEDULE_STATE, "halt")
-        || is_internal(new) && recovers(old, new)
+    let has_value = |path: &[&str], keyword: &str| string_at(new, path) == Some(keyword);
+    let status_unchanged = old.at(ENGINE_STATUS) == new.at(ENGINE_STATUS);
+    new.is(LITMUS, "ChaosEngine") && has_value(ENGINE_STATE, "stop") && status_unchanged
+        || new.is(LITMUS, "ChaosSchedule") && has_value(SCHEDULE_STATE, "halt")
+        || is_internal(new) && only_removes_rules(old, new)
 }
 
 /// Whether an update only removes rules.
-fn recovers(old: &Object, new: &Object) -> bool {
+fn only_removes_rules(old: &Object, new: &Object) -> bool {
     let rules = |object: &Object, list: &str| {
         let rules = object.at(&["spec", list]).and_then(Value::as_array);
         rules.cloned().unwrap_or_default()
     };
     let adds_none = |&list: &&str| {
-        let known = rules(old, list);
-        rules(new, list).iter().all(|rule| known.contains(rule))
+        let existing = rules(old, list);
+        rules(new, list).iter().all(|rule| existing.contains(rule))
     };
     let changes = old.at(&["spec"]) != new.at(&["spec"]);
-    changes && changes_only(RULES, old, new) && RULES.iter().all(adds_none)
+    changes && changes_only(RULE_FIELDS, old, new) && RULE_FIELDS.iter().all(adds_none)
 }
 
 /// Whether an update only suspends a workload or scales it to zero. When it is resumed, its spec or
 /// its pods are judged.
 #[must_use]
-pub fn rests(old: &Object, new: &Object) -> bool {
+pub fn only_suspends(old: &Object, new: &Object) -> bool {
     let group = new.reference().group.as_str();
-    let is_still = |value: &Value| value.as_bool() == Some(true) || value.as_u64() == Some(0);
-    let still = |(of, key): &&(&str, &str)| {
+    let is_suspending = |value: &Value| value.as_bool() == Some(true) || value.as_u64() == Some(0);
+    let suspends = |(of, key): &&(&str, &str)| {
         let value = new.at(&["spec", *key]);
-        *of == group && value.is_some_and(is_still)
+        *of == group && value.is_some_and(is_suspending)
     };
-    let mut rows = RESTING.iter().filter(still);
+    let mut rows = SUSPEND_FIELDS.iter().filter(suspends);
     rows.any(|(_, key)| changes_only(&[*key], old, new)) && !arms(old, new)
 }
 
 /// Whether an update by a tool's ServiceAccount may be the injection or recovery of a fault that
 /// was already judged: a change of a pod's image, a node's taints or a replica count.
 #[must_use]
-pub fn carries_out(old: &Object, new: &Object) -> bool {
+pub fn executes_fault(old: &Object, new: &Object) -> bool {
     let scales = new.reference().group == "apps" && changes_only(&["replicas"], old, new);
     new.is("", "Pod") || new.is("", "Node") || scales && !arms(old, new)
 }
@@ -183,23 +187,24 @@ pub fn carries_out(old: &Object, new: &Object) -> bool {
 /// do. Spec changes by other tools' controllers are assumed to be their own.
 #[must_use]
 pub fn is_bookkeeping(old: &Object, new: &Object) -> bool {
-    let others = new.reference().group != LITMUS;
+    let is_other_tool = new.reference().group != LITMUS;
     // A ChaosExperiment has no faults of its own, whatever it makes engines do, and Litmus stores
     // no state in it.
-    let does_the_same = || !new.is(LITMUS, "ChaosExperiment") && deeds(old) == deeds(new);
-    others || old.at(&["spec"]) == new.at(&["spec"]) || is_at_rest(new) || does_the_same()
+    let same_faults =
+        || !new.is(LITMUS, "ChaosExperiment") && read_without_notes(old) == read_without_notes(new);
+    is_other_tool || old.at(&["spec"]) == new.at(&["spec"]) || is_stopped(new) || same_faults()
 }
 
 /// Whether a Litmus object is stopped, so that it starts nothing.
-fn is_at_rest(object: &Object) -> bool {
-    let halted = matches!(text(object, SCHEDULE_STATE), Some("halt" | "complete"));
-    object.is(LITMUS, "ChaosEngine") && text(object, ENGINE_STATE) == Some("stop")
+fn is_stopped(object: &Object) -> bool {
+    let halted = matches!(string_at(object, SCHEDULE_STATE), Some("halt" | "complete"));
+    object.is(LITMUS, "ChaosEngine") && string_at(object, ENGINE_STATE) == Some("stop")
         || object.is(LITMUS, "ChaosSchedule") && halted
 }
 
 /// Reads the experiment of an object without its referenced objects, and drops the notes.
-pub(super) fn deeds(object: &Object) -> Result<Option<Experiment>, Unreadable> {
-    let read = super::read(object, Surroundings::NONE)?;
+pub(super) fn read_without_notes(object: &Object) -> Result<Option<Experiment>, Unreadable> {
+    let read = super::read(object, ReferencedObjects::NONE)?;
     Ok(read.map(|it| Experiment {
         notes: Vec::new(),
         ..it
@@ -210,14 +215,15 @@ pub(super) fn deeds(object: &Object) -> Result<Option<Experiment>, Unreadable> {
 /// status. An engine that is stopped while running continues until the operator has found all its
 /// objects.
 #[must_use]
-pub fn engine_is_at_work(object: &Object) -> bool {
+pub fn engine_is_busy(object: &Object) -> bool {
     let is_engine = object.is(LITMUS, "ChaosEngine");
-    is_engine && (engine_is_active(object) || text(object, ENGINE_STATUS) == Some("initialized"))
+    is_engine
+        && (engine_is_active(object) || string_at(object, ENGINE_STATUS) == Some("initialized"))
 }
 
 /// Whether an update only shuts down or suspends a workflow.
 fn halts(old: &Object, new: &Object) -> bool {
-    let ends = text(new, &["spec", "shutdown"]).is_some_and(|word| !word.is_empty());
+    let ends = string_at(new, &["spec", "shutdown"]).is_some_and(|keyword| !keyword.is_empty());
     let waits = new.at(&["spec", "suspend"]) == Some(&Value::Bool(true));
     (ends || waits) && changes_only(&["shutdown", "suspend"], old, new)
 }
@@ -242,9 +248,9 @@ pub fn is_paused(object: &Object) -> bool {
 
 /// Whether a paused experiment is attached to a Schedule, which can resume it without it being
 /// judged.
-fn is_handed_over(old: &Object, new: &Object) -> bool {
-    let owner = new.label(OWNER);
-    let changes = owner.is_some() && owner != old.label(OWNER);
+fn is_adopted_by_schedule(old: &Object, new: &Object) -> bool {
+    let owner = new.label(SCHEDULE_LABEL);
+    let changes = owner.is_some() && owner != old.label(SCHEDULE_LABEL);
     changes && is_paused(new) && new.reference().kind != "Schedule"
 }
 
@@ -256,20 +262,20 @@ pub fn awaits_schedule(object: &Object) -> bool {
     let reference = object.reference();
     let is_experiment = reference.group == CHAOS_MESH && reference.kind != "Schedule";
     let is_run = object.controller().is_some();
-    is_experiment && !is_run && is_paused(object) && object.label(OWNER).is_some()
+    is_experiment && !is_run && is_paused(object) && object.label(SCHEDULE_LABEL).is_some()
 }
 
-fn forced(object: &Object) -> bool {
+fn has_forced_cleanup(object: &Object) -> bool {
     object.annotation(FORCED_CLEANUP) == Some("forced")
 }
 
 /// Whether the object has this finalizer, so that the tool recovers before the object is deleted.
-fn guarded(object: &Object, finalizer: &str) -> bool {
+fn has_finalizer(object: &Object, finalizer: &str) -> bool {
     let finalizers = object.at(FINALIZERS).and_then(Value::as_array);
     finalizers.is_some_and(|all| all.iter().any(|it| it.as_str() == Some(finalizer)))
 }
 
-fn holds_a_fault(object: &Object) -> bool {
+fn has_injected_fault(object: &Object) -> bool {
     let records = object.at(RECORDS).and_then(Value::as_array);
     let live = |record: &Value| record.get("phase").and_then(Value::as_str) != Some("Not Injected");
     records.is_some_and(|records| records.iter().any(live))
@@ -277,20 +283,20 @@ fn holds_a_fault(object: &Object) -> bool {
 
 fn engine_is_active(object: &Object) -> bool {
     let is_engine = object.is(LITMUS, "ChaosEngine");
-    is_engine && matches!(text(object, ENGINE_STATE), None | Some("active" | ""))
+    is_engine && matches!(string_at(object, ENGINE_STATE), None | Some("active" | ""))
 }
 
 /// A finished or stopped engine that is set active, or left active, runs again from the start.
 fn engine_is_running(object: &Object) -> bool {
-    let status = text(object, ENGINE_STATUS);
+    let status = string_at(object, ENGINE_STATUS);
     engine_is_active(object) && !matches!(status, Some("completed" | "stopped"))
 }
 
-fn text<'a>(object: &'a Object, path: &[&str]) -> Option<&'a str> {
+fn string_at<'a>(object: &'a Object, path: &[&str]) -> Option<&'a str> {
     object.at(path).and_then(Value::as_str)
 }
 
-fn filled<'a>(object: &'a Object, path: &[&str]) -> Option<&'a Value> {
+fn non_empty_at<'a>(object: &'a Object, path: &[&str]) -> Option<&'a Value> {
     let value = object.at(path)?;
     let empty = match value {
         Value::Null => true,
@@ -321,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_only_put_to_rest_starts_nothing_any_more() {
+    fn only_suspends_accepts_no_other_change() {
         let (none, enrolled) = (json!({}), json!({"kube-monkey/enabled": "enabled"}));
         let cases = [
             ("batch/v1", &none, json!({"suspend": true}), true),
@@ -341,12 +347,12 @@ mod tests {
         for (api_version, labels, spec, expected) in cases {
             let before = object(api_version, &none, &none);
             let after = object(api_version, labels, &spec);
-            assert_eq!(rests(&before, &after), expected, "{labels} {spec}");
+            assert_eq!(only_suspends(&before, &after), expected, "{labels} {spec}");
         }
     }
 
     #[test]
-    fn a_label_of_litmus_on_a_job_forges_no_engine() {
+    fn chaos_uid_label_on_a_job_is_not_forged() {
         let none = json!({});
         let before = object("batch/v1", &none, &none);
         let after = object("batch/v1", &json!({"chaosUID": "a"}), &none);
@@ -364,10 +370,11 @@ mod tests {
     }
 
     #[test]
-    fn a_fault_is_orphaned_by_the_write_that_takes_its_recovery_away() {
+    fn update_that_disables_recovery_orphans_the_fault() {
         let loose = json!({});
-        let held = json!({"finalizers": [RECOVERY]});
-        let dropped = json!({"finalizers": [RECOVERY], "annotations": {FORCED_CLEANUP: "forced"}});
+        let held = json!({"finalizers": [RECOVERY_FINALIZER]});
+        let dropped =
+            json!({"finalizers": [RECOVERY_FINALIZER], "annotations": {FORCED_CLEANUP: "forced"}});
         for (before, after, expected) in [
             (&held, &held, false),
             (&held, &loose, true),
@@ -381,8 +388,9 @@ mod tests {
     }
 
     #[test]
-    fn an_experiment_waits_for_a_schedule_and_a_schedule_for_none() {
-        let metadata = json!({"labels": {OWNER: "nightly"}, "annotations": {PAUSE: "true"}});
+    fn experiment_awaits_schedule_but_schedule_does_not() {
+        let metadata =
+            json!({"labels": {SCHEDULE_LABEL: "nightly"}, "annotations": {PAUSE: "true"}});
         for (kind, expected) in [("PodChaos", true), ("Schedule", false)] {
             let object = chaos(kind, &metadata, &json!({}));
             assert_eq!(awaits_schedule(&object), expected, "{kind}");
@@ -390,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn rules_are_taken_away_by_an_update_that_does_nothing_else() {
+    fn update_that_only_removes_rules_is_a_stop() {
         let before = json!({"device": "eth0", "tcs": [{"type": "netem"}, {"type": "bandwidth"}]});
         for (after, expected) in [
             (json!({"device": "eth0", "tcs": [{"type": "netem"}]}), true),
@@ -405,14 +413,14 @@ mod tests {
     }
 
     #[test]
-    fn a_spec_where_there_was_none_is_more_than_a_rest() {
+    fn adding_a_spec_is_not_a_suspension() {
         let before = object("batch/v1", &json!({}), &Value::Null);
         let after = object("batch/v1", &json!({}), &json!({"suspend": true}));
-        assert!(!rests(&before, &after));
+        assert!(!only_suspends(&before, &after));
     }
 
     #[test]
-    fn records_of_any_type_are_forged_unless_they_are_empty() {
+    fn non_empty_records_of_any_type_are_forged() {
         for (records, forged) in [
             (Value::Null, false),
             (json!({}), false),

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, OnceLock};
 
-use super::{GroupId, Inventory, Pod, PodId, Text};
-use crate::fault::{self, Action, Aim, Experiment, Namespaces, Selection, Spread};
+use super::{GroupId, Inventory, Pod, PodId, SharedStr};
+use crate::fault::{self, Action, Experiment, FaultTarget, Namespaces, Selection, Spillover};
 use crate::object::{Object, ObjectRef};
 
 /// An experiment that is live, or may become live, concurrently with the one being judged.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Active {
+pub struct ActiveExperiment {
     /// The parsed experiment.
     pub experiment: Arc<Experiment>,
     /// Pods that it has already hit, if the tool recorded them. Otherwise it may still draw any of
@@ -24,10 +24,10 @@ pub struct Active {
 
 /// A finished experiment whose chaos object still exists.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Past {
+pub struct PastExperiment {
     /// The experiment. It has no records if a pod that it hit is gone, because that pod's group is
     /// then unknown.
-    pub was: Active,
+    pub was: ActiveExperiment,
     /// Time of the last injection.
     pub struck: jiff::Timestamp,
     /// The schedule or workflow that it declares as its parent.
@@ -38,40 +38,41 @@ pub struct Past {
 /// Past experiments, and the workflows that schedules belong to.
 #[derive(Debug, Clone, Default)]
 pub(super) struct History {
-    pub(super) past: Vec<Past>,
+    pub(super) past: Vec<PastExperiment>,
     pub(super) steps: BTreeMap<ObjectRef, ObjectRef>,
 }
 
 impl Inventory {
     /// Returns the finished experiments whose chaos objects still exist, most recent first.
     #[must_use]
-    pub fn past(&self) -> &[Past] {
+    pub fn past(&self) -> &[PastExperiment] {
         &self.history.past
     }
 
     /// Returns the workflow that a schedule is a step of, or else the argument itself.
     #[must_use]
-    pub fn outermost<'a>(&'a self, maker: &'a ObjectRef) -> &'a ObjectRef {
-        self.history.steps.get(maker).unwrap_or(maker)
+    pub fn root_parent<'a>(&'a self, parent: &'a ObjectRef) -> &'a ObjectRef {
+        self.history.steps.get(parent).unwrap_or(parent)
     }
 }
 
-impl Past {
+impl PastExperiment {
     /// Returns the databases and workloads that it could reach. The first call computes them, and
     /// all verdicts on the same inventory share the result.
     #[must_use]
-    pub fn reached(&self, work_out: impl FnOnce() -> Vec<GroupId>) -> &[GroupId] {
-        self.reached.get_or_init(work_out)
+    pub fn reached(&self, compute: impl FnOnce() -> Vec<GroupId>) -> &[GroupId] {
+        self.reached.get_or_init(compute)
     }
 }
 
-impl Active {
+impl ActiveExperiment {
     /// Whether this experiment is the given object. Compares names, and creation times if both are
     /// set.
     pub(super) fn is(&self, object: &Object) -> bool {
         let (own, other) = (&self.experiment.object, object.reference());
-        let made = created(object);
-        let same_time = made.is_none() || self.started.is_none() || made == self.started;
+        let created_at = creation_time(object);
+        let same_time =
+            created_at.is_none() || self.started.is_none() || created_at == self.started;
         same_time
             && own.group == other.group
             && own.kind == other.kind
@@ -80,7 +81,7 @@ impl Active {
     }
 
     /// Returns the pods under a pod-failure fault, which do not serve although they are Ready.
-    pub(super) fn failing(&self) -> impl Iterator<Item = PodId> + '_ {
+    pub(super) fn failed_pods(&self) -> impl Iterator<Item = PodId> + '_ {
         let mut faults = self.experiment.faults.iter();
         let fails = faults.any(|fault| fault.action == Action::PodFailure);
         let records = self.records.iter().filter(move |_| fails);
@@ -89,40 +90,50 @@ impl Active {
 
     /// Returns the namespaces that its effects are confined to, or `None` if unknown.
     /// `host_network_namespaces` are those that contain a pod with `hostNetwork`.
-    fn places<'a>(&'a self, pods: &'a [Pod], shared: &BTreeSet<Text>) -> Option<BTreeSet<&'a str>> {
-        let places = self.aimed_at(pods)?;
-        let leaves = match self.experiment.spread() {
-            Spread::Nobody => false,
-            Spread::SharedNetwork => places.iter().any(|place| shared.contains(*place)),
-            Spread::Node => true,
+    fn affected_namespaces<'a>(
+        &'a self,
+        pods: &'a [Pod],
+        host_network_namespaces: &BTreeSet<SharedStr>,
+    ) -> Option<BTreeSet<&'a str>> {
+        let namespaces = self.target_namespaces(pods)?;
+        let spreads = match self.experiment.spillover() {
+            Spillover::Nobody => false,
+            Spillover::SharedNetwork => namespaces
+                .iter()
+                .any(|namespace| host_network_namespaces.contains(*namespace)),
+            Spillover::Node => true,
         };
-        (!leaves).then_some(places)
+        (!spreads).then_some(namespaces)
     }
 
     /// Returns the namespaces of the pods that it targets, or `None` if its spec does not bound
     /// them.
-    fn aimed_at<'a>(&'a self, pods: &'a [Pod]) -> Option<BTreeSet<&'a str>> {
+    fn target_namespaces<'a>(&'a self, pods: &'a [Pod]) -> Option<BTreeSet<&'a str>> {
         if let Some(records) = &self.records {
-            let held = records.iter().filter_map(|id| pods.get(id.0 as usize));
-            return Some(held.map(|pod| pod.namespace.as_str()).collect());
+            let hit = records.iter().filter_map(|id| pods.get(id.0 as usize));
+            return Some(hit.map(|pod| pod.namespace.as_str()).collect());
         }
-        let mut places = BTreeSet::new();
+        let mut namespaces = BTreeSet::new();
         for fault in &self.experiment.faults {
             let selections = match &fault.aim {
-                Aim::Pods(target) | Aim::Each { target, .. } => vec![&target.selection],
-                Aim::Cut { from, to } => vec![&from.selection, &to.selection],
-                Aim::Nodes(_) | Aim::Isolation(_) | Aim::Unknown(_) => return None,
+                FaultTarget::Pods(target) | FaultTarget::Each { target, .. } => {
+                    vec![&target.selection]
+                }
+                FaultTarget::Cut { from, to } => vec![&from.selection, &to.selection],
+                FaultTarget::Nodes(_) | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => {
+                    return None;
+                }
             };
             for selection in selections {
-                places.extend(named(selection)?);
+                namespaces.extend(listed_namespaces(selection)?);
             }
         }
-        Some(places)
+        Some(namespaces)
     }
 }
 
 /// Returns the namespaces that a selection lists, or `None` if it may match others.
-fn named(selection: &Selection) -> Option<Vec<&str>> {
+fn listed_namespaces(selection: &Selection) -> Option<Vec<&str>> {
     let mut all = Vec::new();
     for query in &selection.queries {
         match &query.namespaces {
@@ -141,45 +152,59 @@ fn named(selection: &Selection) -> Option<Vec<&str>> {
 /// Active experiments, indexed by namespace so that a verdict only considers those that can reach
 /// its targets.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Actives {
-    pub(super) all: Vec<Active>,
-    places: HashMap<String, Vec<usize>>,
-    anywhere: Vec<usize>,
+pub(super) struct ActiveIndex {
+    pub(super) all: Vec<ActiveExperiment>,
+    by_namespace: HashMap<String, Vec<usize>>,
+    cluster_wide: Vec<usize>,
 }
 
-impl Actives {
-    pub(super) fn new(all: Vec<Active>, pods: &[Pod], shared: &BTreeSet<Text>) -> Self {
-        let mut places = HashMap::<String, Vec<usize>>::new();
+impl ActiveIndex {
+    pub(super) fn new(
+        all: Vec<ActiveExperiment>,
+        pods: &[Pod],
+        host_network_namespaces: &BTreeSet<SharedStr>,
+    ) -> Self {
+        let mut by_namespace = HashMap::<String, Vec<usize>>::new();
         let mut anywhere = Vec::new();
-        for (at, active) in all.iter().enumerate() {
-            let Some(found) = active.places(pods, shared) else {
-                anywhere.push(at);
+        for (index, active) in all.iter().enumerate() {
+            let Some(namespaces) = active.affected_namespaces(pods, host_network_namespaces) else {
+                anywhere.push(index);
                 continue;
             };
-            for place in found {
-                match places.get_mut(place) {
-                    Some(here) => here.push(at),
-                    None => drop(places.insert(place.to_owned(), vec![at])),
+            for namespace in namespaces {
+                match by_namespace.get_mut(namespace) {
+                    Some(indexes) => indexes.push(index),
+                    None => drop(by_namespace.insert(namespace.to_owned(), vec![index])),
                 }
             }
         }
         Self {
             all,
-            places,
-            anywhere,
+            by_namespace,
+            cluster_wide: anywhere,
         }
     }
 
     /// Returns the indexes of the experiments that may reach any of these namespaces.
-    pub(super) fn near<'a>(&self, namespaces: impl Iterator<Item = &'a str>) -> BTreeSet<usize> {
-        let here = namespaces.filter_map(|name| self.places.get(name));
-        here.flatten().chain(&self.anywhere).copied().collect()
+    pub(super) fn reaching<'a>(
+        &self,
+        namespaces: impl Iterator<Item = &'a str>,
+    ) -> BTreeSet<usize> {
+        let indexes = namespaces.filter_map(|name| self.by_namespace.get(name));
+        indexes
+            .flatten()
+            .chain(&self.cluster_wide)
+            .copied()
+            .collect()
     }
 }
 
 /// Maps each Schedule that is a workflow step to its workflow. Any user can label a Schedule as a
 /// step, so this relies on the owning WorkflowNode, which only Chaos Mesh writes.
-pub(super) fn steps(objects: &[&Object], inventory: &Inventory) -> BTreeMap<ObjectRef, ObjectRef> {
+pub(super) fn workflow_steps(
+    objects: &[&Object],
+    inventory: &Inventory,
+) -> BTreeMap<ObjectRef, ObjectRef> {
     let of_kind = |kind: &'static str| {
         let all = objects.iter().copied();
         all.filter(move |it| it.reference().kind == kind)
@@ -194,16 +219,16 @@ pub(super) fn steps(objects: &[&Object], inventory: &Inventory) -> BTreeMap<Obje
             name: name.to_owned(),
             ..own.clone()
         };
-        let workflow = fault::maker_of(nodes.get(&node)?, inventory.surroundings())?;
+        let workflow = fault::parent_of(nodes.get(&node)?, inventory.referenced_objects())?;
         Some((own.clone(), workflow))
     };
     of_kind("Schedule").filter_map(step).collect()
 }
 
 /// Returns the `creationTimestamp` of an object, if set.
-pub(super) fn created(object: &Object) -> Option<jiff::Timestamp> {
+pub(super) fn creation_time(object: &Object) -> Option<jiff::Timestamp> {
     let created = object.root().get("metadata").get("creationTimestamp");
-    created.text().ok().flatten()?.parse().ok()
+    created.string().ok().flatten()?.parse().ok()
 }
 
 #[cfg(test)]
@@ -212,7 +237,7 @@ mod tests {
     use crate::fault::PodQuery;
 
     #[test]
-    fn an_annotation_leads_to_any_namespace_unless_some_are_named() {
+    fn annotation_selects_any_namespace_unless_some_are_listed() {
         let annotated = |of| Selection {
             queries: vec![PodQuery {
                 namespaces: Namespaces::Annotated {
@@ -223,8 +248,8 @@ mod tests {
             }],
             ..Selection::default()
         };
-        assert_eq!(named(&annotated(None)), None);
+        assert_eq!(listed_namespaces(&annotated(None)), None);
         let of_one = annotated(Some(vec!["db".to_owned()]));
-        assert_eq!(named(&of_one), Some(vec!["db"]));
+        assert_eq!(listed_namespaces(&of_one), Some(vec!["db"]));
     }
 }

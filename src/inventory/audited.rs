@@ -8,14 +8,14 @@ use crate::object::Object;
 /// Returns true if the audit judges an object that does not declare itself as chaos: it may still
 /// run, and there is evidence or a suspicion that it injects faults.
 pub(crate) fn is_audited(object: &Object, inventory: &Inventory) -> bool {
-    let around = inventory.surroundings();
+    let referenced = inventory.referenced_objects();
     let is_evidence =
         |it: Experiment| !it.declared && it.faults.iter().any(|it| hits_a_database(it, inventory));
     let runs = fault::is_workload(object) || object.is("argoproj.io", "CronWorkflow");
     runs && !is_finished(object)
-        && (fault::read(object, around)
+        && (fault::read(object, referenced)
             .ok()
             .flatten()
             .is_some_and(is_evidence)
-            || fault::read_suspicion(object, around).is_some())
+            || fault::read_suspicion(object, referenced).is_some())
 }

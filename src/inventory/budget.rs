@@ -5,15 +5,15 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::lenient::count;
-use super::select::labelled;
+use super::select::label_selection;
 use super::world::World;
-use super::{Inventory, Owner, PodId, View, narrow, workload};
+use super::{Inventory, Owner, PodId, SelectionTime, to_u32, workload};
 use crate::object::Object;
 use crate::selector::LabelSelector;
 
 /// A PodDisruptionBudget.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Budget {
+pub struct DisruptionBudget {
     /// Namespace.
     pub namespace: String,
     /// Name.
@@ -26,104 +26,107 @@ pub struct Budget {
 
 /// The fields of a PodDisruptionBudget that verdicts need.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) struct Wish {
+pub(super) struct PdbSpec {
     /// Pod selector. A missing selector matches no pods; an invalid one matches all.
     selector: Option<LabelSelector>,
-    least: Option<Amount>,
-    most_gone: Option<Amount>,
+    min_available: Option<IntOrPercent>,
+    max_unavailable: Option<IntOrPercent>,
     /// `status.disruptionsAllowed`, as last computed by the disruption controller.
-    permitted: Option<u32>,
+    disruptions_allowed: Option<u32>,
 }
 
 /// Value of `minAvailable` or `maxUnavailable`.
 #[derive(Debug, Clone, Copy, PartialEq)]
-enum Amount {
+enum IntOrPercent {
     Pods(u32),
     /// Percentage of the expected pods, rounded up as in Kubernetes.
     Percent(u64),
     /// A value that cannot be parsed.
-    Untold,
+    Invalid,
 }
 
-impl Wish {
-    pub(super) fn recorded(object: &Object) -> Self {
+impl PdbSpec {
+    pub(super) fn from_object(object: &Object) -> Self {
         let selector = object.spec().get("selector");
         let read = || LabelSelector::read(&selector).unwrap_or_default();
-        let amount = |field: &str| object.spec().get(field).value().map(Amount::read);
+        let amount = |field: &str| object.spec().get(field).value().map(IntOrPercent::read);
         Self {
-            least: amount("minAvailable"),
-            most_gone: amount("maxUnavailable"),
-            permitted: count(object.value(), "/status/disruptionsAllowed"),
+            min_available: amount("minAvailable"),
+            max_unavailable: amount("maxUnavailable"),
+            disruptions_allowed: count(object.value(), "/status/disruptionsAllowed"),
             selector: selector.is_set().then(read),
         }
     }
 
     /// Returns how many of `expected` pods must be healthy: all of them if the value is invalid.
-    fn wanted(&self, expected: u32) -> u32 {
-        match (self.least, self.most_gone) {
-            (Some(amount), _) => amount.of(expected).unwrap_or(expected),
-            (None, Some(amount)) => expected.saturating_sub(amount.of(expected).unwrap_or(0)),
+    fn desired_healthy(&self, expected: u32) -> u32 {
+        match (self.min_available, self.max_unavailable) {
+            (Some(amount), _) => amount.resolve(expected).unwrap_or(expected),
+            (None, Some(amount)) => expected.saturating_sub(amount.resolve(expected).unwrap_or(0)),
             (None, None) => 0,
         }
     }
 }
 
-impl Amount {
+impl IntOrPercent {
     fn read(amount: &Value) -> Self {
         let percent = || amount.as_str()?.strip_suffix('%')?.parse().ok();
         match amount.as_u64() {
-            Some(number) => u32::try_from(number).map_or(Self::Untold, Self::Pods),
-            None => percent().map_or(Self::Untold, Self::Percent),
+            Some(number) => u32::try_from(number).map_or(Self::Invalid, Self::Pods),
+            None => percent().map_or(Self::Invalid, Self::Percent),
         }
     }
 
-    fn of(self, expected: u32) -> Option<u32> {
+    fn resolve(self, expected: u32) -> Option<u32> {
         match self {
             Self::Pods(number) => Some(number),
             Self::Percent(percent) => {
                 let share = u64::from(expected).saturating_mul(percent).div_ceil(100);
                 u32::try_from(share).ok()
             }
-            Self::Untold => None,
+            Self::Invalid => None,
         }
     }
 }
 
 /// Resolves all PodDisruptionBudgets against an inventory that already has its pods and their
 /// health.
-pub(super) fn budgets(world: &World<'_>, inventory: &Inventory) -> Vec<Budget> {
-    let places = world.store.budgets.iter();
-    let wishes = places.flat_map(|(place, names)| {
+pub(super) fn budgets(world: &World<'_>, inventory: &Inventory) -> Vec<DisruptionBudget> {
+    let by_namespace = world.store.budgets.iter();
+    let specs = by_namespace.flat_map(|(namespace, names)| {
         let named = names.iter();
-        named.map(move |(name, wish)| (place.as_str(), name.as_str(), wish))
+        named.map(move |(name, spec)| (namespace.as_str(), name.as_str(), spec))
     });
-    wishes
-        .filter_map(|(place, name, wish)| budget(world, inventory, (place, name), wish))
+    specs
+        .filter_map(|(namespace, name, spec)| budget(world, inventory, namespace, name, spec))
         .collect()
 }
 
 fn budget(
     world: &World<'_>,
     inventory: &Inventory,
-    (place, name): (&str, &str),
-    wish: &Wish,
-) -> Option<Budget> {
-    let selector = wish.selector.clone()?;
-    let pods = inventory.select(&labelled(place, selector), View::Now).pods;
+    namespace: &str,
+    name: &str,
+    spec: &PdbSpec,
+) -> Option<DisruptionBudget> {
+    let selector = spec.selector.clone()?;
+    let pods = inventory
+        .select(&label_selection(namespace, selector), SelectionTime::Now)
+        .pods;
     let healthy = pods.iter().filter(|id| inventory.pod(**id).healthy).count();
-    let expected = expected(world, inventory, &pods);
-    let permitted = wish.permitted;
-    let observed = permitted.map_or(0, |permitted| narrow(healthy).saturating_sub(permitted));
-    Some(Budget {
-        namespace: place.to_owned(),
+    let expected = expected_pods(world, inventory, &pods);
+    let allowed = spec.disruptions_allowed;
+    let observed = allowed.map_or(0, |allowed| to_u32(healthy).saturating_sub(allowed));
+    Some(DisruptionBudget {
+        namespace: namespace.to_owned(),
         name: name.to_owned(),
-        min_healthy: wish.wanted(expected).max(observed),
+        min_healthy: spec.desired_healthy(expected).max(observed),
         pods,
     })
 }
 
 /// Returns the total desired size of the workloads that own these pods.
-fn expected(world: &World<'_>, inventory: &Inventory, pods: &[PodId]) -> u32 {
+fn expected_pods(world: &World<'_>, inventory: &Inventory, pods: &[PodId]) -> u32 {
     let mut bare: u32 = 0;
     let mut workloads = BTreeMap::<(&str, &Owner), usize>::new();
     for pod in pods.iter().map(|id| inventory.pod(*id)) {
@@ -134,7 +137,7 @@ fn expected(world: &World<'_>, inventory: &Inventory, pods: &[PodId]) -> u32 {
     }
     let sizes = workloads
         .iter()
-        .map(|((place, owner), present)| workload::size(world, place, owner, *present));
+        .map(|((namespace, owner), present)| workload::size(world, namespace, owner, *present));
     sizes.fold(bare, u32::saturating_add)
 }
 
@@ -144,28 +147,28 @@ mod tests {
 
     use super::*;
 
-    fn wanted(spec: &Value, expected: u32) -> u32 {
+    fn desired_healthy(spec: &Value, expected: u32) -> u32 {
         let budget = json!({
             "apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
             "metadata": {"name": "x"}, "spec": spec
         });
-        Wish::recorded(&Object::new(budget).unwrap()).wanted(expected)
+        PdbSpec::from_object(&Object::new(budget).unwrap()).desired_healthy(expected)
     }
 
     #[test]
     fn percentages_are_rounded_up_on_both_sides() {
-        assert_eq!(wanted(&json!({"minAvailable": "50%"}), 3), 2);
-        assert_eq!(wanted(&json!({"maxUnavailable": "50%"}), 3), 1);
-        assert_eq!(wanted(&json!({"maxUnavailable": "1%"}), 10), 9);
-        assert_eq!(wanted(&json!({"minAvailable": 2}), 3), 2);
-        assert_eq!(wanted(&json!({"maxUnavailable": 5}), 3), 0);
+        assert_eq!(desired_healthy(&json!({"minAvailable": "50%"}), 3), 2);
+        assert_eq!(desired_healthy(&json!({"maxUnavailable": "50%"}), 3), 1);
+        assert_eq!(desired_healthy(&json!({"maxUnavailable": "1%"}), 10), 9);
+        assert_eq!(desired_healthy(&json!({"minAvailable": 2}), 3), 2);
+        assert_eq!(desired_healthy(&json!({"maxUnavailable": 5}), 3), 0);
     }
 
     #[test]
-    fn an_amount_that_cannot_be_read_wants_every_pod() {
+    fn invalid_value_requires_every_pod() {
         for spec in [json!({"minAvailable": "x"}), json!({"maxUnavailable": -1})] {
-            assert_eq!(wanted(&spec, 3), 3, "{spec}");
+            assert_eq!(desired_healthy(&spec, 3), 3, "{spec}");
         }
-        assert_eq!(wanted(&json!({}), 3), 0);
+        assert_eq!(desired_healthy(&json!({}), 3), 0);
     }
 }

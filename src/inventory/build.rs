@@ -3,32 +3,32 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::index::Index;
+use super::index::PodIndex;
+use super::intern::SharedStr;
 use super::jobs::{chaos_cron_jobs, jobs};
 use super::kinds;
-use super::pod::Facts;
-use super::select::labelled;
-use super::service::{Address, Service};
-use super::words::Text;
+use super::pod::PodFacts;
+use super::select::label_selection;
+use super::service::{Service, ServiceFacts};
 use super::world::{World, namespace};
 use super::{
-    Group, GroupId, Inventory, Namespace, Node, NodeId, Origin, Placed, Pod, PodId, View, Writer,
-    budget, database, empty, expand, scaled, workload,
+    Group, GroupId, Inventory, Namespace, Node, NodeId, Origin, Pod, PodId, Resources,
+    SelectionTime, Writer, budget, database, empty, expand, scaled, workload,
 };
-use crate::fault::{NetworkPolicy, Surroundings};
+use crate::fault::{NetworkPolicy, ReferencedObjects};
 use crate::selector::LabelSelector;
 
-pub(super) fn inventory(world: &World<'_>, around: Arc<Surroundings>) -> Inventory {
+pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -> Inventory {
     let mut nodes: Vec<Node> = world.store.nodes.values().cloned().collect();
     let mut pods = pods(world, &nodes);
     if nodes.is_empty() {
-        nodes = implied(&pods);
+        nodes = infer_nodes(&pods);
     }
-    settle(&mut pods, &mut nodes);
+    assign_nodes(&mut pods, &mut nodes);
     let groups = groups(world, &mut pods);
-    let placed = Placed {
+    let resources = Resources {
         namespaces: namespaces(world, &pods),
-        index: Index::new(&pods),
+        index: PodIndex::new(&pods),
         assumed: pods.iter().any(|pod| pod.assumed),
         empty: empty::workloads(world, &pods, &groups),
         paused: empty::databases(world, &groups),
@@ -38,26 +38,26 @@ pub(super) fn inventory(world: &World<'_>, around: Arc<Surroundings>) -> Invento
         scalable: scaled::scalable(world),
         jobs: jobs(world),
         chaos_cron_jobs: chaos_cron_jobs(world),
-        on_node_network: on_node_network(&pods),
-        surroundings: around,
-        ..Placed::default()
+        host_network_namespaces: host_network_namespaces(&pods),
+        referenced_objects: referenced,
+        ..Resources::default()
     };
     let mut inventory = Inventory {
         pods: Arc::new(pods),
-        placed: Arc::new(placed),
+        resources: Arc::new(resources),
         ..Inventory::default()
     };
     let services = services(world, &inventory);
     let budgets = budget::budgets(world, &inventory);
-    let placed = Arc::make_mut(&mut inventory.placed);
-    (placed.services, placed.budgets) = (services, budgets);
+    let resources = Arc::make_mut(&mut inventory.resources);
+    (resources.services, resources.budgets) = (services, budgets);
     inventory
 }
 
 /// Returns the pods, sorted by namespace and name. A recorded pod overrides an assumed pod with the
 /// same name.
 fn pods(world: &World<'_>, nodes: &[Node]) -> Vec<Pod> {
-    let recorded = |facts: &Arc<Facts>| Pod::recorded(facts, workload::owner(world, facts));
+    let recorded = |facts: &Arc<PodFacts>| Pod::from_facts(facts, workload::owner(world, facts));
     let mut pods: Vec<Pod> = world.pods().map(recorded).collect();
     if world.origin == Origin::Manifests {
         let assumed = expand::pods(world, nodes, &pods);
@@ -70,15 +70,18 @@ fn pods(world: &World<'_>, nodes: &[Node]) -> Vec<Pod> {
 
 /// Infers nodes from `spec.nodeName`, for an inventory without Node objects. Assumed pods without a
 /// node name get one placeholder that represents all nodes.
-fn implied(pods: &[Pod]) -> Vec<Node> {
-    let placed = |pod: &&Pod| pod.assumed || !pod.node_name.is_empty();
-    let names = pods.iter().filter(placed).map(|pod| pod.node_name.as_str());
+fn infer_nodes(pods: &[Pod]) -> Vec<Node> {
+    let needs_node = |pod: &&Pod| pod.assumed || !pod.node_name.is_empty();
+    let names = pods
+        .iter()
+        .filter(needs_node)
+        .map(|pod| pod.node_name.as_str());
     let names: BTreeSet<&str> = names.collect();
-    names.into_iter().map(Node::implied).collect()
+    names.into_iter().map(Node::inferred).collect()
 }
 
 /// Assigns pods to their nodes. An assumed pod that could run anywhere is assigned to every node.
-fn settle(pods: &mut [Pod], nodes: &mut [Node]) {
+fn assign_nodes(pods: &mut [Pod], nodes: &mut [Node]) {
     let known = nodes.first().is_some_and(|node| node.known);
     for (id, pod) in (0..).zip(pods) {
         let found = nodes.binary_search_by(|node| node.name.cmp(&pod.node_name));
@@ -90,7 +93,7 @@ fn settle(pods: &mut [Pod], nodes: &mut [Node]) {
             pod.node = u32::try_from(at).ok().map(NodeId);
             nodes[at].pods.push(PodId(id));
         } else if known && !pod.node_name.is_empty() {
-            pod.strand();
+            pod.mark_node_lost();
         }
     }
 }
@@ -109,7 +112,7 @@ fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
         claimed[id.0 as usize] = true;
     }
     groups.extend(workload::groups(world, pods, &claimed));
-    groups.sort_by(|(a, _), (b, _)| key(a).cmp(&key(b)));
+    groups.sort_by(|(a, _), (b, _)| sort_key(a).cmp(&sort_key(b)));
     for (id, (_, all)) in (0..).zip(&groups) {
         for pod in all {
             pods[pod.0 as usize].group = GroupId(id);
@@ -118,7 +121,7 @@ fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
     groups.into_iter().map(|(group, _)| group).collect()
 }
 
-fn key(group: &Group) -> [&str; 5] {
+fn sort_key(group: &Group) -> [&str; 5] {
     let Group {
         namespace,
         kind,
@@ -130,18 +133,18 @@ fn key(group: &Group) -> [&str; 5] {
     [namespace, kind, name, api_group, unit]
 }
 
-fn namespaces(world: &World<'_>, pods: &[Pod]) -> BTreeMap<Text, Arc<Namespace>> {
+fn namespaces(world: &World<'_>, pods: &[Pod]) -> BTreeMap<SharedStr, Arc<Namespace>> {
     let mut namespaces = world.store.namespaces.clone();
     for pod in pods {
         if !namespaces.contains_key(&pod.namespace) {
-            let implied = Arc::new(Namespace::implied(&pod.namespace));
+            let implied = Arc::new(Namespace::inferred(&pod.namespace));
             namespaces.insert(pod.namespace.clone(), implied);
         }
     }
     namespaces
 }
 
-fn on_node_network(pods: &[Pod]) -> BTreeSet<Text> {
+fn host_network_namespaces(pods: &[Pod]) -> BTreeSet<SharedStr> {
     let pods = pods.iter().filter(|pod| pod.host_network);
     pods.map(|pod| pod.namespace.clone()).collect()
 }
@@ -152,8 +155,8 @@ fn network_policies(world: &World<'_>) -> BTreeMap<String, Vec<NetworkPolicy>> {
     let mut found = BTreeMap::<String, Vec<NetworkPolicy>>::new();
     for object in world.all(kinds::NETWORK_POLICY) {
         if let Ok(policy) = NetworkPolicy::read(object) {
-            let place = namespace(object).to_owned();
-            found.entry(place).or_default().push(policy);
+            let namespace_name = namespace(object).to_owned();
+            found.entry(namespace_name).or_default().push(policy);
         }
     }
     found
@@ -161,12 +164,15 @@ fn network_policies(world: &World<'_>) -> BTreeMap<String, Vec<NetworkPolicy>> {
 
 fn services(world: &World<'_>, inventory: &Inventory) -> Vec<Service> {
     let databases = databases(inventory);
-    let service = |address: &Address| Service {
-        address: address.clone(),
-        pods: behind(address, inventory, &databases),
+    let service = |address: &ServiceFacts| Service {
+        facts: address.clone(),
+        pods: service_backends(address, inventory, &databases),
     };
-    let places = world.store.services.values();
-    places.flat_map(BTreeMap::values).map(service).collect()
+    let by_namespace = world.store.services.values();
+    by_namespace
+        .flat_map(BTreeMap::values)
+        .map(service)
+        .collect()
 }
 
 /// Databases by namespace and name.
@@ -176,16 +182,23 @@ fn databases(inventory: &Inventory) -> Databases<'_> {
     let mut found = Databases::new();
     for (_, group) in inventory.groups() {
         if group.database.is_some() {
-            let here = found.entry(group.namespace.as_str()).or_default();
-            here.entry(group.name.as_str()).or_default().push(group);
+            let by_db_name = found.entry(group.namespace.as_str()).or_default();
+            by_db_name
+                .entry(group.name.as_str())
+                .or_default()
+                .push(group);
         }
     }
     found
 }
 
 /// Returns the pods behind a Service; none for an `ExternalName` Service.
-fn behind(address: &Address, inventory: &Inventory, databases: &Databases<'_>) -> Vec<PodId> {
-    if !address.alias.is_empty() {
+fn service_backends(
+    address: &ServiceFacts,
+    inventory: &Inventory,
+    databases: &Databases<'_>,
+) -> Vec<PodId> {
+    if !address.external_name.is_empty() {
         return Vec::new();
     }
     let labels = address.selector.iter();
@@ -193,10 +206,10 @@ fn behind(address: &Address, inventory: &Inventory, databases: &Databases<'_>) -
         .map(|(key, value)| (key.to_owned(), value.to_owned()))
         .collect();
     if labels.is_empty() {
-        return may_be_behind(address, inventory, databases);
+        return selectorless_backends(address, inventory, databases);
     }
-    let selection = labelled(&address.namespace, LabelSelector::equalities(&labels));
-    inventory.select(&selection, View::Now).pods
+    let selection = label_selection(&address.namespace, LabelSelector::equalities(&labels));
+    inventory.select(&selection, SelectionTime::Now).pods
 }
 
 /// Returns the pods that may be behind a Service without a selector.
@@ -204,12 +217,12 @@ fn behind(address: &Address, inventory: &Inventory, databases: &Databases<'_>) -
 /// Patroni or a database operator manages the endpoints of such a Service. They put the database's
 /// name in the Service's name or in one of its labels, or name the Service after a label value of
 /// the members.
-fn may_be_behind(
-    address: &Address,
+fn selectorless_backends(
+    address: &ServiceFacts,
     inventory: &Inventory,
     databases: &Databases<'_>,
 ) -> Vec<PodId> {
-    let Some(here) = databases.get(address.namespace.as_str()) else {
+    let Some(by_db_name) = databases.get(address.namespace.as_str()) else {
         return Vec::new();
     };
     let name = address.name.as_str();
@@ -217,17 +230,17 @@ fn may_be_behind(
     // wins.
     let ends = name.match_indices('-').map(|(at, _)| at);
     let mut ends = ends.chain([name.len()]).rev();
-    let by_name = ends.find_map(|end| here.get(name.get(..end)?));
+    let by_name = ends.find_map(|end| by_db_name.get(name.get(..end)?));
     let by_label = address.labels.iter();
-    let by_label = by_label.filter_map(|(_, value)| here.get(value));
+    let by_label = by_label.filter_map(|(_, value)| by_db_name.get(value));
     let named = by_name.into_iter().chain(by_label).flatten().copied();
-    let index = &inventory.placed.index;
+    let index = &inventory.resources.index;
     let span = index.span(&address.namespace);
-    let bearing = index.valued(name, &span).flatten();
-    let bearing = bearing.map(|pod| inventory.group(inventory.pod(*pod).group));
-    let bearing = bearing.filter(|group| group.database.is_some());
-    let found = named.chain(bearing);
-    let found = found.flat_map(|group| served(address, group));
+    let with_label_value = index.with_label_value(name, &span).flatten();
+    let with_label_value = with_label_value.map(|pod| inventory.group(inventory.pod(*pod).group));
+    let with_label_value = with_label_value.filter(|group| group.database.is_some());
+    let found = named.chain(with_label_value);
+    let found = found.flat_map(|group| routed_members(address, group));
     let mut pods: Vec<PodId> = found.copied().collect();
     pods.sort_unstable();
     pods.dedup();
@@ -236,11 +249,11 @@ fn may_be_behind(
 
 /// Returns the members that a database's Service may route to: the primary if the Service's labels
 /// specify that, otherwise all members.
-fn served<'g>(address: &Address, group: &'g Group) -> &'g [PodId] {
+fn routed_members<'g>(address: &ServiceFacts, group: &'g Group) -> &'g [PodId] {
     let mut labels = address.labels.iter();
-    let for_writer = labels.any(|(key, value)| database::says_writer(key, value));
+    let for_primary = labels.any(|(key, value)| database::is_primary_label(key, value));
     match group.database.as_ref().map(|it| &it.writer) {
-        Some(Writer::Known(writers)) if for_writer => writers.as_slice(),
+        Some(Writer::Known(primaries)) if for_primary => primaries.as_slice(),
         _ => group.members.as_slice(),
     }
 }

@@ -4,21 +4,21 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use super::active::{Actives, History};
-use super::{Active, Excerpts, Inventory, Live, Pod, PodId};
+use super::active::{ActiveIndex, History};
+use super::{ActiveExperiment, Inventory, LiveChaos, Pod, PodId, TrimmedObjects};
 use crate::fault::NetworkPolicy;
-use crate::object::{Object, place};
+use crate::object::{Object, namespace_or_default};
 
 impl Inventory {
     /// Records the effects of kinds that cannot be listed: why no fault can be bounded, and why
     /// PodDisruptionBudgets are unavailable.
-    pub(super) fn with_untold(
+    pub(super) fn with_list_errors(
         mut self,
         unbounded: Option<String>,
         budgets: Option<String>,
     ) -> Self {
         if budgets.is_some() {
-            Arc::make_mut(&mut self.placed).budgets_untold = budgets;
+            Arc::make_mut(&mut self.resources).budgets_unavailable = budgets;
         }
         self.unavailable = unbounded;
         self
@@ -26,8 +26,8 @@ impl Inventory {
 
     /// Attaches the trimmed objects that the inventory was built from.
     #[must_use]
-    pub fn made_of(mut self, excerpts: Option<Arc<Excerpts>>) -> Self {
-        self.excerpts = excerpts;
+    pub fn with_trimmed_objects(mut self, trimmed_objects: Option<Arc<TrimmedObjects>>) -> Self {
+        self.trimmed_objects = trimmed_objects;
         self
     }
 
@@ -35,20 +35,20 @@ impl Inventory {
     /// `is_source`, the inventory was built from that input, whose policies are not in force yet.
     #[must_use]
     pub(crate) fn with_input(mut self, input: &[&Object], is_source: bool) -> Self {
-        let placed = Arc::make_mut(&mut self.placed);
+        let resources = Arc::make_mut(&mut self.resources);
         let rbac = input
             .iter()
             .filter(|it| it.reference().group == "rbac.authorization.k8s.io");
-        placed.surroundings = Arc::new(placed.surroundings.with(rbac.copied()));
+        resources.referenced_objects = Arc::new(resources.referenced_objects.with(rbac.copied()));
         if is_source {
-            placed.network_policies.clear();
+            resources.network_policies.clear();
         }
         let policies = input
             .iter()
             .filter(|it| it.is("networking.k8s.io", "NetworkPolicy"));
         for policy in policies.filter_map(|it| NetworkPolicy::read(it).ok()) {
-            let namespace = place(&policy.namespace).to_owned();
-            placed
+            let namespace = namespace_or_default(&policy.namespace).to_owned();
+            resources
                 .pending_policies
                 .entry(namespace)
                 .or_default()
@@ -59,15 +59,19 @@ impl Inventory {
 
     /// Returns the NetworkPolicies of a namespace that are applied together with the object being judged.
     pub(crate) fn pending_policies_in(&self, namespace: &str) -> &[NetworkPolicy] {
-        let found = self.placed.pending_policies.get(namespace);
+        let found = self.resources.pending_policies.get(namespace);
         found.map_or(&[], Vec::as_slice)
     }
 
     /// Replaces the active experiments.
     #[must_use]
-    pub fn with_active(mut self, active: Vec<Active>) -> Self {
-        let shared = &self.placed.on_node_network;
-        self.active = Arc::new(Actives::new(active, &self.pods, shared));
+    pub fn with_active(mut self, active: Vec<ActiveExperiment>) -> Self {
+        let host_network_namespaces = &self.resources.host_network_namespaces;
+        self.active = Arc::new(ActiveIndex::new(
+            active,
+            &self.pods,
+            host_network_namespaces,
+        ));
         self
     }
 
@@ -75,9 +79,9 @@ impl Inventory {
     /// parsed. The cost depends on the number of active experiments, not on the cluster's size, and
     /// is negligible if none are added.
     #[must_use]
-    pub fn with_reserved(&self, more: Vec<Active>, unread: Vec<String>) -> Self {
+    pub fn with_reserved(&self, more: Vec<ActiveExperiment>, unreadable: Vec<String>) -> Self {
         let mut inventory = self.clone();
-        inventory.unread.extend(unread);
+        inventory.unreadable.extend(unreadable);
         if more.is_empty() {
             return inventory;
         }
@@ -89,16 +93,20 @@ impl Inventory {
     /// Sets the live chaos. A pod under a pod-failure fault counts as unhealthy even if it is
     /// Ready.
     #[must_use]
-    pub fn with_live(mut self, live: Live) -> Self {
-        let failed: Vec<PodId> = live.experiments.iter().flat_map(Active::failing).collect();
+    pub fn with_live(mut self, live: LiveChaos) -> Self {
+        let failed: Vec<PodId> = live
+            .experiments
+            .iter()
+            .flat_map(ActiveExperiment::failed_pods)
+            .collect();
         self.mark_unhealthy(&failed);
-        self.unread = live.unread;
+        self.unreadable = live.unread;
         self.history = Arc::new(History {
             past: live.past,
             steps: live.steps,
         });
-        self.over = Arc::new(live.over);
-        self.written = Arc::new(live.written);
+        self.inactive = Arc::new(live.over);
+        self.versions = Arc::new(live.written);
         self.with_active(live.experiments)
     }
 
@@ -106,32 +114,35 @@ impl Inventory {
     /// an object that is judged again is not counted twice.
     #[must_use]
     pub fn without(&self, object: &Object) -> Cow<'_, Self> {
-        self.without_those(|active| active.is(object))
+        self.without_matching(|active| active.is(object))
     }
 
     /// Returns the inventory without the active experiments that match the predicate.
     #[must_use]
-    pub fn without_those(&self, left_out: impl Fn(&Active) -> bool) -> Cow<'_, Self> {
-        if !self.active().iter().any(&left_out) {
+    pub fn without_matching(&self, exclude: impl Fn(&ActiveExperiment) -> bool) -> Cow<'_, Self> {
+        if !self.active().iter().any(&exclude) {
             return Cow::Borrowed(self);
         }
-        let own = self.active().iter().filter(|active| left_out(active));
-        let own: Vec<PodId> = own.flat_map(Active::failing).collect();
-        let others = self.active().iter().filter(|active| !left_out(active));
-        let others: Vec<Active> = others.cloned().collect();
-        let mut found = self.clone();
-        found.mark(&own, Pod::serves);
-        let failed: Vec<PodId> = others.iter().flat_map(Active::failing).collect();
-        found.mark_unhealthy(&failed);
-        Cow::Owned(found.with_active(others))
+        let own = self.active().iter().filter(|active| exclude(active));
+        let own: Vec<PodId> = own.flat_map(ActiveExperiment::failed_pods).collect();
+        let others = self.active().iter().filter(|active| !exclude(active));
+        let others: Vec<ActiveExperiment> = others.cloned().collect();
+        let mut inventory = self.clone();
+        inventory.set_health(&own, Pod::serves);
+        let failed: Vec<PodId> = others
+            .iter()
+            .flat_map(ActiveExperiment::failed_pods)
+            .collect();
+        inventory.mark_unhealthy(&failed);
+        Cow::Owned(inventory.with_active(others))
     }
 
     /// Marks pods as unhealthy regardless of readiness, which does not reflect their active fault.
     pub fn mark_unhealthy(&mut self, pods: &[PodId]) {
-        self.mark(pods, |_| false);
+        self.set_health(pods, |_| false);
     }
 
-    fn mark(&mut self, pods: &[PodId], healthy: impl Fn(&Pod) -> bool) {
+    fn set_health(&mut self, pods: &[PodId], healthy: impl Fn(&Pod) -> bool) {
         if pods.is_empty() {
             return;
         }

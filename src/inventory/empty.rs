@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
+use super::intern::{Labels, SharedStr};
 use super::kinds::{self, Kind};
-use super::words::{Labels, Text};
-use super::workload::{BETWEEN, Workload};
+use super::workload::{INTERMEDIATE_KINDS, Workload};
 use super::world::World;
 use super::{Group, GroupId, Inventory, Owner, Pod};
 use crate::fault::{PodQuery, Selection};
@@ -46,16 +46,16 @@ impl EmptyWorkload {
 
     /// Whether pods created from its template would match a query. Unknown labels and annotations
     /// count as empty.
-    fn fits(&self, query: &PodQuery) -> bool {
+    fn matches(&self, query: &PodQuery) -> bool {
         let (unlabelled, group) = (Labels::default(), &self.group);
         let labels = self.labels.as_ref().unwrap_or(&unlabelled);
-        let is_of = |kind: &String| group.kind.eq_ignore_ascii_case(kind);
-        let is_one = |names: &Vec<String>| names.iter().any(|it| group.name == *it);
+        let is_kind = |kind: &String| group.kind.eq_ignore_ascii_case(kind);
+        let is_listed = |names: &Vec<String>| names.iter().any(|it| group.name == *it);
         let owner = query.owner.as_ref();
         query.labels.matches(labels)
             && !query.except.iter().any(|it| it.matches(labels))
             && query.annotations.matches(&self.annotations)
-            && owner.is_none_or(|it| is_of(&it.kind) && it.names.as_ref().is_none_or(is_one))
+            && owner.is_none_or(|it| is_kind(&it.kind) && it.names.as_ref().is_none_or(is_listed))
             && !query
                 .not_owned_by
                 .iter()
@@ -103,7 +103,7 @@ pub(super) fn workloads(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Ve
     let members = databases.flat_map(|it| &it.members);
     let members = members.filter_map(|id| pods.get(id.0 as usize));
     let owners = members.filter_map(|pod| Some((&pod.namespace, pod.owner.as_deref()?)));
-    let owners: BTreeSet<(&Text, &Owner)> = owners.collect();
+    let owners: BTreeSet<(&SharedStr, &Owner)> = owners.collect();
     let has_pods = |empty: &EmptyWorkload| {
         let Group {
             namespace,
@@ -120,9 +120,9 @@ pub(super) fn workloads(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Ve
     let mut found = Vec::new();
     for kind in KINDS {
         // An intermediate owner, such as a Deployment's ReplicaSet, is not a workload itself.
-        let between = BETWEEN.contains(&kind.name());
+        let is_intermediate = INTERMEDIATE_KINDS.contains(&kind.name());
         let all = world.workloads(kind);
-        let all = all.filter(|it| !between || it.controller.is_none());
+        let all = all.filter(|it| !is_intermediate || it.controller.is_none());
         let all = all.map(|it| EmptyWorkload::new(group(kind, it), Some(it)));
         found.extend(all.filter(|it| !has_pods(it)));
     }
@@ -133,13 +133,13 @@ impl Inventory {
     /// Returns the workloads without pods. Databases without pods are in [`Inventory::groups`].
     #[must_use]
     pub fn empty_workloads(&self) -> &[EmptyWorkload] {
-        &self.placed.empty
+        &self.resources.empty
     }
 
     /// Returns the databases without members, as they will be when they resume.
     #[must_use]
     pub fn paused_databases(&self) -> &[(GroupId, EmptyWorkload)] {
-        &self.placed.paused
+        &self.resources.paused
     }
 
     /// Whether a selection could match future pods of a database or workload that has none now.
@@ -147,7 +147,7 @@ impl Inventory {
     #[must_use]
     pub fn could_match(&self, selection: &Selection, group: &Group) -> bool {
         let mut queries = selection.queries.iter();
-        queries.any(|it| self.could_find(it, group))
+        queries.any(|it| self.query_could_match(it, group))
     }
 
     /// Whether a selection will match a workload's pods once it has any, given its current
@@ -155,14 +155,16 @@ impl Inventory {
     #[must_use]
     pub fn would_match(&self, selection: &Selection, workload: &EmptyWorkload) -> bool {
         let mut queries = selection.queries.iter();
-        queries.any(|it| workload.fits(it) && self.could_find(it, &workload.group))
+        queries.any(|it| workload.matches(it) && self.query_could_match(it, &workload.group))
     }
 
-    fn could_find(&self, query: &PodQuery, group: &Group) -> bool {
+    fn query_could_match(&self, query: &PodQuery, group: &Group) -> bool {
         let names = query.names.as_ref();
         let named = |all: &Vec<String>| all.iter().any(|it| it.starts_with(group.name.as_str()));
         // A workload without pods loses none when it is scaled.
         let scaled = query.owner.as_ref().is_some_and(|it| it.scaled.is_some());
-        !scaled && names.is_none_or(named) && self.is_among(&query.namespaces, &group.namespace)
+        !scaled
+            && names.is_none_or(named)
+            && self.selects_namespace(&query.namespaces, &group.namespace)
     }
 }

@@ -4,28 +4,28 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
+use super::intern::Interner;
 use super::kinds::{self, Kind};
-use super::pod::Facts;
-use super::words::Words;
+use super::pod::PodFacts;
 use super::workload::Workload;
 use super::world::World;
 use super::{Node, Owner, Pod, database};
 
 /// Maximum number of pods that a controller is expanded to. Its size is still the requested count.
-pub(super) const MOST: u32 = 1000;
+pub(super) const MAX_EXPANDED_PODS: u32 = 1000;
 
 /// Returns the name and node of each pod of a controller.
-type Naming = fn(&Workload, &[Node]) -> Vec<Place>;
+type Naming = fn(&Workload, &[Node]) -> Vec<PodSlot>;
 
 /// Controllers that are expanded, and how their pods are named.
 const CONTROLLERS: &[(Kind, Naming)] = &[
-    (kinds::DEPLOYMENT, scattered),
-    (kinds::REPLICA_SET, scattered),
-    (kinds::REPLICATION_CONTROLLER, scattered),
-    (kinds::ROLLOUT, scattered),
-    (kinds::STATEFUL_SET, ordinals),
-    (kinds::DAEMON_SET, everywhere),
-    (kinds::JOB, parallel),
+    (kinds::DEPLOYMENT, replica_slots),
+    (kinds::REPLICA_SET, replica_slots),
+    (kinds::REPLICATION_CONTROLLER, replica_slots),
+    (kinds::ROLLOUT, replica_slots),
+    (kinds::STATEFUL_SET, ordinal_slots),
+    (kinds::DAEMON_SET, per_node_slots),
+    (kinds::JOB, job_slots),
 ];
 
 /// Returns the pods that the controllers would have, for each controller without recorded pods.
@@ -36,8 +36,8 @@ pub(super) fn pods(world: &World<'_>, nodes: &[Node], recorded: &[Pod]) -> Vec<P
     let owners: BTreeSet<_> = owners.collect();
     let controllers = CONTROLLERS.iter().flat_map(|(kind, naming)| {
         let all = world.workloads(*kind);
-        let free = all.filter(|workload| workload.controller.is_none());
-        free.flat_map(|workload| expanded(*kind, workload, naming(workload, nodes)))
+        let unowned = all.filter(|workload| workload.controller.is_none());
+        unowned.flat_map(|workload| expand_workload(*kind, workload, naming(workload, nodes)))
     });
     let assumed = controllers.chain(database::assumed(world, recorded));
     let missing = |pod: &Pod| {
@@ -48,37 +48,37 @@ pub(super) fn pods(world: &World<'_>, nodes: &[Node], recorded: &[Pod]) -> Vec<P
 }
 
 /// Name and node of an assumed pod.
-struct Place {
+struct PodSlot {
     name: String,
     node: Option<String>,
 }
 
-impl Place {
-    fn somewhere(name: String) -> Self {
+impl PodSlot {
+    fn unscheduled(name: String) -> Self {
         Self { name, node: None }
     }
 }
 
-fn expanded(kind: Kind, workload: &Workload, places: Vec<Place>) -> Vec<Pod> {
+fn expand_workload(kind: Kind, workload: &Workload, slots: Vec<PodSlot>) -> Vec<Pod> {
     let owner = Owner {
         api_group: kind.group().into(),
         kind: kind.name().into(),
         name: workload.name.clone(),
     };
-    let silent = Facts::described(&Value::Null, &mut Words::default());
-    let template = workload.template.as_deref().unwrap_or(&silent);
-    let pod = |place: Place| {
-        let pod = Pod::of_template(template, &workload.namespace, place.name, owner.clone());
-        match place.node {
-            Some(node) => pod.on(&node),
-            None => labelled(pod),
+    let empty_template = PodFacts::from_spec(&Value::Null, &mut Interner::default());
+    let template = workload.template.as_deref().unwrap_or(&empty_template);
+    let pod = |slot: PodSlot| {
+        let pod = Pod::from_template(template, &workload.namespace, slot.name, owner.clone());
+        match slot.node {
+            Some(node) => pod.with_node(&node),
+            None => with_stateful_set_labels(pod),
         }
     };
-    places.into_iter().map(pod).collect()
+    slots.into_iter().map(pod).collect()
 }
 
 /// Adds the labels that the StatefulSet controller sets on its pods.
-pub(super) fn labelled(pod: Pod) -> Pod {
+pub(super) fn with_stateful_set_labels(pod: Pod) -> Pod {
     let stateful = pod
         .owner
         .as_ref()
@@ -93,45 +93,45 @@ pub(super) fn labelled(pod: Pod) -> Pod {
 }
 
 /// Names pods `<name>-0`, `<name>-1`, and so on.
-fn ordinals(workload: &Workload, _: &[Node]) -> Vec<Place> {
+fn ordinal_slots(workload: &Workload, _: &[Node]) -> Vec<PodSlot> {
     let name = &workload.name;
-    let ordinal = |index: u32| workload.first.saturating_add(index);
-    let place = |index| Place::somewhere(format!("{name}-{}", ordinal(index)));
-    (0..replicas(workload)).map(place).collect()
+    let ordinal = |index: u32| workload.first_ordinal.saturating_add(index);
+    let slot = |index| PodSlot::unscheduled(format!("{name}-{}", ordinal(index)));
+    (0..replicas(workload)).map(slot).collect()
 }
 
 /// Names pods with suffixes that look like those Kubernetes generates, but are deterministic.
-fn scattered(workload: &Workload, _: &[Node]) -> Vec<Place> {
+fn replica_slots(workload: &Workload, _: &[Node]) -> Vec<PodSlot> {
     let name = &workload.name;
-    let place = |index| Place::somewhere(format!("{name}-{}", suffix(name, index)));
-    (0..replicas(workload)).map(place).collect()
+    let slot = |index| PodSlot::unscheduled(format!("{name}-{}", suffix(name, index)));
+    (0..replicas(workload)).map(slot).collect()
 }
 
-fn parallel(workload: &Workload, _: &[Node]) -> Vec<Place> {
+fn job_slots(workload: &Workload, _: &[Node]) -> Vec<PodSlot> {
     if workload.suspended {
         return Vec::new();
     }
     let name = &workload.name;
-    let pods = workload.asked.unwrap_or(1);
-    let place = |index| Place::somewhere(format!("{name}-{}", suffix(name, index)));
-    (0..pods.min(MOST)).map(place).collect()
+    let pods = workload.desired.unwrap_or(1);
+    let slot = |index| PodSlot::unscheduled(format!("{name}-{}", suffix(name, index)));
+    (0..pods.min(MAX_EXPANDED_PODS)).map(slot).collect()
 }
 
 /// Puts one pod on every node, or a single unscheduled pod if no node is known.
-fn everywhere(workload: &Workload, nodes: &[Node]) -> Vec<Place> {
+fn per_node_slots(workload: &Workload, nodes: &[Node]) -> Vec<PodSlot> {
     let name = &workload.name;
     if nodes.is_empty() {
-        return vec![Place::somewhere(format!("{name}-{}", suffix(name, 0)))];
+        return vec![PodSlot::unscheduled(format!("{name}-{}", suffix(name, 0)))];
     }
-    let place = |(index, node): (u32, &Node)| Place {
+    let slot = |(index, node): (u32, &Node)| PodSlot {
         name: format!("{name}-{}", suffix(name, index)),
         node: Some(node.name.to_string()),
     };
-    (0..).zip(nodes).map(place).collect()
+    (0..).zip(nodes).map(slot).collect()
 }
 
 fn replicas(workload: &Workload) -> u32 {
-    workload.replicas.unwrap_or(1).min(MOST)
+    workload.replicas.unwrap_or(1).min(MAX_EXPANDED_PODS)
 }
 
 /// Returns a deterministic five-character suffix that is distinct for each index.
@@ -158,9 +158,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn drawn_names_are_distinct() {
-        let names: BTreeSet<String> = (0..MOST).map(|index| suffix("api", index)).collect();
-        assert_eq!(names.len(), MOST as usize);
+    fn generated_suffixes_are_distinct() {
+        let names: BTreeSet<String> = (0..MAX_EXPANDED_PODS)
+            .map(|index| suffix("api", index))
+            .collect();
+        assert_eq!(names.len(), MAX_EXPANDED_PODS as usize);
         assert_ne!(suffix("api", 0), suffix("web", 0));
     }
 }

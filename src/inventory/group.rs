@@ -6,22 +6,22 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::PodId;
-use super::words::Text;
+use super::intern::SharedStr;
 
 /// A database or a workload.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Group {
     /// Kind of the resource: `PerconaXtraDBCluster`, `StatefulSet`, `Pod` for a bare pod, ...
-    pub kind: Text,
+    pub kind: SharedStr,
     /// API group of that kind, empty for the core group.
-    pub api_group: Text,
+    pub api_group: SharedStr,
     /// Namespace.
-    pub namespace: Text,
+    pub namespace: SharedStr,
     /// Name.
-    pub name: Text,
+    pub name: SharedStr,
     /// Part of the resource, such as a replica set, if the resource comprises several databases
     /// that fail independently. Otherwise empty.
-    pub unit: Text,
+    pub unit: SharedStr,
     /// Desired number of members.
     pub size: u32,
     /// Member pods, sorted by name. Finished pods are excluded.
@@ -56,7 +56,7 @@ pub struct Database {
     /// Replication lag, if reported.
     pub lag: Option<Duration>,
     /// The newest finished backup.
-    pub backup: Backup,
+    pub backup: LastBackup,
     /// Time of the last successful restore of its backups, if known: in place, or into a new
     /// database, in which case this is that database's creation time. A successful backup is not a
     /// tested restore.
@@ -137,7 +137,7 @@ impl Quorum {
 
 /// State of a database's newest backup.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Backup {
+pub enum LastBackup {
     /// It finished at this time.
     At(Timestamp),
     /// The database has no backup.

@@ -7,21 +7,21 @@
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 
-use super::words::Text;
+use super::intern::SharedStr;
 use super::{Pod, PodId};
 use crate::selector::Requirement;
 
 /// ID range of the pods of a namespace.
-pub(super) type Span = Range<u32>;
+pub(super) type PodRange = Range<u32>;
 
 /// Pods by namespace and by label.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Index {
-    spans: BTreeMap<Text, Span>,
-    labels: HashMap<Text, HashMap<Text, Vec<PodId>>>,
+pub(super) struct PodIndex {
+    spans: BTreeMap<SharedStr, PodRange>,
+    labels: HashMap<SharedStr, HashMap<SharedStr, Vec<PodId>>>,
 }
 
-impl Index {
+impl PodIndex {
     /// Indexes pods that are sorted by namespace and name.
     pub(super) fn new(pods: &[Pod]) -> Self {
         let mut index = Self::default();
@@ -39,15 +39,15 @@ impl Index {
     }
 
     /// Returns the ID range of a namespace's pods.
-    pub(super) fn span(&self, namespace: &str) -> Span {
+    pub(super) fn span(&self, namespace: &str) -> PodRange {
         self.spans.get(namespace).cloned().unwrap_or(0..0)
     }
 
     /// Returns the pods in `span` that have one of a requirement's values, one slice per value.
-    pub(super) fn listed<'i>(
+    pub(super) fn matching<'i>(
         &'i self,
         requirement: &'i Requirement,
-        span: &'i Span,
+        span: &'i PodRange,
     ) -> impl Iterator<Item = &'i [PodId]> + Clone {
         let values = self.labels.get(requirement.key.as_str());
         let listed = distinct(&requirement.values);
@@ -56,10 +56,10 @@ impl Index {
     }
 
     /// Returns the pods in `span` that have this label value under any key, one slice per key.
-    pub(super) fn valued<'i>(
+    pub(super) fn with_label_value<'i>(
         &'i self,
         value: &'i str,
-        span: &'i Span,
+        span: &'i PodRange,
     ) -> impl Iterator<Item = &'i [PodId]> {
         let found = self.labels.values();
         let found = found.filter_map(move |values| values.get(value));
@@ -73,7 +73,7 @@ fn distinct(values: &[String]) -> impl Iterator<Item = &String> + Clone {
 }
 
 /// Returns the part of a sorted list that is within `span`.
-pub(super) fn within<'i>(pods: &'i [PodId], span: &Span) -> &'i [PodId] {
+pub(super) fn within<'i>(pods: &'i [PodId], span: &PodRange) -> &'i [PodId] {
     let start = pods.partition_point(|pod| pod.0 < span.start);
     let end = pods.partition_point(|pod| pod.0 < span.end);
     &pods[start..end]

@@ -2,17 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::words::Text;
+use super::intern::SharedStr;
 use super::world::{World, namespace};
 use super::{Inventory, kinds};
 use crate::fault::is_labelled_as_chaos;
 use crate::object::Object;
 
-pub(super) fn jobs(world: &World<'_>) -> BTreeMap<Text, BTreeSet<Text>> {
-    let mut found = BTreeMap::<Text, BTreeSet<Text>>::new();
+pub(super) fn jobs(world: &World<'_>) -> BTreeMap<SharedStr, BTreeSet<SharedStr>> {
+    let mut found = BTreeMap::<SharedStr, BTreeSet<SharedStr>>::new();
     for job in world.workloads(kinds::JOB) {
-        let place = job.namespace.clone();
-        found.entry(place).or_default().insert(job.name.clone());
+        let namespace_name = job.namespace.clone();
+        found
+            .entry(namespace_name)
+            .or_default()
+            .insert(job.name.clone());
     }
     found
 }
@@ -29,13 +32,13 @@ impl Inventory {
     /// Whether a Job with this name exists.
     #[must_use]
     pub fn has_job(&self, namespace: &str, name: &str) -> bool {
-        let jobs = self.placed.jobs.get(namespace);
+        let jobs = self.resources.jobs.get(namespace);
         jobs.is_some_and(|jobs| jobs.contains(name))
     }
 
     /// Returns true if a CronJob of this name is labelled as chaos.
     pub(crate) fn is_chaos_cron_job(&self, namespace: &str, name: &str) -> bool {
-        let mut labelled = self.placed.chaos_cron_jobs.iter();
+        let mut labelled = self.resources.chaos_cron_jobs.iter();
         labelled.any(|it| it.0 == namespace && it.1 == name)
     }
 }

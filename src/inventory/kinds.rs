@@ -7,8 +7,8 @@
 /// API group and kind of objects that an inventory is built from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Kind {
-    group: &'static str,
-    name: &'static str,
+    pub(super) group: &'static str,
+    pub(super) name: &'static str,
 }
 
 impl Kind {
@@ -38,7 +38,7 @@ impl PartialEq<Kind> for (&str, &str) {
 
 /// Effect on verdicts when a kind cannot be listed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Unlisted {
+pub(super) enum UnlistableEffect {
     /// No fault can be bounded.
     Unbounded,
     /// PodDisruptionBudgets cannot be checked.
@@ -52,18 +52,18 @@ pub(super) enum Unlisted {
 }
 
 /// A watched kind, its purpose, and the effect if it cannot be listed.
-pub(super) struct Row {
+pub(super) struct KindRow {
     pub(super) kind: Kind,
     pub(super) why: &'static str,
-    pub(super) unlisted: Unlisted,
+    pub(super) unlisted: UnlistableEffect,
 }
 
 /// Returns the effect when a kind cannot be listed. A kind that is not in the table is watched
 /// because it may be chaos, so no fault can be bounded without it.
-pub(super) fn unlisted(kind: (&str, &str)) -> Unlisted {
+pub(super) fn unlistable_effect(kind: (&str, &str)) -> UnlistableEffect {
     let mut rows = ROWS.iter();
     let row = rows.find(|row| kind == row.kind);
-    row.map_or(Unlisted::Unbounded, |row| row.unlisted)
+    row.map_or(UnlistableEffect::Unbounded, |row| row.unlisted)
 }
 
 /// Declares a table row and a constant for each kind. Entries are sorted by group and kind.
@@ -72,8 +72,8 @@ macro_rules! kinds {
         $(pub(super) const $constant: Kind = Kind::new($group, $name);)+
 
         /// All kinds that an inventory is built from.
-        pub(super) const ROWS: &[Row] = &[
-            $(Row { kind: $constant, unlisted: Unlisted::$unlisted, why: $why }),+
+        pub(super) const ROWS: &[KindRow] = &[
+            $(KindRow { kind: $constant, unlisted: UnlistableEffect::$unlisted, why: $why }),+
         ];
     };
 }

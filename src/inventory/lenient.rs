@@ -40,7 +40,7 @@ pub(super) fn count(value: &Value, pointer: &str) -> Option<u32> {
 }
 
 /// Whether the value at a JSON pointer is `true`.
-pub(super) fn truth(value: &Value, pointer: &str) -> bool {
+pub(super) fn is_true(value: &Value, pointer: &str) -> bool {
     at(value, pointer) == Some(&Value::Bool(true))
 }
 
@@ -56,7 +56,7 @@ pub(super) fn list<'v>(value: &'v Value, pointer: &str) -> &'v [Value] {
 }
 
 /// Returns the string entries of the map at a JSON pointer.
-pub(super) fn texts<'v>(value: &'v Value, pointer: &str) -> BTreeMap<&'v str, &'v str> {
+pub(super) fn string_map<'v>(value: &'v Value, pointer: &str) -> BTreeMap<&'v str, &'v str> {
     let entries = at(value, pointer).and_then(Value::as_object);
     let text = |(key, value): (&'v String, &'v Value)| Some((key.as_str(), value.as_str()?));
     entries.into_iter().flatten().filter_map(text).collect()
@@ -64,14 +64,14 @@ pub(super) fn texts<'v>(value: &'v Value, pointer: &str) -> BTreeMap<&'v str, &'
 
 /// Returns an owned copy of the string entries of the map at a JSON pointer.
 pub(super) fn map(value: &Value, pointer: &str) -> BTreeMap<String, String> {
-    let texts = texts(value, pointer).into_iter();
+    let texts = string_map(value, pointer).into_iter();
     texts
         .map(|(key, value)| (key.to_owned(), value.to_owned()))
         .collect()
 }
 
 /// Returns the timestamp at a JSON pointer.
-pub(super) fn instant(value: &Value, pointer: &str) -> Option<Timestamp> {
+pub(super) fn timestamp(value: &Value, pointer: &str) -> Option<Timestamp> {
     text(value, pointer).parse().ok()
 }
 
@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pointer_leads_where_json_says() {
+    fn pointer_lookup_matches_serde_json() {
         let value = json!({"a": {"b": [{"c": 1}, null], "x/y": {"~": 2}, "": 3}, "d": null});
         let pointers = [
             "",

@@ -11,19 +11,19 @@ use std::sync::{Arc, OnceLock};
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::active::{created, steps};
-use super::{Active, Inventory, Past, PodId, View, Written};
-use crate::fault::{self, Aim, Experiment, Fault, Lifetime, RUNS_OF_KRKN, Target};
-use crate::object::{Object, ObjectRef, place};
+use super::active::{creation_time, workflow_steps};
+use super::{ActiveExperiment, Inventory, ObjectVersion, PastExperiment, PodId, SelectionTime};
+use crate::fault::{self, Experiment, Fault, FaultTarget, Lifetime, RUNS_OF_KRKN, Target};
+use crate::object::{Object, ObjectRef, namespace_or_default};
 
 const LITMUS: &str = "litmuschaos.io";
 const CHAOSBLADE: &str = "chaosblade.io";
 
-type Words = &'static [&'static str];
+type StaticStrings = &'static [&'static str];
 
 /// Kinds that report their own completion: API group, kinds, and terminal phases or conditions.
 /// Other kinds have no such values, and many accept any status that a user writes.
-const LAST_WORDS: &[(&str, Words, Words)] = &[
+const TERMINAL_STATES: &[(&str, StaticStrings, StaticStrings)] = &[
     ("", &["Pod"], &["Succeeded", "Failed"]),
     (
         "argoproj.io",
@@ -50,37 +50,39 @@ const LAST_WORDS: &[(&str, Words, Words)] = &[
 
 /// The live and past chaos of a cluster.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Live {
+pub struct LiveChaos {
     /// Live experiments.
-    pub experiments: Vec<Active>,
+    pub experiments: Vec<ActiveExperiment>,
     /// A message for each chaos object that may be live but cannot be parsed. Its targets are
     /// unknown, so no other fault can be bounded while it exists.
     pub unread: Vec<String>,
     /// Finished experiments whose chaos objects still exist, most recent first.
-    pub past: Vec<Past>,
+    pub past: Vec<PastExperiment>,
     /// Maps each schedule that is a workflow step to its workflow.
     pub steps: BTreeMap<ObjectRef, ObjectRef>,
     /// Existing chaos objects that have finished, or that inject nothing themselves.
     pub over: Vec<ObjectRef>,
     /// Cached version of each existing chaos object, if it has one.
-    pub written: BTreeMap<ObjectRef, Written>,
+    pub written: BTreeMap<ObjectRef, ObjectVersion>,
 }
 
-impl Live {
+impl LiveChaos {
     /// Adds the live or past experiment of an object.
     fn add(&mut self, object: &Object, inventory: &Inventory) {
-        let (is_over, struck) = (is_finished(object), struck(object));
-        match fault::read(object, inventory.surroundings()) {
+        let (finished, injected_at) = (is_finished(object), last_injection(object));
+        match fault::read(object, inventory.referenced_objects()) {
             Ok(Some(experiment)) => {
-                let found = standing(object, experiment, inventory);
-                match (found, struck) {
-                    (Some((active, true)), _) if !is_over => self.experiments.push(active),
-                    (Some((was, _)), Some(at)) => self.past.push(past(object, was, at, inventory)),
+                let found = own_experiment(object, experiment, inventory);
+                match (found, injected_at) {
+                    (Some((active, true)), _) if !finished => self.experiments.push(active),
+                    (Some((previous, _)), Some(at)) => self
+                        .past
+                        .push(past_experiment(object, previous, at, inventory)),
                     (Some(_), None) | (None, _) => {}
                 }
             }
-            Err(problem) if !is_over => self.unread.push(format!(
-                "{} exists but cannot be parsed ({problem}), so its targets are unknown",
+            Err(error) if !finished => self.unread.push(format!(
+                "{} exists but cannot be parsed ({error}), so its targets are unknown",
                 object.reference()
             )),
             Ok(None) | Err(_) => {}
@@ -88,13 +90,13 @@ impl Live {
     }
 
     /// Sets the workflow on runs of a schedule that is a workflow step. The runs do not declare it.
-    fn place_runs(&mut self, objects: &[&Object], inventory: &Inventory) {
+    fn assign_workflows(&mut self, objects: &[&Object], inventory: &Inventory) {
         if self.steps.is_empty() {
             return;
         }
         let runs = objects.iter().copied().filter_map(|object| {
-            let maker = fault::maker_of(object, inventory.surroundings())?;
-            Some((object.reference(), self.steps.get(&maker)?.name.clone()))
+            let parent = fault::parent_of(object, inventory.referenced_objects())?;
+            Some((object.reference(), self.steps.get(&parent)?.name.clone()))
         });
         let runs: BTreeMap<&ObjectRef, String> = runs.collect();
         for active in &mut self.experiments {
@@ -105,15 +107,15 @@ impl Live {
 
     /// Marks experiments with unknown targets as unreadable: if RBAC objects cannot be listed, they
     /// could do anything.
-    pub(super) fn doubt(&mut self, why: &str) {
-        let untold = |active: &&Active| {
+    pub(super) fn mark_rbac_unknown(&mut self, reason: &str) {
+        let unresolved = |active: &&ActiveExperiment| {
             let mut faults = active.experiment.faults.iter();
-            faults.any(|fault| matches!(fault.aim, Aim::Unknown(_)))
+            faults.any(|fault| matches!(fault.aim, FaultTarget::Unknown(_)))
         };
-        let untold = self.experiments.iter().filter(untold);
-        self.unread.extend(untold.map(|active| {
+        let unresolved = self.experiments.iter().filter(unresolved);
+        self.unread.extend(unresolved.map(|active| {
             format!(
-                "{} is live and its permissions are unknown: {why}",
+                "{} is live and its permissions are unknown: {reason}",
                 active.experiment.object
             )
         }));
@@ -126,49 +128,52 @@ impl Live {
 /// separate object, as is everything that an Argo workflow applies. Objects that are not declared
 /// as chaos count as normal cluster state, except for workloads that take down database members.
 #[must_use]
-pub fn live(objects: &[Object], inventory: &Inventory) -> Live {
+pub fn find_live(objects: &[Object], inventory: &Inventory) -> LiveChaos {
     let objects: Vec<&Object> = objects.iter().collect();
-    among(&objects, inventory)
+    find_live_among(&objects, inventory)
 }
 
 /// Finds the live experiments among borrowed objects.
-pub(super) fn among(objects: &[&Object], inventory: &Inventory) -> Live {
-    let mut live = Live::default();
-    let by_others =
+pub(super) fn find_live_among(objects: &[&Object], inventory: &Inventory) -> LiveChaos {
+    let mut live = LiveChaos::default();
+    let is_delegated =
         |object: &Object| fault::acts_through_others(object) || is_passive(object, inventory);
-    let own = objects.iter().copied().filter(|it| !by_others(it));
+    let own = objects.iter().copied().filter(|it| !is_delegated(it));
     let (over, others): (Vec<&Object>, Vec<&Object>) = own.partition(|it| is_finished(it));
-    for object in others.into_iter().chain(last(over)) {
+    for object in others.into_iter().chain(most_recent(over)) {
         live.add(object, inventory);
     }
     live.past.sort_by_key(|it| Reverse(it.struck));
-    live.steps = steps(objects, inventory);
-    live.place_runs(objects, inventory);
-    let now = live.experiments.iter().map(|it| &it.experiment.object);
-    let now: BTreeSet<&ObjectRef> = now.collect();
-    let of_tools = objects.iter().filter(|it| fault::is_of_a_tool(it));
-    let over = of_tools.map(|it| it.reference());
-    let over = over.filter(|it| !now.contains(it));
+    live.steps = workflow_steps(objects, inventory);
+    live.assign_workflows(objects, inventory);
+    let live_refs = live.experiments.iter().map(|it| &it.experiment.object);
+    let live_refs: BTreeSet<&ObjectRef> = live_refs.collect();
+    let tool_objects = objects.iter().filter(|it| fault::is_tool_object(it));
+    let over = tool_objects.map(|it| it.reference());
+    let over = over.filter(|it| !live_refs.contains(it));
     live.over = over.cloned().collect();
-    let known = |it: &&&Object| fault::is_of_a_tool(it) || now.contains(it.reference());
-    let known = objects.iter().filter(known);
-    let written = known.filter_map(|it| Some((it.reference().clone(), Written::of(it)?)));
-    live.written = written.collect();
+    let tracked = |it: &&&Object| fault::is_tool_object(it) || live_refs.contains(it.reference());
+    let tracked = objects.iter().filter(tracked);
+    let versions = tracked.filter_map(|it| Some((it.reference().clone(), ObjectVersion::of(it)?)));
+    live.written = versions.collect();
     live
 }
 
 /// Maximum number of finished objects to consider. Each is parsed again on every change in the
 /// cluster, and Jobs may never be deleted.
-const REMEMBERED: usize = 1000;
+const MAX_FINISHED_OBJECTS: usize = 1000;
 
 /// Returns the finished objects that injected most recently.
-fn last(over: Vec<&Object>) -> impl Iterator<Item = &Object> {
+fn most_recent(over: Vec<&Object>) -> impl Iterator<Item = &Object> {
     let timed = over
         .into_iter()
-        .filter_map(|it| Some((Reverse(struck(it)?), it)));
+        .filter_map(|it| Some((Reverse(last_injection(it)?), it)));
     let mut timed: Vec<(Reverse<Timestamp>, &Object)> = timed.collect();
-    timed.sort_by_key(|(struck, _)| *struck);
-    timed.into_iter().take(REMEMBERED).map(|(_, it)| it)
+    timed.sort_by_key(|(injected_at, _)| *injected_at);
+    timed
+        .into_iter()
+        .take(MAX_FINISHED_OBJECTS)
+        .map(|(_, it)| it)
 }
 
 /// Whether an existing chaos object may still inject: it is live, or it will be started again.
@@ -178,39 +183,43 @@ pub fn may_inject(object: &Object, inventory: &Inventory) -> bool {
     if is_finished(object) || object.is(LITMUS, "ChaosExperiment") {
         return false;
     }
-    match fault::read(object, inventory.surroundings()) {
+    match fault::read(object, inventory.referenced_objects()) {
         Err(_) => true,
         Ok(None) => false,
         Ok(Some(experiment)) if !experiment.declared => false,
         Ok(Some(experiment)) => {
             let recurs = experiment.schedule.is_some() || fault::acts_through_others(object);
             let starts = recurs && !experiment.dormant;
-            starts || standing(object, experiment, inventory).is_some_and(|it| it.1)
+            starts || own_experiment(object, experiment, inventory).is_some_and(|it| it.1)
         }
     }
 }
 
 /// Returns the faults that an object injects itself, with the pods it affects or affected, and
 /// whether it is live.
-fn standing(
+fn own_experiment(
     object: &Object,
     experiment: Experiment,
     inventory: &Inventory,
-) -> Option<(Active, bool)> {
-    let experiment = at_work(object, fault::standing(experiment)?, inventory)?;
+) -> Option<(ActiveExperiment, bool)> {
+    let experiment = relevant_faults(
+        object,
+        fault::without_scheduled_faults(experiment)?,
+        inventory,
+    )?;
     let records = records(object);
-    let goes_on = experiment.dormant && fault::awaits_schedule(object);
+    let resumes = experiment.dormant && fault::awaits_schedule(object);
     let is_live = match records {
-        _ if goes_on => true,
-        None if fault::engine_is_at_work(object) => true,
+        _ if resumes => true,
+        None if fault::engine_is_busy(object) => true,
         None => !is_stopped(object) && !experiment.dormant,
-        Some(records) => holds(&experiment, records, is_stopped(object)),
+        Some(records) => is_injecting(&experiment, records, is_stopped(object)),
     };
-    let held = records.filter(|_| !hits_machines(&experiment));
-    let active = Active {
-        records: held.map(|records| pods(records, inventory)),
+    let pod_records = records.filter(|_| !hits_machines(&experiment));
+    let active = ActiveExperiment {
+        records: pod_records.map(|records| pods(records, inventory)),
         experiment: Arc::new(experiment),
-        started: created(object),
+        started: creation_time(object),
         workflow: fault::workflow_of(object).map(str::to_owned),
     };
     Some((active, is_live))
@@ -221,7 +230,7 @@ fn standing(
 /// Declared chaos counts in full. An undeclared workload was judged by its effect on databases, and
 /// counts by that effect. Its faults with unknown targets, and workloads that run forever, count as
 /// normal cluster state.
-fn at_work(
+fn relevant_faults(
     object: &Object,
     mut experiment: Experiment,
     inventory: &Inventory,
@@ -229,30 +238,41 @@ fn at_work(
     if experiment.declared {
         return Some(experiment);
     }
-    let told = |fault: &Fault| fault::strikes(fault) && !matches!(fault.aim, Aim::Unknown(_));
-    experiment.faults.retain(told);
+    let is_resolved = |fault: &Fault| {
+        fault::is_active_fault(fault) && !matches!(fault.aim, FaultTarget::Unknown(_))
+    };
+    experiment.faults.retain(is_resolved);
     let mut faults = experiment.faults.iter();
     let counts = fault::runs_once(object) && faults.any(|it| hits_a_database(it, inventory));
     counts.then_some(experiment)
 }
 
 pub(super) fn hits_a_database(fault: &Fault, inventory: &Inventory) -> bool {
-    let selected = |target: &Target| inventory.select(&target.selection, View::Later).pods;
+    let selected = |target: &Target| {
+        inventory
+            .select(&target.selection, SelectionTime::Later)
+            .pods
+    };
     let pods = match &fault.aim {
-        Aim::Pods(target) | Aim::Each { target, .. } => selected(target),
-        Aim::Cut { from, to } => [selected(from), selected(to)].concat(),
-        Aim::Nodes(target) => {
-            let nodes = inventory.select_nodes(target, View::Later).into_iter();
+        FaultTarget::Pods(target) | FaultTarget::Each { target, .. } => selected(target),
+        FaultTarget::Cut { from, to } => [selected(from), selected(to)].concat(),
+        FaultTarget::Nodes(target) => {
+            let nodes = inventory
+                .select_nodes(target, SelectionTime::Later)
+                .into_iter();
             let hosted = nodes.flat_map(|node| &inventory.node(node).pods);
             hosted.copied().collect()
         }
-        Aim::Isolation(isolation) => {
+        FaultTarget::Isolation(isolation) => {
             let policy = &isolation.policy;
-            let there = inventory.placed.index.span(place(&policy.namespace));
+            let in_namespace = inventory
+                .resources
+                .index
+                .span(namespace_or_default(&policy.namespace));
             let selects = |pod: &PodId| policy.pods.matches(&inventory.pod(*pod).labels);
-            there.map(PodId).filter(selects).collect()
+            in_namespace.map(PodId).filter(selects).collect()
         }
-        Aim::Unknown(_) => Vec::new(),
+        FaultTarget::Unknown(_) => Vec::new(),
     };
     let group = |pod: &PodId| inventory.group(inventory.pod(*pod).group);
     pods.iter().any(|pod| group(pod).database.is_some())
@@ -260,45 +280,51 @@ pub(super) fn hits_a_database(fault: &Fault, inventory: &Inventory) -> bool {
 
 /// Builds the history entry of a finished experiment. If a pod that it hit is gone, all of its
 /// candidates count.
-fn past(object: &Object, was: Active, struck: Timestamp, inventory: &Inventory) -> Past {
+fn past_experiment(
+    object: &Object,
+    previous: ActiveExperiment,
+    injected_at: Timestamp,
+    inventory: &Inventory,
+) -> PastExperiment {
     let mut hit = records(object).into_iter().flatten();
-    let all_there = hit.all(|record| pod(record, inventory).is_some());
-    Past {
-        was: Active {
-            records: was.records.filter(|_| all_there),
-            started: Some(struck),
-            ..was
+    let all_exist = hit.all(|record| pod(record, inventory).is_some());
+    PastExperiment {
+        was: ActiveExperiment {
+            records: previous.records.filter(|_| all_exist),
+            started: Some(injected_at),
+            ..previous
         },
-        struck,
-        maker: fault::maker_of(object, inventory.surroundings()),
+        struck: injected_at,
+        maker: fault::parent_of(object, inventory.referenced_objects()),
         reached: OnceLock::new(),
     }
 }
 
 /// Returns the time of an object's last injection, if known. Returns `None` if it never injected,
 /// or if other objects inject for it.
-fn struck(object: &Object) -> Option<Timestamp> {
+fn last_injection(object: &Object) -> Option<Timestamp> {
     if let Some(records) = records(object) {
         let injected = |it: &Value| it.get("injectedCount").and_then(Value::as_u64) > Some(0);
-        let untimed = || created(object).filter(|_| records.iter().any(injected));
-        return applied(records).max().or_else(untimed);
+        let untimed = || creation_time(object).filter(|_| records.iter().any(injected));
+        return injection_times(records).max().or_else(untimed);
     }
     if object.is(LITMUS, "ChaosEngine") {
         let status = text(object, "/status/engineStatus").filter(|it| !it.is_empty());
-        return status.and_then(|_| created(object));
+        return status.and_then(|_| creation_time(object));
     }
     let started = text(object, "/status/startTime").filter(|_| fault::runs_once(object));
     started?.parse().ok()
 }
 
 /// Returns the injection times from the events in the records.
-fn applied(records: &[Value]) -> impl Iterator<Item = Timestamp> {
+fn injection_times(records: &[Value]) -> impl Iterator<Item = Timestamp> {
     let events = records.iter().filter_map(|it| it.get("events")?.as_array());
-    let says =
-        |it: &Value, key: &str, word: &str| it.get(key).and_then(Value::as_str) == Some(word);
-    let applied = events
-        .flatten()
-        .filter(move |it| says(it, "operation", "Apply") && says(it, "type", "Succeeded"));
+    let has_field = |it: &Value, key: &str, expected: &str| {
+        it.get(key).and_then(Value::as_str) == Some(expected)
+    };
+    let applied = events.flatten().filter(move |it| {
+        has_field(it, "operation", "Apply") && has_field(it, "type", "Succeeded")
+    });
     applied.filter_map(|it| it.get("timestamp")?.as_str()?.parse().ok())
 }
 
@@ -311,7 +337,7 @@ fn records(object: &Object) -> Option<&[Value]> {
 }
 
 /// Whether the records show that a fault is, or will be, injected.
-fn holds(experiment: &Experiment, records: &[Value], stopped: bool) -> bool {
+fn is_injecting(experiment: &Experiment, records: &[Value], stopped: bool) -> bool {
     let phase = |record: &Value| {
         record
             .get("phase")
@@ -338,7 +364,7 @@ fn holds(experiment: &Experiment, records: &[Value], stopped: bool) -> bool {
 /// follow from its spec alone.
 fn hits_machines(experiment: &Experiment) -> bool {
     let mut faults = experiment.faults.iter();
-    faults.any(|fault| matches!(fault.aim, Aim::Nodes(_) | Aim::Unknown(_)))
+    faults.any(|fault| matches!(fault.aim, FaultTarget::Nodes(_) | FaultTarget::Unknown(_)))
 }
 
 /// Returns the pods that the records name, as `namespace/pod` or `namespace/pod/container`.
@@ -364,8 +390,8 @@ fn is_stopped(object: &Object) -> bool {
 fn is_passive(object: &Object, inventory: &Inventory) -> bool {
     let reference = object.reference();
     let engine = (LITMUS, "ChaosEngine");
-    let around = inventory.surroundings();
-    let started = || around.find(engine, &reference.namespace, &reference.name);
+    let referenced = inventory.referenced_objects();
+    let started = || referenced.find(engine, &reference.namespace, &reference.name);
     object.is(LITMUS, "ChaosExperiment")
         || object.is(LITMUS, "ChaosSchedule") && started().is_some()
 }
@@ -375,29 +401,29 @@ fn is_passive(object: &Object, inventory: &Inventory) -> bool {
 pub(super) fn is_finished(object: &Object) -> bool {
     let phase = text(object, "/status/phase");
     if object.is(CHAOSBLADE, "ChaosBlade") {
-        return phase == Some("Error") && hits_nobody(object);
+        return phase == Some("Error") && all_injections_failed(object);
     }
     let stopped = text(object, "/spec/engineState") == Some("stop");
-    let row = LAST_WORDS
+    let row = TERMINAL_STATES
         .iter()
         .find(|(group, kinds, _)| kinds.iter().any(|kind| object.is(group, kind)));
-    let says = |words: &[&str]| {
-        phase.is_some_and(|phase| words.contains(&phase)) || object.has_condition(words)
+    let has_state = |states: &[&str]| {
+        phase.is_some_and(|phase| states.contains(&phase)) || object.has_condition(states)
     };
-    stopped && !fault::engine_is_at_work(object) || row.is_some_and(|(_, _, words)| says(words))
+    stopped && !fault::engine_is_busy(object) || row.is_some_and(|(_, _, states)| has_state(states))
 }
 
 /// Whether none of a ChaosBlade's faults is in effect. Its phase is `Error` as soon as injection
 /// fails on one target, but the other targets stay affected until it is deleted.
-fn hits_nobody(object: &Object) -> bool {
+fn all_injections_failed(object: &Object) -> bool {
     let failed = |it: &Value| it.get("success") == Some(&Value::Bool(false));
-    let spares_all = |it: &Value| {
-        let victims = it.get("resStatuses").and_then(Value::as_array);
-        failed(it) && victims.is_none_or(|all| all.iter().all(failed))
+    let all_failed = |it: &Value| {
+        let targets = it.get("resStatuses").and_then(Value::as_array);
+        failed(it) && targets.is_none_or(|all| all.iter().all(failed))
     };
     let experiments = object.value().pointer("/status/expStatuses");
     let experiments = experiments.and_then(Value::as_array);
-    experiments.is_some_and(|all| !all.is_empty() && all.iter().all(spares_all))
+    experiments.is_some_and(|all| !all.is_empty() && all.iter().all(all_failed))
 }
 
 fn text<'a>(object: &'a Object, pointer: &str) -> Option<&'a str> {

@@ -6,14 +6,14 @@
 // Source objects: which kinds, what is stored, and the effect of kinds that cannot be listed.
 mod kinds;
 mod watched;
-mod untold;
+mod unlistable;
 mod cluster;
 mod store;
 mod world;
 mod expand;
 
 // Facts extracted from each kind.
-mod words;
+mod intern;
 mod lenient;
 mod template;
 mod toleration;
@@ -32,7 +32,7 @@ mod database;
 // Live experiments.
 mod live;
 mod active;
-mod written;
+mod object_version;
 mod audited;
 
 // Building and deriving inventories.
@@ -47,42 +47,42 @@ mod sets;
 mod traffic;
 
 // Trimmed source objects, for recordings.
-mod excerpt;
-mod excerpts;
+mod trim;
+mod trimmed_objects;
 
-pub use active::{Active, Past};
+pub use active::{ActiveExperiment, PastExperiment};
 pub(crate) use audited::is_audited;
-pub use budget::Budget;
-pub use cluster::Cluster;
+pub use budget::DisruptionBudget;
+pub use cluster::ClusterCache;
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
 pub use empty::EmptyWorkload;
-pub use excerpt::excerpt;
-pub use excerpts::{Excerpts, Spot};
-pub use group::{Backup, Database, Group, Quorum, Writer};
-pub use live::{Live, live, may_inject};
+pub use group::{Database, Group, LastBackup, Quorum, Writer};
+pub use intern::{Labels, SharedStr};
+pub use live::{LiveChaos, find_live, may_inject};
 pub use namespace::Namespace;
 pub use node::Node;
-pub use pod::{Facts, Owner, Pod, is_dropped};
-pub use select::{Candidates, View};
-pub use template::{ContainerPort, Template};
+pub use object_version::ObjectVersion;
+pub use pod::{Owner, Pod, PodFacts, is_dropped_annotation};
+pub use select::{Candidates, SelectionTime};
+pub use template::{ContainerPort, SharedPodSpec};
 pub use toleration::Toleration;
-pub use traffic::{Side, Traffic};
-pub use watched::{Watched, watched, watches};
-pub use words::{Labels, Text};
-pub use written::Written;
+pub use traffic::{Traffic, TrafficDirection};
+pub use trim::trim_for_recording;
+pub use trimmed_objects::{TrimmedObjectRef, TrimmedObjects};
+pub use watched::{WatchedKind, watched_group_kinds, watched_kinds};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::fault::{NetworkPolicy, Surroundings};
+use crate::fault::{NetworkPolicy, ReferencedObjects};
 use crate::object::{Object, ObjectRef};
-use active::{Actives, History};
-use index::{Index, Span};
+use active::{ActiveIndex, History};
+use index::{PodIndex, PodRange};
 use scaled::Scalable;
 use service::Service;
 use store::Store;
-use untold::Untold;
+use unlistable::UnlistableKinds;
 use world::World;
 
 /// Index of a pod in an inventory.
@@ -114,26 +114,26 @@ pub enum Origin {
 #[derive(Debug, Clone, Default)]
 pub struct Inventory {
     pods: Arc<Vec<Pod>>,
-    placed: Arc<Placed>,
-    active: Arc<Actives>,
-    unread: Vec<String>,
+    resources: Arc<Resources>,
+    active: Arc<ActiveIndex>,
+    unreadable: Vec<String>,
     history: Arc<History>,
-    over: Arc<Vec<ObjectRef>>,
-    written: Arc<BTreeMap<ObjectRef, Written>>,
+    inactive: Arc<Vec<ObjectRef>>,
+    versions: Arc<BTreeMap<ObjectRef, ObjectVersion>>,
     unavailable: Option<String>,
-    excerpts: Option<Arc<Excerpts>>,
+    trimmed_objects: Option<Arc<TrimmedObjects>>,
 }
 
 /// Cluster state other than pods.
 #[derive(Debug, Clone, Default)]
-struct Placed {
+struct Resources {
     nodes: Vec<Node>,
-    namespaces: BTreeMap<Text, Arc<Namespace>>,
+    namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
     groups: Vec<Group>,
     empty: Vec<EmptyWorkload>,
     paused: Vec<(GroupId, EmptyWorkload)>,
-    budgets: Vec<Budget>,
-    budgets_untold: Option<String>,
+    budgets: Vec<DisruptionBudget>,
+    budgets_unavailable: Option<String>,
     services: Vec<Service>,
     network_policies: BTreeMap<String, Vec<NetworkPolicy>>,
     /// NetworkPolicies that are applied together with the object being judged, by namespace.
@@ -142,11 +142,11 @@ struct Placed {
     chaos_cron_jobs: BTreeSet<(String, String)>,
     scalable: Vec<Scalable>,
     /// Job names by namespace.
-    jobs: BTreeMap<Text, BTreeSet<Text>>,
+    jobs: BTreeMap<SharedStr, BTreeSet<SharedStr>>,
     /// Namespaces that contain a pod with `hostNetwork`.
-    on_node_network: BTreeSet<Text>,
-    surroundings: Arc<Surroundings>,
-    index: Index,
+    host_network_namespaces: BTreeSet<SharedStr>,
+    referenced_objects: Arc<ReferencedObjects>,
+    index: PodIndex,
     assumed: bool,
 }
 
@@ -155,17 +155,20 @@ impl Inventory {
     /// input makes the affected pods unhealthy or their database unknown, never absent.
     #[must_use]
     pub fn from_objects(objects: &[Object], origin: Origin) -> Self {
-        let around = Arc::new(Surroundings::of(objects));
-        let store = Store::of(objects);
-        build::inventory(&World::new(&store, origin, &Untold::default()), around)
+        let referenced = Arc::new(ReferencedObjects::of(objects));
+        let store = Store::from_objects(objects);
+        build::inventory(
+            &World::new(&store, origin, &UnlistableKinds::default()),
+            referenced,
+        )
     }
 
     /// Creates the inventory of a cluster that has not been listed yet, or whose cache is stale.
     /// The reason is a phrase for messages. Every verdict on this inventory is a denial.
     #[must_use]
-    pub fn unlisted(why: impl Into<String>) -> Self {
+    pub fn new_unavailable(reason: impl Into<String>) -> Self {
         Self {
-            unavailable: Some(why.into()),
+            unavailable: Some(reason.into()),
             ..Self::default()
         }
     }
@@ -178,14 +181,14 @@ impl Inventory {
 
     /// Returns the trimmed source objects, if they were retained for recording.
     #[must_use]
-    pub fn excerpts(&self) -> Option<&Arc<Excerpts>> {
-        self.excerpts.as_ref()
+    pub fn trimmed_objects(&self) -> Option<&Arc<TrimmedObjects>> {
+        self.trimmed_objects.as_ref()
     }
 
     /// Whether a chaos object with this kind, namespace and name exists, live or not.
     #[must_use]
-    pub fn has_seen(&self, object: &ObjectRef) -> bool {
-        self.over.contains(object) || self.is_live(object)
+    pub fn has_chaos_object(&self, object: &ObjectRef) -> bool {
+        self.inactive.contains(object) || self.is_live(object)
     }
 
     /// Whether a chaos object with this kind, namespace and name is live.
@@ -199,20 +202,20 @@ impl Inventory {
     /// different one, or the version before the update.
     #[must_use]
     pub fn is_behind(&self, admitted: &Object) -> bool {
-        let known = self.written.get(admitted.reference());
-        known.is_some_and(|known| known.is_before(admitted))
+        let cached = self.versions.get(admitted.reference());
+        cached.is_some_and(|cached| cached.is_before(admitted))
     }
 
     /// Returns a message for each chaos object that may be live but cannot be parsed.
     #[must_use]
-    pub fn unread(&self) -> &[String] {
-        &self.unread
+    pub fn unreadable(&self) -> &[String] {
+        &self.unreadable
     }
 
     /// Returns the reason if PodDisruptionBudgets cannot be listed.
     #[must_use]
-    pub fn budgets_untold(&self) -> Option<&str> {
-        self.placed.budgets_untold.as_deref()
+    pub fn budgets_unavailable(&self) -> Option<&str> {
+        self.resources.budgets_unavailable.as_deref()
     }
 
     /// Returns all pods, sorted by namespace and name.
@@ -221,7 +224,7 @@ impl Inventory {
         self.pods
             .iter()
             .enumerate()
-            .map(|(at, pod)| (PodId(narrow(at)), pod))
+            .map(|(index, pod)| (PodId(to_u32(index)), pod))
     }
 
     /// Returns the pod with this ID.
@@ -233,23 +236,23 @@ impl Inventory {
     /// Looks up a pod by namespace and name.
     #[must_use]
     pub fn find_pod(&self, namespace: &str, name: &str) -> Option<PodId> {
-        self.find_in(&self.placed.index.span(namespace), name)
+        self.find_in(&self.resources.index.span(namespace), name)
     }
 
     /// Returns all nodes, sorted by name.
     #[must_use]
     pub fn nodes(&self) -> impl ExactSizeIterator<Item = (NodeId, &Node)> {
-        self.placed
+        self.resources
             .nodes
             .iter()
             .enumerate()
-            .map(|(at, node)| (NodeId(narrow(at)), node))
+            .map(|(index, node)| (NodeId(to_u32(index)), node))
     }
 
     /// Returns the node with this ID.
     #[must_use]
     pub fn node(&self, id: NodeId) -> &Node {
-        &self.placed.nodes[id.0 as usize]
+        &self.resources.nodes[id.0 as usize]
     }
 
     /// Returns the IDs of the nodes that a pod may run on: all nodes for an assumed pod.
@@ -258,7 +261,9 @@ impl Inventory {
         let pod = self.pod(id);
         match pod.node {
             Some(node) => node.0..node.0.saturating_add(1),
-            None if pod.assumed && pod.node_name.is_empty() => 0..narrow(self.placed.nodes.len()),
+            None if pod.assumed && pod.node_name.is_empty() => {
+                0..to_u32(self.resources.nodes.len())
+            }
             None => 0..0,
         }
     }
@@ -266,40 +271,41 @@ impl Inventory {
     /// Looks up a namespace that exists or has pods.
     #[must_use]
     pub fn namespace(&self, name: &str) -> Option<&Namespace> {
-        self.placed.namespaces.get(name).map(Arc::as_ref)
+        self.resources.namespaces.get(name).map(Arc::as_ref)
     }
 
     /// Returns all namespaces that exist or have pods, sorted by name.
     pub fn namespaces(&self) -> impl Iterator<Item = (&str, &Namespace)> {
-        let all = self.placed.namespaces.iter();
+        let all = self.resources.namespaces.iter();
         all.map(|(name, it)| (name.as_str(), it.as_ref()))
     }
 
     /// Returns all databases and workloads, sorted by namespace, kind and name.
     #[must_use]
     pub fn groups(&self) -> impl ExactSizeIterator<Item = (GroupId, &Group)> {
-        self.placed
+        self.resources
             .groups
             .iter()
             .enumerate()
-            .map(|(at, group)| (GroupId(narrow(at)), group))
+            .map(|(index, group)| (GroupId(to_u32(index)), group))
     }
 
     /// Returns the database or workload with this ID.
     #[must_use]
     pub fn group(&self, id: GroupId) -> &Group {
-        &self.placed.groups[id.0 as usize]
+        &self.resources.groups[id.0 as usize]
     }
 
     /// Returns all units of the resource that this database is a unit of, or only the database
     /// itself if it is not a unit.
     pub fn units(&self, id: GroupId) -> impl Iterator<Item = GroupId> {
-        let (group, at) = (self.group(id), id.0 as usize);
-        let beside = |it: &&Group| !group.unit.is_empty() && it.resource() == group.resource();
-        let (before, rest) = self.placed.groups.split_at(at);
-        let before = before.iter().rev().take_while(beside).count();
-        let after = rest.iter().skip(1).take_while(beside).count();
-        (narrow(at - before)..=narrow(at + after)).map(GroupId)
+        let (group, index) = (self.group(id), id.0 as usize);
+        let same_resource =
+            |it: &&Group| !group.unit.is_empty() && it.resource() == group.resource();
+        let (before, rest) = self.resources.groups.split_at(index);
+        let before = before.iter().rev().take_while(same_resource).count();
+        let after = rest.iter().skip(1).take_while(same_resource).count();
+        (to_u32(index - before)..=to_u32(index + after)).map(GroupId)
     }
 
     /// Returns the display name of a database or workload, such as `StatefulSet payments/ledger`.
@@ -310,19 +316,19 @@ impl Inventory {
 
     /// Returns the PodDisruptionBudgets, sorted by namespace and name.
     #[must_use]
-    pub fn budgets(&self) -> &[Budget] {
-        &self.placed.budgets
+    pub fn budgets(&self) -> &[DisruptionBudget] {
+        &self.resources.budgets
     }
 
     /// Returns the index range of a namespace in [`Inventory::budgets`].
     #[must_use]
     pub fn budgets_in(&self, namespace: &str) -> Range<usize> {
         let start = self
-            .placed
+            .resources
             .budgets
             .partition_point(|it| it.namespace.as_str() < namespace);
         let end = self
-            .placed
+            .resources
             .budgets
             .partition_point(|it| it.namespace.as_str() <= namespace);
         start..end
@@ -331,64 +337,64 @@ impl Inventory {
     /// Returns the databases and workloads of a namespace.
     pub fn groups_in(&self, namespace: &str) -> impl Iterator<Item = (GroupId, &Group)> {
         let start = self
-            .placed
+            .resources
             .groups
             .partition_point(|it| it.namespace.as_str() < namespace);
-        let ids = (narrow(start)..).map(GroupId);
-        let here = self.placed.groups.iter().skip(start);
-        let here = here.take_while(move |it| it.namespace == namespace);
-        ids.zip(here)
+        let ids = (to_u32(start)..).map(GroupId);
+        let in_namespace = self.resources.groups.iter().skip(start);
+        let in_namespace = in_namespace.take_while(move |it| it.namespace == namespace);
+        ids.zip(in_namespace)
     }
 
     /// Returns the NetworkPolicies of a namespace, sorted by name.
     #[must_use]
     pub fn network_policies_in(&self, namespace: &str) -> &[NetworkPolicy] {
-        let found = self.placed.network_policies.get(namespace);
+        let found = self.resources.network_policies.get(namespace);
         found.map_or(&[], Vec::as_slice)
     }
 
     /// Returns the experiments that are live or may become live.
     #[must_use]
-    pub fn active(&self) -> &[Active] {
+    pub fn active(&self) -> &[ActiveExperiment] {
         &self.active.all
     }
 
     /// Returns the indexes of the active experiments that may hit pods in any of these namespaces.
     #[must_use]
     pub fn active_in<'a>(&self, namespaces: impl Iterator<Item = &'a str>) -> BTreeSet<usize> {
-        self.active.near(namespaces)
+        self.active.reaching(namespaces)
     }
 
     /// Returns the objects that chaos objects refer to.
     #[must_use]
-    pub fn surroundings(&self) -> &Surroundings {
-        &self.placed.surroundings
+    pub fn referenced_objects(&self) -> &ReferencedObjects {
+        &self.resources.referenced_objects
     }
 
     /// Whether any pod is assumed from a template instead of observed.
     #[must_use]
     pub fn assumed(&self) -> bool {
-        self.placed.assumed
+        self.resources.assumed
     }
 
-    fn find_in(&self, span: &Span, name: &str) -> Option<PodId> {
+    fn find_in(&self, span: &PodRange, name: &str) -> Option<PodId> {
         select::find(&self.pods, span, name)
     }
 
     /// Whether nodes are known and none has this name.
     fn lacks_node(&self, name: &str) -> bool {
         let by_name = |node: &Node| node.name.as_str().cmp(name);
-        let known = self.placed.nodes.first().is_some_and(|node| node.known);
-        known && self.placed.nodes.binary_search_by(by_name).is_err()
+        let known = self.resources.nodes.first().is_some_and(|node| node.known);
+        known && self.resources.nodes.binary_search_by(by_name).is_err()
     }
 
     /// Returns the ID range of all pods.
-    fn span(&self) -> Span {
-        0..narrow(self.pods.len())
+    fn pod_range(&self) -> PodRange {
+        0..to_u32(self.pods.len())
     }
 }
 
 /// Converts an index to an ID. No inventory has more than `u32::MAX` entries.
-fn narrow(position: usize) -> u32 {
+fn to_u32(position: usize) -> u32 {
     u32::try_from(position).unwrap_or(u32::MAX)
 }

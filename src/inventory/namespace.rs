@@ -8,7 +8,7 @@ use super::lenient::map;
 use crate::object::Object;
 
 /// Label that Kubernetes sets on every namespace.
-const NAME: &str = "kubernetes.io/metadata.name";
+const NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
 /// A namespace.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -25,7 +25,7 @@ pub struct Namespace {
 }
 
 /// Fields of `metadata` that rules can read.
-const METADATA: [&str; 12] = [
+const METADATA_FIELDS: [&str; 12] = [
     "name",
     "generateName",
     "namespace",
@@ -41,9 +41,9 @@ const METADATA: [&str; 12] = [
 ];
 
 impl Namespace {
-    pub(super) fn recorded(object: &Object) -> Self {
+    pub(super) fn from_object(object: &Object) -> Self {
         let mut labels = map(object.value(), "/metadata/labels");
-        labels.insert(NAME.to_owned(), object.reference().name.clone());
+        labels.insert(NAME_LABEL.to_owned(), object.reference().name.clone());
         Self {
             labels,
             annotations: map(object.value(), "/metadata/annotations"),
@@ -53,9 +53,9 @@ impl Namespace {
     }
 
     /// Creates a namespace that is known only from its pods.
-    pub(super) fn implied(name: &str) -> Self {
+    pub(super) fn inferred(name: &str) -> Self {
         Self {
-            labels: BTreeMap::from([(NAME.to_owned(), name.to_owned())]),
+            labels: BTreeMap::from([(NAME_LABEL.to_owned(), name.to_owned())]),
             ..Self::default()
         }
     }
@@ -64,9 +64,9 @@ impl Namespace {
 /// Returns a Namespace without the fields that only the API server needs.
 pub(super) fn trimmed(namespace: &Value) -> Value {
     let metadata = namespace.get("metadata").and_then(Value::as_object);
-    let kept = metadata.into_iter().flatten();
-    let kept = kept.filter(|(name, _)| METADATA.contains(&name.as_str()));
-    let metadata: serde_json::Map<String, Value> = kept
+    let retained = metadata.into_iter().flatten();
+    let retained = retained.filter(|(name, _)| METADATA_FIELDS.contains(&name.as_str()));
+    let metadata: serde_json::Map<String, Value> = retained
         .map(|(name, value)| (name.clone(), value.clone()))
         .collect();
     json!({"metadata": metadata, "spec": namespace["spec"], "status": namespace["status"]})

@@ -3,8 +3,8 @@
 use serde_json::Value;
 
 use super::PodId;
-use super::lenient::{text, texts};
-use super::words::{Labels, Text, Words};
+use super::intern::{Interner, Labels, SharedStr};
+use super::lenient::{string_map, text};
 use crate::object::Object;
 
 /// A node.
@@ -12,13 +12,13 @@ use crate::object::Object;
 pub struct Node {
     /// Name. Empty for the placeholder that represents all nodes when pods are assumed and no node
     /// is known.
-    pub name: Text,
+    pub name: SharedStr,
     /// Labels.
     pub labels: Labels,
     /// Value of `topology.kubernetes.io/zone`, or empty.
-    pub zone: Text,
+    pub zone: SharedStr,
     /// `spec.providerID` in lower case: the provider's name for the machine.
-    pub machine: Text,
+    pub machine: SharedStr,
     /// Pods on this node, in ascending order. Assumed pods may run anywhere, so they are listed on
     /// every node.
     pub pods: Vec<PodId>,
@@ -30,18 +30,18 @@ pub struct Node {
 }
 
 /// The zone label and its deprecated predecessor.
-const ZONE: [&str; 2] = [
+const ZONE_LABELS: [&str; 2] = [
     "topology.kubernetes.io/zone",
     "failure-domain.beta.kubernetes.io/zone",
 ];
 
 impl Node {
-    pub(super) fn recorded(object: &Object, words: &mut Words) -> Self {
-        let labels = words.labels(&texts(object.value(), "/metadata/labels"));
-        let zone = ZONE.iter().find_map(|key| labels.get(key));
+    pub(super) fn from_object(object: &Object, interner: &mut Interner) -> Self {
+        let labels = interner.labels(&string_map(object.value(), "/metadata/labels"));
+        let zone = ZONE_LABELS.iter().find_map(|key| labels.get(key));
         Self {
-            name: words.text(&object.reference().name),
-            zone: words.text(zone.unwrap_or_default()),
+            name: interner.string(&object.reference().name),
+            zone: interner.string(zone.unwrap_or_default()),
             labels,
             machine: text(object.value(), "/spec/providerID")
                 .to_lowercase()
@@ -53,7 +53,7 @@ impl Node {
     }
 
     /// Creates a node that is known only from its pods.
-    pub(super) fn implied(name: &str) -> Self {
+    pub(super) fn inferred(name: &str) -> Self {
         Self {
             name: name.into(),
             ..Self::default()

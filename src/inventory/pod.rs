@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::lenient::{condition, is_set, list, text, texts};
-use super::template::Template;
-use super::words::{Labels, Text, Words};
-use super::workload::{controller, guess};
+use super::intern::{Interner, Labels, SharedStr};
+use super::lenient::{condition, is_set, list, string_map, text};
+use super::template::SharedPodSpec;
+use super::workload::{controller, infer_owner};
 use super::world::namespace;
 use super::{GroupId, NodeId};
 use crate::object::{LAST_APPLIED, Object};
@@ -16,46 +16,46 @@ use crate::object::{LAST_APPLIED, Object};
 /// A pod's own fields, which do not depend on other objects. Data shared by the pods of one
 /// template is stored once.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Facts {
+pub struct PodFacts {
     /// Namespace.
-    pub namespace: Text,
+    pub namespace: SharedStr,
     /// Name.
-    pub name: Text,
+    pub name: SharedStr,
     /// Labels.
     pub labels: Labels,
     /// Annotations, except those matched by [`is_dropped_annotation`].
     pub annotations: Labels,
     /// `spec.serviceAccountName`.
-    pub service_account: Text,
+    pub service_account: SharedStr,
     /// `spec.nodeName`, even if that node is not in the inventory.
-    pub node_name: Text,
+    pub node_name: SharedStr,
     /// `status.phase`.
-    pub phase: Text,
+    pub phase: SharedStr,
     /// Primary IP address.
-    pub ip: Text,
+    pub ip: SharedStr,
     /// IP address of the other family, for a dual-stack pod.
-    pub second_ip: Text,
+    pub second_ip: SharedStr,
     /// `status.nominatedNodeName`.
-    pub nominated_node: Text,
+    pub nominated_node: SharedStr,
     /// The PersistentVolumeClaims it mounts.
-    pub claims: Arc<[Text]>,
+    pub claims: Arc<[SharedStr]>,
     /// Whether it is assumed from a controller's template instead of observed.
     pub assumed: bool,
     /// Controller from its `ownerReferences`.
     pub(super) controller: Option<Arc<Owner>>,
     /// Owner of its controller, as inferred from its labels.
-    pub(super) above: Option<Arc<Owner>>,
+    pub(super) controller_owner: Option<Arc<Owner>>,
     /// Whether it is Ready and not terminating.
     pub(super) serves: bool,
     /// Whether it is being deleted.
-    pub(super) leaves: bool,
-    template: Arc<Template>,
+    pub(super) terminating: bool,
+    template: Arc<SharedPodSpec>,
 }
 
 /// A pod with its node, owner and group in an inventory.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Pod {
-    facts: Arc<Facts>,
+    facts: Arc<PodFacts>,
     /// The node it runs on.
     pub node: Option<NodeId>,
     /// The workload it belongs to. A ReplicaSet is replaced by its owner.
@@ -67,23 +67,23 @@ pub struct Pod {
     /// fault that readiness does not reflect.
     pub healthy: bool,
     /// Whether its node is gone, so that no kubelet can report it as not ready.
-    stranded: bool,
+    node_lost: bool,
 }
 
 /// The controlling owner of a pod.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Owner {
     /// API group of the kind.
-    pub api_group: Text,
+    pub api_group: SharedStr,
     /// Kind, as Kubernetes spells it.
-    pub kind: Text,
+    pub kind: SharedStr,
     /// Name.
-    pub name: Text,
+    pub name: SharedStr,
 }
 
 impl Owner {
     /// Creates an owner in the API group `apps`.
-    pub(super) fn app(kind: &str, name: impl Into<Text>) -> Self {
+    pub(super) fn app(kind: &str, name: impl Into<SharedStr>) -> Self {
         Self {
             api_group: "apps".into(),
             kind: kind.into(),
@@ -92,7 +92,7 @@ impl Owner {
     }
 
     /// Creates the owner of a pod without a controller, which is its own workload.
-    pub(super) fn bare(pod: &Facts) -> Self {
+    pub(super) fn bare(pod: &PodFacts) -> Self {
         Self {
             kind: "Pod".into(),
             name: pod.name.clone(),
@@ -106,25 +106,25 @@ impl Owner {
     }
 }
 
-impl Deref for Facts {
-    type Target = Template;
+impl Deref for PodFacts {
+    type Target = SharedPodSpec;
 
-    fn deref(&self) -> &Template {
+    fn deref(&self) -> &SharedPodSpec {
         &self.template
     }
 }
 
 impl Deref for Pod {
-    type Target = Facts;
+    type Target = PodFacts;
 
-    fn deref(&self) -> &Facts {
+    fn deref(&self) -> &PodFacts {
         &self.facts
     }
 }
 
 /// Pod annotations that are not stored because selectors do not use them: the last applied
 /// configuration, which is as large as the pod, and CNI plugin state, which differs for every pod.
-const DROPPED: &[&str] = &[
+const DROPPED_ANNOTATIONS: &[&str] = &[
     LAST_APPLIED,
     "cni.projectcalico.org/containerID",
     "cni.projectcalico.org/podIP",
@@ -136,13 +136,13 @@ const DROPPED: &[&str] = &[
 
 /// Whether a pod annotation is not stored, so that its value is unknown.
 #[must_use]
-pub fn is_dropped(annotation: &str) -> bool {
-    DROPPED.contains(&annotation)
+pub fn is_dropped_annotation(annotation: &str) -> bool {
+    DROPPED_ANNOTATIONS.contains(&annotation)
 }
 
-impl Facts {
+impl PodFacts {
     /// Extracts the facts of an observed pod.
-    pub(super) fn recorded(object: &Object, words: &mut Words) -> Self {
+    pub(super) fn from_object(object: &Object, interner: &mut Interner) -> Self {
         let value = object.value();
         let ip = match text(value, "/status/podIP") {
             "" => text(value, "/status/podIPs/0/ip"),
@@ -150,40 +150,41 @@ impl Facts {
         };
         let all = list(value, "/status/podIPs").iter();
         let mut others = all.map(|it| text(it, "/ip")).filter(|it| *it != ip);
-        let described = Self::described(value, words);
+        let from_spec = Self::from_spec(value, interner);
         let controller = controller(object);
-        let above = controller.as_ref();
-        let above = above.and_then(|it| guess(&described.labels, &it.name));
+        let controller_owner = controller.as_ref();
+        let controller_owner =
+            controller_owner.and_then(|it| infer_owner(&from_spec.labels, &it.name));
         Self {
-            namespace: words.text(namespace(object)),
-            name: words.text(&object.reference().name),
-            phase: words.text(text(value, "/status/phase")),
+            namespace: interner.string(namespace(object)),
+            name: interner.string(&object.reference().name),
+            phase: interner.string(text(value, "/status/phase")),
             ip: ip.into(),
             second_ip: others.next().unwrap_or_default().into(),
-            nominated_node: words.text(text(value, "/status/nominatedNodeName")),
-            controller: controller.map(|it| words.owner(it)),
-            above: above.map(|it| words.owner(it)),
+            nominated_node: interner.string(text(value, "/status/nominatedNodeName")),
+            controller: controller.map(|it| interner.owner(it)),
+            controller_owner: controller_owner.map(|it| interner.owner(it)),
             serves: serves(value),
-            leaves: object.is_leaving(),
-            ..described
+            terminating: object.is_terminating(),
+            ..from_spec
         }
     }
 
     /// Extracts facts from the metadata and spec of a pod or pod template, applying API defaults.
-    pub(super) fn described(value: &Value, words: &mut Words) -> Self {
-        let mut annotations = texts(value, "/metadata/annotations");
-        annotations.retain(|key, _| !is_dropped(key));
-        let template = Template::read(value, words);
+    pub(super) fn from_spec(value: &Value, interner: &mut Interner) -> Self {
+        let mut annotations = string_map(value, "/metadata/annotations");
+        annotations.retain(|key, _| !is_dropped_annotation(key));
+        let template = SharedPodSpec::read(value, interner);
         Self {
-            labels: words.labels(&texts(value, "/metadata/labels")),
-            annotations: words.labels(&annotations),
-            service_account: words.text(match text(value, "/spec/serviceAccountName") {
+            labels: interner.labels(&string_map(value, "/metadata/labels")),
+            annotations: interner.labels(&annotations),
+            service_account: interner.string(match text(value, "/spec/serviceAccountName") {
                 "" => "default",
                 name => name,
             }),
-            node_name: words.text(text(value, "/spec/nodeName")),
-            claims: claims(value).map(|it| words.text(it)).collect(),
-            template: words.template(template),
+            node_name: interner.string(text(value, "/spec/nodeName")),
+            claims: claims(value).map(|it| interner.string(it)).collect(),
+            template: interner.template(template),
             ..Self::default()
         }
     }
@@ -214,31 +215,31 @@ impl Facts {
 
 impl Pod {
     /// Creates an observed pod. Its node and group are assigned later, once all objects are known.
-    pub(super) fn recorded(facts: &Arc<Facts>, owner: Option<Arc<Owner>>) -> Self {
+    pub(super) fn from_facts(facts: &Arc<PodFacts>, owner: Option<Arc<Owner>>) -> Self {
         Self {
             healthy: facts.serves,
             facts: Arc::clone(facts),
             node: None,
             owner,
             group: GroupId::default(),
-            stranded: false,
+            node_lost: false,
         }
     }
 
     /// Creates the pod that a controller would create from `template`.
     pub(super) fn assumed(template: &Value, namespace: &str, name: String, owner: Owner) -> Self {
-        let described = Facts::described(template, &mut Words::default());
-        Self::of_template(&described, namespace, name, owner)
+        let from_spec = PodFacts::from_spec(template, &mut Interner::default());
+        Self::from_template(&from_spec, namespace, name, owner)
     }
 
     /// Creates the pod that a controller would create from an already parsed template.
-    pub(super) fn of_template(
-        template: &Facts,
+    pub(super) fn from_template(
+        template: &PodFacts,
         namespace: &str,
         name: String,
         owner: Owner,
     ) -> Self {
-        let facts = Facts {
+        let facts = PodFacts {
             namespace: namespace.into(),
             name: name.into(),
             phase: "Running".into(),
@@ -246,7 +247,7 @@ impl Pod {
             serves: true,
             ..template.clone()
         };
-        Self::recorded(&Arc::new(facts), Some(Arc::new(owner)))
+        Self::from_facts(&Arc::new(facts), Some(Arc::new(owner)))
     }
 
     /// Sets a label.
@@ -257,7 +258,7 @@ impl Pod {
     }
 
     /// Sets the node name.
-    pub(super) fn on(mut self, node: &str) -> Self {
+    pub(super) fn with_node(mut self, node: &str) -> Self {
         Arc::make_mut(&mut self.facts).node_name = node.into();
         self
     }
@@ -269,21 +270,21 @@ impl Pod {
     }
 
     /// Marks it as lost with its node.
-    pub(super) fn strand(&mut self) {
-        self.stranded = true;
+    pub(super) fn mark_node_lost(&mut self) {
+        self.node_lost = true;
         self.healthy = false;
     }
 
     /// Whether it reports that it serves, and its node still exists.
     pub(super) fn serves(&self) -> bool {
-        self.facts.serves && !self.stranded
+        self.facts.serves && !self.node_lost
     }
 
     /// Whether it has completed and will not serve again. Selectors still match it.
     #[must_use]
     pub fn is_finished(&self) -> bool {
-        let of_job = self.owner.as_ref().is_some_and(|owner| owner.kind == "Job");
-        let ends = of_job || self.restart_policy == "Never";
+        let is_job_pod = self.owner.as_ref().is_some_and(|owner| owner.kind == "Job");
+        let ends = is_job_pod || self.restart_policy == "Never";
         self.phase == "Succeeded" || (self.phase == "Failed" && ends)
     }
 }

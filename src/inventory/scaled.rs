@@ -1,8 +1,8 @@
 //! Determines which pods are affected when workloads are scaled.
 
 use super::Pod;
+use super::intern::{Labels, SharedStr};
 use super::kinds::{DEPLOYMENT, Kind, STATEFUL_SET};
-use super::words::{Labels, Text};
 use super::world::World;
 use crate::fault::{Namespaces, Scaling};
 
@@ -13,12 +13,12 @@ const KINDS: [Kind; 2] = [DEPLOYMENT, STATEFUL_SET];
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Scalable {
     kind: &'static str,
-    namespace: Text,
-    name: Text,
+    namespace: SharedStr,
+    name: SharedStr,
     labels: Labels,
     replicas: u32,
     /// Ordinal of its first pod, if its pods have ordinals.
-    first: u32,
+    first_ordinal: u32,
 }
 
 /// Returns all scalable workloads, sorted by kind, namespace and name.
@@ -30,7 +30,7 @@ pub(super) fn scalable(world: &World<'_>) -> Vec<Scalable> {
             name: workload.name.clone(),
             labels: workload.labels.clone(),
             replicas: workload.replicas.unwrap_or(1),
-            first: workload.first,
+            first_ordinal: workload.first_ordinal,
         })
     };
     KINDS.into_iter().flat_map(of_kind).collect()
@@ -39,40 +39,43 @@ pub(super) fn scalable(world: &World<'_>) -> Vec<Scalable> {
 impl Scalable {
     /// Whether scaling to `remaining` pods removes this pod. Any pod of a Deployment may be
     /// removed.
-    fn loses(&self, pod: &Pod, keeps: u32) -> bool {
+    fn loses(&self, pod: &Pod, remaining: u32) -> bool {
         let ordinal = pod
             .name
             .rsplit_once('-')
             .and_then(|(_, end)| end.parse().ok());
         match (self.kind, ordinal) {
-            ("StatefulSet", Some(ordinal)) => u32::saturating_sub(ordinal, self.first) >= keeps,
-            _ => self.replicas > keeps,
+            ("StatefulSet", Some(ordinal)) => {
+                u32::saturating_sub(ordinal, self.first_ordinal) >= remaining
+            }
+            _ => self.replicas > remaining,
         }
     }
 }
 
 /// A scaling fault, prepared for matching against many pods.
-pub(super) struct Scaled<'s> {
+pub(super) struct ScaleMatcher<'s> {
     known: Vec<&'s Scalable>,
     chosen: Vec<&'s Scalable>,
-    keeps: Option<u32>,
+    remaining: Option<u32>,
 }
 
-impl<'s> Scaled<'s> {
+impl<'s> ScaleMatcher<'s> {
     /// Prepares the scaling of workloads of a kind, given in lower case. If their order can change
     /// before injection, any matching workload may be chosen.
     pub(super) fn new(
-        (kind, scaling): (&str, &Scaling),
+        kind: &str,
+        scaling: &Scaling,
         namespaces: &Namespaces,
         all: &'s [Scalable],
         later: bool,
     ) -> Self {
-        let here = |it: &&Scalable| match namespaces {
+        let in_namespace = |it: &&Scalable| match namespaces {
             Namespaces::Named(names) => names.iter().any(|name| it.namespace == *name),
             Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { .. } => true,
         };
         let of_kind = all.iter().filter(|it| it.kind.eq_ignore_ascii_case(kind));
-        let known: Vec<&Scalable> = of_kind.filter(here).collect();
+        let known: Vec<&Scalable> = of_kind.filter(in_namespace).collect();
         let mut chosen = known.clone();
         chosen.retain(|it| scaling.labels.matches(&it.labels));
         if !later {
@@ -83,19 +86,19 @@ impl<'s> Scaled<'s> {
         Self {
             known,
             chosen,
-            keeps: scaling.keeps,
+            remaining: scaling.keeps,
         }
     }
 
     /// Whether the scaling affects a pod of this kind. An unknown workload counts as affected.
-    pub(super) fn concerns(&self, pod: &Pod) -> bool {
+    pub(super) fn affects(&self, pod: &Pod) -> bool {
         let Some(owner) = &pod.owner else {
             return false;
         };
         let owns = |it: &&&Scalable| it.namespace == pod.namespace && it.name == owner.name;
         let chosen = self.chosen.iter().find(owns);
-        match (chosen, self.keeps) {
-            (Some(workload), Some(keeps)) => workload.loses(pod, keeps),
+        match (chosen, self.remaining) {
+            (Some(workload), Some(remaining)) => workload.loses(pod, remaining),
             (Some(_), None) => true,
             (None, _) => !self.known.iter().any(|it| owns(&it)),
         }

@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::index::{Span, within};
-use super::pod::is_dropped;
-use super::scaled::Scaled;
-use super::service::Reach;
+use super::index::{PodRange, within};
+use super::pod::is_dropped_annotation;
+use super::scaled::ScaleMatcher;
+use super::service::ResolvedAddresses;
 use super::{Inventory, Namespace, Node, NodeId, Pod, PodId};
 use crate::fault::{
     Listing, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodField, PodQuery, Selection,
     Taint,
 };
-use crate::object::{ObjectRef, place};
+use crate::object::{ObjectRef, namespace_or_default};
 use crate::selector::{LabelSelector, Operator, Requirement};
 
 /// Result of a selection.
@@ -28,7 +28,7 @@ pub struct Candidates {
 
 /// Point in time for which a selection is evaluated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum View {
+pub enum SelectionTime {
     /// The current cluster state.
     Now,
     /// Any state when the fault selects its targets: conditions on volatile fields (phase, node, IP
@@ -43,10 +43,10 @@ impl Inventory {
     /// If pods are assumed, volatile fields are unknown and [`SelectionTime::Later`] always
     /// applies.
     #[must_use]
-    pub fn select(&self, selection: &Selection, view: View) -> Candidates {
+    pub fn select(&self, selection: &Selection, time: SelectionTime) -> Candidates {
         let mut found = Vec::new();
         for query in &selection.queries {
-            let Some(search) = Search::new(self, query, self.view(view)) else {
+            let Some(search) = PodSearch::new(self, query, self.effective_time(time)) else {
                 return Candidates {
                     fails: true,
                     ..Candidates::default()
@@ -59,13 +59,13 @@ impl Inventory {
 
     /// Returns the nodes that a node target may hit, in ascending order.
     #[must_use]
-    pub fn select_nodes(&self, target: &NodeTarget, view: View) -> Vec<NodeId> {
+    pub fn select_nodes(&self, target: &NodeTarget, time: SelectionTime) -> Vec<NodeId> {
         let mut nodes: Vec<NodeId> = match &target.nodes {
             None => self.node_ids().collect(),
             Some(query) => self.matching_nodes(query),
         };
-        if let (Some(hosting), View::Now) = (&target.hosting, self.view(view)) {
-            let pods = self.select(hosting, view).pods;
+        if let (Some(hosting), SelectionTime::Now) = (&target.hosting, self.effective_time(time)) {
+            let pods = self.select(hosting, time).pods;
             let hosts: BTreeSet<NodeId> = pods.iter().filter_map(|id| self.pod(*id).node).collect();
             nodes.retain(|node| hosts.contains(node));
         }
@@ -73,34 +73,44 @@ impl Inventory {
     }
 
     /// Whether a namespace is among the selected ones.
-    pub(super) fn is_among(&self, namespaces: &Namespaces, name: &str) -> bool {
+    pub(super) fn selects_namespace(&self, namespaces: &Namespaces, name: &str) -> bool {
         let listed = |names: &[String]| names.iter().any(|it| it == name);
         match namespaces {
             Namespaces::All => true,
             Namespaces::Named(names) => listed(names),
-            Namespaces::Labelled(labels) => self.may_be(name, |it| labels.matches(&it.labels)),
+            Namespaces::Labelled(labels) => {
+                self.namespace_may_match(name, |it| labels.matches(&it.labels))
+            }
             Namespaces::Annotated {
                 annotation: (key, value),
                 of,
             } => {
                 of.as_ref().is_none_or(|names| listed(names))
-                    && self.may_be(name, |it| it.annotations.get(key) == Some(value))
+                    && self.namespace_may_match(name, |it| it.annotations.get(key) == Some(value))
             }
         }
     }
 
     /// Whether a namespace satisfies the predicate. An unknown namespace counts as a match.
-    pub(super) fn may_be(&self, name: &str, fits: impl Fn(&Namespace) -> bool) -> bool {
+    pub(super) fn namespace_may_match(
+        &self,
+        name: &str,
+        is_match: impl Fn(&Namespace) -> bool,
+    ) -> bool {
         let namespace = self.namespace(name);
-        namespace.is_none_or(|it| !it.known || fits(it))
+        namespace.is_none_or(|it| !it.known || is_match(it))
     }
 
-    fn view(&self, view: View) -> View {
-        if self.assumed() { View::Later } else { view }
+    fn effective_time(&self, time: SelectionTime) -> SelectionTime {
+        if self.assumed() {
+            SelectionTime::Later
+        } else {
+            time
+        }
     }
 
     fn node_ids(&self) -> impl Iterator<Item = NodeId> {
-        (0..).zip(&self.placed.nodes).map(|(id, _)| NodeId(id))
+        (0..).zip(&self.resources.nodes).map(|(id, _)| NodeId(id))
     }
 
     /// Returns the nodes that match by name or by labels, in ascending order.
@@ -109,7 +119,7 @@ impl Inventory {
             let labels = query.labels.as_ref();
             labels.is_some_and(|labels| !node.known || labels.matches(&node.labels))
         };
-        let fits = |id: &NodeId| {
+        let is_match = |id: &NodeId| {
             let node = self.node(*id);
             let machine = |name: &String| node.machine.ends_with(name.as_str());
             let named = |name: &String| node.name == *name;
@@ -119,7 +129,7 @@ impl Inventory {
                 query.machines.iter().any(machine)
             }
         };
-        self.node_ids().filter(fits).collect()
+        self.node_ids().filter(is_match).collect()
     }
 
     fn candidates(&self, found: Vec<PodId>, list: Listing) -> Candidates {
@@ -143,21 +153,21 @@ impl Inventory {
 }
 
 /// A query, prepared for matching against many pods.
-struct Search<'s> {
+struct PodSearch<'s> {
     inventory: &'s Inventory,
     query: &'s PodQuery,
     /// Whether conditions on volatile fields count as true.
     later: bool,
     /// Nodes that a pod may run on, in ascending order; `None` allows any node.
     nodes: Option<Vec<NodeId>>,
-    reach: Option<Reach>,
-    scaled: Option<Scaled<'s>>,
+    addresses: Option<ResolvedAddresses>,
+    scaled: Option<ScaleMatcher<'s>>,
 }
 
-impl<'s> Search<'s> {
+impl<'s> PodSearch<'s> {
     /// Returns `None` if the tool itself would fail because a named node does not exist.
-    fn new(inventory: &'s Inventory, query: &'s PodQuery, view: View) -> Option<Self> {
-        let later = view == View::Later;
+    fn new(inventory: &'s Inventory, query: &'s PodQuery, time: SelectionTime) -> Option<Self> {
+        let later = time == SelectionTime::Later;
         let nodes = query.nodes.as_ref().filter(|_| !later);
         if nodes.is_some_and(|nodes| nodes.names.iter().any(|name| inventory.lacks_node(name))) {
             return None;
@@ -165,10 +175,11 @@ impl<'s> Search<'s> {
         let addresses = query.addresses.as_ref().filter(|_| !later);
         let scaled = query.owner.as_ref().and_then(|owner| {
             let scaling = (owner.kind.as_str(), owner.scaled.as_ref()?);
-            Some(Scaled::new(
-                scaling,
+            Some(ScaleMatcher::new(
+                scaling.0,
+                scaling.1,
                 &query.namespaces,
-                &inventory.placed.scalable,
+                &inventory.resources.scalable,
                 later,
             ))
         });
@@ -177,7 +188,8 @@ impl<'s> Search<'s> {
             query,
             later,
             nodes: nodes.map(|nodes| inventory.matching_nodes(nodes)),
-            reach: addresses.map(|addresses| Reach::new(addresses, &inventory.placed.services)),
+            addresses: addresses
+                .map(|addresses| ResolvedAddresses::new(addresses, &inventory.resources.services)),
             scaled,
         })
     }
@@ -193,28 +205,32 @@ impl<'s> Search<'s> {
     }
 
     /// Returns the ID ranges to search, one for each occurrence of a namespace in the query.
-    fn spans(&self) -> Vec<Span> {
+    fn spans(&self) -> Vec<PodRange> {
         let (inventory, namespaces) = (self.inventory, &self.query.namespaces);
-        let index = &inventory.placed.index;
-        let fits = |name: &str| inventory.is_among(namespaces, name);
+        let index = &inventory.resources.index;
+        let is_match = |name: &str| inventory.selects_namespace(namespaces, name);
         match namespaces {
             // Pod names are looked up in one namespace at a time.
-            Namespaces::All if self.query.names.is_none() => Vec::from([inventory.span()]),
+            Namespaces::All if self.query.names.is_none() => Vec::from([inventory.pod_range()]),
             Namespaces::Named(names) => names.iter().map(|name| index.span(name)).collect(),
             Namespaces::Annotated {
                 of: Some(names), ..
             } => {
-                let fitting = names.iter().filter(|name| fits(name));
-                fitting.map(|name| index.span(name)).collect()
+                let matching = names.iter().filter(|name| is_match(name));
+                matching.map(|name| index.span(name)).collect()
             }
             Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { of: None, .. } => {
-                let fitting = inventory.placed.namespaces.keys().filter(|name| fits(name));
-                fitting.map(|name| index.span(name)).collect()
+                let matching = inventory
+                    .resources
+                    .namespaces
+                    .keys()
+                    .filter(|name| is_match(name));
+                matching.map(|name| index.span(name)).collect()
             }
         }
     }
 
-    fn by_name(&self, span: &Span, names: &[String], found: &mut Vec<PodId>) {
+    fn by_name(&self, span: &PodRange, names: &[String], found: &mut Vec<PodId>) {
         let ids = names
             .iter()
             .filter_map(|name| self.inventory.find_in(span, name));
@@ -222,7 +238,7 @@ impl<'s> Search<'s> {
     }
 
     /// Scans the shortest list that contains all matches.
-    fn by_index(&self, span: &Span, found: &mut Vec<PodId>) {
+    fn by_index(&self, span: &PodRange, found: &mut Vec<PodId>) {
         if let Some(lists) = self.shortest(span) {
             let pods = lists.into_iter().flatten().copied();
             found.extend(pods.filter(|id| self.matches(*id)));
@@ -234,18 +250,18 @@ impl<'s> Search<'s> {
 
     /// Returns index lists that together contain all matches in `span`, if they are shorter than
     /// `span`.
-    fn shortest<'i>(&'i self, span: &'i Span) -> Option<Vec<&'i [PodId]>> {
-        let index = &self.inventory.placed.index;
+    fn shortest<'i>(&'i self, span: &'i PodRange) -> Option<Vec<&'i [PodId]>> {
+        let index = &self.inventory.resources.index;
         let one_of = |it: &&Requirement| it.operator == Operator::In;
         let labelled = self.query.labels.requirements.iter().filter(one_of);
-        let labelled = labelled.map(|it| index.listed(it, span).collect());
+        let labelled = labelled.map(|it| index.matching(it, span).collect());
         let hosted = self.nodes.iter().map(|nodes| self.hosted(nodes, span));
         let length = |lists: &Vec<&[PodId]>| lists.iter().map(|list| list.len()).sum::<usize>();
         let shortest = labelled.chain(hosted).min_by_key(length)?;
         (length(&shortest) < span.len()).then_some(shortest)
     }
 
-    fn hosted<'i>(&'i self, nodes: &[NodeId], span: &Span) -> Vec<&'i [PodId]> {
+    fn hosted<'i>(&'i self, nodes: &[NodeId], span: &PodRange) -> Vec<&'i [PodId]> {
         let pods = |id: &NodeId| within(&self.inventory.node(*id).pods, span);
         nodes.iter().map(pods).collect()
     }
@@ -257,24 +273,30 @@ impl<'s> Search<'s> {
                 .except
                 .iter()
                 .any(|labels| labels.matches(&pod.labels))
-            && annotated(query, pod)
+            && annotations_match(query, pod)
             && query
                 .owner
                 .as_ref()
                 .is_none_or(|owner| self.is_owned(owner, pod))
-            && self.scaled.as_ref().is_none_or(|it| it.concerns(pod))
-            && !is_left_out(query, pod)
-            && !query.not_of.iter().any(|object| is_of(object, pod))
+            && self.scaled.as_ref().is_none_or(|it| it.affects(pod))
+            && !has_excluded_owner(query, pod)
+            && !query
+                .not_of
+                .iter()
+                .any(|object| is_self_or_owner(object, pod))
             && !query
                 .expelled_by
                 .as_ref()
-                .is_some_and(|taint| puts_up(pod, taint))
-            && query.fields.iter().all(|field| self.holds(field, pod))
-            && (self.later || phase_fits(&query.phases, pod))
+                .is_some_and(|taint| tolerates(pod, taint))
+            && query
+                .fields
+                .iter()
+                .all(|field| self.field_matches(field, pod))
+            && (self.later || phase_matches(&query.phases, pod))
             && self.mounts(pod)
             && self.on_node(pod)
             && self
-                .reach
+                .addresses
                 .as_ref()
                 .is_none_or(|reach| reach.covers(id, pod))
     }
@@ -298,8 +320,8 @@ impl<'s> Search<'s> {
             && query.names.as_ref().is_none_or(is_named)
     }
 
-    fn holds(&self, (field, value): &(PodField, String), pod: &Pod) -> bool {
-        (self.later && field.is_volatile()) || read(*field, pod) == value
+    fn field_matches(&self, (field, value): &(PodField, String), pod: &Pod) -> bool {
+        (self.later && field.is_volatile()) || field_value(*field, pod) == value
     }
 
     fn on_node(&self, pod: &Pod) -> bool {
@@ -312,9 +334,9 @@ impl<'s> Search<'s> {
 }
 
 /// Whether a pod matches the annotation selector. Annotations that are not stored count as a match.
-fn annotated(query: &PodQuery, pod: &Pod) -> bool {
-    let mut asked = query.annotations.requirements.iter();
-    asked.all(|it| is_dropped(&it.key) || it.matches(&pod.annotations))
+fn annotations_match(query: &PodQuery, pod: &Pod) -> bool {
+    let mut requirements = query.annotations.requirements.iter();
+    requirements.all(|it| is_dropped_annotation(&it.key) || it.matches(&pod.annotations))
 }
 
 fn owns(query: &OwnerQuery, pod: &Pod) -> bool {
@@ -323,11 +345,11 @@ fn owns(query: &OwnerQuery, pod: &Pod) -> bool {
     owned_by(&query.kind, pod) && named.is_none_or(|names| names.iter().any(name))
 }
 
-fn puts_up(pod: &Pod, taint: &Taint) -> bool {
+fn tolerates(pod: &Pod, taint: &Taint) -> bool {
     pod.tolerations.iter().any(|it| it.covers(taint))
 }
 
-fn is_left_out(query: &PodQuery, pod: &Pod) -> bool {
+fn has_excluded_owner(query: &PodQuery, pod: &Pod) -> bool {
     let owner = pod.owner.as_ref().map(|owner| owner.kind.as_str());
     query
         .not_owned_by
@@ -342,24 +364,25 @@ fn owned_by(kind: &str, pod: &Pod) -> bool {
 
 /// Whether an object is this pod or owns it. A CronJob owns pods through its Jobs, which are named
 /// after it and the scheduled minute.
-fn is_of(object: &ObjectRef, pod: &Pod) -> bool {
-    let maker = pod.workload();
-    let (kind, name) = (maker.kind.as_str(), maker.name.as_str());
-    let itself = maker.api_group == object.group && kind == object.kind && name == object.name;
+fn is_self_or_owner(object: &ObjectRef, pod: &Pod) -> bool {
+    let owner = pod.workload();
+    let (kind, name) = (owner.kind.as_str(), owner.name.as_str());
+    let itself = owner.api_group == object.group && kind == object.kind && name == object.name;
     let is_run = || {
         let rest = name.strip_prefix(object.name.as_str());
         let minute = rest.and_then(|rest| rest.strip_prefix('-'));
         kind == "Job" && minute.is_some_and(|it| it.bytes().all(|byte| byte.is_ascii_digit()))
     };
-    pod.namespace == *place(&object.namespace) && (itself || object.kind == "CronJob" && is_run())
+    pod.namespace == *namespace_or_default(&object.namespace)
+        && (itself || object.kind == "CronJob" && is_run())
 }
 
-fn phase_fits(phases: &Phases, pod: &Pod) -> bool {
+fn phase_matches(phases: &Phases, pod: &Pod) -> bool {
     let among = |phases: &[String]| phases.iter().any(|phase| pod.phase == *phase);
     (phases.include.is_empty() || among(&phases.include)) && !among(&phases.exclude)
 }
 
-fn read(field: PodField, pod: &Pod) -> &str {
+fn field_value(field: PodField, pod: &Pod) -> &str {
     match field {
         PodField::Name => &pod.name,
         PodField::Namespace => &pod.namespace,
@@ -374,7 +397,7 @@ fn read(field: PodField, pod: &Pod) -> &str {
 }
 
 /// Returns a selection of the pods with these labels in one namespace.
-pub(super) fn labelled(namespace: &str, labels: LabelSelector) -> Selection {
+pub(super) fn label_selection(namespace: &str, labels: LabelSelector) -> Selection {
     let query = PodQuery {
         namespaces: Namespaces::Named(vec![namespace.to_owned()]),
         labels,

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::lenient::{list, text, texts};
-use super::words::{Labels, Text, Words};
+use super::intern::{Interner, Labels, SharedStr};
+use super::lenient::{list, string_map, text};
 use super::world::namespace;
 use super::{Inventory, Pod, PodId};
 use crate::object::Object;
@@ -15,16 +15,16 @@ use crate::object::Object;
 /// Service data that is needed to resolve addresses.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Service {
-    pub(super) address: Address,
+    pub(super) facts: ServiceFacts,
     /// Backend pods, in ascending order.
     pub(super) pods: Vec<PodId>,
 }
 
 /// A Service's own fields.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Address {
-    pub(super) namespace: Text,
-    pub(super) name: Text,
+pub(super) struct ServiceFacts {
+    pub(super) namespace: SharedStr,
+    pub(super) name: SharedStr,
     /// Cluster, external and load balancer IPs.
     addresses: Arc<[IpAddr]>,
     /// Pod selector. If it is empty, another controller manages the endpoints.
@@ -32,15 +32,15 @@ pub(super) struct Address {
     /// The Service's own labels, which identify its database if it has no selector.
     pub(super) labels: Labels,
     /// `spec.externalName` of an `ExternalName` Service.
-    pub(super) alias: Text,
+    pub(super) external_name: SharedStr,
 }
 
-impl Address {
-    pub(super) fn recorded(object: &Object, words: &mut Words) -> Self {
+impl ServiceFacts {
+    pub(super) fn from_object(object: &Object, interner: &mut Interner) -> Self {
         let value = object.value();
-        let selector = texts(value, "/spec/selector");
+        let selector = string_map(value, "/spec/selector");
         let labels = if selector.is_empty() {
-            texts(value, "/metadata/labels")
+            string_map(value, "/metadata/labels")
         } else {
             BTreeMap::new()
         };
@@ -49,12 +49,12 @@ impl Address {
             _ => "",
         };
         Self {
-            namespace: words.text(namespace(object)),
-            name: words.text(&object.reference().name),
+            namespace: interner.string(namespace(object)),
+            name: interner.string(&object.reference().name),
             addresses: addresses(value).into(),
-            selector: words.labels(&selector),
-            labels: words.labels(&labels),
-            alias: words.text(alias),
+            selector: interner.labels(&selector),
+            labels: interner.labels(&labels),
+            external_name: interner.string(alias),
         }
     }
 }
@@ -73,34 +73,36 @@ fn addresses(service: &Value) -> Vec<IpAddr> {
 
 /// The IP blocks and pods that a list of addresses resolves to.
 #[derive(Debug, Default)]
-pub(super) struct Reach {
-    blocks: Vec<Block>,
+pub(super) struct ResolvedAddresses {
+    blocks: Vec<IpBlock>,
     /// Backend pods of the matching Services, in ascending order.
     pods: Vec<PodId>,
 }
 
-impl Reach {
+impl ResolvedAddresses {
     /// Resolves IP addresses, CIDR blocks and Service names.
     pub(super) fn new(addresses: &[String], services: &[Service]) -> Self {
-        let mut reach = Self::default();
+        let mut resolved = Self::default();
         let mut hosts: Vec<&str> = addresses.iter().map(|it| it.trim()).collect();
         let mut next = 0;
         while let Some(host) = hosts.get(next).copied() {
             next += 1;
-            if let Some(block) = Block::read(host).or_else(|| Block::of_pod(host)) {
-                reach.blocks.push(block);
-                reach.pods.extend(answering(services, block));
+            if let Some(block) = IpBlock::read(host).or_else(|| IpBlock::from_pod_dns_name(host)) {
+                resolved.blocks.push(block);
+                resolved.pods.extend(backends_in_block(services, block));
             } else {
-                let meant = named(services, host);
-                reach.pods.extend(meant.iter().flat_map(|it| &it.pods));
-                let aliases = meant.iter().map(|it| it.address.alias.as_str());
+                let matching = services_for_host(services, host);
+                resolved
+                    .pods
+                    .extend(matching.iter().flat_map(|it| &it.pods));
+                let aliases = matching.iter().map(|it| it.facts.external_name.as_str());
                 let aliases = aliases.filter(|it| !it.is_empty() && !hosts.contains(it));
                 let aliases: Vec<&str> = aliases.collect();
                 hosts.extend(aliases);
             }
         }
-        reach.pods.sort_unstable();
-        reach
+        resolved.pods.sort_unstable();
+        resolved
     }
 
     /// Whether any of the addresses resolves to this pod.
@@ -114,32 +116,27 @@ impl Reach {
 impl Inventory {
     /// Whether any of these addresses resolves to the API server's in-cluster Service.
     #[must_use]
-    pub fn leads_to_api_server(&self, addresses: &[String]) -> bool {
-        let is_own =
-            |it: &&Service| it.address.name == "kubernetes" && it.address.namespace == "default";
-        let mut services = self.placed.services.iter();
-        services.find(is_own).is_some_and(|own| {
+    pub fn resolves_to_api_server(&self, addresses: &[String]) -> bool {
+        let is_api_server =
+            |it: &&Service| it.facts.name == "kubernetes" && it.facts.namespace == "default";
+        let mut services = self.resources.services.iter();
+        services.find(is_api_server).is_some_and(|own| {
             // The Service has no known backends, so use a placeholder pod.
-            let told = Service {
-                address: own.address.clone(),
+            let placeholder = Service {
+                facts: own.facts.clone(),
                 pods: vec![PodId(0)],
             };
-            let all = self.placed.services.iter();
-            let aliases = all.filter(|it| !it.address.alias.is_empty()).cloned();
-            let known: Vec<Service> = aliases.chain([told]).collect();
-            !Reach::new(addresses, &known).pods.is_empty()
+            let all = self.resources.services.iter();
+            let aliases = all.filter(|it| !it.facts.external_name.is_empty()).cloned();
+            let known: Vec<Service> = aliases.chain([placeholder]).collect();
+            !ResolvedAddresses::new(addresses, &known).pods.is_empty()
         })
     }
 }
 
-fn answering(services: &[Service], block: Block) -> Vec<PodId> {
-    let in_block = |service: &&Service| {
-        service
-            .address
-            .addresses
-            .iter()
-            .any(|ip| block.contains(*ip))
-    };
+fn backends_in_block(services: &[Service], block: IpBlock) -> Vec<PodId> {
+    let in_block =
+        |service: &&Service| service.facts.addresses.iter().any(|ip| block.contains(*ip));
     let answering = services.iter().filter(in_block);
     answering.flat_map(|it| it.pods.iter().copied()).collect()
 }
@@ -147,7 +144,7 @@ fn answering(services: &[Service], block: Block) -> Vec<PodId> {
 /// Returns the Services that a host name refers to, ignoring case: `service` or
 /// `service.namespace`, optionally followed by `svc` and the cluster domain, or preceded by a pod
 /// name. A name without a namespace is looked up in all namespaces.
-fn named<'s>(services: &'s [Service], host: &str) -> Vec<&'s Service> {
+fn services_for_host<'s>(services: &'s [Service], host: &str) -> Vec<&'s Service> {
     let host = host.rsplit_once(':').map_or(host, |(host, _)| host);
     let host = host.trim_end_matches('.').to_ascii_lowercase();
     let mut parts: Vec<&str> = host.split('.').collect();
@@ -155,62 +152,65 @@ fn named<'s>(services: &'s [Service], host: &str) -> Vec<&'s Service> {
     let end = (2..parts.len()).find(|at| parts[*at] == "svc");
     parts.truncate(end.unwrap_or(parts.len()));
     let is = |service: &Service, name: &str, namespace: &str| {
-        let Address {
+        let ServiceFacts {
             name: own,
-            namespace: place,
+            namespace: own_namespace,
             ..
-        } = &service.address;
-        own == name && (namespace.is_empty() || place == namespace)
+        } = &service.facts;
+        own == name && (namespace.is_empty() || own_namespace == namespace)
     };
-    let meant = |service: &&Service| match *parts.as_slice() {
+    let matching = |service: &&Service| match *parts.as_slice() {
         [name] => is(service, name, ""),
         [first, second] => is(service, first, second) || is(service, second, ""),
         [_, name, namespace] => is(service, name, namespace),
         _ => false,
     };
-    services.iter().filter(meant).collect()
+    services.iter().filter(matching).collect()
 }
 
 /// A CIDR block or a single IP address.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Block {
-    address: IpAddr,
+pub(super) struct IpBlock {
+    ip: IpAddr,
     prefix: u32,
 }
 
-impl Block {
+impl IpBlock {
     /// Parses `10.0.0.0/8`, `10.0.0.1`, `10.0.0.1:5432`, `[::1]:5432` and similar forms.
     pub(super) fn read(text: &str) -> Option<Self> {
         if let Some((address, prefix)) = text.split_once('/') {
             let (address, prefix) = (address.parse().ok()?, prefix.parse().ok()?);
-            return Some(Self { address, prefix });
+            return Some(Self {
+                ip: address,
+                prefix,
+            });
         }
         let host = text.rsplit_once(':').map_or(text, |(host, _)| host);
         let host = host.trim_matches(['[', ']']);
         let address = text.parse().or_else(|_| host.parse()).ok()?;
         Some(Self {
-            address,
+            ip: address,
             prefix: u32::MAX,
         })
     }
 
     /// Parses a pod's IP-based DNS name, such as `10-0-0-1.namespace.pod.cluster.local` or
     /// `fd00--1.namespace.pod.cluster.local`.
-    fn of_pod(host: &str) -> Option<Self> {
+    fn from_pod_dns_name(host: &str) -> Option<Self> {
         let host = host.to_ascii_lowercase();
         let (address, rest) = host.split_once('.')?;
         let is_pod = rest.split('.').nth(1) == Some("pod");
-        let read = |between: &str| address.replace('-', between).parse::<IpAddr>().ok();
+        let read = |separator: &str| address.replace('-', separator).parse::<IpAddr>().ok();
         let address = read(".").or_else(|| read(":"))?;
         is_pod.then_some(Self {
-            address,
+            ip: address,
             prefix: u32::MAX,
         })
     }
 
     pub(super) fn contains(self, ip: IpAddr) -> bool {
         let same = |differing: u32, length: u32| differing >= self.prefix.min(length);
-        match (self.address, ip) {
+        match (self.ip, ip) {
             (IpAddr::V4(a), IpAddr::V4(b)) => same((a.to_bits() ^ b.to_bits()).leading_zeros(), 32),
             (IpAddr::V6(a), IpAddr::V6(b)) => {
                 same((a.to_bits() ^ b.to_bits()).leading_zeros(), 128)
@@ -228,28 +228,28 @@ mod tests {
     use crate::inventory::Origin;
 
     fn service(namespace: &str, name: &str, pod: u32) -> Service {
-        let address = Address {
+        let address = ServiceFacts {
             namespace: namespace.into(),
             name: name.into(),
             addresses: [IpAddr::from([10, 96, 0, u8::try_from(pod).unwrap()])].into(),
-            ..Address::default()
+            ..ServiceFacts::default()
         };
         Service {
-            address,
+            facts: address,
             pods: vec![PodId(pod)],
         }
     }
 
     fn reached(address: &str) -> Vec<u32> {
         let services = [service("db", "pg", 1), service("web", "pg", 2)];
-        let reach = Reach::new(&[address.to_owned()], &services);
-        let mut pods: Vec<u32> = reach.pods.iter().map(|pod| pod.0).collect();
+        let resolved = ResolvedAddresses::new(&[address.to_owned()], &services);
+        let mut pods: Vec<u32> = resolved.pods.iter().map(|pod| pod.0).collect();
         pods.dedup();
         pods
     }
 
     #[test]
-    fn a_service_is_found_by_every_name_it_has() {
+    fn service_resolves_by_all_its_dns_names() {
         assert_eq!(reached("pg"), [1, 2]);
         for name in [
             "pg.db",
@@ -266,30 +266,30 @@ mod tests {
     }
 
     #[test]
-    fn a_service_may_be_called_like_the_end_of_a_name() {
+    fn service_or_namespace_may_be_named_svc() {
         let services = [service("db", "svc-pg", 1), service("svc", "pg", 2)];
-        let reached = |address: &str| Reach::new(&[address.to_owned()], &services).pods;
+        let reached = |address: &str| ResolvedAddresses::new(&[address.to_owned()], &services).pods;
         assert_eq!(reached("pg-0.svc-pg.db.svc"), [PodId(1)]);
         assert_eq!(reached("pg.svc.svc.cluster.local"), [PodId(2)]);
     }
 
     #[test]
-    fn another_name_leads_where_the_name_leads_that_it_stands_for() {
-        let stands_for = |name: &str, alias: &str| {
+    fn external_name_resolves_to_its_target() {
+        let external_name = |name: &str, alias: &str| {
             let mut service = service("web", name, 0);
             service.pods.clear();
-            service.address.alias = alias.into();
+            service.facts.external_name = alias.into();
             service
         };
         let services = [
             service("db", "pg", 1),
-            stands_for("store", "shop.web.svc"),
-            stands_for("shop", "pg.db.svc.cluster.local"),
-            stands_for("round", "about.web"),
-            stands_for("about", "round.web"),
-            stands_for("mail", "mail.example.com"),
+            external_name("store", "shop.web.svc"),
+            external_name("shop", "pg.db.svc.cluster.local"),
+            external_name("round", "about.web"),
+            external_name("about", "round.web"),
+            external_name("mail", "mail.example.com"),
         ];
-        let reached = |address: &str| Reach::new(&[address.to_owned()], &services).pods;
+        let reached = |address: &str| ResolvedAddresses::new(&[address.to_owned()], &services).pods;
         assert_eq!(reached("shop.web"), [PodId(1)]);
         assert_eq!(reached("store.web"), [PodId(1)]);
         assert!(reached("round.web").is_empty());
@@ -297,8 +297,8 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_is_found_by_the_name_of_its_address() {
-        let found = |host: &str| Block::of_pod(host).map(|block| block.address.to_string());
+    fn pod_resolves_by_ip_based_dns_name() {
+        let found = |host: &str| IpBlock::from_pod_dns_name(host).map(|block| block.ip.to_string());
         assert_eq!(
             found("10-0-0-1.db.pod.cluster.local").as_deref(),
             Some("10.0.0.1")
@@ -312,13 +312,13 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_is_found_by_its_address_of_either_family() {
+    fn pod_resolves_by_ip_of_either_family() {
         let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pg-0"},
             "status": {"podIP": "fd00::1", "podIPs": [{"ip": "fd00::1"}, {"ip": "10.0.0.1"}]}});
         let inventory = Inventory::from_objects(&[Object::new(pod).unwrap()], Origin::Recorded);
         let found = |address: &str| {
-            let reach = Reach::new(&[address.to_owned()], &[]);
-            inventory.pods().any(|(id, pod)| reach.covers(id, pod))
+            let resolved = ResolvedAddresses::new(&[address.to_owned()], &[]);
+            inventory.pods().any(|(id, pod)| resolved.covers(id, pod))
         };
         for address in ["fd00::1", "10.0.0.1", "10.0.0.0/8"] {
             assert!(found(address), "{address}");
@@ -327,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn the_address_of_a_service_leads_to_its_pods() {
+    fn service_ip_resolves_to_its_pods() {
         assert_eq!(reached("10.96.0.2"), [2]);
         assert_eq!(reached("10.96.0.2:80"), [2]);
         assert_eq!(reached("10.96.0.0/16"), [1, 2]);
@@ -335,9 +335,9 @@ mod tests {
     }
 
     #[test]
-    fn blocks_contain_what_shares_their_prefix() {
+    fn block_contains_addresses_with_its_prefix() {
         let contains = |block: &str, ip: &str| {
-            Block::read(block).is_some_and(|block| block.contains(ip.parse().unwrap()))
+            IpBlock::read(block).is_some_and(|block| block.contains(ip.parse().unwrap()))
         };
         assert!(contains("0.0.0.0/0", "10.0.0.1"));
         assert!(contains("10.0.0.0/8", "10.255.0.1"));

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Candidates, Inventory, Pod, PodId};
-use crate::fault::Sets;
+use crate::fault::SetGrouping;
 
 impl Inventory {
     /// Partitions the candidates into sets. A pod may be in several.
@@ -11,21 +11,21 @@ impl Inventory {
     /// A pod that the tool lists twice may be duplicated in any set, so every set's length includes
     /// all duplicates of the full list.
     #[must_use]
-    pub fn part(&self, found: &Candidates, sets: &Sets) -> Vec<Candidates> {
+    pub fn partition(&self, candidates: &Candidates, sets: &SetGrouping) -> Vec<Candidates> {
         let mut parts = BTreeMap::<String, Vec<PodId>>::new();
-        for id in &found.pods {
+        for id in &candidates.pods {
             for key in keys(self.pod(*id), sets) {
                 parts.entry(key).or_default().push(*id);
             }
         }
-        let repeats = found.listed.saturating_sub(found.pods.len());
+        let repeats = candidates.listed.saturating_sub(candidates.pods.len());
         let part = |mut pods: Vec<PodId>| {
             let listed = pods.len().saturating_add(repeats);
             pods.dedup();
             Candidates {
                 pods,
                 listed,
-                fails: found.fails,
+                fails: candidates.fails,
             }
         };
         parts.into_values().map(part).collect()
@@ -34,16 +34,16 @@ impl Inventory {
 
 /// Returns the keys of the sets that a pod is in. The pods of a Deployment may belong to several
 /// ReplicaSets, each of which is a separate owner.
-fn keys(pod: &Pod, sets: &Sets) -> Vec<String> {
+fn keys(pod: &Pod, sets: &SetGrouping) -> Vec<String> {
     match (sets, &pod.owner) {
-        (Sets::Labels(labels), _) => {
+        (SetGrouping::Labels(labels), _) => {
             let value = |label: &String| pod.label(label).to_owned();
             labels.iter().map(value).collect()
         }
-        (Sets::Owners, Some(owner)) if owner.kind != "Deployment" => {
+        (SetGrouping::Owners, Some(owner)) if owner.kind != "Deployment" => {
             let (group, kind) = owner.resource();
             vec![format!("{}/{group}/{kind}/{}", pod.namespace, owner.name)]
         }
-        (Sets::Owners, _) => vec![format!("{}/{}", pod.namespace, pod.name)],
+        (SetGrouping::Owners, _) => vec![format!("{}/{}", pod.namespace, pod.name)],
     }
 }

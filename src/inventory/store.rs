@@ -6,40 +6,40 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::budget::Wish;
+use super::budget::PdbSpec;
 use super::database;
+use super::intern::{Interner, SharedStr};
 use super::kinds;
-use super::pod::{Facts, is_dropped};
-use super::service::Address;
-use super::words::{Text, Words};
+use super::pod::{PodFacts, is_dropped_annotation};
+use super::service::ServiceFacts;
 use super::workload::Workload;
 use super::world::namespace;
 use super::{Namespace, Node};
 use crate::fault;
-use crate::object::{Object, ObjectRef, place};
+use crate::object::{Object, ObjectRef, namespace_or_default};
 
 /// Entries by namespace and name. Objects without a namespace share one key.
-pub(super) type ByPlace<T> = BTreeMap<Text, BTreeMap<Text, T>>;
+pub(super) type ByNamespace<T> = BTreeMap<SharedStr, BTreeMap<SharedStr, T>>;
 
 /// Entries by API group and kind.
-type ByKind<T> = BTreeMap<Text, BTreeMap<Text, ByPlace<T>>>;
+type ByKind<T> = BTreeMap<SharedStr, BTreeMap<SharedStr, ByNamespace<T>>>;
 
 /// Cached facts and objects that an inventory is built from.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Store {
-    words: Words,
-    pub(super) pods: ByPlace<Arc<Facts>>,
+    interner: Interner,
+    pub(super) pods: ByNamespace<Arc<PodFacts>>,
     pub(super) workloads: ByKind<Workload>,
-    pub(super) services: ByPlace<Address>,
-    pub(super) budgets: ByPlace<Wish>,
-    pub(super) nodes: BTreeMap<Text, Node>,
-    pub(super) namespaces: BTreeMap<Text, Arc<Namespace>>,
+    pub(super) services: ByNamespace<ServiceFacts>,
+    pub(super) budgets: ByNamespace<PdbSpec>,
+    pub(super) nodes: BTreeMap<SharedStr, Node>,
+    pub(super) namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
     /// Objects of all other kinds, and objects of the kinds above that may be chaos.
     pub(super) objects: ByKind<Arc<Object>>,
 }
 
 impl Store {
-    pub(super) fn of(objects: &[Object]) -> Self {
+    pub(super) fn from_objects(objects: &[Object]) -> Self {
         let mut store = Self::default();
         for object in objects {
             store.put(object);
@@ -51,44 +51,44 @@ impl Store {
     /// Returns the full object if it was stored.
     pub(super) fn put(&mut self, object: &Object) -> Option<Arc<Object>> {
         let reference = object.reference();
-        let words = &mut self.words;
-        words.tidy();
-        let (place, name) = (words.text(namespace(object)), words.text(&reference.name));
+        let interner = &mut self.interner;
+        interner.collect_garbage();
+        let (ns, name) = (
+            interner.string(namespace(object)),
+            interner.string(&reference.name),
+        );
         let kind = (reference.group.as_str(), reference.kind.as_str());
         if kind == kinds::POD {
-            let facts = Arc::new(Facts::recorded(object, words));
-            self.pods.entry(place).or_default().insert(name, facts);
+            let facts = Arc::new(PodFacts::from_object(object, interner));
+            self.pods.entry(ns).or_default().insert(name, facts);
         } else if kind == kinds::SERVICE {
-            let address = Address::recorded(object, words);
-            self.services
-                .entry(place)
-                .or_default()
-                .insert(name, address);
+            let service = ServiceFacts::from_object(object, interner);
+            self.services.entry(ns).or_default().insert(name, service);
         } else if kind == kinds::BUDGET {
-            let wish = Wish::recorded(object);
-            self.budgets.entry(place).or_default().insert(name, wish);
+            let spec = PdbSpec::from_object(object);
+            self.budgets.entry(ns).or_default().insert(name, spec);
         } else if kind == kinds::NODE {
-            self.nodes.insert(name, Node::recorded(object, words));
+            self.nodes.insert(name, Node::from_object(object, interner));
         } else if kind == kinds::NAMESPACE {
-            let namespace = Arc::new(Namespace::recorded(object));
+            let namespace = Arc::new(Namespace::from_object(object));
             self.namespaces.insert(name, namespace);
         } else {
-            self.put_other(object, (place, name));
+            self.put_workload(object, ns, name);
         }
-        self.put_whole(object)
+        self.put_full(object)
     }
 
     /// Stores the facts of a workload, unless they can be inferred from its pods' labels.
-    fn put_other(&mut self, object: &Object, (place, name): (Text, Text)) {
-        if !makes_pods(object) {
+    fn put_workload(&mut self, object: &Object, ns: SharedStr, name: SharedStr) {
+        if !may_own_pods(object) {
             return;
         }
-        let workload = Workload::recorded(object, &mut self.words);
+        let workload = Workload::from_object(object, &mut self.interner);
         let reference = object.reference();
-        let kinds = entry(&mut self.workloads, &reference.group, &mut self.words);
-        let places = entry(kinds, &reference.kind, &mut self.words);
-        let names = places.entry(place).or_default();
-        if workload.is_told_by_its_pods(&name) {
+        let kinds = entry(&mut self.workloads, &reference.group, &mut self.interner);
+        let by_namespace = entry(kinds, &reference.kind, &mut self.interner);
+        let names = by_namespace.entry(ns).or_default();
+        if workload.is_inferable_from_pods(&name) {
             names.remove(&name);
         } else {
             names.insert(name, workload);
@@ -96,51 +96,61 @@ impl Store {
     }
 
     /// Stores the full object, without unused fields, if a reader needs more than its facts.
-    fn put_whole(&mut self, object: &Object) -> Option<Arc<Object>> {
+    fn put_full(&mut self, object: &Object) -> Option<Arc<Object>> {
         let reference = object.reference();
-        if !is_read_whole(object) {
-            self.remove_whole(reference);
+        if !needs_full_object(object) {
+            self.remove_full(reference);
             return None;
         }
-        let words = &mut self.words;
-        let (place, name) = (words.text(namespace(object)), words.text(&reference.name));
-        let kinds = entry(&mut self.objects, &reference.group, words);
-        let places = entry(kinds, &reference.kind, words);
-        let names = places.entry(place).or_default();
-        let whole = Arc::new(trimmed(object));
-        names.insert(name, Arc::clone(&whole));
-        Some(whole)
+        let interner = &mut self.interner;
+        let (ns, name) = (
+            interner.string(namespace(object)),
+            interner.string(&reference.name),
+        );
+        let kinds = entry(&mut self.objects, &reference.group, interner);
+        let by_namespace = entry(kinds, &reference.kind, interner);
+        let names = by_namespace.entry(ns).or_default();
+        let full = Arc::new(strip_unused(object));
+        names.insert(name, Arc::clone(&full));
+        Some(full)
     }
 
     /// Removes an object.
     pub(super) fn remove(&mut self, reference: &ObjectRef) {
         let kind = (reference.group.as_str(), reference.kind.as_str());
-        let (place, name) = (place(&reference.namespace), reference.name.as_str());
+        let (ns, name) = (
+            namespace_or_default(&reference.namespace),
+            reference.name.as_str(),
+        );
         if kind == kinds::POD {
-            take(&mut self.pods, place, name);
+            remove_entry(&mut self.pods, ns, name);
         } else if kind == kinds::SERVICE {
-            take(&mut self.services, place, name);
+            remove_entry(&mut self.services, ns, name);
         } else if kind == kinds::BUDGET {
-            take(&mut self.budgets, place, name);
+            remove_entry(&mut self.budgets, ns, name);
         } else if kind == kinds::NODE {
             self.nodes.remove(name);
         } else if kind == kinds::NAMESPACE {
             self.namespaces.remove(name);
-        } else if let Some(places) = of_kind_mut(&mut self.workloads, kind) {
-            take(places, place, name);
+        } else if let Some(by_namespace) = of_kind_mut(&mut self.workloads, kind.0, kind.1) {
+            remove_entry(by_namespace, ns, name);
         }
-        self.remove_whole(reference);
+        self.remove_full(reference);
     }
 
-    fn remove_whole(&mut self, reference: &ObjectRef) {
+    fn remove_full(&mut self, reference: &ObjectRef) {
         let kind = (reference.group.as_str(), reference.kind.as_str());
-        if let Some(places) = of_kind_mut(&mut self.objects, kind) {
-            take(places, place(&reference.namespace), &reference.name);
+        if let Some(by_namespace) = of_kind_mut(&mut self.objects, kind.0, kind.1) {
+            remove_entry(
+                by_namespace,
+                namespace_or_default(&reference.namespace),
+                &reference.name,
+            );
         }
     }
 
     /// Replaces all objects of a kind with those in `list`.
-    pub(super) fn adopt(&mut self, kind: (&str, &str), list: Self) {
+    pub(super) fn replace_kind(&mut self, kind: (&str, &str), list: Self) {
         if kind == kinds::POD {
             self.pods = list.pods;
         } else if kind == kinds::SERVICE {
@@ -152,14 +162,14 @@ impl Store {
         } else if kind == kinds::NAMESPACE {
             self.namespaces = list.namespaces;
         }
-        replace(&mut self.workloads, list.workloads, kind);
-        replace(&mut self.objects, list.objects, kind);
-        self.words.absorb(list.words);
+        replace(&mut self.workloads, list.workloads, kind.0, kind.1);
+        replace(&mut self.objects, list.objects, kind.0, kind.1);
+        self.interner.merge(list.interner);
     }
 
     /// Returns the number of stored objects of a kind.
     pub(super) fn count(&self, kind: (&str, &str)) -> usize {
-        let objects = of_kind(&self.objects, kind).map_or(0, size);
+        let objects = of_kind(&self.objects, kind.0, kind.1).map_or(0, size);
         if kind == kinds::POD {
             size(&self.pods)
         } else if kind == kinds::SERVICE {
@@ -171,34 +181,34 @@ impl Store {
         } else if kind == kinds::NAMESPACE {
             self.namespaces.len()
         } else {
-            objects.max(of_kind(&self.workloads, kind).map_or(0, size))
+            objects.max(of_kind(&self.workloads, kind.0, kind.1).map_or(0, size))
         }
     }
 
     /// Returns the full objects of a kind, sorted by namespace and name.
     pub(super) fn all(&self, kind: (&str, &str)) -> impl Iterator<Item = &Arc<Object>> + use<'_> {
-        let places = of_kind(&self.objects, kind)
+        let by_namespace = of_kind(&self.objects, kind.0, kind.1)
             .into_iter()
             .flat_map(BTreeMap::values);
-        places.flat_map(BTreeMap::values)
+        by_namespace.flat_map(BTreeMap::values)
     }
 
     /// Returns all full objects, sorted by kind, namespace and name.
-    pub(super) fn whole(&self) -> impl Iterator<Item = &Arc<Object>> {
+    pub(super) fn full_objects(&self) -> impl Iterator<Item = &Arc<Object>> {
         let kinds = self.objects.values().flat_map(BTreeMap::values);
-        let places = kinds.flat_map(BTreeMap::values);
-        places.flat_map(BTreeMap::values)
+        let by_namespace = kinds.flat_map(BTreeMap::values);
+        by_namespace.flat_map(BTreeMap::values)
     }
 }
 
 /// Whether an object may own pods. Built-in kinds qualify only with a template or replicas.
-pub(super) fn makes_pods(object: &Object) -> bool {
+pub(super) fn may_own_pods(object: &Object) -> bool {
     let has_template = object.spec().get("template").is_set();
     has_template || object.spec().get("replicas").is_set() || object.reference().group.contains('.')
 }
 
 /// Kinds that are stored only as facts, unless they are declared as chaos.
-const IN_FACTS: &[kinds::Kind] = &[
+const FACT_KINDS: &[kinds::Kind] = &[
     kinds::POD,
     kinds::SERVICE,
     kinds::BUDGET,
@@ -214,27 +224,28 @@ const IN_FACTS: &[kinds::Kind] = &[
 ];
 
 /// Whether an object's kind is stored as facts.
-pub(super) fn is_in_facts(object: &Object) -> bool {
+pub(super) fn is_stored_as_facts(object: &Object) -> bool {
     let reference = object.reference();
     let kind = (reference.group.as_str(), reference.kind.as_str());
-    IN_FACTS.iter().any(|it| kind == *it)
+    FACT_KINDS.iter().any(|it| kind == *it)
 }
 
 /// Whether any reader needs more of an object than its facts.
-pub(super) fn is_read_whole(object: &Object) -> bool {
+pub(super) fn needs_full_object(object: &Object) -> bool {
     let reference = object.reference();
     let kind = (reference.group.as_str(), reference.kind.as_str());
-    if is_in_facts(object) {
+    if is_stored_as_facts(object) {
         return fault::may_be_live(object)
-            || database::is_trace(object)
+            || database::is_backup_or_restore_job(object)
             || fault::runs_for_audit(object);
     }
-    let around = fault::Surroundings::keeps(object);
-    fault::is_read(kind) || (!around && kinds::ROWS.iter().any(|row| kind == row.kind))
+    let is_referenced = fault::ReferencedObjects::stores_kind_of(object);
+    fault::has_reader(kind.0, kind.1)
+        || (!is_referenced && kinds::ROWS.iter().any(|row| kind == row.kind))
 }
 
 /// Large fields that no reader uses, as parent pointer and key.
-const DROPPED: &[(&str, &str)] = &[("/metadata", "managedFields")];
+const DROPPED_FIELDS: &[(&str, &str)] = &[("/metadata", "managedFields")];
 /// Removes fields that may hold credentials from a workload that is not chaos, unless the audit
 /// needs them.
 fn redact(object: &Object, value: &mut Value) {
@@ -262,13 +273,13 @@ fn redact(object: &Object, value: &mut Value) {
             .flatten()
             .filter_map(Value::as_object_mut)
         {
-            let variables = container.get_mut("env").and_then(Value::as_array_mut);
-            for variable in variables
+            let env_vars = container.get_mut("env").and_then(Value::as_array_mut);
+            for env_var in env_vars
                 .into_iter()
                 .flatten()
                 .filter_map(Value::as_object_mut)
             {
-                variable.remove("value");
+                env_var.remove("value");
             }
             container
                 .retain(|key, _| needs_commands || !["args", "command"].contains(&key.as_str()));
@@ -277,58 +288,59 @@ fn redact(object: &Object, value: &mut Value) {
 }
 
 /// Returns a copy of an object without the fields that no reader uses.
-pub(super) fn trimmed(object: &Object) -> Object {
+pub(super) fn strip_unused(object: &Object) -> Object {
     let mut value = object.value().clone();
     if fault::is_workload(object) && !fault::may_be_live(object) {
         redact(object, &mut value);
     }
-    for (parent, key) in DROPPED {
+    for (parent, key) in DROPPED_FIELDS {
         if let Some(Value::Object(parent)) = value.pointer_mut(parent) {
             parent.remove(*key);
         }
     }
     if let Some(Value::Object(annotations)) = value.pointer_mut("/metadata/annotations") {
-        annotations.retain(|key, _| !is_dropped(key));
+        annotations.retain(|key, _| !is_dropped_annotation(key));
     }
     // The identifying fields are still present.
-    let kept = Object::new(value).map(|it| it.in_namespace(&object.reference().namespace));
-    kept.unwrap_or_else(|_| object.clone())
+    let stripped = Object::new(value).map(|it| it.in_namespace(&object.reference().namespace));
+    stripped.unwrap_or_else(|_| object.clone())
 }
 
 fn entry<'m, T: Default>(
-    map: &'m mut BTreeMap<Text, T>,
+    map: &'m mut BTreeMap<SharedStr, T>,
     key: &str,
-    words: &mut Words,
+    interner: &mut Interner,
 ) -> &'m mut T {
-    map.entry(words.text(key)).or_default()
+    map.entry(interner.string(key)).or_default()
 }
 
-fn of_kind<'k, T>(kinds: &'k ByKind<T>, (group, kind): (&str, &str)) -> Option<&'k ByPlace<T>> {
+fn of_kind<'k, T>(kinds: &'k ByKind<T>, group: &str, kind: &str) -> Option<&'k ByNamespace<T>> {
     kinds.get(group)?.get(kind)
 }
 
-fn replace<T>(kinds: &mut ByKind<T>, mut list: ByKind<T>, (group, kind): (&str, &str)) {
+fn replace<T>(kinds: &mut ByKind<T>, mut list: ByKind<T>, group: &str, kind: &str) {
     let listed = list.get_mut(group).and_then(|it| it.remove(kind));
     let known = kinds.entry(group.into()).or_default();
     known.insert(kind.into(), listed.unwrap_or_default());
 }
 
-fn size<T>(places: &ByPlace<T>) -> usize {
-    places.values().map(BTreeMap::len).sum()
+fn size<T>(by_namespace: &ByNamespace<T>) -> usize {
+    by_namespace.values().map(BTreeMap::len).sum()
 }
 
 fn of_kind_mut<'k, T>(
     kinds: &'k mut ByKind<T>,
-    (group, kind): (&str, &str),
-) -> Option<&'k mut ByPlace<T>> {
+    group: &str,
+    kind: &str,
+) -> Option<&'k mut ByNamespace<T>> {
     kinds.get_mut(group)?.get_mut(kind)
 }
 
-fn take<T>(places: &mut ByPlace<T>, place: &str, name: &str) {
-    if let Some(names) = places.get_mut(place) {
+fn remove_entry<T>(by_namespace: &mut ByNamespace<T>, ns: &str, name: &str) {
+    if let Some(names) = by_namespace.get_mut(ns) {
         names.remove(name);
         if names.is_empty() {
-            places.remove(place);
+            by_namespace.remove(ns);
         }
     }
 }

@@ -2,63 +2,65 @@
 
 use serde_json::Value;
 
-use super::database::Program;
-use super::lenient::{count, list, text, truth};
+use super::database::ContainerSummary;
+use super::intern::{Interner, SharedStr};
+use super::lenient::{count, is_true, list, text};
 use super::toleration::Toleration;
-use super::words::{Text, Words};
 
 /// Pod spec fields that all pods of one template share.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Template {
+pub struct SharedPodSpec {
     /// `spec.schedulerName`.
-    pub scheduler: Text,
+    pub scheduler: SharedStr,
     /// `spec.restartPolicy`.
-    pub restart_policy: Text,
+    pub restart_policy: SharedStr,
     /// `spec.hostNetwork`.
     pub host_network: bool,
     /// `NoExecute` tolerations without a time limit.
     pub tolerations: Vec<Toleration>,
     /// Names of the regular containers, in order.
-    pub containers: Vec<Text>,
+    pub containers: Vec<SharedStr>,
     /// Declared container ports, except those of metrics exporters.
     pub ports: Vec<ContainerPort>,
     /// The program that each container runs, used to recognize databases.
-    pub(super) programs: Vec<Program>,
+    pub(super) programs: Vec<ContainerSummary>,
 }
 
 /// A declared container port.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct ContainerPort {
     /// Port name, or empty.
-    pub name: Text,
+    pub name: SharedStr,
     /// Port number.
     pub number: u32,
     /// `TCP`, `UDP` or `SCTP`.
-    pub protocol: Text,
+    pub protocol: SharedStr,
 }
 
-impl Template {
+impl SharedPodSpec {
     /// Reads the spec of a pod or pod template, applying API defaults.
-    pub(super) fn read(value: &Value, words: &mut Words) -> Self {
+    pub(super) fn read(value: &Value, interner: &mut Interner) -> Self {
         let containers = list(value, "/spec/containers");
-        let names = containers.iter().map(|it| words.text(text(it, "/name")));
+        let names = containers
+            .iter()
+            .map(|it| interner.string(text(it, "/name")));
         let names = names.collect();
-        let served = containers.iter().filter(|it| !exports(it));
-        let served = served.flat_map(|it| ports(it).iter().filter(|port| !exports(port)));
-        let ports = served.filter_map(|port| ContainerPort::read(port, words));
+        let served = containers.iter().filter(|it| !is_exporter(it));
+        let served = served.flat_map(|it| ports(it).iter().filter(|port| !is_exporter(port)));
+        let ports = served.filter_map(|port| ContainerPort::read(port, interner));
         let ports = ports.collect();
         let mut or = |pointer: &str, default: &str| match text(value, pointer) {
-            "" => words.text(default),
-            found => words.text(found),
+            "" => interner.string(default),
+            found => interner.string(found),
         };
         Self {
             scheduler: or("/spec/schedulerName", "default-scheduler"),
             restart_policy: or("/spec/restartPolicy", "Always"),
-            host_network: truth(value, "/spec/hostNetwork"),
-            tolerations: Toleration::all_of(value),
+            host_network: is_true(value, "/spec/hostNetwork"),
+            tolerations: Toleration::from_pod(value),
             programs: containers
                 .iter()
-                .map(|it| Program::read(it, words))
+                .map(|it| ContainerSummary::read(it, interner))
                 .collect(),
             containers: names,
             ports,
@@ -67,10 +69,12 @@ impl Template {
 }
 
 /// Name fragments of exporter containers and ports, which only monitoring connects to.
-const EXPORTERS: &[&str] = &["metrics", "exporter", "prom"];
+const EXPORTER_NAMES: &[&str] = &["metrics", "exporter", "prom"];
 
-fn exports(value: &Value) -> bool {
-    EXPORTERS.iter().any(|it| text(value, "/name").contains(it))
+fn is_exporter(value: &Value) -> bool {
+    EXPORTER_NAMES
+        .iter()
+        .any(|it| text(value, "/name").contains(it))
 }
 
 fn ports(container: &Value) -> &[Value] {
@@ -79,13 +83,13 @@ fn ports(container: &Value) -> &[Value] {
 
 impl ContainerPort {
     /// Reads a container port. Returns `None` if it has no number.
-    pub(super) fn read(port: &Value, words: &mut Words) -> Option<Self> {
+    pub(super) fn read(port: &Value, interner: &mut Interner) -> Option<Self> {
         Some(Self {
-            name: words.text(text(port, "/name")),
+            name: interner.string(text(port, "/name")),
             number: count(port, "/containerPort")?,
             protocol: match text(port, "/protocol") {
-                "" => words.text("TCP"),
-                protocol => words.text(protocol),
+                "" => interner.string("TCP"),
+                protocol => interner.string(protocol),
             },
         })
     }

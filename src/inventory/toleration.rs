@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::lenient::{is_set, list, text};
-use crate::fault::{EXPELLING, Taint};
+use crate::fault::{NO_EXECUTE, Taint};
 
 /// A toleration of `NoExecute` taints without a time limit. An absent key or value matches any.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -15,22 +15,22 @@ pub struct Toleration {
 impl Toleration {
     /// Reads the tolerations of a pod. Those with a time limit or a numeric comparison cannot be
     /// relied on and are ignored.
-    pub(super) fn all_of(pod: &Value) -> Vec<Self> {
+    pub(super) fn from_pod(pod: &Value) -> Vec<Self> {
         let all = list(pod, "/spec/tolerations").iter();
         all.filter_map(Self::read).collect()
     }
 
     fn read(toleration: &Value) -> Option<Self> {
         let (key, value) = (text(toleration, "/key"), text(toleration, "/value"));
-        let expelling = matches!(text(toleration, "/effect"), "" | EXPELLING);
-        let ends = is_set(toleration, "/tolerationSeconds");
+        let is_no_execute = matches!(text(toleration, "/effect"), "" | NO_EXECUTE);
+        let has_time_limit = is_set(toleration, "/tolerationSeconds");
         let value = match text(toleration, "/operator") {
             "Exists" => Some(None),
             // An empty key is valid only with `Exists`.
             "" | "Equal" if !key.is_empty() => Some(Some(value.to_owned())),
             _ => None,
         };
-        let value = value.filter(|_| expelling && !ends)?;
+        let value = value.filter(|_| is_no_execute && !has_time_limit)?;
         Some(Self {
             key: (!key.is_empty()).then(|| key.to_owned()),
             value,
@@ -56,12 +56,12 @@ mod tests {
             value: "db".to_owned(),
         };
         let pod = json!({"spec": {"tolerations": [toleration]}});
-        let all = Toleration::all_of(&pod);
+        let all = Toleration::from_pod(&pod);
         all.iter().any(|it| it.covers(&taint))
     }
 
     #[test]
-    fn a_toleration_covers_what_kubernetes_says() {
+    fn toleration_matches_taints_as_in_kubernetes() {
         assert!(tolerates(&json!({"operator": "Exists"})));
         assert!(tolerates(
             &json!({"key": "dedicated", "operator": "Exists"})

@@ -1,16 +1,16 @@
 //! Evaluates which traffic NetworkPolicies allow between pods.
 
-use super::service::Block;
-use super::{ContainerPort, Inventory, Namespace, Pod, PodId, View};
+use super::service::IpBlock;
+use super::{ContainerPort, Inventory, Namespace, Pod, PodId, SelectionTime};
 use crate::fault::{
     Listing, Namespaces, NetworkPolicy, Peer, PodQuery, Port, PortNumber, Rule, Selection,
 };
-use crate::object::place;
+use crate::object::namespace_or_default;
 use crate::selector::LabelSelector;
 
 /// Traffic direction, as seen from the pod that a policy selects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Side {
+pub enum TrafficDirection {
     /// Incoming traffic.
     Ingress,
     /// Outgoing traffic.
@@ -39,16 +39,20 @@ impl<'i> Traffic<'i> {
     /// Returns the rules for a pod and direction, each with its policy. Returns `None` if no policy
     /// applies, so that all traffic is allowed. Policies do not apply to pods with `hostNetwork`.
     #[must_use]
-    pub fn rules(&self, side: Side, pod: PodId) -> Option<Vec<(&'i NetworkPolicy, &'i Rule)>> {
+    pub fn rules(
+        &self,
+        direction: TrafficDirection,
+        pod: PodId,
+    ) -> Option<Vec<(&'i NetworkPolicy, &'i Rule)>> {
         let pod = self.inventory.pod(pod);
         let selecting = self.policies.iter().filter(|policy| {
             !pod.host_network
-                && pod.namespace == place(&policy.namespace)
+                && pod.namespace == namespace_or_default(&policy.namespace)
                 && policy.pods.matches(&pod.labels)
         });
         let mut found = None;
         for policy in selecting {
-            if let Some(rules) = governed(policy, side) {
+            if let Some(rules) = rules_for(policy, direction) {
                 let own = found.get_or_insert_with(Vec::new);
                 own.extend(rules.iter().map(|rule| (*policy, rule)));
             }
@@ -59,15 +63,15 @@ impl<'i> Traffic<'i> {
     /// Whether `from` may connect to this port of `to`, or to any port if it is unknown.
     #[must_use]
     pub fn passes(&self, from: PodId, to: PodId, port: Option<&ContainerPort>) -> bool {
-        let lets = |side, own, other| {
-            let rules = self.rules(side, own);
+        let allows = |direction, own, other| {
+            let rules = self.rules(direction, own);
             rules.is_none_or(|rules| {
-                rules
-                    .iter()
-                    .any(|(policy, rule)| rule.fits(port) && self.admits(policy, rule, other))
+                rules.iter().any(|(policy, rule)| {
+                    rule.matches_port(port) && self.admits(policy, rule, other)
+                })
             })
         };
-        lets(Side::Egress, from, to) && lets(Side::Ingress, to, from)
+        allows(TrafficDirection::Egress, from, to) && allows(TrafficDirection::Ingress, to, from)
     }
 
     /// Whether a rule allows another pod on some port.
@@ -76,7 +80,7 @@ impl<'i> Traffic<'i> {
         let pod = self.inventory.pod(other);
         let admits = |peer: &Peer| match peer {
             Peer::Pods { namespaces, pods } => {
-                self.is_there(policy, namespaces.as_ref(), &pod.namespace)
+                self.namespace_matches(policy, namespaces.as_ref(), &pod.namespace)
                     && pods.matches(&pod.labels)
             }
             Peer::Block { within, except } => is_within(pod, within, except),
@@ -86,37 +90,45 @@ impl<'i> Traffic<'i> {
 
     /// Whether a namespace matches the selector. Without a selector, only the policy's own
     /// namespace does.
-    fn is_there(
+    fn namespace_matches(
         &self,
         policy: &NetworkPolicy,
         namespaces: Option<&LabelSelector>,
         name: &str,
     ) -> bool {
-        namespaces.map_or(name == place(&policy.namespace), |labels| {
-            let fits = |it: &Namespace| labels.matches(&it.labels);
-            labels.is_empty() || self.inventory.may_be(name, fits)
+        namespaces.map_or(name == namespace_or_default(&policy.namespace), |labels| {
+            let is_match = |it: &Namespace| labels.matches(&it.labels);
+            labels.is_empty() || self.inventory.namespace_may_match(name, is_match)
         })
     }
 
     /// Whether a peer selects any pod that satisfies the predicate. IP blocks select none.
     #[must_use]
-    pub fn is_any(
+    pub fn selects_any(
         &self,
         policy: &NetworkPolicy,
         peer: &Peer,
-        fits: impl Fn(PodId) -> bool,
+        predicate: impl Fn(PodId) -> bool,
     ) -> bool {
         let Peer::Pods { namespaces, pods } = peer else {
             return false;
         };
         if pods.is_empty() {
             let names = self.inventory.namespaces().map(|it| it.0);
-            let mut near = names.filter(|name| self.is_there(policy, namespaces.as_ref(), name));
+            let mut selected =
+                names.filter(|name| self.namespace_matches(policy, namespaces.as_ref(), name));
             // Most pods satisfy the predicate, so the search ends early.
-            return near.any(|name| self.inventory.placed.index.span(name).map(PodId).any(&fits));
+            return selected.any(|name| {
+                self.inventory
+                    .resources
+                    .index
+                    .span(name)
+                    .map(PodId)
+                    .any(&predicate)
+            });
         }
         let namespaces = match namespaces {
-            None => Namespaces::Named(vec![place(&policy.namespace).to_owned()]),
+            None => Namespaces::Named(vec![namespace_or_default(&policy.namespace).to_owned()]),
             Some(labels) if labels.is_empty() => Namespaces::All,
             Some(labels) => Namespaces::Labelled(labels.clone()),
         };
@@ -129,15 +141,15 @@ impl<'i> Traffic<'i> {
             queries: vec![query],
             list: Listing::WithRepeats,
         };
-        let found = self.inventory.select(&selection, View::Now).pods;
-        found.into_iter().any(fits)
+        let found = self.inventory.select(&selection, SelectionTime::Now).pods;
+        found.into_iter().any(predicate)
     }
 }
 
 impl Rule {
     /// Whether the rule applies to this container port. An unknown port always matches.
     #[must_use]
-    pub fn fits(&self, port: Option<&ContainerPort>) -> bool {
+    pub fn matches_port(&self, port: Option<&ContainerPort>) -> bool {
         let Some(port) = port else {
             return true;
         };
@@ -153,10 +165,10 @@ impl Rule {
     }
 }
 
-fn governed(policy: &NetworkPolicy, side: Side) -> Option<&Vec<Rule>> {
-    match side {
-        Side::Ingress => policy.ingress.as_ref(),
-        Side::Egress => policy.egress.as_ref(),
+fn rules_for(policy: &NetworkPolicy, direction: TrafficDirection) -> Option<&Vec<Rule>> {
+    match direction {
+        TrafficDirection::Ingress => policy.ingress.as_ref(),
+        TrafficDirection::Egress => policy.egress.as_ref(),
     }
 }
 
@@ -165,6 +177,6 @@ fn is_within(pod: &Pod, within: &str, except: &[String]) -> bool {
     let Ok(address) = pod.ip.parse() else {
         return true;
     };
-    let holds = |text: &String| Block::read(text).is_some_and(|block| block.contains(address));
-    Block::read(within).is_some_and(|block| block.contains(address)) && !except.iter().any(holds)
+    let holds = |text: &String| IpBlock::read(text).is_some_and(|block| block.contains(address));
+    IpBlock::read(within).is_some_and(|block| block.contains(address)) && !except.iter().any(holds)
 }

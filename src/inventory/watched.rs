@@ -15,7 +15,7 @@ const BUILT_IN: &[&str] = &[
 
 /// A kind that verdicts depend on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Watched {
+pub struct WatchedKind {
     /// API group, empty for the core group.
     pub group: &'static str,
     /// Kind; `*` matches every kind of the group that has no entry of its own.
@@ -24,7 +24,7 @@ pub struct Watched {
     pub why: &'static str,
 }
 
-impl Watched {
+impl WatchedKind {
     /// Whether every cluster serves it. Other kinds exist only if their CRDs are installed.
     #[must_use]
     pub fn is_built_in(&self) -> bool {
@@ -34,14 +34,15 @@ impl Watched {
 
 /// Returns the kinds to watch if they are served, deduplicated and sorted by group and kind.
 #[must_use]
-pub fn watches() -> Vec<Watched> {
+pub fn watched_kinds() -> Vec<WatchedKind> {
     let rows = ROWS.iter().map(|row| (row.kind.pair(), row.why));
     let chaos = fault::live_kinds().map(|kind| (kind, "may be live chaos"));
-    let around = fault::Surroundings::kinds().map(|kind| (kind, "referenced by chaos objects"));
-    let mut all: Vec<Watched> = rows
+    let referenced =
+        fault::ReferencedObjects::kinds().map(|kind| (kind, "referenced by chaos objects"));
+    let mut all: Vec<WatchedKind> = rows
         .chain(chaos)
-        .chain(around)
-        .map(|((group, kind), why)| Watched { group, kind, why })
+        .chain(referenced)
+        .map(|((group, kind), why)| WatchedKind { group, kind, why })
         .collect();
     // The sort is stable, so the first reason is retained.
     all.sort_by_key(|it| (it.group, it.kind));
@@ -50,6 +51,6 @@ pub fn watches() -> Vec<Watched> {
 }
 
 /// Returns the API group and kind of each kind to watch if it is served, without duplicates.
-pub fn watched() -> impl Iterator<Item = (&'static str, &'static str)> {
-    watches().into_iter().map(|it| (it.group, it.kind))
+pub fn watched_group_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
+    watched_kinds().into_iter().map(|it| (it.group, it.kind))
 }

@@ -6,19 +6,19 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::lenient::{count, instant, list, text, texts, truth};
-use super::pod::Facts;
-use super::words::{Labels, Text, Words};
+use super::intern::{Interner, Labels, SharedStr};
+use super::lenient::{count, is_true, list, string_map, text, timestamp};
+use super::pod::PodFacts;
 use super::world::{World, namespace};
-use super::{Group, Owner, Pod, PodId, narrow};
+use super::{Group, Owner, Pod, PodId, to_u32};
 use crate::object::Object;
 
 /// Intermediate owners, which are replaced by their own owner.
-pub(super) const BETWEEN: [&str; 2] = ["ReplicaSet", "ReplicationController"];
+pub(super) const INTERMEDIATE_KINDS: [&str; 2] = ["ReplicaSet", "ReplicationController"];
 
 /// Labels that identify the owner of a ReplicaSet that is not in the inventory. The ReplicaSet's
 /// name is the owner's name followed by the label's value.
-const HASHES: [(&str, &str, &str); 2] = [
+const TEMPLATE_HASH_LABELS: [(&str, &str, &str); 2] = [
     ("pod-template-hash", "apps", "Deployment"),
     ("rollouts-pod-template-hash", "argoproj.io", "Rollout"),
 ];
@@ -26,78 +26,78 @@ const HASHES: [(&str, &str, &str); 2] = [
 /// Workload data that verdicts need.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(super) struct Workload {
-    pub(super) namespace: Text,
-    pub(super) name: Text,
+    pub(super) namespace: SharedStr,
+    pub(super) name: SharedStr,
     pub(super) labels: Labels,
     pub(super) annotations: Labels,
     /// Controller from its `ownerReferences`.
     pub(super) controller: Option<Arc<Owner>>,
     /// Pod template.
-    pub(super) template: Option<Arc<Facts>>,
+    pub(super) template: Option<Arc<PodFacts>>,
     /// Desired number of pods, if specified.
-    pub(super) asked: Option<u32>,
+    pub(super) desired: Option<u32>,
     /// `spec.replicas`.
     pub(super) replicas: Option<u32>,
     /// Ordinal of its first pod, if its pods have ordinals.
-    pub(super) first: u32,
+    pub(super) first_ordinal: u32,
     /// `spec.suspend`.
     pub(super) suspended: bool,
     /// Names of its `volumeClaimTemplates`.
-    pub(super) claims: Arc<[Text]>,
+    pub(super) claims: Arc<[SharedStr]>,
     pub(super) created: Option<Timestamp>,
     /// Whether it is being deleted.
-    pub(super) leaves: bool,
+    pub(super) terminating: bool,
     /// Number of updated pods and of all pods, during a rollout.
     pub(super) rollout: Option<(u32, u32)>,
 }
 
 impl Workload {
-    pub(super) fn recorded(object: &Object, words: &mut Words) -> Self {
+    pub(super) fn from_object(object: &Object, interner: &mut Interner) -> Self {
         let value = object.value();
         let template = object.at(&["spec", "template"]);
         let claims = list(value, "/spec/volumeClaimTemplates").iter();
-        let claims = claims.map(|it| words.text(text(it, "/metadata/name")));
+        let claims = claims.map(|it| interner.string(text(it, "/metadata/name")));
         Self {
             claims: claims.collect(),
-            namespace: words.text(namespace(object)),
-            name: words.text(&object.reference().name),
-            labels: words.labels(&texts(value, "/metadata/labels")),
-            annotations: words.labels(&marks(value)),
-            controller: controller(object).map(|it| words.owner(it)),
-            template: template.map(|it| Arc::new(Facts::described(it, words))),
-            asked: asked(value, &object.reference().kind),
+            namespace: interner.string(namespace(object)),
+            name: interner.string(&object.reference().name),
+            labels: interner.labels(&string_map(value, "/metadata/labels")),
+            annotations: interner.labels(&firebreak_annotations(value)),
+            controller: controller(object).map(|it| interner.owner(it)),
+            template: template.map(|it| Arc::new(PodFacts::from_spec(it, interner))),
+            desired: desired_pods(value, &object.reference().kind),
             replicas: count(value, "/spec/replicas"),
-            first: count(value, "/spec/ordinals/start").unwrap_or(0),
-            suspended: truth(value, "/spec/suspend"),
-            created: instant(value, "/metadata/creationTimestamp"),
-            leaves: object.is_leaving(),
+            first_ordinal: count(value, "/spec/ordinals/start").unwrap_or(0),
+            suspended: is_true(value, "/spec/suspend"),
+            created: timestamp(value, "/metadata/creationTimestamp"),
+            terminating: object.is_terminating(),
             rollout: rollout(value),
         }
     }
 
     /// Returns the annotation with this key, or else the label.
-    pub(super) fn mark(&self, key: &str) -> Option<&str> {
+    pub(super) fn annotation_or_label(&self, key: &str) -> Option<&str> {
         self.annotations.get(key).or_else(|| self.labels.get(key))
     }
 
     /// Whether it is only an intermediate owner whose own owner can be inferred from its pods.
-    pub(super) fn is_told_by_its_pods(&self, name: &str) -> bool {
+    pub(super) fn is_inferable_from_pods(&self, name: &str) -> bool {
         let (Some(owner), Some(template)) = (&self.controller, &self.template) else {
             return false;
         };
-        guess(&template.labels, name).as_ref() == Some(&**owner)
+        infer_owner(&template.labels, name).as_ref() == Some(&**owner)
     }
 }
 
 /// Returns firebreak's own annotations. No other workload annotations are used.
-fn marks(workload: &Value) -> BTreeMap<&str, &str> {
-    let mut annotations = texts(workload, "/metadata/annotations");
-    annotations.retain(|key, _| key.starts_with(OWN));
+fn firebreak_annotations(workload: &Value) -> BTreeMap<&str, &str> {
+    let mut annotations = string_map(workload, "/metadata/annotations");
+    annotations.retain(|key, _| key.starts_with(ANNOTATION_PREFIX));
     annotations
 }
 
 /// Prefix of the annotations that users set for firebreak.
-pub(super) const OWN: &str = "firebreak.dev/";
+pub(super) const ANNOTATION_PREFIX: &str = "firebreak.dev/";
 
 fn rollout(workload: &Value) -> Option<(u32, u32)> {
     let pods = count(workload, "/status/replicas").unwrap_or(0);
@@ -109,7 +109,7 @@ fn rollout(workload: &Value) -> Option<(u32, u32)> {
 /// Returns the controller in an object's `ownerReferences`.
 pub(super) fn controller(object: &Object) -> Option<Owner> {
     let owners = list(object.value(), "/metadata/ownerReferences").iter();
-    let mut controllers = owners.filter(|owner| truth(owner, "/controller"));
+    let mut controllers = owners.filter(|owner| is_true(owner, "/controller"));
     let owner = controllers.next()?;
     let api_version = text(owner, "/apiVersion");
     Some(Owner {
@@ -121,33 +121,33 @@ pub(super) fn controller(object: &Object) -> Option<Owner> {
 
 /// Returns the workload of a recorded pod: its controller, or the controller of its ReplicaSet or
 /// ReplicationController. A static pod has none: its Node owner only indicates where it runs.
-pub(super) fn owner(world: &World<'_>, pod: &Facts) -> Option<Arc<Owner>> {
+pub(super) fn owner(world: &World<'_>, pod: &PodFacts) -> Option<Arc<Owner>> {
     let owner = pod.controller.as_ref().filter(|it| it.kind != "Node")?;
-    if !BETWEEN.contains(&owner.kind.as_str()) {
+    if !INTERMEDIATE_KINDS.contains(&owner.kind.as_str()) {
         return Some(Arc::clone(owner));
     }
-    let above = match world.workload(&pod.namespace, owner) {
+    let parent = match world.workload(&pod.namespace, owner) {
         Some(found) => &found.controller,
-        None => &pod.above,
+        None => &pod.controller_owner,
     };
-    above.as_ref().or(Some(owner)).map(Arc::clone)
+    parent.as_ref().or(Some(owner)).map(Arc::clone)
 }
 
 /// Infers the owner of an intermediate owner that is not in the inventory from its pods' labels.
-pub(super) fn guess(labels: &Labels, between: &str) -> Option<Owner> {
-    let above = |(label, api_group, kind): &(&str, &str, &str)| {
-        let name = between.strip_suffix(labels.get(label)?)?;
+pub(super) fn infer_owner(labels: &Labels, intermediate: &str) -> Option<Owner> {
+    let parent = |(label, api_group, kind): &(&str, &str, &str)| {
+        let name = intermediate.strip_suffix(labels.get(label)?)?;
         Some(Owner {
             api_group: (*api_group).into(),
             kind: (*kind).into(),
             name: name.strip_suffix('-')?.into(),
         })
     };
-    HASHES.iter().find_map(above)
+    TEMPLATE_HASH_LABELS.iter().find_map(parent)
 }
 
 /// Returns the desired number of pods of a workload object, if specified.
-fn asked(workload: &Value, kind: &str) -> Option<u32> {
+fn desired_pods(workload: &Value, kind: &str) -> Option<u32> {
     match kind {
         "DaemonSet" => count(workload, "/status/desiredNumberScheduled"),
         "Job" => Some(count(workload, "/spec/parallelism").unwrap_or(1)),
@@ -159,9 +159,9 @@ fn asked(workload: &Value, kind: &str) -> Option<u32> {
 }
 
 /// Returns the desired size of a workload, or else its current number of pods.
-pub(super) fn size(world: &World<'_>, place: &str, owner: &Owner, present: usize) -> u32 {
-    let asked = world.workload(place, owner).and_then(|it| it.asked);
-    asked.unwrap_or_else(|| narrow(present))
+pub(super) fn size(world: &World<'_>, ns: &str, owner: &Owner, present: usize) -> u32 {
+    let desired = world.workload(ns, owner).and_then(|it| it.desired);
+    desired.unwrap_or_else(|| to_u32(present))
 }
 
 /// Groups the pods that belong to no database by workload. Each group comes with all its pods,
@@ -171,7 +171,7 @@ pub(super) fn groups(
     pods: &[Pod],
     claimed: &[bool],
 ) -> Vec<(Group, Vec<PodId>)> {
-    let mut workloads = BTreeMap::<(&Text, Owner), Vec<PodId>>::new();
+    let mut workloads = BTreeMap::<(&SharedStr, Owner), Vec<PodId>>::new();
     for ((id, pod), _) in (0..)
         .zip(pods)
         .zip(claimed)
@@ -185,22 +185,22 @@ pub(super) fn groups(
     }
     let workloads = workloads.into_iter();
     workloads
-        .map(|((place, owner), all)| (group(world, pods, (place, owner), &all), all))
+        .map(|((ns, owner), all)| (group(world, pods, ns, owner, &all), all))
         .collect()
 }
 
-fn group(world: &World<'_>, pods: &[Pod], (place, owner): (&Text, Owner), all: &[PodId]) -> Group {
-    let lives = |id: &&PodId| {
+fn group(world: &World<'_>, pods: &[Pod], ns: &SharedStr, owner: Owner, all: &[PodId]) -> Group {
+    let is_unfinished = |id: &&PodId| {
         pods.get(id.0 as usize)
             .is_some_and(|pod| !pod.is_finished())
     };
-    let members: Vec<PodId> = all.iter().filter(lives).copied().collect();
+    let members: Vec<PodId> = all.iter().filter(is_unfinished).copied().collect();
     let done = members.is_empty() && owner.kind == "Job";
-    let size = size(world, place, &owner, members.len());
+    let size = size(world, ns, &owner, members.len());
     Group {
         kind: owner.kind,
         api_group: owner.api_group,
-        namespace: place.clone(),
+        namespace: ns.clone(),
         name: owner.name,
         size: if done { 0 } else { size },
         members,

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::kinds::Kind;
-use super::pod::Facts;
-use super::store::{ByPlace, Store};
-use super::untold::{Missed, Untold};
+use super::pod::PodFacts;
+use super::store::{ByNamespace, Store};
+use super::unlistable::{UnlistableKinds, UnlistableLookups};
 use super::workload::Workload;
 use super::{Origin, Owner};
-use crate::object::{Object, place};
+use crate::object::{Object, namespace_or_default};
 
 /// The objects that an inventory is built from. Of two objects with the same name, the later one
 /// wins.
@@ -18,80 +18,84 @@ pub(super) struct World<'a> {
     /// Source of the objects.
     pub(super) origin: Origin,
     /// Lookups of kinds that cannot be listed.
-    pub(super) missed: Missed<'a>,
+    pub(super) unlistable_lookups: UnlistableLookups<'a>,
 }
 
 impl<'a> World<'a> {
-    pub(super) fn new(store: &'a Store, origin: Origin, untold: &'a Untold) -> Self {
+    pub(super) fn new(store: &'a Store, origin: Origin, unlistable: &'a UnlistableKinds) -> Self {
         Self {
             store,
             origin,
-            missed: Missed::new(untold),
+            unlistable_lookups: UnlistableLookups::new(unlistable),
         }
     }
 
     /// Returns all objects of a kind, sorted by namespace and name.
     pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = &'a Object> + use<'a> {
-        self.missed.asked(kind);
+        self.unlistable_lookups.record(kind);
         self.store.all(kind.pair()).map(Arc::as_ref)
     }
 
     /// Returns the objects of a kind in one namespace, sorted by name.
-    pub(super) fn within(
+    pub(super) fn in_namespace(
         &self,
         kind: Kind,
-        place: &str,
+        ns: &str,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
-        let place = self.of(kind).and_then(|places| places.get(place));
-        let objects = place.into_iter().flat_map(BTreeMap::values);
+        let ns = self
+            .of_kind(kind)
+            .and_then(|by_namespace| by_namespace.get(ns));
+        let objects = ns.into_iter().flat_map(BTreeMap::values);
         objects.map(Arc::as_ref)
     }
 
     /// Looks up an object by kind, namespace and name.
-    pub(super) fn find(&self, kind: Kind, place: &str, name: &str) -> Option<&'a Object> {
-        let found = self.of(kind)?.get(place)?.get(name);
+    pub(super) fn find(&self, kind: Kind, ns: &str, name: &str) -> Option<&'a Object> {
+        let found = self.of_kind(kind)?.get(ns)?.get(name);
         found.map(Arc::as_ref)
     }
 
     /// Returns all pods, sorted by namespace and name.
-    pub(super) fn pods(&self) -> impl Iterator<Item = &'a Arc<Facts>> + use<'a> {
+    pub(super) fn pods(&self) -> impl Iterator<Item = &'a Arc<PodFacts>> + use<'a> {
         self.store.pods.values().flat_map(BTreeMap::values)
     }
 
     /// Returns the pods of a namespace, sorted by name.
-    pub(super) fn pods_in(&self, place: &str) -> impl Iterator<Item = &'a Arc<Facts>> + use<'a> {
-        let names = self.store.pods.get(place);
+    pub(super) fn pods_in(&self, ns: &str) -> impl Iterator<Item = &'a Arc<PodFacts>> + use<'a> {
+        let names = self.store.pods.get(ns);
         names.into_iter().flat_map(BTreeMap::values)
     }
 
     /// Looks up a pod by namespace and name.
-    pub(super) fn pod(&self, place: &str, name: &str) -> Option<&'a Arc<Facts>> {
-        self.store.pods.get(place)?.get(name)
+    pub(super) fn pod(&self, ns: &str, name: &str) -> Option<&'a Arc<PodFacts>> {
+        self.store.pods.get(ns)?.get(name)
     }
 
     /// Returns all workloads of a kind, sorted by namespace and name.
     pub(super) fn workloads(&self, kind: Kind) -> impl Iterator<Item = &'a Workload> + use<'a> {
-        let places = self.workloads_of(kind.pair()).into_iter();
-        places.flat_map(BTreeMap::values).flat_map(BTreeMap::values)
+        let by_namespace = self.workloads_of(kind.group, kind.name).into_iter();
+        by_namespace
+            .flat_map(BTreeMap::values)
+            .flat_map(BTreeMap::values)
     }
 
     /// Looks up the workload that an owner reference in this namespace points to.
-    pub(super) fn workload(&self, place: &str, owner: &Owner) -> Option<&'a Workload> {
-        let places = self.workloads_of(owner.resource())?;
-        places.get(place)?.get(owner.name.as_str())
+    pub(super) fn workload(&self, ns: &str, owner: &Owner) -> Option<&'a Workload> {
+        let by_namespace = self.workloads_of(&owner.api_group, &owner.kind)?;
+        by_namespace.get(ns)?.get(owner.name.as_str())
     }
 
-    fn workloads_of(&self, (group, kind): (&str, &str)) -> Option<&'a ByPlace<Workload>> {
+    fn workloads_of(&self, group: &str, kind: &str) -> Option<&'a ByNamespace<Workload>> {
         self.store.workloads.get(group)?.get(kind)
     }
 
-    fn of(&self, kind: Kind) -> Option<&'a ByPlace<Arc<Object>>> {
-        self.missed.asked(kind);
+    fn of_kind(&self, kind: Kind) -> Option<&'a ByNamespace<Arc<Object>>> {
+        self.unlistable_lookups.record(kind);
         self.store.objects.get(kind.group())?.get(kind.name())
     }
 }
 
 /// Returns the namespace of an object, defaulted as by `kubectl`.
 pub(super) fn namespace(object: &Object) -> &str {
-    place(&object.reference().namespace)
+    namespace_or_default(&object.reference().namespace)
 }

@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 use super::undeclared::is_member;
 use crate::blast;
 use crate::fault::{
-    self, Aim, DATABASE_RESOURCES, DatabaseResource, Namespaces, Permission, Recognition,
-    Surroundings,
+    self, DATABASE_RESOURCES, DatabaseResource, FaultTarget, Namespaces, Permission, Recognition,
+    ReferencedObjects,
 };
 use crate::inventory::Inventory;
 use crate::object::{Object, group_version};
@@ -53,16 +53,16 @@ pub(crate) fn recognize(
     let mut is_certain = true;
     for check in checks {
         let not_wildcard = check.wildcard.iter().map(|it| is_granted(it).map(|it| !it));
-        let answers: Vec<_> = check
+        let results: Vec<_> = check
             .required
             .iter()
             .map(&is_granted)
             .chain(not_wildcard)
             .collect();
-        if answers.iter().all(|it| *it == Some(true)) {
+        if results.iter().all(|it| *it == Some(true)) {
             return Some(check.role);
         }
-        is_certain &= answers.contains(&Some(false));
+        is_certain &= results.contains(&Some(false));
     }
     is_certain.then_some(Recognition::Unrecognized)
 }
@@ -70,7 +70,7 @@ pub(crate) fn recognize(
 /// Recognizes the sender of a request by the RBAC objects in the inventory; `None` if it has none.
 pub(crate) fn recognize_by_rbac(request: &Request, inventory: &Inventory) -> Option<Recognition> {
     let is_granted =
-        |it: &Permission| fault::is_granted(&request.user, it, inventory.surroundings());
+        |it: &Permission| fault::is_granted(&request.user, it, inventory.referenced_objects());
     is_granted(&Permission::delete_pods(None))?;
     recognize(&checks(request, inventory), is_granted)
 }
@@ -87,11 +87,11 @@ pub(crate) fn checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
     let Some(object) = &request.object else {
         return Vec::new();
     };
-    if fault::is_of_a_tool(object) || fault::acts_through_others(object) {
+    if fault::is_tool_object(object) || fault::acts_through_others(object) {
         return tool_checks(
             request.old_object.as_ref(),
             object,
-            inventory.surroundings(),
+            inventory.referenced_objects(),
         );
     }
     if !fault::is_workload(object) {
@@ -110,13 +110,13 @@ pub(crate) fn checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
         let engines = Permission::new("update", "litmuschaos.io", "chaosengines", Some(namespace));
         return vec![Check::tool(vec![engines, Permission::delete_pods(None)])];
     }
-    let is_here = |resource: &&DatabaseResource| {
+    let is_relevant = |resource: &&DatabaseResource| {
         let mut groups = inventory.groups_in(namespace);
         inventory.unavailable().is_some()
             || owner_group(object) == Some(resource.group)
             || groups.any(|(_, group)| group.api_group == resource.group)
     };
-    let operators = DATABASE_RESOURCES.iter().filter(is_here);
+    let operators = DATABASE_RESOURCES.iter().filter(is_relevant);
     operators
         .flat_map(|it| operator_checks(it, namespace, user))
         .collect()
@@ -138,29 +138,29 @@ fn owner_group(object: &Object) -> Option<&str> {
 
 /// A write to a chaos object is attributed to its controller if the ServiceAccount may delete every
 /// pod that the write could affect: such a ServiceAccount gains nothing by forging the write.
-fn tool_checks(old: Option<&Object>, new: &Object, around: &Surroundings) -> Vec<Check> {
-    let own = Some(new.reference().namespace.as_str()).filter(|it| !it.is_empty());
+fn tool_checks(old: Option<&Object>, new: &Object, referenced: &ReferencedObjects) -> Vec<Check> {
+    let own_namespace = Some(new.reference().namespace.as_str()).filter(|it| !it.is_empty());
     if old.is_none() && new.is("chaos-mesh.org", "WorkflowNode") {
         // A node has no targets of its own, and its children may have any.
-        let mut namespaced = chaos_mesh_permissions(own);
-        namespaced.push(Permission::delete_pods(own));
+        let mut namespaced = chaos_mesh_permissions(own_namespace);
+        namespaced.push(Permission::delete_pods(own_namespace));
         let cluster_wide = vec![Permission::delete_pods(None)];
         return vec![Check::tool(cluster_wide), Check::tool(namespaced)];
     }
     let selects = match old {
         Some(old) => fault::may_select_again(old, new),
         None if fault::is_internal(new) => false,
-        None if fault::maker_of(new, around).is_some() => true,
+        None if fault::parent_of(new, referenced).is_some() => true,
         None => return Vec::new(),
     };
     let recorded = old.into_iter().chain([new]).flat_map(fault::recorded_pods);
     let recorded = recorded.map(|pod| pod.map(|(namespace, _)| namespace.to_owned()));
     let mut namespaces: BTreeSet<Option<String>> = recorded.collect();
     if selects && !fault::is_internal(new) {
-        namespaces.extend(target_namespaces(new, around));
+        namespaces.extend(target_namespaces(new, referenced));
     }
     if namespaces.is_empty() {
-        namespaces.insert(own.map(str::to_owned));
+        namespaces.insert(own_namespace.map(str::to_owned));
     }
     if namespaces.contains(&None) || namespaces.len() > MAX_NAMESPACES {
         namespaces = BTreeSet::from([None]);
@@ -172,25 +172,27 @@ fn tool_checks(old: Option<&Object>, new: &Object, around: &Surroundings) -> Vec
 }
 
 /// Returns the namespaces that an object selects pods in; `None` stands for all.
-fn target_namespaces(object: &Object, around: &Surroundings) -> Vec<Option<String>> {
-    let Ok(read) = fault::read(object, around) else {
+fn target_namespaces(object: &Object, referenced: &ReferencedObjects) -> Vec<Option<String>> {
+    let Ok(experiment) = fault::read(object, referenced) else {
         return vec![None];
     };
-    let mut found = Vec::new();
-    for fault in read.iter().flat_map(|it| &it.faults) {
+    let mut target_namespaces = Vec::new();
+    for fault in experiment.iter().flat_map(|it| &it.faults) {
         let targets = match &fault.aim {
-            Aim::Pods(target) | Aim::Each { target, .. } => vec![target],
-            Aim::Cut { from, to } => vec![from, to],
-            Aim::Nodes(_) | Aim::Isolation(_) | Aim::Unknown(_) => return vec![None],
+            FaultTarget::Pods(target) | FaultTarget::Each { target, .. } => vec![target],
+            FaultTarget::Cut { from, to } => vec![from, to],
+            FaultTarget::Nodes(_) | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => {
+                return vec![None];
+            }
         };
         for query in targets.into_iter().flat_map(|it| &it.selection.queries) {
             let Namespaces::Named(names) = &query.namespaces else {
                 return vec![None];
             };
-            found.extend(names.iter().cloned().map(Some));
+            target_namespaces.extend(names.iter().cloned().map(Some));
         }
     }
-    found
+    target_namespaces
 }
 
 /// Every caller that deletes a pod is authorized to, so a controller is recognized by a permission
@@ -269,7 +271,11 @@ pub(super) fn is_by_live_engine(request: &Request, inventory: &Inventory) -> boo
     let pod = inventory.find_pod(&target.namespace, &target.name);
     let mut live = inventory.active().iter().map(|it| &*it.experiment);
     live.any(|engine| {
-        fault::is_account_of_engine(&request.user, &engine.object, inventory.surroundings()) && {
+        fault::is_account_of_engine(
+            &request.user,
+            &engine.object,
+            inventory.referenced_objects(),
+        ) && {
             let blast = blast::measure(engine, inventory);
             let mut nodes = blast.faults.iter().flat_map(|it| &it.nodes);
             pod.is_some_and(|pod| blast.candidates.contains(&pod))

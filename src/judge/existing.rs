@@ -1,7 +1,7 @@
 //! Requests that only continue something that is already running. Denying them would stop a backup
 //! or a rollout whose behaviour has not changed, so their violations become warnings.
 
-use super::Court;
+use super::JudgeContext;
 use crate::blast::{self, FaultReach};
 use crate::fault::{self, Experiment, Fault, Tool};
 use crate::object::Object;
@@ -9,7 +9,7 @@ use crate::object::Object;
 const UNCHANGED: &str = "admitted because the update leaves the harmful part unchanged";
 const CHILD: &str = "admitted because its owner already exists and is not labelled as chaos";
 
-impl Court<'_> {
+impl JudgeContext<'_> {
     /// Returns the reason to admit a request despite its violations, if there is one. `read` must
     /// parse the old object the same way as `experiment` was parsed.
     pub(super) fn continues_existing(

@@ -3,63 +3,63 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use super::{Assessment, Court, Decision, Prospect, Suggestion, Verdict};
+use super::{Assessment, Decision, ImpactSummary, JudgeContext, Suggestion, Verdict};
 use crate::blast::{BlastRadius, Impact};
 use crate::calendar::duration::format_duration;
 use crate::fault::{
-    self, Aim, EXTREME_LOSS, Effect, Experiment, Fault, Lifetime, Mode, Note, Target,
+    self, EXTREME_LOSS, Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Note, Target,
 };
 use crate::inventory::Inventory;
 use crate::policy::{self, Enforcement, Violation};
 use crate::request::User;
 
 /// Warning for a cluster without policies.
-pub(super) const UNPROTECTED: &str =
+pub(super) const NO_POLICY_WARNING: &str =
     "no BlastRadiusPolicy is in effect, so nothing is protected and all requests are allowed";
 
 /// Headline for an experiment that currently matches no pods.
-pub(crate) const NOBODY: &str =
+pub(crate) const NO_MATCHING_PODS: &str =
     "it matches no pods now, but can hit pods that appear before it ends";
 
 /// Maximum length of a warning that the API server does not truncate, in characters.
-const LONGEST_WARNING: usize = 256;
+const MAX_WARNING_CHARS: usize = 256;
 
 /// Maximum number of pods that are named in a witness.
-const WITNESSES: usize = 5;
+const MAX_WITNESS_PODS: usize = 5;
 
 /// Describes the worst case, with one line for each database or workload.
 pub(super) fn headline(
     experiment: &Experiment,
     blast: &BlastRadius,
     inventory: &Inventory,
-) -> Vec<Prospect> {
+) -> Vec<ImpactSummary> {
     // Finished pods do not count towards the size of any group.
     let counted = |impact: &&Impact| impact.size > 0 || impact.hits > 0;
     let impacts = blast.impacts.iter().filter(counted);
-    let prospect = |impact| Prospect {
-        sentence: line(experiment, impact, inventory),
+    let to_line = |impact| ImpactSummary {
+        sentence: describe_impact(experiment, impact, inventory),
         witness: witness(impact, inventory),
     };
     let unknown = blast.unknown.iter();
-    let unknown = unknown.map(|unknown| Prospect::from(unknown.what.as_str()));
+    let unknown = unknown.map(|unknown| ImpactSummary::from(unknown.what.as_str()));
     let cuts = blast.faults.iter().flat_map(|reach| &reach.cuts);
-    let cuts = cuts.map(|cut| Prospect::from(cut.as_str()));
-    let lines: Vec<Prospect> = impacts.map(prospect).chain(cuts).chain(unknown).collect();
+    let cuts = cuts.map(|cut| ImpactSummary::from(cut.as_str()));
+    let lines: Vec<ImpactSummary> = impacts.map(to_line).chain(cuts).chain(unknown).collect();
     if experiment.faults.is_empty() {
         return vec!["it injects no faults".into()];
     }
-    let over = |fault: &Fault| fault.lifetime == Lifetime::Never;
+    let has_ended = |fault: &Fault| fault.lifetime == Lifetime::Never;
     match (lines.is_empty(), blast.candidates.is_empty()) {
         (false, _) => lines,
-        (true, _) if experiment.faults.iter().all(over) => {
+        (true, _) if experiment.faults.iter().all(has_ended) => {
             vec!["it injects no faults because it has already ended".into()]
         }
-        (true, true) => vec![NOBODY.into()],
+        (true, true) => vec![NO_MATCHING_PODS.into()],
         (true, false) => vec!["it matches only pods that have finished".into()],
     }
 }
 
-fn line(experiment: &Experiment, impact: &Impact, inventory: &Inventory) -> String {
+fn describe_impact(experiment: &Experiment, impact: &Impact, inventory: &Inventory) -> String {
     let reaching = impact
         .faults
         .iter()
@@ -72,19 +72,19 @@ fn line(experiment: &Experiment, impact: &Impact, inventory: &Inventory) -> Stri
         inventory.group(impact.group)
     );
     if let Some(lifetime) = faults.iter().map(|fault| fault.lifetime).max() {
-        let _ = write!(text, " {}", lasting(lifetime));
+        let _ = write!(text, " {}", describe_lifetime(lifetime));
     }
     if let Some(target) = faults.first().and_then(|fault| target(fault)) {
-        let _ = write!(text, " ({})", mode(target.mode));
+        let _ = write!(text, " ({})", describe_mode(target.mode));
     }
     text
 }
 
 fn witness(impact: &Impact, inventory: &Inventory) -> String {
-    let pods = impact.witness.iter().take(WITNESSES);
+    let pods = impact.witness.iter().take(MAX_WITNESS_PODS);
     let names: Vec<&str> = pods.map(|pod| inventory.pod(*pod).name.as_str()).collect();
     let names = names.join(", ");
-    match impact.witness.len().saturating_sub(WITNESSES) {
+    match impact.witness.len().saturating_sub(MAX_WITNESS_PODS) {
         0 => names,
         more => format!("{names} and {more} more"),
     }
@@ -92,15 +92,15 @@ fn witness(impact: &Impact, inventory: &Inventory) -> String {
 
 fn target(fault: &Fault) -> Option<&Target> {
     match &fault.aim {
-        Aim::Pods(target) | Aim::Each { target, .. } | Aim::Cut { from: target, .. } => {
-            Some(target)
-        }
-        Aim::Nodes(_) | Aim::Isolation(_) | Aim::Unknown(_) => None,
+        FaultTarget::Pods(target)
+        | FaultTarget::Each { target, .. }
+        | FaultTarget::Cut { from: target, .. } => Some(target),
+        FaultTarget::Nodes(_) | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => None,
     }
 }
 
 /// Formats the lifetime of a fault as a phrase.
-pub(crate) fn lasting(lifetime: Lifetime) -> String {
+pub(crate) fn describe_lifetime(lifetime: Lifetime) -> String {
     match lifetime {
         Lifetime::For(duration) => format!("for {}", format_duration(duration)),
         Lifetime::Instant => "once".to_owned(),
@@ -110,7 +110,7 @@ pub(crate) fn lasting(lifetime: Lifetime) -> String {
 }
 
 /// Formats a selection mode as a phrase.
-fn mode(mode: Mode) -> String {
+fn describe_mode(mode: Mode) -> String {
     match mode {
         Mode::One => "mode one".to_owned(),
         Mode::All => "mode all".to_owned(),
@@ -118,8 +118,8 @@ fn mode(mode: Mode) -> String {
         Mode::Percent(percent) => format!("mode fixed-percent, value \"{percent}\""),
         Mode::UpToPercent(percent) => format!("mode random-max-percent, value \"{percent}\""),
         Mode::AtLeastOne(percent) => format!("{percent}%, at least one pod"),
-        Mode::Nearest { percent, most } if most < u64::MAX => {
-            format!("{percent}%, at most {most}")
+        Mode::Nearest { percent, most: max } if max < u64::MAX => {
+            format!("{percent}%, at most {max}")
         }
         Mode::Nearest { percent, .. } => format!("{percent}%, rounded to the nearest pod"),
     }
@@ -129,42 +129,42 @@ fn mode(mode: Mode) -> String {
 pub(super) fn warnings(
     assessment: &Assessment,
     verdict: &Verdict,
-    court: Court<'_>,
+    context: JudgeContext<'_>,
 ) -> Vec<String> {
     let experiment = &assessment.experiment;
     let mut warnings: Vec<String> = Vec::new();
-    if court.policies.is_empty() {
-        warnings.push(UNPROTECTED.to_owned());
+    if context.policies.is_empty() {
+        warnings.push(NO_POLICY_WARNING.to_owned());
         warnings.extend(experiment.refusals.iter().map(ToString::to_string));
     }
-    warnings.extend(verdict.counting(Enforcement::Warn).map(summary));
+    warnings.extend(verdict.enforced(Enforcement::Warn).map(summary));
     for violation in &verdict.violations {
         if let Some(exemption) = &violation.exempted_by {
-            let reason = violation.word();
+            let reason = violation.reason_name();
             warnings.push(format!("{reason} is lifted by Exemption {exemption}"));
         }
     }
     warnings.extend(experiment.notes.iter().map(note));
-    warnings.extend(tool_warnings(verdict, court));
-    warnings.extend(keeps_out_its_runs(assessment, verdict, court));
-    warnings.extend(assessment.doubts(court.inventory));
-    warnings.extend(waits_for_a_node(assessment));
-    warnings.extend(on_the_network_of_a_node(assessment, court.inventory));
-    warnings.extend(without_a_grace(assessment, court.inventory));
+    warnings.extend(tool_warnings(verdict, context));
+    warnings.extend(denied_runs_warning(assessment, verdict, context));
+    warnings.extend(assessment.state_warnings(context.inventory));
+    warnings.extend(missing_node_warning(assessment));
+    warnings.extend(host_network_warning(assessment, context.inventory));
+    warnings.extend(grace_period_warnings(assessment, context.inventory));
     if verdict.decision == Decision::Deny {
-        warnings.extend(cut_by_loss(experiment));
+        warnings.extend(packet_loss_warning(experiment));
     }
-    if court.inventory.assumed() {
+    if context.inventory.assumed() {
         warnings.push("pods were inferred from manifests and assumed to be healthy".to_owned());
     }
-    warnings.iter().map(|warning| shortened(warning)).collect()
+    warnings.iter().map(|warning| truncate(warning)).collect()
 }
 
 impl Assessment {
     /// Returns one warning for each reachable database whose state may have been read incorrectly
     /// or may be out of date.
     #[must_use]
-    pub fn doubts(&self, inventory: &Inventory) -> Vec<String> {
+    pub fn state_warnings(&self, inventory: &Inventory) -> Vec<String> {
         let reached = self.blast.impacts.iter().map(|impact| impact.group);
         let doubt = |id| {
             let doubt = inventory.group(id).database.as_ref()?.doubt.as_ref()?;
@@ -179,12 +179,12 @@ impl Assessment {
 
 /// Formats a note as a warning.
 pub(super) fn note(note: &Note) -> String {
-    shortened(&format!("{}: {}", note.field, note.message))
+    truncate(&format!("{}: {}", note.field, note.message))
 }
 
 /// Explains why packet loss counts as isolation: the action is still named after the loss, even
 /// when the loss is high enough to cut a pod off.
-fn cut_by_loss(experiment: &Experiment) -> Option<String> {
+fn packet_loss_warning(experiment: &Experiment) -> Option<String> {
     let cuts = |fault: &Fault| {
         let percent = fault.intensity.loss_percent.filter(|it| *it < 100)?;
         (fault.effect == Effect::Isolated).then(|| (fault.action.name(), percent))
@@ -198,7 +198,7 @@ fn cut_by_loss(experiment: &Experiment) -> Option<String> {
 
 /// Warns about a fault whose tool cannot select pods yet. It is judged by what the tool may select
 /// later.
-fn waits_for_a_node(assessment: &Assessment) -> Option<String> {
+fn missing_node_warning(assessment: &Assessment) -> Option<String> {
     let mut faults = assessment.blast.faults.iter();
     let waits = faults.any(|reach| reach.fails);
     waits.then(|| {
@@ -208,7 +208,7 @@ fn waits_for_a_node(assessment: &Assessment) -> Option<String> {
 }
 
 /// Warns that a network fault on a `hostNetwork` pod also affects its node.
-fn on_the_network_of_a_node(assessment: &Assessment, inventory: &Inventory) -> Option<String> {
+fn host_network_warning(assessment: &Assessment, inventory: &Inventory) -> Option<String> {
     let mut faults = assessment.blast.faults.iter();
     let pod = inventory.pod(faults.find_map(|reach| reach.on_node_network)?);
     Some(format!(
@@ -219,20 +219,20 @@ fn on_the_network_of_a_node(assessment: &Assessment, inventory: &Inventory) -> O
 
 /// API group and kind of databases whose operator does not notice that a force-killed primary is
 /// gone.
-const MISLED: &[(&str, &str)] = &[("postgresql.cnpg.io", "Cluster")];
+const NEEDS_GRACE_PERIOD: &[(&str, &str)] = &[("postgresql.cnpg.io", "Cluster")];
 
 /// Warns that killing a primary without a grace period does not test failover.
-fn without_a_grace(assessment: &Assessment, inventory: &Inventory) -> Vec<String> {
+fn grace_period_warnings(assessment: &Assessment, inventory: &Inventory) -> Vec<String> {
     let Assessment { experiment, blast } = assessment;
-    let at_once = |index: &usize| {
+    let is_force_kill = |index: &usize| {
         let intensity = experiment.faults.get(*index).map(|fault| fault.intensity);
         intensity.is_some_and(|it| it.grace == Some(Duration::ZERO))
     };
     let hit = blast.impacts.iter().filter(|impact| impact.primary);
-    let killed = hit.filter(|impact| impact.faults.iter().any(at_once));
+    let killed = hit.filter(|impact| impact.faults.iter().any(is_force_kill));
     let groups = killed.map(|impact| inventory.group(impact.group));
-    let misled = groups.filter(|it| MISLED.contains(&(&it.api_group, &it.kind)));
-    misled
+    let affected = groups.filter(|it| NEEDS_GRACE_PERIOD.contains(&(&it.api_group, &it.kind)));
+    affected
         .map(|group| {
             format!(
                 "the primary of {group} would be killed without a grace period, so its operator \
@@ -244,8 +244,8 @@ fn without_a_grace(assessment: &Assessment, inventory: &Inventory) -> Vec<String
 }
 
 /// Warns about what the chaos tool does after one of its runs or steps is denied.
-fn tool_warnings(verdict: &Verdict, court: Court<'_>) -> Option<String> {
-    let object = court.request.object.as_ref()?;
+fn tool_warnings(verdict: &Verdict, context: JudgeContext<'_>) -> Option<String> {
+    let object = context.request.object.as_ref()?;
     let (kind, name) = object.controller()?;
     let next = match kind {
         "Schedule" => "starts no further runs until it is changed",
@@ -259,22 +259,22 @@ fn tool_warnings(verdict: &Verdict, court: Court<'_>) -> Option<String> {
 /// Warns if a policy would deny the runs or steps of this object. They are created by the chaos
 /// tool's ServiceAccount, not by the object's author, so the problem would otherwise show up only
 /// when the first one is denied.
-fn keeps_out_its_runs(
+fn denied_runs_warning(
     assessment: &Assessment,
     verdict: &Verdict,
-    court: Court<'_>,
+    context: JudgeContext<'_>,
 ) -> Option<String> {
-    let account = fault::account_of_runs(&assessment.experiment.object)?;
+    let account = fault::child_creator_account(&assessment.experiment.object)?;
     // If the tool is installed elsewhere, its ServiceAccount has a different name.
-    let is_known = court.policies.accounts().tools.is_empty();
-    if !is_known || verdict.decision == Decision::Deny {
+    let is_default_install = context.policies.accounts().tools.is_empty();
+    if !is_default_install || verdict.decision == Decision::Deny {
         return None;
     }
-    let case = court.case(&assessment.experiment, &assessment.blast);
+    let case = context.case(&assessment.experiment, &assessment.blast);
     let user = User::named(account);
-    let (place, name) = user.as_service_account()?;
-    let user = User::service_account(place, name);
-    let policy = policy::barring(court.policies, &case, &user)?;
+    let (namespace, name) = user.as_service_account()?;
+    let user = User::service_account(namespace, name);
+    let policy = policy::policy_excluding_user(context.policies, &case, &user)?;
     Some(format!(
         "the runs or steps of this object would be denied: they are created by {account}, which is not in accounts.allow of policy {policy}"
     ))
@@ -283,17 +283,17 @@ fn keeps_out_its_runs(
 pub(super) fn summary(violation: &Violation) -> String {
     format!(
         "{} ({}): {}",
-        violation.word(),
+        violation.reason_name(),
         violation.label(),
         violation.message
     )
 }
 
-fn shortened(text: &str) -> String {
-    if text.chars().count() <= LONGEST_WARNING {
+fn truncate(text: &str) -> String {
+    if text.chars().count() <= MAX_WARNING_CHARS {
         return text.to_owned();
     }
-    let cut: String = text.chars().take(LONGEST_WARNING - 1).collect();
+    let cut: String = text.chars().take(MAX_WARNING_CHARS - 1).collect();
     format!("{cut}…")
 }
 
@@ -301,12 +301,12 @@ impl Verdict {
     /// Renders the verdict as human-readable text: the worst case, followed by the violations.
     #[must_use]
     pub fn explain(&self) -> String {
-        let word = match self.decision {
+        let outcome = match self.decision {
             Decision::Allow => "allowed",
             Decision::Warn => "allowed, with warnings",
             Decision::Deny => "denied",
         };
-        let mut text = format!("{} is {word}\n", self.subject);
+        let mut text = format!("{} is {outcome}\n", self.subject);
         for line in &self.headline {
             let _ = writeln!(text, "  {}", line.sentence);
             if !line.witness.is_empty() {
@@ -321,9 +321,13 @@ impl Verdict {
         if !shown.is_empty() {
             text.push('\n');
         }
-        let width = shown.iter().map(|v| v.word().len()).max().unwrap_or(0);
+        let width = shown
+            .iter()
+            .map(|v| v.reason_name().len())
+            .max()
+            .unwrap_or(0);
         for violation in shown {
-            text.push_str(&paragraph(violation, width));
+            text.push_str(&format_violation(violation, width));
         }
         if let Some(suggestion) = &self.suggestion {
             let _ = writeln!(text, "\n  {}", suggestion.sentence());
@@ -332,7 +336,7 @@ impl Verdict {
     }
 }
 
-fn paragraph(violation: &Violation, width: usize) -> String {
+fn format_violation(violation: &Violation, width: usize) -> String {
     let source = if violation.policy.is_empty() {
         String::new()
     } else {
@@ -340,10 +344,10 @@ fn paragraph(violation: &Violation, width: usize) -> String {
     };
     let indent = format!("\n  {:width$}  ", "");
     let message = violation.message.replace('\n', &indent);
-    let mut text = format!("  {:width$}  {source}{message}\n", violation.word());
-    let place = (!violation.field.is_empty()).then(|| format!("at {}", violation.field));
+    let mut text = format!("  {:width$}  {source}{message}\n", violation.reason_name());
+    let location = (!violation.field.is_empty()).then(|| format!("at {}", violation.field));
     let remedy = (!violation.remedy.is_empty()).then(|| violation.remedy.clone());
-    let advice: Vec<String> = place.into_iter().chain(remedy).collect();
+    let advice: Vec<String> = location.into_iter().chain(remedy).collect();
     if !advice.is_empty() {
         let _ = writeln!(text, "  {:width$}  {}", "", advice.join(": "));
     }
@@ -368,14 +372,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_share_is_told_with_its_bound_and_an_end_that_has_passed_as_that() {
+    fn describes_capped_percentage_and_expired_lifetime() {
         let bounded = Mode::Nearest {
             percent: 50,
             most: 2,
         };
-        assert_eq!(mode(bounded), "50%, at most 2");
+        assert_eq!(describe_mode(bounded), "50%, at most 2");
         assert_eq!(
-            lasting(Lifetime::Never),
+            describe_lifetime(Lifetime::Never),
             "never, because it has already ended"
         );
     }

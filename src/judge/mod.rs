@@ -3,21 +3,23 @@
 pub(crate) mod controller;
 mod existing;
 mod explain;
-mod occasion;
-mod reading;
+mod request_class;
+mod parse;
 mod records;
-mod refusal;
-mod standing;
+mod denial;
+mod reevaluate;
 mod suggest;
 mod undeclared;
 mod verdict;
 
-pub(crate) use explain::NOBODY;
-pub use occasion::{Occasion, occasion};
-pub use refusal::{compiled, forbid, refuse};
-pub use standing::{as_written, asked, judge_again, made_and_others, weigh};
+pub use denial::{compilation_verdict, forbid, refuse};
+pub(crate) use explain::NO_MATCHING_PODS;
+pub use reevaluate::{
+    applied_policies, evaluate_experiment, judge_again, partition_owned, without_status,
+};
+pub use request_class::{RequestClass, classify_request};
 pub use suggest::{Change, Suggestion, apply};
-pub use verdict::{Assessment, Decision, Prospect, Verdict};
+pub use verdict::{Assessment, Decision, ImpactSummary, Verdict};
 
 use std::borrow::Cow;
 
@@ -27,9 +29,9 @@ use crate::blast::{self, BlastRadius};
 use crate::fault::{self, Experiment, Recognition, Unreadable};
 use crate::inventory::Inventory;
 use crate::object::{Object, ObjectRef};
-use crate::policy::{self, Case, Enforcement, PolicySet, Reason, Violation};
+use crate::policy::{self, Enforcement, PolicyCase, PolicySet, Reason, Violation};
 use crate::request::Request;
-use refusal::{broken, rule, unlisted};
+use denial::{invalid_policy_violations, inventory_unavailable, validate_policy};
 
 /// Judges a request. Every request gets a verdict, regardless of its content.
 #[must_use]
@@ -45,15 +47,15 @@ pub fn judge(
     let recognized = recognition
         .flatten()
         .map(|it| policies.with_recognition(it));
-    let court = Court {
+    let context = JudgeContext {
         inventory,
         policies: recognized.as_ref().unwrap_or(policies),
         request,
         now,
     };
-    let mut verdict = court.verdict();
+    let mut verdict = context.verdict();
     if verdict.decision == Decision::Deny
-        && let Some(hint) = court.controller_hint()
+        && let Some(hint) = context.controller_hint()
         && let Some(last) = verdict.violations.last_mut()
     {
         // Controllers log the denial message but not always the warnings, so the hint goes into the
@@ -67,38 +69,42 @@ pub fn judge(
 /// Returns true if the object is a pod of an existing Job. The Job was judged as a whole, with its
 /// deadline and under its own name, whether or not it is declared as chaos, and its reservation
 /// covers its pods.
-fn is_part_of_a_job(inventory: &Inventory, request: &Request, object: &Object) -> bool {
+fn is_pod_of_existing_job(inventory: &Inventory, request: &Request, object: &Object) -> bool {
     // Any user can set an owner reference, but only the control plane creates the pods of a Job.
-    let made = object.is("", "Pod") && fault::is_system_account(&request.user);
-    let Some(("Job", name)) = object.controller().filter(|_| made) else {
+    let created_by_cluster = object.is("", "Pod") && fault::is_system_account(&request.user);
+    let Some(("Job", name)) = object.controller().filter(|_| created_by_cluster) else {
         return false;
     };
-    let place = &object.reference().namespace;
-    let is_it = |it: &ObjectRef| it.kind == "Job" && it.namespace == *place && it.name == name;
+    let namespace = &object.reference().namespace;
+    let is_owner =
+        |it: &ObjectRef| it.kind == "Job" && it.namespace == *namespace && it.name == name;
     // A Job's reservation is known before the watch reports the Job, and its pods are created
     // immediately.
     let mut live = inventory.active().iter();
-    inventory.has_job(place, name) || live.any(|it| is_it(&it.experiment.object))
+    inventory.has_job(namespace, name) || live.any(|it| is_owner(&it.experiment.object))
 }
 
 /// Returns the inventory without the live experiments that duplicate `object`: the same object with
 /// an unchanged spec (as when it resumes after a pause), or the parent of a new object. An object
 /// with a changed spec counts as a separate experiment, and the pods of the old version remain
 /// affected.
-fn beside<'i>(court: Court<'i>, object: &Object) -> Cow<'i, Inventory> {
+fn inventory_without_duplicates<'i>(
+    context: JudgeContext<'i>,
+    object: &Object,
+) -> Cow<'i, Inventory> {
     let spec = |object: &Object| object.value().get("spec").cloned();
-    match &court.request.old_object {
-        Some(old) if spec(old) == spec(object) => court.inventory.without(object),
-        Some(_) => Cow::Borrowed(court.inventory),
+    match &context.request.old_object {
+        Some(old) if spec(old) == spec(object) => context.inventory.without(object),
+        Some(_) => Cow::Borrowed(context.inventory),
         None => {
-            let by_tool = court.is_by_tool();
-            court.inventory.without_those(|active| {
+            let by_tool = context.is_by_tool();
+            context.inventory.without_matching(|active| {
                 let other = &active.experiment.object;
-                let above = || {
+                let is_parent = || {
                     fault::is_step_of(object, other)
                         || fault::may_be_run_in(object, &active.experiment)
                 };
-                by_tool && above() || fault::is_engine_of(object, other)
+                by_tool && is_parent() || fault::is_engine_of(object, other)
             })
         }
     }
@@ -106,44 +112,51 @@ fn beside<'i>(court: Court<'i>, object: &Object) -> Cow<'i, Inventory> {
 
 /// Key in `userInfo.extra` under which the API server reports the name of the pod that a token is
 /// bound to.
-const ASKING_POD: &str = "authentication.kubernetes.io/pod-name";
+const POD_NAME_EXTRA: &str = "authentication.kubernetes.io/pod-name";
 /// Label that Kubernetes sets on the pods of a Job.
-const JOB: &str = "batch.kubernetes.io/job-name";
+const JOB_NAME_LABEL: &str = "batch.kubernetes.io/job-name";
 
 /// For a request that is not declared as chaos, such as a pod deletion, returns the inventory
 /// without the Job or Pod that sent it, unless that is declared as chaos. The sender was already
 /// judged with all of its actions, including this one.
-fn beside_its_program<'i>(court: Court<'i>, experiment: &Experiment) -> Cow<'i, Inventory> {
-    let (user, inventory) = (&court.request.user, court.inventory);
-    let place = user.as_service_account();
-    let name = user.extra.get(ASKING_POD).and_then(|names| names.first());
-    let asks = place.zip(name).filter(|_| !experiment.declared);
-    let Some(id) = asks.and_then(|((place, _), name)| inventory.find_pod(place, name)) else {
+fn inventory_without_sender<'i>(
+    context: JudgeContext<'i>,
+    experiment: &Experiment,
+) -> Cow<'i, Inventory> {
+    let (user, inventory) = (&context.request.user, context.inventory);
+    let namespace = user.as_service_account();
+    let name = user
+        .extra
+        .get(POD_NAME_EXTRA)
+        .and_then(|names| names.first());
+    let sender = namespace.zip(name).filter(|_| !experiment.declared);
+    let Some(id) = sender.and_then(|((namespace, _), name)| inventory.find_pod(namespace, name))
+    else {
         return Cow::Borrowed(inventory);
     };
     let pod = inventory.pod(id);
-    inventory.without_those(|active| {
-        let program = &active.experiment.object;
-        let own = match program.kind.as_str() {
-            "Job" => pod.label(JOB),
+    inventory.without_matching(|active| {
+        let workload = &active.experiment.object;
+        let sender_name = match workload.kind.as_str() {
+            "Job" => pod.label(JOB_NAME_LABEL),
             "Pod" => pod.name.as_str(),
             _ => return false,
         };
-        let near = pod.namespace == program.namespace;
-        near && program.name == own && !active.experiment.declared
+        let same_namespace = pod.namespace == workload.namespace;
+        same_namespace && workload.name == sender_name && !active.experiment.declared
     })
 }
 
 /// Inputs of a verdict.
 #[derive(Clone, Copy)]
-struct Court<'a> {
+struct JudgeContext<'a> {
     inventory: &'a Inventory,
     policies: &'a PolicySet,
     request: &'a Request,
     now: Timestamp,
 }
 
-impl Court<'_> {
+impl JudgeContext<'_> {
     fn is_by_tool(self) -> bool {
         self.policies.is_by_tool(self.request)
     }
@@ -152,29 +165,33 @@ impl Court<'_> {
     /// judged.
     fn is_by_controller(self) -> bool {
         let (user, trust) = (&self.request.user, self.policies.trust());
-        let known = fault::is_system_account(user) || trust.is_operator(user);
-        known || user.name.is_empty() || trust.is_tool(user)
+        let is_recognized = fault::is_system_account(user) || trust.is_operator(user);
+        is_recognized || user.name.is_empty() || trust.is_tool(user)
     }
 
     fn verdict(self) -> Verdict {
         let (request, inventory, trust) = (self.request, self.inventory, self.policies.trust());
-        let occasion = occasion::classify(request, trust);
+        let class = request_class::classify(request, trust);
         let is_looping = trust.recognition == Recognition::Looping;
-        match (occasion, inventory.unavailable()) {
-            (Occasion::Pass(why), _) => Verdict::passed(request, why),
+        match (class, inventory.unavailable()) {
+            (RequestClass::Pass(cause), _) => Verdict::passed(request, cause),
             // A policy is validated without the inventory, so it can be fixed at any time.
-            (Occasion::Rule(object), _) => rule(request, object),
-            (Occasion::Forged(_), _) if is_looping && self.only_saves_records() => Verdict::passed(
-                request,
-                "it only saves records, and another denial would inject again",
-            ),
-            (occasion, Some(_)) if reading::lacks_evidence(self, &occasion) => Verdict::passed(
+            (RequestClass::Rule(object), _) => validate_policy(request, object),
+            (RequestClass::Forged(_), _) if is_looping && self.only_saves_records() => {
+                Verdict::passed(
+                    request,
+                    "it only saves records, and another denial would inject again",
+                )
+            }
+            (class, Some(_)) if parse::lacks_evidence(self, &class) => Verdict::passed(
                 request,
                 "it is not declared as chaos, and there is no evidence without an inventory",
             ),
-            (_, Some(why)) => self.refuse(Reason::InventoryUnavailable, &unlisted(why)),
-            (Occasion::Forged(problem), None) => self.refuse(Reason::ForgedStatus, &problem),
-            (Occasion::Change { .. } | Occasion::Removal(_), None)
+            (_, Some(cause)) => {
+                self.refuse(Reason::InventoryUnavailable, &inventory_unavailable(cause))
+            }
+            (RequestClass::Forged(problem), None) => self.refuse(Reason::ForgedStatus, &problem),
+            (RequestClass::Change { .. } | RequestClass::Removal(_), None)
                 if controller::is_by_live_engine(request, inventory) =>
             {
                 Verdict::passed(
@@ -182,31 +199,35 @@ impl Court<'_> {
                     "it is the fault of a ChaosEngine, which was judged",
                 )
             }
-            (Occasion::Change { old, new }, None) => self.hear(fault::read_change(old, new), new),
-            (Occasion::Removal(object), None) => {
-                self.hear(fault::read_removal(object, request.grace), object)
+            (RequestClass::Change { old, new }, None) => {
+                self.judge_parsed(fault::read_change(old, new), new)
             }
-            (Occasion::Injection(object), None) if is_part_of_a_job(inventory, request, object) => {
+            (RequestClass::Removal(object), None) => {
+                self.judge_parsed(fault::read_removal(object, request.grace), object)
+            }
+            (RequestClass::Injection(object), None)
+                if is_pod_of_existing_job(inventory, request, object) =>
+            {
                 Verdict::passed(request, "it is made of a Job, which was judged")
             }
-            (Occasion::Injection(object), None) => self.injection(object),
+            (RequestClass::Injection(object), None) => self.judge_injection(object),
         }
     }
 
-    fn injection(self, object: &Object) -> Verdict {
-        let object = &*reading::with_inherited_label(object, self.inventory);
-        let reading = reading::read(self, object);
-        let is_undeclared = reading
+    fn judge_injection(self, object: &Object) -> Verdict {
+        let object = &*parse::with_inherited_label(object, self.inventory);
+        let parsed = parse::read(self, object);
+        let is_undeclared = parsed
             .as_ref()
             .is_ok_and(|it| it.as_ref().is_none_or(|it| !it.declared));
-        let beside = beside(self, object);
-        let court = Court {
-            inventory: &beside,
+        let others = inventory_without_duplicates(self, object);
+        let context = JudgeContext {
+            inventory: &others,
             ..self
         };
-        let mut verdict = court.hear(reading, object);
+        let mut verdict = context.judge_parsed(parsed, object);
         if is_undeclared {
-            court.add_suspicion(&mut verdict, object);
+            context.add_suspicion(&mut verdict, object);
         }
         verdict
     }
@@ -215,7 +236,7 @@ impl Court<'_> {
     fn controller_hint(self) -> Option<String> {
         let (user, new) = (&self.request.user, self.request.object.as_ref()?);
         user.as_service_account()
-            .filter(|_| fault::is_of_a_tool(new) && !self.is_by_tool())?;
+            .filter(|_| fault::is_tool_object(new) && !self.is_by_tool())?;
         let old = self.request.old_object.as_ref();
         let writes_status = old.is_some_and(|old| old.at(&["status"]) != new.at(&["status"]));
         (writes_status || fault::is_internal(new)).then(|| {
@@ -226,24 +247,28 @@ impl Court<'_> {
         })
     }
 
-    fn hear(self, reading: Result<Option<Experiment>, Unreadable>, object: &Object) -> Verdict {
-        match reading {
+    fn judge_parsed(
+        self,
+        parsed: Result<Option<Experiment>, Unreadable>,
+        object: &Object,
+    ) -> Verdict {
+        match parsed {
             Ok(None) => Verdict::passed(self.request, "no chaos object"),
             Ok(Some(experiment)) => {
-                let beside = beside_its_program(self, &experiment);
-                let court = Court {
-                    inventory: &beside,
+                let others = inventory_without_sender(self, &experiment);
+                let context = JudgeContext {
+                    inventory: &others,
                     ..self
                 };
-                court.weigh(experiment, object)
+                context.judge_experiment(experiment, object)
             }
             Err(problem) => self.refuse(Reason::Unreadable, &problem),
         }
     }
 
-    fn weigh(self, experiment: Experiment, object: &Object) -> Verdict {
+    fn judge_experiment(self, experiment: Experiment, object: &Object) -> Verdict {
         if experiment.faults.is_empty() && !experiment.declared {
-            return self.noted(&experiment);
+            return self.pass_with_notes(&experiment);
         }
         let experiment = if experiment.declared {
             Some(experiment)
@@ -254,11 +279,11 @@ impl Court<'_> {
             return Verdict::passed(self.request, "it reaches no database");
         };
         let (blast, mut violations) = self.violations(&experiment);
-        let read = |old: &Object| reading::read(self, old).ok().flatten();
+        let read = |old: &Object| parse::read(self, old).ok().flatten();
         let existing = self.continues_existing(&experiment, object, read);
-        let mut is_spared = false;
+        let mut is_downgraded = false;
         for violation in violations.iter_mut().filter(|_| existing.is_some()) {
-            is_spared |= violation.enforcement == Enforcement::Deny;
+            is_downgraded |= violation.enforcement == Enforcement::Deny;
             violation.enforcement = violation.enforcement.min(Enforcement::Warn);
         }
         let mut verdict = Verdict::of(self.request, violations);
@@ -270,14 +295,14 @@ impl Court<'_> {
         verdict.warnings = explain::warnings(&assessment, &verdict, self);
         verdict
             .warnings
-            .extend(existing.filter(|_| is_spared).map(str::to_owned));
+            .extend(existing.filter(|_| is_downgraded).map(str::to_owned));
         // Without an assessment nothing is reserved, so the request does not depend on the ledger either.
         verdict.assessment = existing.is_none().then(|| Box::new(assessment));
         verdict
     }
 
     /// Passes an object that injects nothing by itself, and returns its notes as warnings.
-    fn noted(self, experiment: &Experiment) -> Verdict {
+    fn pass_with_notes(self, experiment: &Experiment) -> Verdict {
         let notes = experiment.notes.iter().map(explain::note);
         Verdict {
             warnings: notes.collect(),
@@ -289,8 +314,8 @@ impl Court<'_> {
     fn violations(self, experiment: &Experiment) -> (BlastRadius, Vec<Violation>) {
         let blast = blast::measure(experiment, self.inventory);
         let case = self.case(experiment, &blast);
-        let mut violations = broken(self.policies);
-        violations.extend(self.refusals(experiment));
+        let mut violations = invalid_policy_violations(self.policies);
+        violations.extend(self.unreadable_violations(experiment));
         violations.extend(if experiment.declared {
             policy::evaluate(self.policies, &case)
         } else {
@@ -300,9 +325,9 @@ impl Court<'_> {
     }
 }
 
-impl<'a> Court<'a> {
-    fn case(self, experiment: &'a Experiment, blast: &'a BlastRadius) -> Case<'a> {
-        Case {
+impl<'a> JudgeContext<'a> {
+    fn case(self, experiment: &'a Experiment, blast: &'a BlastRadius) -> PolicyCase<'a> {
+        PolicyCase {
             request: self.request,
             experiment,
             blast,

@@ -9,19 +9,19 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::Court;
+use super::JudgeContext;
 use crate::blast;
 use crate::fault::{self, Lifetime};
 use crate::object::Object;
 
-impl Court<'_> {
+impl JudgeContext<'_> {
     /// Returns true if an update cannot make Chaos Mesh inject more than was admitted: it removes no record, re-arms none
     /// while the experiment runs, and leaves pending only pods that the admitted selector could draw.
     pub(super) fn only_saves_records(self) -> bool {
         let (Some(old), Some(new)) = (&self.request.old_object, &self.request.object) else {
             return false;
         };
-        let Ok(Some(admitted)) = fault::read(old, self.inventory.surroundings()) else {
+        let Ok(Some(admitted)) = fault::read(old, self.inventory.referenced_objects()) else {
             return false;
         };
         if !fault::writes_only_status(old, new) {

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use super::{Court, reading};
+use super::{JudgeContext, parse};
 use crate::calendar::duration::{format_duration, parse_duration};
-use crate::fault::{Aim, Experiment, Fault, Lifetime, Target, Tool};
-use crate::inventory::View;
+use crate::fault::{Experiment, Fault, FaultTarget, Lifetime, Target, Tool};
+use crate::inventory::SelectionTime;
 use crate::object::Object;
 use crate::policy::{Enforcement, Reason, Violation};
 use crate::request::Request;
@@ -39,7 +39,7 @@ pub struct Suggestion {
 }
 
 /// Reasons that targeting fewer pods may resolve.
-const COUNTED: &[Reason] = &[
+const COUNT_REASONS: &[Reason] = &[
     Reason::StandbysTooFew,
     Reason::QuorumLost,
     Reason::MinHealthyBreached,
@@ -49,7 +49,7 @@ const COUNTED: &[Reason] = &[
 ];
 
 /// Reasons that a shorter duration may resolve.
-const TIMED: &[Reason] = &[
+const DURATION_REASONS: &[Reason] = &[
     Reason::DurationExceeded,
     Reason::DurationMissing,
     Reason::NoTarget,
@@ -59,152 +59,159 @@ const TIMED: &[Reason] = &[
 
 /// Maximum number of targets for which each is first reduced on its own, before all are reduced
 /// together.
-const APART: usize = 3;
+const MAX_SEPARATE_TARGETS: usize = 3;
 
 /// Maximum duration to suggest so that an experiment ends before a window closes, in minutes.
-const LONGEST: u64 = 24 * 60;
+const MAX_SUGGESTED_MINUTES: u64 = 24 * 60;
 
 /// Returns the smallest change of counts and durations with which the object would not be denied,
 /// if there is one.
 pub(super) fn suggest(
-    court: Court<'_>,
+    context: JudgeContext<'_>,
     experiment: &Experiment,
     object: &Object,
     violations: &[Violation],
 ) -> Option<Suggestion> {
-    let denied: Vec<&Violation> = violations.iter().filter(|it| counts(it)).collect();
+    let denied: Vec<&Violation> = violations.iter().filter(|it| is_denying(it)).collect();
     let any = |reasons: &[Reason]| denied.iter().any(|it| reasons.contains(&it.reason));
-    let curable = |it: &&Violation| COUNTED.contains(&it.reason) || TIMED.contains(&it.reason);
-    if !denied.iter().all(curable) {
+    let is_fixable = |it: &&Violation| {
+        COUNT_REASONS.contains(&it.reason) || DURATION_REASONS.contains(&it.reason)
+    };
+    if !denied.iter().all(is_fixable) {
         return None;
     }
-    let trial = Trial { court, object };
+    let trial = Trial { context, object };
     let mut changes = Vec::new();
-    if any(TIMED) {
-        changes = trial.shorter(experiment, &denied)?;
+    if any(DURATION_REASONS) {
+        changes = trial.shorten(experiment, &denied)?;
     }
-    if any(COUNTED) {
-        return trial.fewer(experiment, &changes);
+    if any(COUNT_REASONS) {
+        return trial.reduce_pods(experiment, &changes);
     }
     trial.allows(&changes).then_some(Suggestion { changes })
 }
 
-fn counts(violation: &Violation) -> bool {
+fn is_denying(violation: &Violation) -> bool {
     violation.enforcement == Enforcement::Deny && violation.exempted_by.is_none()
 }
 
 /// An object and the context in which changes to it are evaluated.
 #[derive(Clone, Copy)]
 struct Trial<'a> {
-    court: Court<'a>,
+    context: JudgeContext<'a>,
     object: &'a Object,
 }
 
 impl Trial<'_> {
     /// Returns the denying violations of the object with these changes, or `None` if the changed
     /// object cannot be parsed.
-    fn against(self, changes: &[Change]) -> Option<Vec<Violation>> {
+    fn denying_violations(self, changes: &[Change]) -> Option<Vec<Violation>> {
         let changed = apply(self.object, changes)?;
-        let experiment = reading::read(self.court, &changed).ok()??;
+        let experiment = parse::read(self.context, &changed).ok()??;
         // CEL rules read the object from the request.
         let request = Request {
             object: Some(changed),
-            ..self.court.request.clone()
+            ..self.context.request.clone()
         };
-        let court = Court {
+        let context = JudgeContext {
             request: &request,
-            ..self.court
+            ..self.context
         };
-        let (_, mut violations) = court.violations(&experiment);
-        violations.retain(counts);
+        let (_, mut violations) = context.violations(&experiment);
+        violations.retain(is_denying);
         Some(violations)
     }
 
     fn allows(self, changes: &[Change]) -> bool {
         !changes.is_empty()
             && self
-                .against(changes)
-                .is_some_and(|against| against.is_empty())
+                .denying_violations(changes)
+                .is_some_and(|remaining| remaining.is_empty())
     }
 
     /// Returns changes that shorten durations enough to satisfy every time limit.
-    fn shorter(self, experiment: &Experiment, denied: &[&Violation]) -> Option<Vec<Change>> {
-        let bounds = denied.iter().filter(|it| TIMED.contains(&it.reason));
+    fn shorten(self, experiment: &Experiment, denied: &[&Violation]) -> Option<Vec<Change>> {
+        let bounds = denied
+            .iter()
+            .filter(|it| DURATION_REASONS.contains(&it.reason));
         let bound = bounds
             .filter_map(|it| parse_duration(&it.permitted).ok())
             .min();
-        let timed = |changes: &[Change]| {
-            let against = self.against(changes);
-            against.is_none_or(|all| all.iter().any(|it| TIMED.contains(&it.reason)))
+        let is_too_long = |changes: &[Change]| {
+            let remaining = self.denying_violations(changes);
+            remaining.is_none_or(|all| all.iter().any(|it| DURATION_REASONS.contains(&it.reason)))
         };
         let minutes = |count: u64| Duration::from_secs(count * 60);
-        let within = bound.map(|bound| shortened(experiment, bound));
-        if let Some(changes) = within.filter(|changes| !timed(changes)) {
+        let within = bound.map(|bound| duration_changes(experiment, bound));
+        if let Some(changes) = within.filter(|changes| !is_too_long(changes)) {
             return Some(changes);
         }
         // A closing window does not report a maximum duration, so search for the time that is left.
-        let most = bound.map_or(LONGEST, |bound| bound.as_secs() / 60);
-        let best = largest_below(most.saturating_add(1), |count| {
-            let changes = shortened(experiment, minutes(count));
-            (!timed(&changes)).then_some(changes)
+        let max = bound.map_or(MAX_SUGGESTED_MINUTES, |bound| bound.as_secs() / 60);
+        let best = largest_below(max.saturating_add(1), |count| {
+            let changes = duration_changes(experiment, minutes(count));
+            (!is_too_long(&changes)).then_some(changes)
         });
         best.filter(|changes| !changes.is_empty())
     }
 
     /// Suggests the largest allowed number of pods below the current one.
-    fn fewer(self, experiment: &Experiment, changes: &[Change]) -> Option<Suggestion> {
+    fn reduce_pods(self, experiment: &Experiment, changes: &[Change]) -> Option<Suggestion> {
         let targets = self.targets(experiment);
-        let apart = if targets.len() <= APART {
+        let separate = if targets.len() <= MAX_SEPARATE_TARGETS {
             targets.len()
         } else {
             0
         };
-        let mut ways: Vec<&[Draws]> = targets.chunks(1).take(apart).collect();
-        ways.push(&targets);
-        ways.into_iter().find_map(|draws| {
-            let most = draws.iter().map(Draws::most).max()?;
-            largest_below(most, |count| {
-                let lessened = draws.iter().flat_map(|draws| draws.at_most(count));
-                let changes: Vec<Change> = changes.iter().cloned().chain(lessened).collect();
+        let mut groups: Vec<&[SizedTarget]> = targets.chunks(1).take(separate).collect();
+        groups.push(&targets);
+        groups.into_iter().find_map(|draws| {
+            let max = draws.iter().map(SizedTarget::max_draws).max()?;
+            largest_below(max, |count| {
+                let reduced = draws.iter().flat_map(|draws| draws.at_most(count));
+                let changes: Vec<Change> = changes.iter().cloned().chain(reduced).collect();
                 self.allows(&changes).then_some(Suggestion { changes })
             })
         })
     }
 
     /// Returns the distinct targets of the experiment that have yet to draw their pods.
-    fn targets(self, experiment: &Experiment) -> Vec<Draws<'_>> {
-        let mut found: Vec<Draws> = Vec::new();
+    fn targets(self, experiment: &Experiment) -> Vec<SizedTarget<'_>> {
+        let mut distinct: Vec<SizedTarget> = Vec::new();
         let all = experiment.faults.iter().flat_map(targets);
-        for target in all.filter(|it| !it.is_drawn()) {
-            let draws = Draws::of(target, self.court, experiment.tool);
-            if !found
+        for target in all.filter(|it| !it.is_recorded()) {
+            let draws = SizedTarget::of(target, self.context, experiment.tool);
+            if !distinct
                 .iter()
                 .any(|other| other.target.mode_field == target.mode_field)
             {
-                found.push(draws);
+                distinct.push(draws);
             }
         }
-        found
+        distinct
     }
 }
 
 fn targets(fault: &Fault) -> Vec<&Target> {
     match &fault.aim {
-        Aim::Pods(target) => vec![target],
-        Aim::Cut { from, to } => vec![from, to],
-        Aim::Each { .. } | Aim::Nodes(_) | Aim::Isolation(_) | Aim::Unknown(_) => Vec::new(),
+        FaultTarget::Pods(target) => vec![target],
+        FaultTarget::Cut { from, to } => vec![from, to],
+        FaultTarget::Each { .. }
+        | FaultTarget::Nodes(_)
+        | FaultTarget::Isolation(_)
+        | FaultTarget::Unknown(_) => Vec::new(),
     }
 }
 
 /// Returns the result of `attempt` for the largest count in `1..denied` for which it succeeds. A
 /// smaller count never does more harm, so a binary search works.
-fn largest_below<T>(mut refused: u64, attempt: impl Fn(u64) -> Option<T>) -> Option<T> {
+fn largest_below<T>(mut denied: u64, attempt: impl Fn(u64) -> Option<T>) -> Option<T> {
     let (mut allowed, mut best) = (0, None);
-    while refused > allowed + 1 {
-        let middle = allowed + (refused - allowed) / 2;
+    while denied > allowed + 1 {
+        let middle = allowed + (denied - allowed) / 2;
         match attempt(middle) {
-            Some(found) => (allowed, best) = (middle, Some(found)),
-            None => refused = middle,
+            Some(result) => (allowed, best) = (middle, Some(result)),
+            None => denied = middle,
         }
     }
     best
@@ -212,7 +219,7 @@ fn largest_below<T>(mut refused: u64, attempt: impl Fn(u64) -> Option<T>) -> Opt
 
 /// Returns changes that set the duration to `bound` for each fault that lasts longer and has a
 /// duration field.
-fn shortened(experiment: &Experiment, bound: Duration) -> Vec<Change> {
+fn duration_changes(experiment: &Experiment, bound: Duration) -> Vec<Change> {
     let mut changes: Vec<Change> = Vec::new();
     for fault in &experiment.faults {
         let longer = match fault.lifetime {
@@ -229,34 +236,34 @@ fn shortened(experiment: &Experiment, bound: Duration) -> Vec<Change> {
 }
 
 /// A target and the size of the list that it draws from.
-struct Draws<'a> {
+struct SizedTarget<'a> {
     target: &'a Target,
     listed: usize,
     tool: Tool,
 }
 
-impl<'a> Draws<'a> {
-    fn of(target: &'a Target, court: Court<'_>, tool: Tool) -> Self {
-        let listed = |view| court.inventory.select(&target.selection, view).listed;
+impl<'a> SizedTarget<'a> {
+    fn of(target: &'a Target, context: JudgeContext<'_>, tool: Tool) -> Self {
+        let listed = |view| context.inventory.select(&target.selection, view).listed;
         Self {
             target,
-            listed: listed(View::Now).max(listed(View::Later)),
+            listed: listed(SelectionTime::Now).max(listed(SelectionTime::Later)),
             tool,
         }
     }
 
-    fn most(&self) -> u64 {
-        u64::try_from(self.target.mode.most_draws(self.listed)).unwrap_or(u64::MAX)
+    fn max_draws(&self) -> u64 {
+        u64::try_from(self.target.mode.max_draws(self.listed)).unwrap_or(u64::MAX)
     }
 
     /// Returns the changes that make the target draw at most `count` pods, keeping the current mode
     /// if it can express that.
     fn at_most(&self, count: u64) -> Vec<Change> {
-        if self.most() <= count {
+        if self.max_draws() <= count {
             return Vec::new();
         }
         let value = |number: u64| Change::new(&self.target.value_field, number.to_string());
-        match self.target.mode.at_most(count, self.listed) {
+        match self.target.mode.max_value_for(count, self.listed) {
             Some(number) => vec![value(number)],
             None if self.tool == Tool::ChaosMesh => {
                 vec![Change::new(&self.target.mode_field, "fixed"), value(count)]

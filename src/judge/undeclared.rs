@@ -1,9 +1,9 @@
 //! Handles objects that are not declared as chaos. They are denied only on evidence; suspicion is
 //! an audit finding.
 
-use super::{Court, Verdict};
+use super::{JudgeContext, Verdict};
 use crate::blast;
-use crate::fault::{self, Aim, Experiment};
+use crate::fault::{self, Experiment, FaultTarget};
 use crate::inventory::{Inventory, PodId};
 use crate::object::Object;
 use crate::policy::{self, Enforcement};
@@ -15,7 +15,7 @@ pub(super) fn evidence(mut experiment: Experiment, inventory: &Inventory) -> Opt
     experiment.faults.retain(|fault| {
         let mut candidates = reaches.next().into_iter().flat_map(|it| &it.candidates);
         candidates.any(|pod| is_member(*pod, inventory))
-            && !matches!(&fault.aim, Aim::Isolation(it) if !blast::certainly_isolates(it, inventory))
+            && !matches!(&fault.aim, FaultTarget::Isolation(it) if !blast::certainly_isolates(it, inventory))
     });
     (!experiment.faults.is_empty()).then_some(experiment)
 }
@@ -25,10 +25,10 @@ pub(super) fn is_member(pod: PodId, inventory: &Inventory) -> bool {
     group.database.is_some() && group.members.contains(&pod)
 }
 
-impl Court<'_> {
+impl JudgeContext<'_> {
     /// Adds the findings for the worst case of an object to the verdict that was based on evidence.
     pub(super) fn add_suspicion(self, verdict: &mut Verdict, object: &Object) {
-        let read = |it: &Object| fault::read_suspicion(it, self.inventory.surroundings());
+        let read = |it: &Object| fault::read_suspicion(it, self.inventory.referenced_objects());
         let Some(experiment) = read(object) else {
             return;
         };
@@ -49,7 +49,7 @@ impl Court<'_> {
         verdict.warnings.extend(warned.map(super::explain::summary));
         let mut violations = std::mem::take(&mut verdict.violations);
         violations.extend(findings);
-        verdict.judged_as(violations);
+        verdict.set_violations(violations);
         verdict.passed = None;
     }
 }

@@ -34,14 +34,14 @@ impl Decision {
 
 /// One line of the worst-case summary, usually about one database or workload.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Prospect {
+pub struct ImpactSummary {
     /// Description of the impact.
     pub sentence: String,
     /// Comma-separated pod names of one worst-case draw. Empty if there are none.
     pub witness: String,
 }
 
-impl fmt::Display for Prospect {
+impl fmt::Display for ImpactSummary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.sentence)?;
         if self.witness.is_empty() {
@@ -51,7 +51,7 @@ impl fmt::Display for Prospect {
     }
 }
 
-impl From<&str> for Prospect {
+impl From<&str> for ImpactSummary {
     fn from(sentence: &str) -> Self {
         Self {
             sentence: sentence.to_owned(),
@@ -77,7 +77,7 @@ pub struct Verdict {
     /// The object that was judged.
     pub subject: ObjectRef,
     /// Summary of the worst case, one line per impact.
-    pub headline: Vec<Prospect>,
+    pub headline: Vec<ImpactSummary>,
     /// All violations, including those that an exemption lifts.
     pub violations: Vec<Violation>,
     /// Warnings for the user, one sentence each.
@@ -93,9 +93,9 @@ pub struct Verdict {
 impl Verdict {
     /// Returns the verdict for a request that is passed without being judged.
     #[must_use]
-    pub fn passed(request: &Request, why: &'static str) -> Self {
+    pub fn passed(request: &Request, reason: &'static str) -> Self {
         Self {
-            passed: Some(why),
+            passed: Some(reason),
             ..Self::of(request, Vec::new())
         }
     }
@@ -116,25 +116,25 @@ impl Verdict {
     }
 
     /// Replaces the violations and recomputes the decision.
-    pub fn judged_as(&mut self, violations: Vec<Violation>) {
+    pub fn set_violations(&mut self, violations: Vec<Violation>) {
         self.decision = decide(&violations);
         self.violations = violations;
     }
 
     /// Returns the violations with this enforcement that no exemption lifts.
-    pub fn counting(&self, enforcement: Enforcement) -> impl Iterator<Item = &Violation> {
-        let counts = move |violation: &&Violation| {
+    pub fn enforced(&self, enforcement: Enforcement) -> impl Iterator<Item = &Violation> {
+        let is_enforced = move |violation: &&Violation| {
             violation.enforcement == enforcement && violation.exempted_by.is_none()
         };
-        self.violations.iter().filter(counts)
+        self.violations.iter().filter(is_enforced)
     }
 }
 
 fn decide(violations: &[Violation]) -> Decision {
-    let counting = violations
+    let enforced = violations
         .iter()
         .filter(|violation| violation.exempted_by.is_none());
-    match counting.map(|violation| violation.enforcement).max() {
+    match enforced.map(|violation| violation.enforcement).max() {
         Some(Enforcement::Deny) => Decision::Deny,
         Some(Enforcement::Warn) => Decision::Warn,
         Some(Enforcement::Audit) | None => Decision::Allow,

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::backup::{self, Defaults, KIND, Problem, STORAGE_REACHABLE};
-use crate::inventory::Cluster;
+use crate::backup::{self, Defaults, DefaultsError, KIND, STORAGE_REACHABLE};
+use crate::inventory::ClusterCache;
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 
@@ -12,7 +12,7 @@ use crate::policy::spec::GROUP;
 type Kind = (&'static str, &'static str);
 
 /// Kinds needed in addition to databases, their restores and their companions.
-const MORE: &[Kind] = &[
+const EXTRA_KINDS: &[Kind] = &[
     (GROUP, KIND),
     ("barmancloud.cnpg.io", "ObjectStore"),
     ("k8s.mariadb.com", "Backup"),
@@ -21,9 +21,9 @@ const MORE: &[Kind] = &[
 
 /// Snapshot of the watched objects that backups depend on.
 #[derive(Debug, Default)]
-pub struct Beside {
+pub struct BackupCache {
     defaults: Defaults,
-    broken: Vec<Problem>,
+    broken: Vec<DefaultsError>,
     reachable: BTreeSet<String>,
     /// Objects of each kind, or the reason why the kind cannot be listed.
     objects: BTreeMap<Kind, Result<Vec<Arc<Object>>, String>>,
@@ -38,15 +38,15 @@ fn kinds() -> impl Iterator<Item = Kind> {
     });
     databases
         .chain(backup::COMPANIONS.iter().copied())
-        .chain(MORE.iter().copied())
+        .chain(EXTRA_KINDS.iter().copied())
 }
 
-impl Beside {
+impl BackupCache {
     /// Creates an unavailable cache, with the reason.
     #[must_use]
-    pub fn unknown(why: &str) -> Self {
+    pub fn unknown(reason: &str) -> Self {
         Self {
-            unknown: Some(why.to_owned()),
+            unknown: Some(reason.to_owned()),
             ..Self::default()
         }
     }
@@ -59,21 +59,22 @@ impl Beside {
 
     /// Builds the snapshot from the cluster cache.
     #[must_use]
-    pub fn of(cluster: &Cluster) -> Self {
-        let all = |(group, kind): Kind| match cluster.unlisted(group, kind) {
-            Some(why) => Err(why.to_owned()),
+    pub fn from_cluster(cluster: &ClusterCache) -> Self {
+        let all = |(group, kind): Kind| match cluster.list_error(group, kind) {
+            Some(reason) => Err(reason.to_owned()),
             None => Ok(cluster.shared(group, kind).collect()),
         };
         let objects: BTreeMap<_, Result<Vec<Arc<Object>>, _>> =
             kinds().map(|kind| (kind, all(kind))).collect();
-        let written = objects.get(&(GROUP, KIND)).cloned();
-        let (written, unknown) = match written {
-            Some(Ok(written)) => (written, None),
-            Some(Err(why)) => (Vec::new(), Some(why)),
+        let defaults_objects = objects.get(&(GROUP, KIND)).cloned();
+        let (defaults_objects, unknown) = match defaults_objects {
+            Some(Ok(defaults_objects)) => (defaults_objects, None),
+            Some(Err(reason)) => (Vec::new(), Some(reason)),
             None => (Vec::new(), None),
         };
-        let (defaults, broken) = Defaults::in_force(written.iter().map(Arc::as_ref));
-        let reachable = written.iter().filter(|it| is_reachable(it));
+        let (defaults, broken) =
+            Defaults::compile_lenient(defaults_objects.iter().map(Arc::as_ref));
+        let reachable = defaults_objects.iter().filter(|it| is_reachable(it));
         let reachable = reachable.map(|it| it.reference().name.clone()).collect();
         Self {
             defaults,
@@ -93,8 +94,8 @@ impl Beside {
     /// Returns the databases that support backup injection, except for kinds that cannot be listed.
     pub(crate) fn databases(&self) -> impl Iterator<Item = &Object> {
         let kinds = backup::kinds().map(|it| (it.group, it.kind));
-        let known = kinds.filter_map(|kind| self.objects.get(&kind)?.as_ref().ok());
-        known.flatten().map(Arc::as_ref)
+        let listed = kinds.filter_map(|kind| self.objects.get(&kind)?.as_ref().ok());
+        listed.flatten().map(Arc::as_ref)
     }
 
     /// Whether any BackupDefaults object is invalid, so that its scope and requirements are
@@ -110,27 +111,31 @@ impl Beside {
     }
 
     /// Returns all BackupDefaults objects, valid or not.
-    pub fn written(&self) -> impl Iterator<Item = &Object> {
-        let written = self.objects.get(&(GROUP, KIND));
-        let written = written.and_then(|it| it.as_ref().ok());
-        written.into_iter().flatten().map(Arc::as_ref)
+    pub fn defaults_objects(&self) -> impl Iterator<Item = &Object> {
+        let defaults_objects = self.objects.get(&(GROUP, KIND));
+        let defaults_objects = defaults_objects.and_then(|it| it.as_ref().ok());
+        defaults_objects.into_iter().flatten().map(Arc::as_ref)
     }
 
     /// Returns the reason why BackupDefaults cannot be listed, if any.
     #[must_use]
-    pub fn why_unknown(&self) -> Option<&str> {
+    pub fn unavailable_reason(&self) -> Option<&str> {
         self.unknown.as_deref()
     }
 
     /// Returns the objects of a kind in `namespace`, or in all namespaces if it is empty. Returns
     /// `None` if the kind is not cached or cannot be listed.
     #[must_use]
-    pub fn objects(&self, (group, kind): (&str, &str), namespace: &str) -> Option<Vec<Object>> {
+    pub fn objects_of_kind(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
         let all = self.objects.iter().find(|(it, _)| **it == (group, kind));
         let all = all?.1.as_ref().ok()?.iter();
-        let here =
+        let in_namespace =
             |it: &&Arc<Object>| namespace.is_empty() || it.reference().namespace == namespace;
-        Some(all.filter(here).map(|it| Object::clone(it)).collect())
+        Some(
+            all.filter(in_namespace)
+                .map(|it| Object::clone(it))
+                .collect(),
+        )
     }
 
     /// Whether the storage of the named BackupDefaults was verified for their current generation.
@@ -140,7 +145,7 @@ impl Beside {
     }
 
     /// Logs the BackupDefaults errors that are new since `before`.
-    pub fn told(&self, before: &Self) {
+    pub fn log_new_problems(&self, before: &Self) {
         for problem in self.broken.iter().filter(|it| !before.broken.contains(it)) {
             tracing::error!(%problem, "invalid BackupDefaults are ignored until they are fixed");
         }
@@ -149,14 +154,14 @@ impl Beside {
 
 /// Whether the `StorageReachable` condition is true for the current generation.
 fn is_reachable(defaults: &Object) -> bool {
-    let now = defaults.generation();
+    let generation = defaults.generation();
     let conditions = defaults.root().get("status").get("conditions");
     let conditions = conditions.items().unwrap_or_default();
     conditions.iter().any(|it| {
-        it.get("type").text() == Ok(Some(STORAGE_REACHABLE))
-            && it.get("status").text() == Ok(Some("True"))
-            && now.is_some()
-            && it.get("observedGeneration").integer() == Ok(now)
+        it.get("type").string() == Ok(Some(STORAGE_REACHABLE))
+            && it.get("status").string() == Ok(Some("True"))
+            && generation.is_some()
+            && it.get("observedGeneration").integer() == Ok(generation)
     })
 }
 
@@ -180,48 +185,51 @@ mod tests {
     }
 
     #[test]
-    fn broken_defaults_leave_the_others_in_force() {
-        let mut cluster = Cluster::default();
+    fn invalid_defaults_do_not_disable_valid_ones() {
+        let mut cluster = ClusterCache::default();
         cluster.put(defaults("good", "PerconaXtraDBCluster", 2));
         cluster.put(defaults("bad", "Nonsense", 2));
-        let beside = Beside::of(&cluster);
-        let names: Vec<&str> = beside
+        let cache = BackupCache::from_cluster(&cluster);
+        let names: Vec<&str> = cache
             .defaults()
             .all()
             .iter()
             .map(|it| it.name.as_str())
             .collect();
         assert_eq!(names, ["good"]);
-        assert_eq!(beside.broken.len(), 1);
-        assert_eq!(beside.written().count(), 2);
+        assert_eq!(cache.broken.len(), 1);
+        assert_eq!(cache.defaults_objects().count(), 2);
     }
 
     #[test]
-    fn storage_is_reachable_as_it_is_written_now() {
-        let mut cluster = Cluster::default();
+    fn storage_is_reachable_only_for_the_observed_generation() {
+        let mut cluster = ClusterCache::default();
         cluster.put(defaults("now", "Cluster", 2));
         cluster.put(defaults("before", "MariaDB", 1));
-        let beside = Beside::of(&cluster);
-        assert!(beside.is_reachable("now"));
-        assert!(!beside.is_reachable("before"));
-        assert!(!beside.is_reachable("never"));
+        let cache = BackupCache::from_cluster(&cluster);
+        assert!(cache.is_reachable("now"));
+        assert!(!cache.is_reachable("before"));
+        assert!(!cache.is_reachable("never"));
     }
 
     #[test]
-    fn what_cannot_be_listed_is_not_known_and_what_is_not_served_is_not_there() {
-        let mut cluster = Cluster::default();
-        cluster.mark(
+    fn unlistable_kind_is_unknown_and_unserved_kind_is_empty() {
+        let mut cluster = ClusterCache::default();
+        cluster.set_list_error(
             "postgresql.cnpg.io",
             "ScheduledBackup",
             Some("forbidden".to_owned()),
         );
-        let beside = Beside::of(&cluster);
-        let scheduled = beside.objects(("postgresql.cnpg.io", "ScheduledBackup"), "shop");
+        let cache = BackupCache::from_cluster(&cluster);
+        let scheduled = cache.objects_of_kind("postgresql.cnpg.io", "ScheduledBackup", "shop");
         assert_eq!(scheduled, None);
-        let stores = beside.objects(("barmancloud.cnpg.io", "ObjectStore"), "shop");
+        let stores = cache.objects_of_kind("barmancloud.cnpg.io", "ObjectStore", "shop");
         assert_eq!(stores, Some(Vec::new()));
-        assert_eq!(beside.objects(("", "ConfigMap"), "shop"), None);
-        cluster.mark(GROUP, KIND, Some("forbidden".to_owned()));
-        assert_eq!(Beside::of(&cluster).why_unknown(), Some("forbidden"));
+        assert_eq!(cache.objects_of_kind("", "ConfigMap", "shop"), None);
+        cluster.set_list_error(GROUP, KIND, Some("forbidden".to_owned()));
+        assert_eq!(
+            BackupCache::from_cluster(&cluster).unavailable_reason(),
+            Some("forbidden")
+        );
     }
 }

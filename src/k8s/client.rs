@@ -11,16 +11,16 @@ use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Client, Config};
 
 /// Timeout for establishing a connection.
-const CONNECT: Duration = Duration::from_secs(10);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 /// Timeout for writing a request.
-const WRITE: Duration = Duration::from_secs(30);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
 /// Read timeout. An idle watch receives a bookmark every minute. Without a timeout, a task would
 /// block forever on a connection whose peer is gone.
-const READ: Duration = Duration::from_mins(5);
+const READ_TIMEOUT: Duration = Duration::from_mins(5);
 
 /// Source of the client configuration.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub enum Place {
+pub enum ConfigSource {
     /// In-cluster configuration: the address from environment variables, and the ServiceAccount
     /// token.
     #[default]
@@ -36,9 +36,9 @@ pub enum Place {
 
 /// Options for connecting to the API server.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Access {
+pub struct ClientOptions {
     /// Source of the address and credentials.
-    pub place: Place,
+    pub place: ConfigSource,
     /// User to impersonate.
     pub user: Option<String>,
     /// Groups to impersonate.
@@ -50,7 +50,7 @@ pub struct Access {
 /// # Errors
 /// Fails if the configuration or the credentials cannot be loaded. The error names the source that
 /// was tried.
-pub async fn connect(access: &Access) -> anyhow::Result<Client> {
+pub async fn connect(access: &ClientOptions) -> anyhow::Result<Client> {
     client(config(&access.place).await?, access)
 }
 
@@ -58,9 +58,9 @@ pub async fn connect(access: &Access) -> anyhow::Result<Client> {
 ///
 /// # Errors
 /// Fails if the credentials cannot be read.
-pub fn client(config: Config, access: &Access) -> anyhow::Result<Client> {
+pub fn client(config: Config, access: &ClientOptions) -> anyhow::Result<Client> {
     let server = config.cluster_url.clone();
-    Client::try_from(shaped(config, access))
+    Client::try_from(configure(config, access))
         .with_context(|| format!("failed to create a client for the API server at {server}"))
 }
 
@@ -68,10 +68,10 @@ pub fn client(config: Config, access: &Access) -> anyhow::Result<Client> {
 ///
 /// # Errors
 /// Fails if the configuration cannot be loaded. The error names the source that was tried.
-pub async fn config(place: &Place) -> anyhow::Result<Config> {
-    let found = found(place).await;
-    let mut config = found.with_context(|| {
-        format!("failed to load the Kubernetes client configuration from {place}")
+pub async fn config(source: &ConfigSource) -> anyhow::Result<Config> {
+    let loaded = load_config(source).await;
+    let mut config = loaded.with_context(|| {
+        format!("failed to load the Kubernetes client configuration from {source}")
     })?;
     // As in kubectl, an empty namespace in a context counts as unset.
     if config.default_namespace.is_empty() {
@@ -80,8 +80,8 @@ pub async fn config(place: &Place) -> anyhow::Result<Config> {
     Ok(config)
 }
 
-async fn found(place: &Place) -> anyhow::Result<Config> {
-    let Place::Kubeconfig { path, context } = place else {
+async fn load_config(source: &ConfigSource) -> anyhow::Result<Config> {
+    let ConfigSource::Kubeconfig { path, context } = source else {
         return Ok(Config::incluster()?);
     };
     let options = KubeConfigOptions {
@@ -97,13 +97,13 @@ async fn found(place: &Place) -> anyhow::Result<Config> {
 }
 
 /// Sets the user agent, timeouts and impersonation. Retries are left to the caller.
-fn shaped(mut config: Config, access: &Access) -> Config {
+fn configure(mut config: Config, access: &ClientOptions) -> Config {
     const AGENT: HeaderValue =
         HeaderValue::from_static(concat!("firebreak/", env!("CARGO_PKG_VERSION")));
     config.headers.push((USER_AGENT, AGENT));
-    config.connect_timeout = Some(CONNECT);
-    config.write_timeout = Some(WRITE);
-    config.read_timeout = Some(READ);
+    config.connect_timeout = Some(CONNECT_TIMEOUT);
+    config.write_timeout = Some(WRITE_TIMEOUT);
+    config.read_timeout = Some(READ_TIMEOUT);
     // Idle time before a request must not count against its read timeout.
     config.reset_reader_on_write = true;
     config.default_retry = false;
@@ -119,7 +119,7 @@ fn shaped(mut config: Config, access: &Access) -> Config {
     config
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for ConfigSource {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self::Kubeconfig { path, context } = self else {
             return f.write_str(
@@ -142,19 +142,19 @@ impl fmt::Display for Place {
 mod tests {
     use super::*;
 
-    fn access(path: &str, context: Option<&str>) -> Access {
-        let place = Place::Kubeconfig {
+    fn access(path: &str, context: Option<&str>) -> ClientOptions {
+        let source = ConfigSource::Kubeconfig {
             path: Some(path.into()),
             context: context.map(str::to_owned),
         };
-        Access {
-            place,
-            ..Access::default()
+        ClientOptions {
+            place: source,
+            ..ClientOptions::default()
         }
     }
 
     #[tokio::test]
-    async fn an_error_says_what_was_tried() {
+    async fn error_names_the_kubeconfig_and_context() {
         let error = connect(&access("no/such/file", Some("staging"))).await;
         let text = format!("{:#}", error.map(drop).unwrap_err());
         let start = "failed to load the Kubernetes client configuration from kubeconfig \"no/such/file\", \
@@ -163,13 +163,13 @@ mod tests {
     }
 
     #[test]
-    fn a_client_says_who_it_is_and_asks_as_whom_it_is_told() {
-        let access = Access {
+    fn client_sets_user_agent_impersonation_and_timeouts() {
+        let access = ClientOptions {
             user: Some("jane".to_owned()),
             groups: vec!["dba".to_owned()],
-            ..Access::default()
+            ..ClientOptions::default()
         };
-        let config = shaped(
+        let config = configure(
             Config::new(http::Uri::from_static("http://localhost")),
             &access,
         );
@@ -183,7 +183,7 @@ mod tests {
         assert_eq!(config.auth_info.impersonate.as_deref(), Some("jane"));
         assert_eq!(config.auth_info.impersonate_groups, Some(access.groups));
         assert!(!config.default_retry);
-        assert_eq!(config.read_timeout, Some(READ));
+        assert_eq!(config.read_timeout, Some(READ_TIMEOUT));
         assert!(config.reset_reader_on_write);
     }
 }

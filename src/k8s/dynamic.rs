@@ -17,35 +17,35 @@ use super::resources::of_kind;
 use crate::object::{Object, ObjectRef};
 use crate::policy::Reason;
 use crate::policy::spec::GROUP;
-use crate::run::observed::{Refusal, Refused};
+use crate::run::observed::{TargetingError, TargetingErrorReason};
 
 /// Timeout of a request. It is shorter than the time between the loss of leadership and the expiry
 /// of the Lease.
-pub(crate) const WAIT: Duration = Duration::from_secs(4);
+pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// firebreak's kinds that are neither validated by the webhook nor watched, with their plurals.
-const OWN: [(&str, &str); 2] = [
+const UNWATCHED_KINDS: [(&str, &str); 2] = [
     ("ExperimentRun", "experimentruns"),
     ("EmergencyStop", "emergencystops"),
 ];
 
 /// Hint appended to the error when the ServiceAccount lacks the RBAC permission to inject a fault.
-const GRANT: &str = "bind the ClusterRole firebreak-injections to allow experiments to run";
+const RBAC_HINT: &str = "bind the ClusterRole firebreak-injections to allow experiments to run";
 
 /// Consistency of a list request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Age {
+pub(crate) enum Consistency {
     /// The most recent state, read from etcd.
-    Now,
+    Latest,
     /// From the API server's watch cache (`resourceVersion=0`), which may be slightly stale.
-    AtHand,
+    Cached,
 }
 
 /// Error of an API request.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Failure {
+pub(crate) enum ApiError {
     /// The API server rejected the request.
-    Refused {
+    Rejected {
         /// HTTP status code.
         code: u16,
         /// Message of the response.
@@ -53,107 +53,113 @@ pub(crate) enum Failure {
     },
     /// There was no response, the response was invalid, or the webhook was temporarily unable to
     /// judge the request.
-    Silent(String),
+    Unavailable(String),
 }
 
-impl Failure {
+impl ApiError {
     /// Whether the object or its kind does not exist.
-    pub(crate) fn is_missing(&self) -> bool {
-        self.has(404)
+    pub(crate) fn is_not_found(&self) -> bool {
+        self.has_code(404)
     }
 
     /// Whether the object already exists or has been modified.
     pub(crate) fn is_conflict(&self) -> bool {
-        self.has(409)
+        self.has_code(409)
     }
 
     /// Whether a retry would fail too: the request is forbidden or invalid, or the kind does not
     /// exist.
-    pub(crate) fn is_final(&self) -> bool {
-        [400, 403, 404, 422].iter().any(|code| self.has(*code))
+    pub(crate) fn is_permanent(&self) -> bool {
+        [400, 403, 404, 422].iter().any(|code| self.has_code(*code))
     }
 
     /// Whether the ServiceAccount lacks the RBAC permission to inject a fault. Webhook denials have
     /// the same status code, so this checks the message.
-    fn is_for_want_of_a_right(&self) -> bool {
-        let said = self.to_string();
-        let words = ["\" cannot ", " resource \"", " in API group \""];
-        self.has(403) && words.iter().all(|it| said.contains(it)) && !said.contains(GROUP)
+    fn lacks_injection_permission(&self) -> bool {
+        let message = self.to_string();
+        let fragments = ["\" cannot ", " resource \"", " in API group \""];
+        self.has_code(403)
+            && fragments.iter().all(|it| message.contains(it))
+            && !message.contains(GROUP)
     }
 
     /// Whether the response had this status code.
-    pub(crate) fn has(&self, status: u16) -> bool {
-        matches!(self, Self::Refused { code, .. } if *code == status)
+    pub(crate) fn has_code(&self, status: u16) -> bool {
+        matches!(self, Self::Rejected { code, .. } if *code == status)
     }
 }
 
 /// Classifies the error of a dry run. A denial has a 4xx status, and an unavailable webhook a 5xx
 /// status.
-impl From<Failure> for Refused {
-    fn from(failure: Failure) -> Self {
-        let denied = failure.is_final() || failure.is_conflict();
-        let message = if failure.is_for_want_of_a_right() {
-            format!("{failure}; {GRANT}")
+impl From<ApiError> for TargetingError {
+    fn from(failure: ApiError) -> Self {
+        let denied = failure.is_permanent() || failure.is_conflict();
+        let message = if failure.lacks_injection_permission() {
+            format!("{failure}; {RBAC_HINT}")
         } else {
             failure.to_string()
         };
         Self {
             reason: if denied {
-                Refusal::Denied
+                TargetingErrorReason::Denied
             } else {
-                Refusal::GuardUnavailable
+                TargetingErrorReason::GuardUnavailable
             },
             message,
         }
     }
 }
 
-impl From<super::ledger_store::Refused> for Failure {
-    fn from(refused: super::ledger_store::Refused) -> Self {
-        Self::Silent(refused.to_string())
+impl From<super::ledger_store::StoreError> for ApiError {
+    fn from(error: super::ledger_store::StoreError) -> Self {
+        Self::Unavailable(error.to_string())
     }
 }
 
-impl fmt::Display for Failure {
+impl fmt::Display for ApiError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Refused { message, .. } => f.write_str(message),
-            Self::Silent(why) => f.write_str(why),
+            Self::Rejected { message, .. } => f.write_str(message),
+            Self::Unavailable(reason) => f.write_str(reason),
         }
     }
 }
 
 /// Awaits a request for up to `REQUEST_TIMEOUT` and classifies its error.
-pub(crate) async fn ask<T>(request: impl Future<Output = kube::Result<T>>) -> Result<T, Failure> {
-    match timeout(WAIT, request).await {
-        Ok(Ok(answer)) => Ok(answer),
-        Ok(Err(kube::Error::Api(status))) if is_unjudged(&status) => {
-            Err(Failure::Silent(status.message.clone()))
+pub(crate) async fn with_timeout<T>(
+    request: impl Future<Output = kube::Result<T>>,
+) -> Result<T, ApiError> {
+    match timeout(REQUEST_TIMEOUT, request).await {
+        Ok(Ok(response)) => Ok(response),
+        Ok(Err(kube::Error::Api(status))) if is_transient_denial(&status) => {
+            Err(ApiError::Unavailable(status.message.clone()))
         }
-        Ok(Err(kube::Error::Api(status))) => Err(Failure::Refused {
+        Ok(Err(kube::Error::Api(status))) => Err(ApiError::Rejected {
             code: status.code,
             message: status.message.clone(),
         }),
-        Ok(Err(error)) => Err(Failure::Silent(error.to_string())),
-        Err(_) => Err(Failure::Silent(format!("request timed out after {WAIT:?}"))),
+        Ok(Err(error)) => Err(ApiError::Unavailable(error.to_string())),
+        Err(_) => Err(ApiError::Unavailable(format!(
+            "request timed out after {REQUEST_TIMEOUT:?}"
+        ))),
     }
 }
 
 /// Whether the webhook denied the request only because it was temporarily unable to judge it. The
 /// status code is that of any other denial, so this checks the causes.
-fn is_unjudged(status: &Status) -> bool {
-    let is_transient = |word: &str| Reason::TRANSIENT.iter().any(|it| it.name() == word);
+fn is_transient_denial(status: &Status) -> bool {
+    let is_transient = |reason: &str| Reason::TRANSIENT.iter().any(|it| it.name() == reason);
     let causes = status.details.as_ref().map_or(&[][..], |it| &it.causes);
     !causes.is_empty() && causes.iter().all(|it| is_transient(&it.reason))
 }
 
 /// API client for objects of any known kind.
 #[derive(Clone)]
-pub(crate) struct Reach {
+pub(crate) struct DynamicClient {
     client: Client,
 }
 
-impl Reach {
+impl DynamicClient {
     pub(crate) fn new(client: Client) -> Self {
         Self { client }
     }
@@ -166,32 +172,34 @@ impl Reach {
     ///
     /// Falls back to a list if `get` is forbidden: that permission may have been granted in the
     /// object's namespace and be deleted with it, while watched kinds can always be listed.
-    pub(crate) async fn get(&self, it: &ObjectRef) -> Result<Option<Object>, Failure> {
+    pub(crate) async fn get(&self, it: &ObjectRef) -> Result<Option<Object>, ApiError> {
         let api = self.api(it)?;
-        let refused = match ask(api.get_opt(&it.name)).await {
-            Ok(found) => return found.map(|it| read(&it)).transpose(),
-            Err(refused) if refused.has(403) => refused,
+        let forbidden = match with_timeout(api.get_opt(&it.name)).await {
+            Ok(found) => return found.map(|it| to_object(&it)).transpose(),
+            Err(forbidden) if forbidden.has_code(403) => forbidden,
             Err(other) => return Err(other),
         };
-        let named = ListParams::default().fields(&format!("metadata.name={}", it.name));
-        let found = ask(api.list(&named)).await.map_err(|_| refused)?;
+        let by_name = ListParams::default().fields(&format!("metadata.name={}", it.name));
+        let found = with_timeout(api.list(&by_name))
+            .await
+            .map_err(|_| forbidden)?;
         found
             .items
             .first()
-            .map(|found| typed(found, it))
+            .map(|found| list_item_to_object(found, it))
             .transpose()
     }
 
     /// Creates an object. With `dry_run`, only checks that it would be admitted.
-    pub(crate) async fn create(&self, object: &Object, dry_run: bool) -> Result<Object, Failure> {
+    pub(crate) async fn create(&self, object: &Object, dry_run: bool) -> Result<Object, ApiError> {
         let api = self.api(object.reference())?;
         let data = serde_json::from_value(object.value().clone());
-        let data: DynamicObject = data.map_err(|error| Failure::Silent(error.to_string()))?;
-        let how = PostParams {
+        let data: DynamicObject = data.map_err(|error| ApiError::Unavailable(error.to_string()))?;
+        let params = PostParams {
             dry_run,
             ..PostParams::default()
         };
-        read(&ask(api.create(&how, &data)).await?)
+        to_object(&with_timeout(api.create(&params, &data)).await?)
     }
 
     /// Replaces the status of an object, with a `resourceVersion` precondition.
@@ -199,39 +207,45 @@ impl Reach {
         &self,
         object: &Object,
         status: &Value,
-    ) -> Result<Object, Failure> {
+    ) -> Result<Object, ApiError> {
         let it = object.reference();
         let api = self.api(it)?;
         let mut value = object.value().clone();
         value["status"] = status.clone();
         let data = serde_json::from_value(value);
-        let data: DynamicObject = data.map_err(|error| Failure::Silent(error.to_string()))?;
-        read(&ask(api.replace_status(&it.name, &PostParams::default(), &data)).await?)
+        let data: DynamicObject = data.map_err(|error| ApiError::Unavailable(error.to_string()))?;
+        to_object(&with_timeout(api.replace_status(&it.name, &PostParams::default(), &data)).await?)
     }
 
     /// Applies a merge patch. A `uid` or `resourceVersion` in the patch acts as a precondition.
-    pub(crate) async fn patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), Failure> {
-        self.patch_so(it, patch, &PatchParams::default()).await
+    pub(crate) async fn patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), ApiError> {
+        self.patch_with(it, patch, &PatchParams::default()).await
     }
 
     /// Sends a merge patch as a dry run.
-    pub(crate) async fn try_patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), Failure> {
-        let how = PatchParams {
-            dry_run: true,
-            ..PatchParams::default()
-        };
-        self.patch_so(it, patch, &how).await
-    }
-
-    async fn patch_so(
+    pub(crate) async fn dry_run_patch(
         &self,
         it: &ObjectRef,
         patch: &Value,
-        how: &PatchParams,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), ApiError> {
+        let params = PatchParams {
+            dry_run: true,
+            ..PatchParams::default()
+        };
+        self.patch_with(it, patch, &params).await
+    }
+
+    async fn patch_with(
+        &self,
+        it: &ObjectRef,
+        patch: &Value,
+        params: &PatchParams,
+    ) -> Result<(), ApiError> {
         let api = self.api(it)?;
         let patch = Patch::Merge(patch);
-        ask(api.patch(&it.name, how, &patch)).await.map(drop)
+        with_timeout(api.patch(&it.name, params, &patch))
+            .await
+            .map(drop)
     }
 
     /// Deletes an object, with a UID precondition. Succeeds if the object is already gone.
@@ -240,36 +254,36 @@ impl Reach {
         it: &ObjectRef,
         uid: &str,
         grace: Option<u32>,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), ApiError> {
         let api = self.api(it)?;
-        let how = DeleteParams {
+        let params = DeleteParams {
             grace_period_seconds: grace,
             propagation_policy: Some(PropagationPolicy::Background),
             ..DeleteParams::default()
         };
-        let how = how.preconditions(Preconditions {
+        let params = params.preconditions(Preconditions {
             uid: Some(uid.to_owned()),
             resource_version: None,
         });
-        match ask(api.delete(&it.name, &how)).await {
+        match with_timeout(api.delete(&it.name, &params)).await {
             Ok(_) => Ok(()),
-            Err(gone) if gone.is_missing() || gone.is_conflict() => Ok(()),
+            Err(gone) if gone.is_not_found() || gone.is_conflict() => Ok(()),
             Err(other) => Err(other),
         }
     }
 
     /// Sends a deletion as a dry run.
-    pub(crate) async fn try_delete(&self, it: &ObjectRef, uid: &str) -> Result<(), Failure> {
+    pub(crate) async fn dry_run_delete(&self, it: &ObjectRef, uid: &str) -> Result<(), ApiError> {
         let api = self.api(it)?;
-        let how = DeleteParams {
+        let params = DeleteParams {
             dry_run: true,
             ..DeleteParams::default()
         };
-        let how = how.preconditions(Preconditions {
+        let params = params.preconditions(Preconditions {
             uid: Some(uid.to_owned()),
             resource_version: None,
         });
-        ask(api.delete(&it.name, &how)).await.map(drop)
+        with_timeout(api.delete(&it.name, &params)).await.map(drop)
     }
 
     /// Lists the objects of a kind that match a label selector. Returns an empty list if the kind
@@ -278,33 +292,37 @@ impl Reach {
         &self,
         kind: &ObjectRef,
         labels: &str,
-        age: Age,
-    ) -> Result<Vec<Object>, Failure> {
-        let mut how = ListParams::default();
+        consistency: Consistency,
+    ) -> Result<Vec<Object>, ApiError> {
+        let mut params = ListParams::default();
         if !labels.is_empty() {
-            how = how.labels(labels);
+            params = params.labels(labels);
         }
-        if age == Age::AtHand {
-            how = how.match_any();
+        if consistency == Consistency::Cached {
+            params = params.match_any();
         }
-        match ask(self.api(kind)?.list(&how)).await {
-            Ok(found) => found.items.iter().map(|it| typed(it, kind)).collect(),
-            Err(missing) if missing.is_missing() => Ok(Vec::new()),
+        match with_timeout(self.api(kind)?.list(&params)).await {
+            Ok(found) => found
+                .items
+                .iter()
+                .map(|it| list_item_to_object(it, kind))
+                .collect(),
+            Err(missing) if missing.is_not_found() => Ok(Vec::new()),
             Err(other) => Err(other),
         }
     }
 
     /// Returns the `Api` for the kind and namespace of `it`. An empty namespace means all
     /// namespaces.
-    pub(crate) fn api(&self, it: &ObjectRef) -> Result<Api<DynamicObject>, Failure> {
+    pub(crate) fn api(&self, it: &ObjectRef) -> Result<Api<DynamicObject>, ApiError> {
         let rows = of_kind(&it.group, &it.kind);
         let row = rows.iter().find(|row| row.kind == it.kind);
-        let own = OWN
+        let own = UNWATCHED_KINDS
             .iter()
             .find(|(kind, _)| it.group == GROUP && *kind == it.kind);
         let plural = row.map(|row| row.plural).or(own.map(|(_, plural)| *plural));
-        let plural =
-            plural.ok_or_else(|| Failure::Silent(format!("unsupported kind {:?}", it.kind)))?;
+        let plural = plural
+            .ok_or_else(|| ApiError::Unavailable(format!("unsupported kind {:?}", it.kind)))?;
         let resource = ApiResource {
             group: it.group.clone(),
             version: it.version.clone(),
@@ -321,15 +339,17 @@ impl Reach {
 }
 
 /// Returns a reference to a kind in a namespace, or in all namespaces if `namespace` is empty.
-pub(crate) fn kind((group, version): (&str, &str), kind: &str, namespace: &str) -> ObjectRef {
-    named((group, version), kind, (namespace, ""))
+pub(crate) fn kind_ref(group: &str, version: &str, kind: &str, namespace: &str) -> ObjectRef {
+    named_ref(group, version, kind, namespace, "")
 }
 
 /// Returns a reference to a named object.
-pub(crate) fn named(
-    (group, version): (&str, &str),
+pub(crate) fn named_ref(
+    group: &str,
+    version: &str,
     kind: &str,
-    (namespace, name): (&str, &str),
+    namespace: &str,
+    name: &str,
 ) -> ObjectRef {
     ObjectRef {
         group: group.to_owned(),
@@ -340,18 +360,19 @@ pub(crate) fn named(
     }
 }
 
-fn read(object: &DynamicObject) -> Result<Object, Failure> {
-    let value = serde_json::to_value(object).map_err(|error| Failure::Silent(error.to_string()))?;
-    Object::new(value).map_err(|error| Failure::Silent(error.to_string()))
+fn to_object(object: &DynamicObject) -> Result<Object, ApiError> {
+    let value =
+        serde_json::to_value(object).map_err(|error| ApiError::Unavailable(error.to_string()))?;
+    Object::new(value).map_err(|error| ApiError::Unavailable(error.to_string()))
 }
 
 /// Converts a list item, restoring the `apiVersion` and `kind` that the API server omits.
-fn typed(object: &DynamicObject, kind: &ObjectRef) -> Result<Object, Failure> {
+fn list_item_to_object(object: &DynamicObject, kind: &ObjectRef) -> Result<Object, ApiError> {
     let value = serde_json::to_value(object);
-    let mut value = value.map_err(|error| Failure::Silent(error.to_string()))?;
+    let mut value = value.map_err(|error| ApiError::Unavailable(error.to_string()))?;
     value["apiVersion"] = Value::from(kind.api_version());
     value["kind"] = Value::from(kind.kind.as_str());
-    Object::new(value).map_err(|error| Failure::Silent(error.to_string()))
+    Object::new(value).map_err(|error| ApiError::Unavailable(error.to_string()))
 }
 
 #[cfg(test)]
@@ -359,22 +380,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_lacks_a_right_to_experiment_is_told_which_role_has_it() {
-        let told = |said: &str| {
-            let (code, message) = (403, said.to_owned());
-            Refused::from(Failure::Refused { code, message }).message
+    fn missing_injection_permission_names_the_cluster_role() {
+        let describe = |text: &str| {
+            let (code, message) = (403, text.to_owned());
+            TargetingError::from(ApiError::Rejected { code, message }).message
         };
         let user = "User \"system:serviceaccount:firebreak:firebreak\"";
-        let lacks = format!(
+        let forbidden = format!(
             "pods \"web-1\" is forbidden: {user} cannot delete resource \"pods\" in API group \"\" in the namespace \"shop\""
         );
-        assert_eq!(told(&lacks), format!("{lacks}; {GRANT}"));
+        assert_eq!(describe(&forbidden), format!("{forbidden}; {RBAC_HINT}"));
         let webhook = "admission webhook \"a.b.c\" denied the request: you cannot do that";
-        assert_eq!(told(webhook), webhook);
+        assert_eq!(describe(webhook), webhook);
         // Permissions on ledgers are in a different role.
         let ledger = format!(
             "blastledgers is forbidden: {user} cannot create resource \"blastledgers\" in API group \"firebreak.dev\""
         );
-        assert_eq!(told(&ledger), ledger);
+        assert_eq!(describe(&ledger), ledger);
     }
 }

@@ -11,7 +11,7 @@ use crate::ledger::spec::BlastLedger;
 
 /// A ledger and the `resourceVersion` at which it was read.
 #[derive(Debug, Clone, Default)]
-pub struct Page {
+pub struct VersionedLedger {
     /// Contents of the ledger.
     pub ledger: Ledger,
     /// The `resourceVersion`, or `None` if the object does not exist yet.
@@ -20,7 +20,7 @@ pub struct Page {
 
 /// Error reading or writing a ledger.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum Refused {
+pub enum StoreError {
     /// Another writer modified the ledger after it was read.
     #[error("the BlastLedger was modified concurrently")]
     Conflict,
@@ -30,30 +30,38 @@ pub enum Refused {
 }
 
 /// Error message for a missing CRD, with the fix.
-const UNDEFINED: &str = "the BlastLedger CRD is not installed; run `firebreak crds | kubectl apply --server-side \
+const CRD_MISSING: &str = "the BlastLedger CRD is not installed; run `firebreak crds | kubectl apply --server-side \
  --filename -`";
 
 /// Reads and writes ledgers, with optimistic concurrency.
-pub trait Store: Send + Sync {
+pub trait LedgerStore: Send + Sync {
     /// Reads the latest version of a ledger, never a stale one.
-    fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Page, Refused>>;
+    fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<VersionedLedger, StoreError>>;
 
     /// Lists all valid ledgers with their names, for the ledger controller.
-    fn all(&self) -> BoxFuture<'_, Result<Vec<(String, Page)>, Refused>>;
+    fn all(&self) -> BoxFuture<'_, Result<Vec<(String, VersionedLedger)>, StoreError>>;
 
     /// Writes a ledger if it is still at the version that was read.
-    fn write<'a>(&'a self, name: &'a str, page: &'a Page) -> BoxFuture<'a, Result<(), Refused>>;
+    fn write<'a>(
+        &'a self,
+        name: &'a str,
+        versioned: &'a VersionedLedger,
+    ) -> BoxFuture<'a, Result<(), StoreError>>;
 
     /// Deletes a ledger if it is still at the version that was read.
-    fn remove<'a>(&'a self, name: &'a str, page: &'a Page) -> BoxFuture<'a, Result<(), Refused>>;
+    fn remove<'a>(
+        &'a self,
+        name: &'a str,
+        versioned: &'a VersionedLedger,
+    ) -> BoxFuture<'a, Result<(), StoreError>>;
 }
 
 /// Ledger store backed by the API server.
-pub struct Cluster {
+pub struct KubeLedgerStore {
     ledgers: Api<BlastLedger>,
 }
 
-impl Cluster {
+impl KubeLedgerStore {
     /// Creates a store for the ledgers in `namespace`, which is firebreak's own.
     #[must_use]
     pub fn new(client: Client, namespace: &str) -> Self {
@@ -63,92 +71,103 @@ impl Cluster {
     }
 }
 
-impl Store for Cluster {
-    fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Page, Refused>> {
+impl LedgerStore for KubeLedgerStore {
+    fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<VersionedLedger, StoreError>> {
         Box::pin(async move {
             // Without a resourceVersion, the API server reads from etcd instead of its cache.
             let found = self.ledgers.get_opt(name).await;
-            let found = found.map_err(|error| unread(&error))?;
-            found.map_or_else(|| Ok(Page::default()), page)
+            let found = found.map_err(|error| read_error(&error))?;
+            found.map_or_else(|| Ok(VersionedLedger::default()), parse)
         })
     }
 
-    fn all(&self) -> BoxFuture<'_, Result<Vec<(String, Page)>, Refused>> {
+    fn all(&self) -> BoxFuture<'_, Result<Vec<(String, VersionedLedger)>, StoreError>> {
         Box::pin(async move {
             let found = self.ledgers.list(&ListParams::default()).await;
-            let found = found.map_err(|error| unread(&error))?;
-            Ok(found.into_iter().filter_map(named).collect())
+            let found = found.map_err(|error| read_error(&error))?;
+            Ok(found.into_iter().filter_map(parse_named).collect())
         })
     }
 
-    fn write<'a>(&'a self, name: &'a str, page: &'a Page) -> BoxFuture<'a, Result<(), Refused>> {
+    fn write<'a>(
+        &'a self,
+        name: &'a str,
+        versioned: &'a VersionedLedger,
+    ) -> BoxFuture<'a, Result<(), StoreError>> {
         Box::pin(async move {
-            let mut object = BlastLedger::new(name, page.ledger.write());
-            object.metadata.resource_version.clone_from(&page.version);
-            let how = PostParams::default();
-            let written = if page.version.is_some() {
-                let replaced = self.ledgers.replace(name, &how, &object).await;
-                replaced.map_err(|error| refused(&error))
+            let mut object = BlastLedger::new(name, versioned.ledger.to_spec());
+            object
+                .metadata
+                .resource_version
+                .clone_from(&versioned.version);
+            let params = PostParams::default();
+            let result = if versioned.version.is_some() {
+                let replaced = self.ledgers.replace(name, &params, &object).await;
+                replaced.map_err(|error| write_error(&error))
             } else {
                 // A 404 on create can only mean that the CRD is missing.
-                let made = self.ledgers.create(&how, &object).await;
-                made.map_err(|error| undefined(&error).unwrap_or_else(|| refused(&error)))
+                let created = self.ledgers.create(&params, &object).await;
+                created.map_err(|error| missing_crd(&error).unwrap_or_else(|| write_error(&error)))
             };
-            written.map(drop)
+            result.map(drop)
         })
     }
 
-    fn remove<'a>(&'a self, name: &'a str, page: &'a Page) -> BoxFuture<'a, Result<(), Refused>> {
-        let how = DeleteParams::default().preconditions(Preconditions {
-            resource_version: page.version.clone(),
+    fn remove<'a>(
+        &'a self,
+        name: &'a str,
+        versioned: &'a VersionedLedger,
+    ) -> BoxFuture<'a, Result<(), StoreError>> {
+        let params = DeleteParams::default().preconditions(Preconditions {
+            resource_version: versioned.version.clone(),
             uid: None,
         });
         Box::pin(async move {
-            let removed = self.ledgers.delete(name, &how).await;
-            removed.map(drop).map_err(|error| refused(&error))
+            let removed = self.ledgers.delete(name, &params).await;
+            removed.map(drop).map_err(|error| write_error(&error))
         })
     }
 }
 
 /// Parses a listed ledger, or logs and skips it. An invalid ledger denies the requests that need
 /// it, but must not block the reconciliation of the others.
-fn named(object: BlastLedger) -> Option<(String, Page)> {
+fn parse_named(object: BlastLedger) -> Option<(String, VersionedLedger)> {
     let name = object.name_any();
-    let read = page(object);
+    let read = parse(object);
     if let Err(refused) = &read {
         tracing::warn!(ledger = name, %refused, "failed to parse BlastLedger");
     }
     Some((name, read.ok()?))
 }
 
-fn page(object: BlastLedger) -> Result<Page, Refused> {
+fn parse(object: BlastLedger) -> Result<VersionedLedger, StoreError> {
     let ObjectMeta {
         resource_version, ..
     } = object.metadata;
-    let ledger = Ledger::read(object.spec).map_err(Refused::Failed)?;
-    Ok(Page {
+    let ledger = Ledger::from_spec(object.spec).map_err(StoreError::Failed)?;
+    Ok(VersionedLedger {
         ledger,
         version: resource_version,
     })
 }
 
-fn unread(error: &Error) -> Refused {
-    undefined(error).unwrap_or_else(|| Refused::Failed(error.to_string()))
+fn read_error(error: &Error) -> StoreError {
+    missing_crd(error).unwrap_or_else(|| StoreError::Failed(error.to_string()))
 }
 
 /// Maps a 404 for the resource path to the error for a missing CRD.
-fn undefined(error: &Error) -> Option<Refused> {
+fn missing_crd(error: &Error) -> Option<StoreError> {
     let missing = matches!(error, Error::Api(status) if status.code == 404);
-    missing.then(|| Refused::Failed(UNDEFINED.to_owned()))
+    missing.then(|| StoreError::Failed(CRD_MISSING.to_owned()))
 }
 
 /// Maps the error of a write. NotFound and AlreadyExists are conflicts too: both mean that another
 /// writer came first.
-fn refused(error: &Error) -> Refused {
+fn write_error(error: &Error) -> StoreError {
     if let Error::Api(status) = error
         && [404, 409].contains(&status.code)
     {
-        return Refused::Conflict;
+        return StoreError::Conflict;
     }
-    Refused::Failed(error.to_string())
+    StoreError::Failed(error.to_string())
 }

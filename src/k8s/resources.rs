@@ -1,7 +1,7 @@
 //! Table of the kinds that firebreak reads or watches: resource name, scope, and which requests are
 //! sent to the webhook.
 
-use Guard::{Chaos, Foreign, Network, Node, Program, Rule, Sanction, Workflow, Workload};
+use AdmissionClass::{Chaos, Foreign, Network, Node, Program, Rule, Sanction, Workflow, Workload};
 use Scope::{Any, Cluster, Namespaced};
 
 use super::unguarded::UNGUARDED;
@@ -22,7 +22,7 @@ pub struct Resource {
     /// Whether objects are namespaced or cluster-scoped.
     pub scope: Scope,
     /// Class of the kind, which determines the requests that are sent to the webhook.
-    pub guard: Guard,
+    pub guard: AdmissionClass,
 }
 
 /// Scope of a resource.
@@ -39,7 +39,7 @@ pub enum Scope {
 impl Scope {
     /// Returns the value of `scope` in a webhook rule.
     #[must_use]
-    pub fn word(self) -> &'static str {
+    pub fn as_str(self) -> &'static str {
         match self {
             Self::Namespaced => "Namespaced",
             Self::Cluster => "Cluster",
@@ -50,7 +50,7 @@ impl Scope {
 
 /// Class of a kind for the validating webhook.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Guard {
+pub enum AdmissionClass {
     /// Objects of chaos tools.
     Chaos,
     /// NetworkPolicies, which may be chaos.
@@ -75,9 +75,9 @@ pub enum Guard {
 }
 
 /// Kind, plural resource name and scope.
-pub(crate) type Row = (&'static str, &'static str, Scope);
+pub(crate) type ResourceRow = (&'static str, &'static str, Scope);
 
-const TABLE: &[(&str, Guard, &[Row])] = &[
+const TABLE: &[(&str, AdmissionClass, &[ResourceRow])] = &[
     (
         "chaos-mesh.org",
         Chaos,
@@ -259,7 +259,7 @@ const TABLE: &[(&str, Guard, &[Row])] = &[
 
 /// Returns every known kind, in table order.
 pub fn resources() -> impl Iterator<Item = Resource> {
-    let rows = |(group, guard, rows): (&'static str, Guard, &'static [Row])| {
+    let rows = |(group, guard, rows): (&'static str, AdmissionClass, &'static [ResourceRow])| {
         rows.iter().map(move |&(kind, plural, scope)| Resource {
             group,
             kind,
@@ -270,7 +270,7 @@ pub fn resources() -> impl Iterator<Item = Resource> {
     };
     let others = UNGUARDED
         .iter()
-        .map(|&(group, rows)| (group, Guard::Unguarded, rows));
+        .map(|&(group, rows)| (group, AdmissionClass::Unguarded, rows));
     TABLE.iter().copied().chain(others).flat_map(rows)
 }
 
@@ -280,9 +280,9 @@ pub fn resources() -> impl Iterator<Item = Resource> {
 pub fn of_kind(group: &str, kind: &str) -> Vec<Resource> {
     let of_group = resources().filter(|row| row.group == group);
     let (named, rest): (Vec<_>, Vec<_>) = of_group.partition(|row| row.kind == kind);
-    let whole = |row: &Resource| row.kind == ANY || kind == ANY;
+    let is_wildcard = |row: &Resource| row.kind == ANY || kind == ANY;
     match named.as_slice() {
-        [] => rest.into_iter().filter(whole).collect(),
+        [] => rest.into_iter().filter(is_wildcard).collect(),
         [..] => named,
     }
 }

@@ -6,17 +6,17 @@ use std::collections::BTreeSet;
 use futures::future::join_all;
 use serde_json::Value;
 
-use super::backup_cache::Beside;
-use super::dynamic::{Age, Failure, Reach, kind, named};
-use super::unrelated_failures::failing;
+use super::backup_cache::BackupCache;
+use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref, named_ref};
+use super::unrelated_failures::unrelated_failure;
 use crate::inventory::{Database, Group, GroupId, Inventory, PodId, Quorum, Writer};
 use crate::object::Object;
-use crate::run::observed::{Member, Sight, Subject};
+use crate::run::observed::{Member, Observation, RunSubject};
 use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use crate::run::spec::status::PinnedPod;
 
 /// Above this number of members, pods are listed instead of fetched one by one.
-const MANY: usize = 16;
+const MAX_POD_GETS: usize = 16;
 
 /// Finds the target of an experiment. `namespace` is the default for a target that names none.
 ///
@@ -27,16 +27,17 @@ pub(crate) fn find(
     namespace: &str,
     inventory: &Inventory,
 ) -> Result<GroupId, String> {
-    if let Some(why) = inventory.unavailable() {
-        return Err(why.to_owned());
+    if let Some(message) = inventory.unavailable() {
+        return Err(message.to_owned());
     }
     let subject = spec
-        .aimed_at()
+        .subject()
         .ok_or("neither spec.database nor spec.workload is set")?;
-    let place = subject.namespace.as_deref().unwrap_or(namespace);
-    let mut groups = inventory.groups_in(place);
-    let found = groups.find(|(_, group)| is_meant(subject, group));
-    let (id, group) = found.ok_or_else(|| missing(subject, place, inventory))?;
+    let target_namespace = subject.namespace.as_deref().unwrap_or(namespace);
+    let mut groups = inventory.groups_in(target_namespace);
+    let found = groups.find(|(_, group)| matches_subject(subject, group));
+    let (id, group) =
+        found.ok_or_else(|| not_found_message(subject, target_namespace, inventory))?;
     if spec.database.is_some() && group.database.is_none() {
         return Err(format!("{group} is not a supported database"));
     }
@@ -45,30 +46,30 @@ pub(crate) fn find(
 
 /// Explains why no group matches: the target does not exist, or it has units and `unit` must name
 /// one.
-fn missing(subject: &SubjectSpec, place: &str, inventory: &Inventory) -> String {
+fn not_found_message(subject: &SubjectSpec, namespace: &str, inventory: &Inventory) -> String {
     let SubjectSpec { kind, name, .. } = subject;
-    let has = |group: &Group| {
+    let matches_with_unit = |group: &Group| {
         let unit = Some(group.unit.to_string());
         let named = SubjectSpec {
             unit,
             ..subject.clone()
         };
-        is_meant(&named, group)
+        matches_subject(&named, group)
     };
-    let units = inventory.groups_in(place).map(|(_, group)| group);
-    let units = units.filter(|group| !group.unit.is_empty() && has(group));
+    let units = inventory.groups_in(namespace).map(|(_, group)| group);
+    let units = units.filter(|group| !group.unit.is_empty() && matches_with_unit(group));
     let units: Vec<&str> = units.map(|group| group.unit.as_str()).collect();
     match units.as_slice() {
-        [] => format!("{kind} {place}/{name} does not exist"),
+        [] => format!("{kind} {namespace}/{name} does not exist"),
         units => {
             let units = units.join(", ");
-            format!("{kind} {place}/{name} has units; set `unit` to one of: {units}")
+            format!("{kind} {namespace}/{name} has units; set `unit` to one of: {units}")
         }
     }
 }
 
 /// Whether `group` is the one that `subject` names.
-fn is_meant(subject: &SubjectSpec, group: &Group) -> bool {
+fn matches_subject(subject: &SubjectSpec, group: &Group) -> bool {
     let (kind, api_group) = subject.kind_and_group();
     group.kind == kind
         && group.name == subject.name.as_str()
@@ -77,36 +78,37 @@ fn is_meant(subject: &SubjectSpec, group: &Group) -> bool {
 }
 
 /// Observes the current state of the target.
-pub(crate) async fn look(
-    reach: &Reach,
+pub(crate) async fn observe(
+    client: &DynamicClient,
     spec: &SanctionedExperimentSpec,
-    (inventory, group): (&Inventory, Result<GroupId, String>),
+    inventory: &Inventory,
+    group: Result<GroupId, String>,
     pinned: &[PinnedPod],
-) -> Sight<Subject> {
+) -> Observation<RunSubject> {
     let id = match group {
         Ok(id) => id,
-        Err(why) => return Sight::Blind(why),
+        Err(message) => return Observation::Blind(message),
     };
     let group = inventory.group(id);
-    match pods(reach, inventory, &group.members).await {
+    match fetch_pods(client, inventory, &group.members).await {
         Ok(pods) => {
             let members = pods.iter().map(|(id, pod)| member(inventory, *id, pod));
-            Sight::Seen(Subject {
-                failing: failing(inventory, id, pinned),
+            Observation::Seen(RunSubject {
+                failing: unrelated_failure(inventory, id, pinned),
                 ..subject(spec, group, members.collect())
             })
         }
-        Err(failure) => Sight::Blind(format!("failed to read the pods of the target: {failure}")),
+        Err(error) => Observation::Blind(format!("failed to read the pods of the target: {error}")),
     }
 }
 
-fn subject(spec: &SanctionedExperimentSpec, group: &Group, members: Vec<Member>) -> Subject {
+fn subject(spec: &SanctionedExperimentSpec, group: &Group, members: Vec<Member>) -> RunSubject {
     let database = group.database.as_deref();
     let paused = database.is_some_and(|it| it.paused);
     let paused = paused.then(|| "the database is paused".to_owned());
-    Subject {
+    RunSubject {
         size: group.size,
-        minimum: minimum(spec, group),
+        minimum: min_healthy(spec, group),
         members,
         has_primary: database.is_some_and(|it| matches!(it.writer, Writer::Known(_))),
         unhealthy: paused.or_else(|| {
@@ -123,17 +125,17 @@ fn subject(spec: &SanctionedExperimentSpec, group: &Group, members: Vec<Member>)
 
 /// Returns the `metadata.generation` of a database. Returns `None` for MariaDB, whose operator
 /// writes the current primary into the spec.
-pub(crate) fn generation(group: &Group, beside: &Beside) -> Option<i64> {
+pub(crate) fn generation(group: &Group, backups: &BackupCache) -> Option<i64> {
     if group.kind == "MariaDB" {
         return None;
     }
-    let all = beside.objects((&group.api_group, &group.kind), &group.namespace)?;
+    let all = backups.objects_of_kind(&group.api_group, &group.kind, &group.namespace)?;
     let named = |it: &&Object| group.name == it.reference().name.as_str();
     all.iter().find(named)?.generation()
 }
 
 /// Returns the minimum number of healthy members.
-pub(crate) fn minimum(spec: &SanctionedExperimentSpec, group: &Group) -> u32 {
+pub(crate) fn min_healthy(spec: &SanctionedExperimentSpec, group: &Group) -> u32 {
     if let Some(count) = spec.safety.min_healthy {
         return count.of(group.size);
     }
@@ -154,35 +156,35 @@ pub(crate) fn is_primary(database: &Database, pod: PodId) -> bool {
 }
 
 /// Fetches the current state of these pods, omitting those that are gone.
-async fn pods(
-    reach: &Reach,
+async fn fetch_pods(
+    client: &DynamicClient,
     inventory: &Inventory,
     members: &[PodId],
-) -> Result<Vec<(PodId, Object)>, Failure> {
-    if members.len() > MANY {
-        return listed(reach, inventory, members).await;
+) -> Result<Vec<(PodId, Object)>, ApiError> {
+    if members.len() > MAX_POD_GETS {
+        return list_pods(client, inventory, members).await;
     }
-    let looks = members.iter().map(|id| async {
+    let requests = members.iter().map(|id| async {
         let pod = inventory.pod(*id);
-        let it = named(("", "v1"), "Pod", (&pod.namespace, &pod.name));
-        Ok(reach.get(&it).await?.map(|pod| (*id, pod)))
+        let it = named_ref("", "v1", "Pod", &pod.namespace, &pod.name);
+        Ok(client.get(&it).await?.map(|pod| (*id, pod)))
     });
-    let found: Result<Vec<_>, Failure> = join_all(looks).await.into_iter().collect();
+    let found: Result<Vec<_>, ApiError> = join_all(requests).await.into_iter().collect();
     Ok(found?.into_iter().flatten().collect())
 }
 
 /// Fetches many pods with one list request per namespace.
-async fn listed(
-    reach: &Reach,
+async fn list_pods(
+    client: &DynamicClient,
     inventory: &Inventory,
     members: &[PodId],
-) -> Result<Vec<(PodId, Object)>, Failure> {
+) -> Result<Vec<(PodId, Object)>, ApiError> {
     let names = members.iter().map(|id| &*inventory.pod(*id).namespace);
     let namespaces: BTreeSet<&str> = names.collect();
     let mut found = Vec::new();
     for namespace in namespaces {
-        let of = kind(("", "v1"), "Pod", namespace);
-        let pods = reach.list(&of, "", Age::Now).await?;
+        let pod_kind = kind_ref("", "v1", "Pod", namespace);
+        let pods = client.list(&pod_kind, "", Consistency::Latest).await?;
         found.extend(pods.into_iter().filter_map(|pod| {
             let id = inventory.find_pod(namespace, &pod.reference().name)?;
             members.contains(&id).then_some((id, pod))
@@ -196,21 +198,25 @@ fn member(inventory: &Inventory, id: PodId, object: &Object) -> Member {
     let pod = inventory.pod(id);
     let database = inventory.group(pod.group).database.as_deref();
     let primary = database.is_some_and(|it| is_primary(it, id));
-    let mut member = of_pod(object, primary);
+    let mut member = member_from_pod(object, primary);
     // A faulted pod can still be Ready. Only the records of the chaos tool show the fault then.
-    member.hidden = member.ready && !pod.healthy && hides(inventory, id);
+    member.hidden = member.ready && !pod.healthy && has_recorded_fault(inventory, id);
     member.ready &= !member.hidden;
     member
 }
 
 /// Whether a chaos tool has recorded an active fault in this pod.
-fn hides(inventory: &Inventory, id: PodId) -> bool {
+fn has_recorded_fault(inventory: &Inventory, id: PodId) -> bool {
     let mut active = inventory.active().iter();
-    active.any(|it| it.records.as_ref().is_some_and(|held| held.contains(&id)))
+    active.any(|it| {
+        it.records
+            .as_ref()
+            .is_some_and(|records| records.contains(&id))
+    })
 }
 
 /// Builds a `Member` from the pod object alone.
-fn of_pod(object: &Object, primary: bool) -> Member {
+fn member_from_pod(object: &Object, primary: bool) -> Member {
     let statuses = object.at(&["status", "containerStatuses"]);
     let statuses = statuses.and_then(Value::as_array).into_iter().flatten();
     let restarts = statuses.filter_map(|it| it.get("restartCount")?.as_u64());
@@ -221,8 +227,8 @@ fn of_pod(object: &Object, primary: bool) -> Member {
         name: object.reference().name.clone(),
         uid: object.uid().unwrap_or_default().to_owned(),
         node: node.unwrap_or_default().to_owned(),
-        container: container(object).to_owned(),
-        ready: object.has_condition(&["Ready"]) && !object.is_leaving(),
+        container: default_container(object).to_owned(),
+        ready: object.has_condition(&["Ready"]) && !object.is_terminating(),
         hidden: false,
         restarts: u32::try_from(restarts).unwrap_or(u32::MAX),
         primary,
@@ -231,13 +237,13 @@ fn of_pod(object: &Object, primary: bool) -> Member {
 
 /// Returns the default container for commands: the one named by the pod's annotation, or else the
 /// first.
-fn container(pod: &Object) -> &str {
+fn default_container(pod: &Object) -> &str {
     let all = pod.at(&["spec", "containers"]).and_then(Value::as_array);
     let names = all.into_iter().flatten();
     let names: Vec<&str> = names.filter_map(|it| it.get("name")?.as_str()).collect();
-    let said = pod.annotation("kubectl.kubernetes.io/default-container");
-    let said = said.filter(|it| names.contains(it));
-    said.or(names.first().copied()).unwrap_or_default()
+    let annotated = pod.annotation("kubectl.kubernetes.io/default-container");
+    let annotated = annotated.filter(|it| names.contains(it));
+    annotated.or(names.first().copied()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -252,13 +258,13 @@ mod tests {
     }
 
     #[test]
-    fn a_command_runs_in_the_container_that_a_pod_says_or_the_first() {
-        let container = |said: &str| {
+    fn default_container_is_the_annotated_one_or_the_first() {
+        let container = |annotated: &str| {
             let pod = json!({"apiVersion": "v1", "kind": "Pod",
                 "metadata": {"name": "pxc-0", "namespace": "db",
-                    "annotations": {"kubectl.kubernetes.io/default-container": said}},
+                    "annotations": {"kubectl.kubernetes.io/default-container": annotated}},
                 "spec": {"containers": [{"name": "logs"}, {"name": "pxc"}]}});
-            of_pod(&object(pod), false).container
+            member_from_pod(&object(pod), false).container
         };
         assert_eq!(container("pxc"), "pxc");
         assert_eq!(container("gone"), "logs");
@@ -274,15 +280,15 @@ mod tests {
     }
 
     fn spec(value: &Value) -> SanctionedExperimentSpec {
-        let mut whole = json!({"hypothesis": "it holds", "native": {"podDelete": {}}});
+        let mut merged = json!({"hypothesis": "it holds", "native": {"podDelete": {}}});
         for (key, value) in value.as_object().unwrap() {
-            whole[key] = value.clone();
+            merged[key] = value.clone();
         }
-        serde_json::from_value(whole).unwrap()
+        serde_json::from_value(merged).unwrap()
     }
 
     #[test]
-    fn it_is_found_by_what_it_is_called_and_else_it_is_said_why_not() {
+    fn target_is_found_by_kind_group_and_name() {
         let world = inventory();
         let set = |kind: &str, name: &str| json!({"workload": {"kind": kind, "name": name}});
         let found = |value: Value| find(&spec(&value), "db", &world).is_ok();
@@ -294,7 +300,7 @@ mod tests {
         assert!(!found(
             json!({"database": {"kind": "StatefulSet", "name": "ledger"}})
         ));
-        let unknown = Inventory::unlisted("not listed yet");
+        let unknown = Inventory::new_unavailable("not listed yet");
         let value = spec(&set("StatefulSet", "ledger"));
         assert_eq!(
             find(&value, "db", &unknown),
@@ -303,44 +309,44 @@ mod tests {
     }
 
     #[test]
-    fn of_a_database_with_units_one_is_to_be_named() {
+    fn database_with_units_requires_a_unit() {
         let cluster = json!({"apiVersion": "psmdb.percona.com/v1", "kind": "PerconaServerMongoDB",
             "metadata": {"name": "m", "namespace": "db"},
             "spec": {"crVersion": "1.20.0", "replsets": [{"name": "rs0", "size": 3}]}});
         let world = Inventory::from_objects(&[object(cluster)], Origin::Recorded);
-        let aimed = |unit: Value| {
+        let find_unit = |unit: Value| {
             let named = json!({"kind": "PerconaServerMongoDB", "name": "m", "unit": unit});
             find(&spec(&json!({"database": named})), "db", &world)
         };
-        assert!(aimed(json!("rs0")).is_ok());
-        let why = "PerconaServerMongoDB db/m has units; set `unit` to one of: rs0";
-        assert_eq!(aimed(Value::Null), Err(why.to_owned()));
+        assert!(find_unit(json!("rs0")).is_ok());
+        let message = "PerconaServerMongoDB db/m has units; set `unit` to one of: rs0";
+        assert_eq!(find_unit(Value::Null), Err(message.to_owned()));
     }
 
     #[test]
-    fn a_pod_that_is_about_to_go_is_not_ready() {
+    fn terminating_pod_is_not_ready() {
         let pod = json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": "ledger-0", "namespace": "db", "uid": "a"},
             "spec": {"nodeName": "n"},
             "status": {"conditions": [{"type": "Ready", "status": "True"}],
                 "containerStatuses": [{"restartCount": 2}, {"restartCount": 1}]}});
-        let member = of_pod(&object(pod.clone()), false);
+        let member = member_from_pod(&object(pod.clone()), false);
         assert!(member.ready);
         assert_eq!((member.restarts, member.node.as_str()), (3, "n"));
-        let mut leaving = pod;
-        leaving["metadata"]["deletionTimestamp"] = json!("2026-10-01T10:00:00Z");
-        assert!(!of_pod(&object(leaving), false).ready);
+        let mut terminating = pod;
+        terminating["metadata"]["deletionTimestamp"] = json!("2026-10-01T10:00:00Z");
+        assert!(!member_from_pod(&object(terminating), false).ready);
     }
 
     #[test]
-    fn a_workload_keeps_one_unless_more_is_asked_for() {
+    fn min_healthy_of_a_workload_defaults_to_one() {
         let world = inventory();
         let named = json!({"workload": {"kind": "StatefulSet", "name": "ledger"}});
         let one = spec(&named);
         let id = find(&one, "db", &world).unwrap();
-        assert_eq!(minimum(&one, world.group(id)), 1);
+        assert_eq!(min_healthy(&one, world.group(id)), 1);
         let mut more = named;
         more["safety"] = json!({"minHealthy": "100%"});
-        assert_eq!(minimum(&spec(&more), world.group(id)), 2);
+        assert_eq!(min_healthy(&spec(&more), world.group(id)), 2);
     }
 }

@@ -4,49 +4,52 @@ use jiff::Timestamp;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use super::dynamic::{Age, Failure, Reach, kind, named};
-use crate::fault::Surroundings;
+use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref, named_ref};
+use crate::fault::ReferencedObjects;
 use crate::object::{Object, ObjectRef, group_version};
 use crate::policy::spec::GROUP;
 use crate::run::native;
 use crate::run::plan::Plan;
-pub(crate) use crate::run::sanctioned::RUN;
-use crate::run::sanctioned::{KIND, Sanctioned};
+pub(crate) use crate::run::sanctioned::RUN_KIND;
+use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::spec::native::NativeSpec;
 use crate::run::spec::run::ExperimentRunSpec;
-use crate::run::spec::sanctioned::{ApprovalWord, SanctionedExperimentSpec};
-use crate::run::spec::status::{ChaosObject, ExperimentRunStatus, PhaseWord};
+use crate::run::spec::sanctioned::{ApprovalPolicy, SanctionedExperimentSpec};
+use crate::run::spec::status::{ChaosObject, ExperimentRunStatus, RunPhase};
 use crate::run::state::{FINALIZER, Run, STOP_REASON};
 
 /// API version of firebreak's kinds.
 const VERSION: &str = "v1alpha1";
 /// Kind of the object that aborts runs.
-pub(crate) const STOP: &str = "EmergencyStop";
+pub(crate) const EMERGENCY_STOP: &str = "EmergencyStop";
 /// Annotation of a run that holds the generation of its SanctionedExperiment.
 pub(crate) const GENERATION: &str = "firebreak.dev/generation";
 /// Annotation that holds the time at which a user requested a run.
-pub(crate) const ASKED_FOR: &str = "firebreak.dev/asked-for";
+pub(crate) const REQUESTED_AT: &str = "firebreak.dev/asked-for";
 
 /// Lists all objects of one of firebreak's kinds, from the API server's watch cache.
-pub(crate) async fn all(reach: &Reach, of: &str) -> Result<Vec<Object>, Failure> {
-    let of = kind((GROUP, VERSION), of, "");
-    reach.list(&of, "", Age::AtHand).await
+pub(crate) async fn list_all(
+    client: &DynamicClient,
+    kind_name: &str,
+) -> Result<Vec<Object>, ApiError> {
+    let kind_name = kind_ref(GROUP, VERSION, kind_name, "");
+    client.list(&kind_name, "", Consistency::Cached).await
 }
 
 /// Returns a reference to an object of one of firebreak's kinds.
-pub(crate) fn own(of: &str, (namespace, name): (&str, &str)) -> ObjectRef {
-    named((GROUP, VERSION), of, (namespace, name))
+pub(crate) fn firebreak_ref(kind_name: &str, namespace: &str, name: &str) -> ObjectRef {
+    named_ref(GROUP, VERSION, kind_name, namespace, name)
 }
 
 /// Returns a reference to the chaos object of a run.
-pub(crate) fn reference(it: &ChaosObject) -> ObjectRef {
+pub(crate) fn chaos_object_ref(it: &ChaosObject) -> ObjectRef {
     let api = group_version(&it.api_version);
-    named(api, &it.kind, (&it.namespace, &it.name))
+    named_ref(api.0, api.1, &it.kind, &it.namespace, &it.name)
 }
 
 /// An ExperimentRun as stored in the API server.
 #[derive(Debug, Clone)]
-pub(crate) struct Stored {
+pub(crate) struct StoredRun {
     /// The raw object.
     pub(crate) object: Object,
     /// The parsed spec.
@@ -55,17 +58,17 @@ pub(crate) struct Stored {
     pub(crate) status: ExperimentRunStatus,
 }
 
-impl Stored {
+impl StoredRun {
     /// Parses an ExperimentRun.
     pub(crate) fn read(object: Object) -> Result<Self, String> {
         let status = object.value().get("status").filter(|it| !it.is_null());
         let spec = object.value().get("spec");
-        let unread = |why| spec.and_then(of_another_version).ok_or(why);
+        let fallback = |error| spec.and_then(parse_target_only).ok_or(error);
         Ok(Self {
-            spec: part(spec, "spec").or_else(unread)?,
+            spec: parse_field(spec, "spec").or_else(fallback)?,
             status: match status {
                 None => ExperimentRunStatus::default(),
-                some => part(some, "status")?,
+                some => parse_field(some, "status")?,
             },
             object,
         })
@@ -84,8 +87,8 @@ impl Stored {
     }
 
     /// Returns the `resourceVersion`.
-    pub(crate) fn version(&self) -> &str {
-        version(&self.object)
+    pub(crate) fn resource_version(&self) -> &str {
+        resource_version(&self.object)
     }
 
     /// Returns `metadata.finalizers`.
@@ -95,13 +98,13 @@ impl Stored {
         list.filter_map(Value::as_str).collect()
     }
 
-    pub(crate) fn is_held(&self) -> bool {
+    pub(crate) fn has_finalizer(&self) -> bool {
         self.finalizers().contains(&FINALIZER)
     }
 
     /// Whether the run is closed and its finalizer is removed.
-    pub(crate) fn is_over(&self) -> bool {
-        self.status.phase == PhaseWord::Closed && !self.is_held()
+    pub(crate) fn is_finished(&self) -> bool {
+        self.status.phase == RunPhase::Closed && !self.has_finalizer()
     }
 
     pub(crate) fn created(&self) -> Timestamp {
@@ -110,8 +113,8 @@ impl Stored {
 
     /// Returns the time at which the run was requested. A copy, such as one restored from a backup
     /// of its namespace, keeps the time of the original, so that the fault is not injected again.
-    fn asked_for(&self) -> Timestamp {
-        let first = self.object.annotation(ASKED_FOR);
+    fn requested_at(&self) -> Timestamp {
+        let first = self.object.annotation(REQUESTED_AT);
         let first: Option<Timestamp> = first.and_then(|it| it.parse().ok());
         first.map_or(self.created(), |first| first.min(self.created()))
     }
@@ -123,7 +126,7 @@ impl Stored {
 }
 
 /// Returns the `resourceVersion` of an object.
-pub(crate) fn version(object: &Object) -> &str {
+pub(crate) fn resource_version(object: &Object) -> &str {
     let version = object.at(&["metadata", "resourceVersion"]);
     version.and_then(Value::as_str).unwrap_or_default()
 }
@@ -139,10 +142,13 @@ pub(crate) fn status<T: DeserializeOwned + Default>(object: &Object) -> T {
 ///
 /// # Errors
 /// Returns all validation errors, joined into one message.
-pub(crate) fn compile(object: &Object, around: &Surroundings) -> Result<Sanctioned, String> {
-    Sanctioned::compile(object, around).map_err(|wrong| {
-        let wrong: Vec<String> = wrong.iter().map(ToString::to_string).collect();
-        wrong.join("; ")
+pub(crate) fn compile(
+    object: &Object,
+    referenced: &ReferencedObjects,
+) -> Result<CompiledExperiment, String> {
+    CompiledExperiment::compile(object, referenced).map_err(|errors| {
+        let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
+        errors.join("; ")
     })
 }
 
@@ -152,7 +158,7 @@ pub(crate) fn created(object: &Object) -> Option<Timestamp> {
     created.parse().ok()
 }
 
-fn part<T: DeserializeOwned>(value: Option<&Value>, field: &str) -> Result<T, String> {
+fn parse_field<T: DeserializeOwned>(value: Option<&Value>, field: &str) -> Result<T, String> {
     let value = value.cloned().unwrap_or(Value::Null);
     serde_json::from_value(value).map_err(|error| format!("{field}: {error}"))
 }
@@ -160,7 +166,7 @@ fn part<T: DeserializeOwned>(value: Option<&Value>, field: &str) -> Result<T, St
 /// Parses the spec of a run whose experiment was frozen by another firebreak version and cannot be
 /// parsed by this one. Only the target is retained: nothing can be injected from it, and an active
 /// fault is reverted.
-fn of_another_version(spec: &Value) -> Option<ExperimentRunSpec> {
+fn parse_target_only(spec: &Value) -> Option<ExperimentRunSpec> {
     let frozen = spec.get("frozen")?;
     let (database, workload) = (frozen.get("database"), frozen.get("workload"));
     let mut spec = spec.clone();
@@ -170,40 +176,40 @@ fn of_another_version(spec: &Value) -> Option<ExperimentRunSpec> {
 
 /// A stored run with its compiled plan.
 #[derive(Debug, Clone)]
-pub(crate) struct Open {
+pub(crate) struct LoadedRun {
     /// The run as stored.
-    pub(crate) stored: Stored,
+    pub(crate) stored: StoredRun,
     /// The run as input to the state machine.
     pub(crate) run: Run,
     /// The frozen experiment spec.
     pub(crate) spec: SanctionedExperimentSpec,
     /// The compiled experiment, or the reason why it no longer compiles.
-    pub(crate) sanctioned: Result<Sanctioned, String>,
+    pub(crate) sanctioned: Result<CompiledExperiment, String>,
 }
 
-impl Open {
+impl LoadedRun {
     /// Loads a run. Returns `None` if its experiment is not frozen yet.
-    pub(crate) fn of(stored: Stored, around: &Surroundings) -> Option<Self> {
+    pub(crate) fn load(stored: StoredRun, referenced: &ReferencedObjects) -> Option<Self> {
         let spec = stored.experiment()?.clone();
-        let sanctioned = compiled(&stored, around);
+        let sanctioned = compile_frozen(&stored, referenced);
         let approved = match spec.approval {
-            ApprovalWord::Never => true,
-            ApprovalWord::Once | ApprovalWord::Required => stored.spec.approved_by.is_some(),
+            ApprovalPolicy::Never => true,
+            ApprovalPolicy::Once | ApprovalPolicy::Required => stored.spec.approved_by.is_some(),
         };
         let plan = match &sanctioned {
             Ok(sanctioned) => sanctioned.plan.clone(),
             // Any fault that the run injected must be reverted, even if its experiment no longer
             // compiles.
-            Err(_) => Plan::of(&spec, &nothing(&stored)),
+            Err(_) => Plan::new(&spec, &empty_experiment(&stored)),
         };
         let run = Run {
             namespace: stored.namespace().to_owned(),
             name: stored.name().to_owned(),
             uid: stored.uid().to_owned(),
-            created: stored.asked_for(),
-            deleting: stored.object.is_leaving(),
+            created: stored.requested_at(),
+            deleting: stored.object.is_terminating(),
             stop_reason: stored.object.annotation(STOP_REASON).map(str::to_owned),
-            held: stored.is_held(),
+            held: stored.has_finalizer(),
             spec: stored.spec.clone(),
             plan,
             unapproved: !approved,
@@ -221,7 +227,10 @@ impl Open {
 
 /// Compiles the frozen experiment from the raw object, so that fields written by another version
 /// are reported.
-fn compiled(stored: &Stored, around: &Surroundings) -> Result<Sanctioned, String> {
+fn compile_frozen(
+    stored: &StoredRun,
+    referenced: &ReferencedObjects,
+) -> Result<CompiledExperiment, String> {
     let value = json!({
         "apiVersion": format!("{GROUP}/{VERSION}"),
         "kind": KIND,
@@ -229,11 +238,11 @@ fn compiled(stored: &Stored, around: &Surroundings) -> Result<Sanctioned, String
         "spec": stored.object.at(&["spec", "frozen"]),
     });
     let object = Object::new(value).map_err(|error| error.to_string())?;
-    compile(&object, around)
+    compile(&object, referenced)
 }
 
 /// Returns an experiment without faults.
-fn nothing(stored: &Stored) -> crate::fault::Experiment {
+fn empty_experiment(stored: &StoredRun) -> crate::fault::Experiment {
     native::experiment(&NativeSpec::default(), stored.object.reference(), &[])
 }
 
@@ -241,49 +250,52 @@ fn nothing(stored: &Stored) -> crate::fault::Experiment {
 mod tests {
     use super::*;
 
-    fn run(spec: &Value) -> Stored {
+    fn run(spec: &Value) -> StoredRun {
         let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
             "metadata": {"name": "drill-1", "namespace": "db", "uid": "u", "resourceVersion": "7",
                 "creationTimestamp": "2026-10-01T10:00:00Z", "finalizers": ["firebreak.dev/run"]},
             "spec": spec});
-        Stored::read(Object::new(value).unwrap()).unwrap()
+        StoredRun::read(Object::new(value).unwrap()).unwrap()
     }
 
     #[test]
-    fn a_run_is_read_with_what_is_frozen_in_it() {
+    fn run_is_loaded_with_its_frozen_experiment() {
         let frozen = json!({"hypothesis": "it comes back",
             "workload": {"kind": "StatefulSet", "name": "ledger"},
             "native": {"podDelete": {}}, "approval": "Required"});
         let stored = run(&json!({"experiment": "drill", "frozen": frozen}));
-        assert!(stored.is_held() && !stored.is_over());
-        let open = Open::of(stored, Surroundings::NONE).unwrap();
-        assert!(open.sanctioned.is_ok());
-        assert!(open.run.unapproved && open.run.held);
-        assert_eq!(open.run.plan.lasts, None);
+        assert!(stored.has_finalizer() && !stored.is_finished());
+        let loaded = LoadedRun::load(stored, ReferencedObjects::NONE).unwrap();
+        assert!(loaded.sanctioned.is_ok());
+        assert!(loaded.run.unapproved && loaded.run.held);
+        assert_eq!(loaded.run.plan.lasts, None);
     }
 
     #[test]
-    fn what_is_not_frozen_is_no_open_run_and_what_cannot_be_read_has_a_plan_to_end_it() {
+    fn unfrozen_run_is_not_loaded_but_invalid_run_is() {
         let bare = run(&json!({"experiment": "drill"}));
-        assert!(Open::of(bare, Surroundings::NONE).is_none());
+        assert!(LoadedRun::load(bare, ReferencedObjects::NONE).is_none());
         let frozen =
             json!({"hypothesis": "", "workload": {"kind": "StatefulSet", "name": "ledger"}});
         let stored = run(&json!({"experiment": "drill", "frozen": frozen}));
-        let open = Open::of(stored, Surroundings::NONE).unwrap();
-        assert!(open.sanctioned.is_err());
+        let loaded = LoadedRun::load(stored, ReferencedObjects::NONE).unwrap();
+        assert!(loaded.sanctioned.is_err());
     }
 
     #[test]
-    fn a_run_that_another_version_has_frozen_is_read_so_that_it_ends() {
+    fn run_frozen_by_another_version_is_loaded_as_unreadable() {
         let frozen = json!({"hypothesis": "it comes back", "new": true, "native": {"podDelete": {}},
             "workload": {"kind": "StatefulSet", "name": "ledger"}});
         let stored = run(&json!({"experiment": "drill", "frozen": frozen}));
-        let open = Open::of(stored, Surroundings::NONE).unwrap();
-        let why = open.run.unreadable.unwrap();
-        assert!(why.starts_with("spec.new: unknown field `new`"), "{why}");
-        assert_eq!(open.spec.workload.unwrap().name, "ledger");
+        let loaded = LoadedRun::load(stored, ReferencedObjects::NONE).unwrap();
+        let error = loaded.run.unreadable.unwrap();
+        assert!(
+            error.starts_with("spec.new: unknown field `new`"),
+            "{error}"
+        );
+        assert_eq!(loaded.spec.workload.unwrap().name, "ledger");
         let other = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
             "metadata": {"name": "drill-2"}, "spec": {"experiment": "drill", "new": true}});
-        assert!(Stored::read(Object::new(other).unwrap()).is_err());
+        assert!(StoredRun::read(Object::new(other).unwrap()).is_err());
     }
 }

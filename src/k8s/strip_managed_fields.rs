@@ -9,30 +9,30 @@ use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess,
 use serde_json::{Map, Value};
 
 /// An object without `managedFields`.
-pub(crate) struct Kept(pub(crate) Value);
+pub(crate) struct StrippedObject(pub(crate) Value);
 
 /// A stored object without `managedFields`. Values nested beyond `MAX_DEPTH` are replaced by a
 /// placeholder string, so that one such field cannot hide the rest of the object, or other objects.
-pub(crate) struct Cut(pub(crate) Value);
+pub(crate) struct TruncatedObject(pub(crate) Value);
 
-impl<'de> Deserialize<'de> for Kept {
-    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let whole = from.deserialize_map(Whole::<Value>(PhantomData))?;
-        Ok(Self(whole))
+impl<'de> Deserialize<'de> for StrippedObject {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let object = deserializer.deserialize_map(ObjectVisitor::<Value>(PhantomData))?;
+        Ok(Self(object))
     }
 }
 
-impl<'de> Deserialize<'de> for Cut {
-    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let whole = from.deserialize_map(Whole::<Shallow>(PhantomData))?;
-        Ok(Self(whole))
+impl<'de> Deserialize<'de> for TruncatedObject {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let object = deserializer.deserialize_map(ObjectVisitor::<TruncatedValue>(PhantomData))?;
+        Ok(Self(object))
     }
 }
 
 /// Visits an object, deserializing each field as a `V`.
-struct Whole<V>(PhantomData<V>);
+struct ObjectVisitor<V>(PhantomData<V>);
 
-impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for Whole<V> {
+impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for ObjectVisitor<V> {
     type Value = Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -43,7 +43,7 @@ impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for Whole<V> {
         let mut fields = Map::new();
         while let Some(key) = map.next_key::<String>()? {
             let value = match key.as_str() {
-                "metadata" => map.next_value_seed(Metadata::<V>(PhantomData))?,
+                "metadata" => map.next_value_seed(MetadataVisitor::<V>(PhantomData))?,
                 _ => map.next_value::<V>()?.into(),
             };
             fields.insert(key, value);
@@ -53,17 +53,17 @@ impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for Whole<V> {
 }
 
 /// Visits `metadata`, skipping `managedFields` and deserializing each other field as a `V`.
-struct Metadata<V>(PhantomData<V>);
+struct MetadataVisitor<V>(PhantomData<V>);
 
-impl<'de, V: Deserialize<'de> + Into<Value>> DeserializeSeed<'de> for Metadata<V> {
+impl<'de, V: Deserialize<'de> + Into<Value>> DeserializeSeed<'de> for MetadataVisitor<V> {
     type Value = Value;
 
-    fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<Value, D::Error> {
-        from.deserialize_map(self)
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Value, D::Error> {
+        deserializer.deserialize_map(self)
     }
 }
 
-impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for Metadata<V> {
+impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for MetadataVisitor<V> {
     type Value = Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -85,40 +85,40 @@ impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for Metadata<V> {
 
 /// Maximum nesting depth of a field. `serde_json` reads at most 127 levels, and the enclosing list
 /// and object use some of them.
-const DEEPEST: u8 = 120;
+const MAX_DEPTH: u8 = 120;
 
 /// Placeholder for a value beyond `MAX_DEPTH`. No reader accepts a string in place of a map or a
 /// list.
 const TOO_DEEP: &str = "nested too deeply to parse";
 
 /// A value truncated at `MAX_DEPTH`.
-struct Shallow(Value);
+struct TruncatedValue(Value);
 
-impl From<Shallow> for Value {
-    fn from(shallow: Shallow) -> Self {
-        shallow.0
+impl From<TruncatedValue> for Value {
+    fn from(truncated: TruncatedValue) -> Self {
+        truncated.0
     }
 }
 
-impl<'de> Deserialize<'de> for Shallow {
-    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let value = Within(DEEPEST).deserialize(from)?;
+impl<'de> Deserialize<'de> for TruncatedValue {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let value = DepthLimit(MAX_DEPTH).deserialize(deserializer)?;
         Ok(Self(value))
     }
 }
 
 /// Deserializes a value with this many levels of nesting left.
-struct Within(u8);
+struct DepthLimit(u8);
 
-impl<'de> DeserializeSeed<'de> for Within {
+impl<'de> DeserializeSeed<'de> for DepthLimit {
     type Value = Value;
 
-    fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<Value, D::Error> {
-        from.deserialize_any(self)
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Value, D::Error> {
+        deserializer.deserialize_any(self)
     }
 }
 
-impl<'de> Visitor<'de> for Within {
+impl<'de> Visitor<'de> for DepthLimit {
     type Value = Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -129,8 +129,8 @@ impl<'de> Visitor<'de> for Within {
         Ok(Value::Null)
     }
 
-    fn visit_bool<E>(self, truth: bool) -> Result<Value, E> {
-        Ok(Value::from(truth))
+    fn visit_bool<E>(self, value: bool) -> Result<Value, E> {
+        Ok(Value::from(value))
     }
 
     fn visit_i64<E>(self, number: i64) -> Result<Value, E> {
@@ -150,25 +150,25 @@ impl<'de> Visitor<'de> for Within {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
-        let Some(below) = self.0.checked_sub(1) else {
+        let Some(remaining) = self.0.checked_sub(1) else {
             while items.next_element::<IgnoredAny>()?.is_some() {}
             return Ok(Value::from(TOO_DEEP));
         };
         let mut all = Vec::new();
-        while let Some(item) = items.next_element_seed(Self(below))? {
+        while let Some(item) = items.next_element_seed(Self(remaining))? {
             all.push(item);
         }
         Ok(Value::Array(all))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Value, A::Error> {
-        let Some(below) = self.0.checked_sub(1) else {
+        let Some(remaining) = self.0.checked_sub(1) else {
             while map.next_entry::<IgnoredAny, IgnoredAny>()?.is_some() {}
             return Ok(Value::from(TOO_DEEP));
         };
         let mut fields = Map::new();
         while let Some(key) = map.next_key::<String>()? {
-            fields.insert(key, map.next_value_seed(Self(below))?);
+            fields.insert(key, map.next_value_seed(Self(remaining))?);
         }
         Ok(Value::Object(fields))
     }
@@ -179,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_stored_is_read_as_it_is_but_for_what_is_nested_too_deep() {
+    fn stored_object_is_truncated_only_beyond_max_depth() {
         let text = |field: &str| {
             let metadata = r#"{"name":"a","managedFields":[1],"labels":{"a":"b"}}"#;
             format!(
@@ -187,17 +187,17 @@ mod tests {
             )
         };
         let plain = text("\"x\"");
-        let Kept(kept) = serde_json::from_str(&plain).unwrap();
-        let Cut(cut) = serde_json::from_str(&plain).unwrap();
-        assert_eq!(cut, kept);
+        let StrippedObject(stripped) = serde_json::from_str(&plain).unwrap();
+        let TruncatedObject(truncated) = serde_json::from_str(&plain).unwrap();
+        assert_eq!(truncated, stripped);
         for (open, close) in [("[", "]"), (r#"{"a":"#, "}")] {
             let field = format!("{}1{}", open.repeat(10_000), close.repeat(10_000));
             let deep = text(&field);
-            assert!(serde_json::from_str::<Kept>(&deep).is_err());
-            let Cut(mut cut) = serde_json::from_str(&deep).unwrap();
-            assert!(cut.to_string().contains(TOO_DEEP));
-            cut["spec"]["a"] = kept["spec"]["a"].clone();
-            assert_eq!(cut, kept);
+            assert!(serde_json::from_str::<StrippedObject>(&deep).is_err());
+            let TruncatedObject(mut truncated) = serde_json::from_str(&deep).unwrap();
+            assert!(truncated.to_string().contains(TOO_DEEP));
+            truncated["spec"]["a"] = stripped["spec"]["a"].clone();
+            assert_eq!(truncated, stripped);
         }
     }
 }

@@ -1,12 +1,12 @@
 //! Kinds that are or may be watched, but whose requests are never sent to the webhook.
 
-use super::resources::Row;
+use super::resources::ResourceRow;
 use crate::policy::spec::GROUP;
 
 use super::resources::Scope::{Cluster, Namespaced};
 
 /// API groups and their kinds.
-pub(crate) const UNGUARDED: &[(&str, &[Row])] = &[
+pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
     ("argoproj.io", &[("Rollout", "rollouts", Namespaced)]),
     (
         "",

@@ -8,22 +8,27 @@ use crate::run::spec::status::PinnedPod;
 
 /// Describes an unrelated failure, if there is one. Nodes of pinned pods are ignored, because the
 /// experiment may affect them.
-pub(crate) fn failing(inventory: &Inventory, id: GroupId, pinned: &[PinnedPod]) -> Option<String> {
-    node(inventory, id, pinned).or_else(|| beside(inventory, id))
+pub(crate) fn unrelated_failure(
+    inventory: &Inventory,
+    id: GroupId,
+    pinned: &[PinnedPod],
+) -> Option<String> {
+    failing_node(inventory, id, pinned).or_else(|| failing_unit(inventory, id))
 }
 
-fn node(inventory: &Inventory, id: GroupId, pinned: &[PinnedPod]) -> Option<String> {
+fn failing_node(inventory: &Inventory, id: GroupId, pinned: &[PinnedPod]) -> Option<String> {
     let members = inventory.group(id).members.iter();
     members.map(|id| inventory.pod(*id)).find_map(|pod| {
         let node = inventory.node(pod.node?);
-        let own = pinned.iter().any(|it| node.name == it.node.as_str());
-        (node.failing && !own).then(|| format!("node {} of {} is not ready", node.name, pod.name))
+        let is_pinned = pinned.iter().any(|it| node.name == it.node.as_str());
+        (node.failing && !is_pinned)
+            .then(|| format!("node {} of {} is not ready", node.name, pod.name))
     })
 }
 
 /// Labels that identify the proxies of a database: a label whose value they share with its members,
 /// a role label, and the values of the role label that mean proxy.
-const PROXIES: [(&str, &str, &[&str]); 4] = [
+const PROXY_LABELS: [(&str, &str, &[&str]); 4] = [
     (
         "app.kubernetes.io/instance",
         "app.kubernetes.io/component",
@@ -39,7 +44,7 @@ const PROXIES: [(&str, &str, &[&str]); 4] = [
 ];
 
 /// Describes another unit of the database, or a group of its proxies, that has no healthy pod.
-fn beside(inventory: &Inventory, id: GroupId) -> Option<String> {
+fn failing_unit(inventory: &Inventory, id: GroupId) -> Option<String> {
     let group = inventory.group(id);
     let member = inventory.pod(*group.members.first()?);
     let units = inventory.units(id).filter(|it| *it != id);
@@ -51,18 +56,20 @@ fn beside(inventory: &Inventory, id: GroupId) -> Option<String> {
             first.is_some_and(|it| is_proxy_of(inventory.pod(*it), member))
         });
     let mut all = units.chain(proxies.map(|it| it.0));
-    let away = all.find(|it| {
+    let down = all.find(|it| {
         let mut members = inventory.group(*it).members.iter();
         inventory.group(*it).size > 0 && members.all(|id| !inventory.pod(*id).healthy)
     })?;
-    Some(format!("no pod of {} is ready", inventory.group_name(away)))
+    Some(format!("no pod of {} is ready", inventory.group_name(down)))
 }
 
 fn is_proxy_of(pod: &Pod, member: &Pod) -> bool {
-    PROXIES.iter().any(|(database, part, words)| {
-        let (own, theirs) = (pod.label(database), member.label(database));
-        !own.is_empty() && own == theirs && words.contains(&pod.label(part))
-    })
+    PROXY_LABELS
+        .iter()
+        .any(|(database_label, role_label, roles)| {
+            let (own, theirs) = (pod.label(database_label), member.label(database_label));
+            !own.is_empty() && own == theirs && roles.contains(&pod.label(role_label))
+        })
 }
 
 #[cfg(test)]
@@ -97,14 +104,14 @@ mod tests {
         Inventory::from_objects(&objects, Origin::Recorded)
     }
 
-    fn found(nodes: &[&str], pinned: &[PinnedPod]) -> Option<String> {
+    fn failure_with(nodes: &[&str], pinned: &[PinnedPod]) -> Option<String> {
         let world = world(nodes);
         let (id, _) = world.groups_in("db").next().unwrap();
-        failing(&world, id, pinned)
+        unrelated_failure(&world, id, pinned)
     }
 
     #[test]
-    fn a_node_that_fails_is_told_unless_it_is_that_of_a_target() {
+    fn failing_node_is_reported_unless_it_hosts_a_target() {
         let target = PinnedPod {
             namespace: "db".to_owned(),
             name: "ledger-1".to_owned(),
@@ -112,14 +119,14 @@ mod tests {
             primary: false,
             node: "n1".to_owned(),
         };
-        assert_eq!(found(&["True", "True"], &[]), None);
-        let told = Some("node n1 of ledger-1 is not ready".to_owned());
-        assert_eq!(found(&["True", "Unknown"], &[]), told);
-        assert_eq!(found(&["True", "False"], &[target]), None);
+        assert_eq!(failure_with(&["True", "True"], &[]), None);
+        let expected = Some("node n1 of ledger-1 is not ready".to_owned());
+        assert_eq!(failure_with(&["True", "Unknown"], &[]), expected);
+        assert_eq!(failure_with(&["True", "False"], &[target]), None);
     }
 
     #[test]
-    fn proxies_none_of_which_is_ready_are_told() {
+    fn proxies_without_a_ready_pod_are_reported() {
         let cluster = json!({"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
             "metadata": {"name": "c", "namespace": "db"},
             "spec": {"crVersion": "1.19.0", "pxc": {"size": 1}, "haproxy": {"enabled": true, "size": 2}}});
@@ -148,18 +155,18 @@ mod tests {
             let (id, _) = world
                 .groups_in("db")
                 .find(|it| it.1.database.is_some() == database)?;
-            failing(&world, id, &[])
+            unrelated_failure(&world, id, &[])
         };
         // If the proxies are the target, their own failure is not unrelated.
         assert_eq!(of(false, ["False", "False"]), None);
         let found = |proxies| of(true, proxies);
         assert_eq!(found(["True", "False"]), None);
-        let told = Some("no pod of StatefulSet db/c-haproxy is ready".to_owned());
-        assert_eq!(found(["False", "False"]), told);
+        let expected = Some("no pod of StatefulSet db/c-haproxy is ready".to_owned());
+        assert_eq!(found(["False", "False"]), expected);
     }
 
     #[test]
-    fn another_unit_none_of_which_is_ready_is_told() {
+    fn other_unit_without_a_ready_pod_is_reported() {
         let cluster = json!({"apiVersion": "psmdb.percona.com/v1", "kind": "PerconaServerMongoDB",
             "metadata": {"name": "m", "namespace": "db"},
             "spec": {"crVersion": "1.20.0", "sharding": {"enabled": true},
@@ -185,10 +192,10 @@ mod tests {
             let world = Inventory::from_objects(&objects, Origin::Recorded);
             let mut groups = world.groups_in("db");
             let (id, _) = groups.find(|(_, group)| group.unit == "rs0").unwrap();
-            failing(&world, id, &[])
+            unrelated_failure(&world, id, &[])
         };
         assert_eq!(found("True"), None);
-        let told = "no pod of PerconaServerMongoDB db/m (rs1) is ready";
-        assert_eq!(found("False").as_deref(), Some(told));
+        let expected = "no pod of PerconaServerMongoDB db/m (rs1) is ready";
+        assert_eq!(found("False").as_deref(), Some(expected));
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use super::backup_cache::Beside;
+use super::backup_cache::BackupCache;
 use crate::inventory::Inventory;
 use crate::object::Object;
 use crate::policy::PolicySet;
@@ -19,13 +19,13 @@ pub struct View {
 }
 
 /// Source of the current view. Calls are cheap.
-pub trait Outlook: Send + Sync {
+pub trait ViewSource: Send + Sync {
     /// Returns the view at `now`. If the cache is stale, its inventory is unavailable.
     fn view(&self, now: Timestamp) -> View;
 
     /// Returns the objects that backups depend on. Unavailable by default.
-    fn beside(&self) -> Arc<Beside> {
-        Arc::new(Beside::unknown("the cluster is not being watched"))
+    fn beside(&self) -> Arc<BackupCache> {
+        Arc::new(BackupCache::unknown("the cluster is not being watched"))
     }
 
     /// Returns the objects that are cached in full. They include all potential chaos objects,
@@ -36,7 +36,7 @@ pub trait Outlook: Send + Sync {
 }
 
 /// A fixed view.
-impl Outlook for View {
+impl ViewSource for View {
     fn view(&self, _: Timestamp) -> View {
         self.clone()
     }

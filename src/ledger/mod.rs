@@ -7,6 +7,7 @@ mod reservation;
 mod settle;
 
 pub use reservation::{
-    Ledger, Reservation, State, healthy_of, ledgers_about, ledgers_of, promised, reservation,
+    Ledger, Reservation, State, build_reservation, ledgers_for_groups, ledgers_for_verdict,
+    pod_health, with_reservations,
 };
-pub use settle::{PATIENCE, settle};
+pub use settle::{TENTATIVE_TIMEOUT, settle};

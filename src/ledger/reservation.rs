@@ -11,21 +11,21 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::spec::{BlastLedgerSpec, HolderSpec, ReservationSpec};
-use crate::inventory::{Active, GroupId, Inventory, Live, PodId, live};
+use crate::inventory::{ActiveExperiment, GroupId, Inventory, LiveChaos, PodId, find_live};
 use crate::judge::Verdict;
 use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
 use crate::request::Request;
 
 /// Maximum length of a Kubernetes object name.
-const LONGEST_NAME: usize = 253;
+const MAX_NAME_LEN: usize = 253;
 
-const BUDGET: &str = "PodDisruptionBudget";
+const PDB_KIND: &str = "PodDisruptionBudget";
 
 /// Maximum number of pods listed in a reservation.
-const PODS_NAMED: usize = 20;
+const MAX_LISTED_PODS: usize = 20;
 
-pub use super::spec::StateWord as State;
+pub use super::spec::ReservationState as State;
 
 /// The reservation held by one admitted experiment.
 #[derive(Debug, Clone, PartialEq)]
@@ -57,14 +57,14 @@ pub struct Ledger {
 ///
 /// Two resources whose names truncate to the same string share a ledger. That is harmless, because
 /// each reservation is judged against whatever it actually reaches.
-fn ledger_name(of: [&str; 3]) -> String {
-    let fits = |c: char| c.is_ascii_alphanumeric() || c == '.';
-    let name: String = of
+fn ledger_name(resource: [&str; 3]) -> String {
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || c == '.';
+    let name: String = resource
         .join(".")
         .to_ascii_lowercase()
         .chars()
-        .map(|c| if fits(c) { c } else { '-' })
-        .take(LONGEST_NAME)
+        .map(|c| if is_allowed(c) { c } else { '-' })
+        .take(MAX_NAME_LEN)
         .collect();
     name.trim_end_matches(['.', '-']).to_owned()
 }
@@ -72,7 +72,7 @@ fn ledger_name(of: [&str; 3]) -> String {
 /// Returns the ledgers in which a verdict must be reserved: those of everything it may hit. Each is
 /// a pair of object name and display name, sorted by object name.
 #[must_use]
-pub fn ledgers_of(
+pub fn ledgers_for_verdict(
     verdict: &Verdict,
     inventory: &Inventory,
     policies: &PolicySet,
@@ -80,14 +80,14 @@ pub fn ledgers_of(
     let assessment = verdict.assessment.iter();
     let impacts = assessment.flat_map(|it| &it.blast.impacts);
     let hit: BTreeSet<GroupId> = impacts.map(|impact| impact.group).collect();
-    ledgers_about(&hit, inventory, policies)
+    ledgers_for_groups(&hit, inventory, policies)
 }
 
 /// Returns the ledgers that cover these databases and workloads: their own, and those of the
 /// PodDisruptionBudgets they share with others, since hitting them leaves less of the budget for
 /// the others. Resources that no policy protects have no ledger.
 #[must_use]
-pub fn ledgers_about(
+pub fn ledgers_for_groups(
     hit: &BTreeSet<GroupId>,
     inventory: &Inventory,
     policies: &PolicySet,
@@ -99,19 +99,19 @@ pub fn ledgers_about(
     let protected = hit.iter().copied().filter(is_protected);
     let own = protected.map(|id| {
         let group = inventory.group(id);
-        ledger([&group.kind, &group.namespace, &group.name])
+        ledger_identity([&group.kind, &group.namespace, &group.name])
     });
-    let places = hit.iter().map(|id| inventory.group(*id).namespace.as_str());
-    let places: BTreeSet<&str> = places.collect();
-    let near = places
+    let namespaces = hit.iter().map(|id| inventory.group(*id).namespace.as_str());
+    let namespaces: BTreeSet<&str> = namespaces.collect();
+    let budgets = namespaces
         .into_iter()
-        .filter_map(|place| inventory.budgets().get(inventory.budgets_in(place)));
-    let shared = near.flatten().filter(|budget| {
+        .filter_map(|namespace| inventory.budgets().get(inventory.budgets_in(namespace)));
+    let shared = budgets.flatten().filter(|budget| {
         let pods = budget.pods.iter();
         let groups: BTreeSet<GroupId> = pods.map(|pod| inventory.pod(*pod).group).collect();
         groups.len() > 1 && !groups.is_disjoint(hit) && groups.iter().any(is_protected)
     });
-    let shared = shared.map(|it| ledger([BUDGET, &it.namespace, &it.name]));
+    let shared = shared.map(|it| ledger_identity([PDB_KIND, &it.namespace, &it.name]));
     let mut ledgers: Vec<(String, String)> = own.chain(shared).collect();
     ledgers.sort();
     ledgers.dedup_by(|b, a| a.0 == b.0);
@@ -120,25 +120,25 @@ pub fn ledgers_about(
 
 /// Returns the object name and display name of a resource's ledger. All units of a database share
 /// one ledger.
-fn ledger(of: [&str; 3]) -> (String, String) {
-    let [kind, namespace, name] = of;
-    (ledger_name(of), format!("{kind} {namespace}/{name}"))
+fn ledger_identity(resource: [&str; 3]) -> (String, String) {
+    let [kind, namespace, name] = resource;
+    (ledger_name(resource), format!("{kind} {namespace}/{name}"))
 }
 
 /// Returns the healthy and the desired pod count of the resource that a ledger covers, or `None` if
 /// the resource no longer exists.
 #[must_use]
-pub fn healthy_of(of: &str, inventory: &Inventory) -> Option<(u32, u32)> {
-    let (kind, place) = of.split_once(' ')?;
-    let (namespace, name) = place.split_once('/')?;
+pub fn pod_health(resource: &str, inventory: &Inventory) -> Option<(u32, u32)> {
+    let (kind, qualified_name) = resource.split_once(' ')?;
+    let (namespace, name) = qualified_name.split_once('/')?;
     let count = |pods: &[PodId]| {
         let healthy = pods.iter().filter(|pod| inventory.pod(**pod).healthy);
         let narrow = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         (narrow(healthy.count()), narrow(pods.len()))
     };
-    if kind == BUDGET {
-        let near = inventory.budgets().get(inventory.budgets_in(namespace))?;
-        let budget = near.iter().find(|it| it.name == name)?;
+    if kind == PDB_KIND {
+        let budgets = inventory.budgets().get(inventory.budgets_in(namespace))?;
+        let budget = budgets.iter().find(|it| it.name == name)?;
         return Some(count(&budget.pods));
     }
     let groups = inventory.groups_in(namespace).map(|(_, group)| group);
@@ -153,20 +153,20 @@ pub fn healthy_of(of: &str, inventory: &Inventory) -> Option<(u32, u32)> {
 /// Builds the reservation for the object of an admitted request. Returns `None` if the object would
 /// not be live by itself, such as a schedule, whose runs are separate objects.
 #[must_use]
-pub fn reservation(
+pub fn build_reservation(
     request: &Request,
     verdict: &Verdict,
     inventory: &Inventory,
     now: Timestamp,
 ) -> Option<Reservation> {
-    let object = as_written(request.object.as_ref()?, &request.target.name)?;
-    let found = live(std::slice::from_ref(&object), inventory);
-    if found.experiments.is_empty() && found.unread.is_empty() {
+    let object = strip_for_storage(request.object.as_ref()?, &request.target.name)?;
+    let chaos = find_live(std::slice::from_ref(&object), inventory);
+    if chaos.experiments.is_empty() && chaos.unread.is_empty() {
         return None;
     }
     let blast = verdict.assessment.as_ref().map(|it| &it.blast);
     let witness = blast.into_iter().flat_map(|blast| &blast.witness);
-    let pods = witness.take(PODS_NAMED).map(|id| inventory.pod(*id));
+    let pods = witness.take(MAX_LISTED_PODS).map(|id| inventory.pod(*id));
     Some(Reservation {
         uid: object.uid().unwrap_or_default().to_owned(),
         pods: pods
@@ -184,7 +184,7 @@ impl Ledger {
     /// # Errors
     /// Returns a message if a stored chaos object is not a valid object. What it reserved is then
     /// unknown.
-    pub fn read(spec: BlastLedgerSpec) -> Result<Self, String> {
+    pub fn from_spec(spec: BlastLedgerSpec) -> Result<Self, String> {
         let reservation = |it: ReservationSpec| {
             let object = Object::new(it.object).map_err(|problem| {
                 format!(
@@ -210,9 +210,9 @@ impl Ledger {
 
     /// Converts the ledger to its stored form.
     #[must_use]
-    pub fn write(&self) -> BlastLedgerSpec {
+    pub fn to_spec(&self) -> BlastLedgerSpec {
         let reservation = |it: &Reservation| ReservationSpec {
-            holder: holder(&it.object, &it.uid),
+            holder: holder_spec(&it.object, &it.uid),
             state: it.state,
             since: it.since.clone(),
             pods: it.pods.clone(),
@@ -228,8 +228,8 @@ impl Ledger {
     /// Adds a reservation, replacing any that it supersedes. Otherwise a retry would be denied
     /// because of its own earlier attempt, whose response was lost or whose object was never
     /// persisted.
-    pub fn enter(&mut self, new: Reservation) {
-        self.reservations.retain(|it| !it.is_ghost_of(&new));
+    pub fn insert(&mut self, new: Reservation) {
+        self.reservations.retain(|it| !it.is_superseded_by(&new));
         self.reservations.push(new);
     }
 
@@ -246,7 +246,10 @@ impl Ledger {
         new: &'l Reservation,
         inventory: &'l Inventory,
     ) -> impl Iterator<Item = &'l Reservation> {
-        let others = self.reservations.iter().filter(|it| !it.is_ghost_of(new));
+        let others = self
+            .reservations
+            .iter()
+            .filter(|it| !it.is_superseded_by(new));
         others.filter(|it| !it.is_live_in(inventory))
     }
 }
@@ -261,24 +264,24 @@ impl Reservation {
     /// Whether this reservation comes from the same request as `other`, or from an earlier attempt
     /// of it: the same object with the same spec, not yet observed in the cluster. A different spec
     /// under the same name is a different experiment, and either one may be the one that exists.
-    fn is_ghost_of(&self, other: &Self) -> bool {
-        let known = !self.uid.is_empty() && self.uid == other.uid;
+    fn is_superseded_by(&self, other: &Self) -> bool {
+        let same_uid = !self.uid.is_empty() && self.uid == other.uid;
         let content = |it: &Self| it.object.value().get("spec").cloned();
         self.holder() == other.holder()
-            && (known || self.state == State::Tentative && content(self) == content(other))
+            && (same_uid || self.state == State::Tentative && content(self) == content(other))
     }
 
     /// Whether the object has not yet been observed in the form that was admitted. The name alone
     /// is not enough: an object that is resumed, updated or recreated has the name of one that is
     /// already cached.
-    pub(crate) fn is_awaited_in(&self, inventory: &Inventory) -> bool {
-        let seen = inventory.has_seen(self.holder()) && !inventory.is_behind(&self.object);
+    pub(crate) fn is_unobserved_in(&self, inventory: &Inventory) -> bool {
+        let seen = inventory.has_chaos_object(self.holder()) && !inventory.is_behind(&self.object);
         self.state == State::Tentative && !seen
     }
 
     /// Whether the inventory already counts the object as live.
     fn is_live_in(&self, inventory: &Inventory) -> bool {
-        inventory.is_live(self.holder()) && !self.is_awaited_in(inventory)
+        inventory.is_live(self.holder()) && !self.is_unobserved_in(inventory)
     }
 
     /// Whether both reservations are for the same object, as recorded in two ledgers.
@@ -289,8 +292,8 @@ impl Reservation {
 
     /// Reads the experiments of the reserved object, as far as it is readable.
     #[must_use]
-    pub fn live(&self, inventory: &Inventory) -> Live {
-        live(std::slice::from_ref(&self.object), inventory)
+    pub fn live(&self, inventory: &Inventory) -> LiveChaos {
+        find_live(std::slice::from_ref(&self.object), inventory)
     }
 }
 
@@ -312,11 +315,11 @@ impl fmt::Display for Reservation {
 
 /// Returns a copy of the inventory in which the reserved experiments count as live.
 #[must_use]
-pub fn promised<'r>(
+pub fn with_reservations<'r>(
     inventory: &Inventory,
     reservations: impl IntoIterator<Item = &'r Reservation>,
 ) -> Inventory {
-    let mut more: Vec<Active> = Vec::new();
+    let mut more: Vec<ActiveExperiment> = Vec::new();
     let mut unread = Vec::new();
     for reservation in reservations {
         let live = reservation.live(inventory);
@@ -326,7 +329,7 @@ pub fn promised<'r>(
     inventory.with_reserved(more, unread)
 }
 
-fn holder(object: &Object, uid: &str) -> HolderSpec {
+fn holder_spec(object: &Object, uid: &str) -> HolderSpec {
     let reference = object.reference();
     HolderSpec {
         api_version: reference.api_version(),
@@ -338,7 +341,7 @@ fn holder(object: &Object, uid: &str) -> HolderSpec {
 }
 
 /// Metadata fields that a reader may use. `resourceVersion` is the version that an update replaces.
-const METADATA: &[&str] = &[
+const RETAINED_METADATA: &[&str] = &[
     "name",
     "namespace",
     "uid",
@@ -351,15 +354,15 @@ const METADATA: &[&str] = &[
 
 /// Returns the object as its author wrote it, under its assigned name. The status is dropped
 /// because it would describe an earlier object.
-fn as_written(object: &Object, name: &str) -> Option<Object> {
+fn strip_for_storage(object: &Object, name: &str) -> Option<Object> {
     let mut value = object.value().clone();
     let fields = value.as_object_mut()?;
     fields.remove("status");
     let metadata = fields.get_mut("metadata")?.as_object_mut()?;
-    metadata.retain(|key, _| METADATA.contains(&key.as_str()));
+    metadata.retain(|key, _| RETAINED_METADATA.contains(&key.as_str()));
     metadata.insert("name".to_owned(), Value::from(name));
-    let written = Object::new(value).ok()?;
-    Some(written.in_namespace(&object.reference().namespace))
+    let stripped = Object::new(value).ok()?;
+    Some(stripped.in_namespace(&object.reference().namespace))
 }
 
 #[cfg(test)]
@@ -382,28 +385,29 @@ mod tests {
     }
 
     #[test]
-    fn a_reservation_says_whose_it_is_and_since_when() {
-        let told = "PodChaos db/kill (admitted at ten) counts as live: it exists in the cluster";
-        assert_eq!(kill("", "one").to_string(), told);
+    fn display_shows_holder_state_and_admission_time() {
+        let expected =
+            "PodChaos db/kill (admitted at ten) counts as live: it exists in the cluster";
+        assert_eq!(kill("", "one").to_string(), expected);
         let over = Reservation {
             state: State::Releasing,
             ..kill("", "one")
         };
-        let told = "(admitted at ten) counts as live: it has ended, but not all of its victims have recovered";
-        assert_eq!(over.to_string(), format!("PodChaos db/kill {told}"));
+        let expected = "(admitted at ten) counts as live: it has ended, but not all of its victims have recovered";
+        assert_eq!(over.to_string(), format!("PodChaos db/kill {expected}"));
     }
 
     #[test]
-    fn a_change_takes_the_place_of_what_is_known_to_be_the_same_object() {
+    fn update_supersedes_reservation_with_same_uid() {
         // Without a UID the two cannot be identified as the same object.
         for (before, after, expected) in [("a", "a", true), ("a", "b", false), ("", "", false)] {
-            let is_ghost = kill(before, "one").is_ghost_of(&kill(after, "all"));
-            assert_eq!(is_ghost, expected, "{before:?} {after:?}");
+            let superseded = kill(before, "one").is_superseded_by(&kill(after, "all"));
+            assert_eq!(superseded, expected, "{before:?} {after:?}");
         }
     }
 
     #[test]
-    fn what_stands_in_two_ledgers_is_the_same_by_its_uid_and_its_content() {
+    fn is_same_compares_uid_and_content() {
         let one = kill("a", "one");
         for (uid, mode, expected) in [("a", "one", true), ("b", "one", false), ("a", "all", false)]
         {
@@ -412,7 +416,7 @@ mod tests {
     }
 
     #[test]
-    fn the_name_of_a_ledger_has_nothing_in_it_that_no_object_may_be_called() {
+    fn ledger_name_replaces_invalid_characters() {
         let name = ledger_name(["StatefulSet", "db", "a:b_c-d"]);
         assert_eq!(name, "statefulset.db.a-b-c-d");
     }

@@ -5,13 +5,13 @@
 
 use std::time::Duration;
 
-use super::reservation::{Ledger, Reservation, State, healthy_of};
+use super::reservation::{Ledger, Reservation, State, pod_health};
 use crate::blast;
 use crate::inventory::Inventory;
 
 /// Time allowed for the object of a reservation to appear. Longer than the maximum webhook timeout
 /// (30 s) plus the API request timeout (60 s).
-pub const PATIENCE: Duration = Duration::from_secs(95);
+pub const TENTATIVE_TIMEOUT: Duration = Duration::from_secs(95);
 
 /// Returns the ledger updated for the current cluster state. `waited` returns how long this process
 /// has seen a reservation in the ledger.
@@ -24,8 +24,8 @@ pub fn settle(
     if inventory.unavailable().is_some() {
         return ledger.clone();
     }
-    let state = |it: &Reservation| next(it, ledger, inventory, waited(it));
-    let kept = ledger.reservations.iter().filter_map(|it| {
+    let state = |it: &Reservation| next_state(it, ledger, inventory, waited(it));
+    let retained = ledger.reservations.iter().filter_map(|it| {
         let state = state(it)?;
         Some(Reservation {
             state,
@@ -35,20 +35,20 @@ pub fn settle(
     Ledger {
         of: ledger.of.clone(),
         healthy: ledger.healthy,
-        reservations: kept.collect(),
+        reservations: retained.collect(),
     }
 }
 
 /// Returns the next state of a reservation, or `None` if it is no longer needed. Once the object
 /// has been observed, the reservation never simply times out, because the fault may still be in
 /// effect.
-fn next(
+fn next_state(
     reservation: &Reservation,
     ledger: &Ledger,
     inventory: &Inventory,
     waited: Duration,
 ) -> Option<State> {
-    if reservation.is_awaited_in(inventory) && waited < PATIENCE {
+    if reservation.is_unobserved_in(inventory) && waited < TENTATIVE_TIMEOUT {
         return Some(State::Tentative);
     }
     // If an update was never persisted, the old object is still live, and no other reservation
@@ -56,11 +56,11 @@ fn next(
     if inventory.is_live(reservation.holder()) {
         return Some(State::Confirmed);
     }
-    let seen = inventory.has_seen(reservation.holder());
+    let seen = inventory.has_chaos_object(reservation.holder());
     if reservation.state == State::Tentative && !seen {
         return None;
     }
-    (!victims_are_back(reservation, ledger, inventory)).then_some(State::Releasing)
+    (!victims_recovered(reservation, ledger, inventory)).then_some(State::Releasing)
 }
 
 /// Whether the ledger's resource has as many healthy pods as before. Pods that were already down
@@ -69,9 +69,9 @@ fn next(
 ///
 /// If the earlier count was not recorded, everything the experiment could hit must be fully
 /// healthy.
-fn victims_are_back(reservation: &Reservation, ledger: &Ledger, inventory: &Inventory) -> bool {
+fn victims_recovered(reservation: &Reservation, ledger: &Ledger, inventory: &Inventory) -> bool {
     if let Some(before) = ledger.healthy {
-        let now = healthy_of(&ledger.of, inventory);
+        let now = pod_health(&ledger.of, inventory);
         return now.is_none_or(|(healthy, size)| healthy >= size.min(before));
     }
     let live = reservation.live(inventory);

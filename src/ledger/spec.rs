@@ -44,7 +44,7 @@ pub struct ReservationSpec {
     pub holder: HolderSpec,
     /// `Tentative`: admitted but not yet observed in the cluster. `Confirmed`: observed.
     /// `Releasing`: finished or deleted, but its victims have not all recovered.
-    pub state: StateWord,
+    pub state: ReservationState,
     /// Time of admission (RFC 3339), by the clock of the replica that admitted the object.
     /// Informational: expiry does not depend on it.
     pub since: String,
@@ -52,7 +52,7 @@ pub struct ReservationSpec {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pods: Vec<String>,
     /// The chaos object as it was admitted, without its status. The worst case is computed from it.
-    #[schemars(schema_with = "anything")]
+    #[schemars(schema_with = "chaos_object_schema")]
     pub object: Value,
 }
 
@@ -76,7 +76,7 @@ pub struct HolderSpec {
 
 /// Lifecycle state of a reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum StateWord {
+pub enum ReservationState {
     /// The object was admitted but has not been observed yet.
     Tentative,
     /// The object was observed in the cluster.
@@ -85,7 +85,7 @@ pub enum StateWord {
     Releasing,
 }
 
-fn anything(_: &mut SchemaGenerator) -> Schema {
+fn chaos_object_schema(_: &mut SchemaGenerator) -> Schema {
     json_schema!({
         "type": "object",
         "description": "The chaos object as it was admitted, without its status. The worst case is computed from it.",

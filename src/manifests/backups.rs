@@ -8,43 +8,45 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::conditions::Condition;
-use super::webhooks::{Conditions, call, rule, spared, written};
+use super::conditions::MatchCondition;
+use super::webhooks::{
+    MatchConditionSupport, base_webhook, match_conditions, namespace_selector, rule,
+};
 use super::{NAME, annotations, labels};
 use crate::backup;
 use crate::k8s::resources::{ANY, Scope, of_kind};
 
 /// Webhook timeout. The handler's own API requests may take two seconds.
-const SECONDS: u32 = 5;
+const TIMEOUT_SECONDS: u32 = 5;
 
 /// One mutating webhook.
 struct Entry {
     name: &'static str,
     operation: &'static str,
-    conditions: &'static [Condition],
+    conditions: &'static [MatchCondition],
 }
 
 const ENTRIES: &[Entry] = &[
     Entry {
         name: "create.database",
         operation: "CREATE",
-        conditions: &[Condition::NotAnOperator, Condition::NotOptedOut],
+        conditions: &[MatchCondition::NotAnOperator, MatchCondition::NotOptedOut],
     },
     Entry {
         name: "update.database",
         operation: "UPDATE",
         conditions: &[
-            Condition::NotAnOperator,
-            Condition::NotLeaving,
-            Condition::NotOptedOut,
-            Condition::Changed,
+            MatchCondition::NotAnOperator,
+            MatchCondition::NotLeaving,
+            MatchCondition::NotOptedOut,
+            MatchCondition::Changed,
         ],
     },
 ];
 
 /// Builds the MutatingWebhookConfiguration.
 #[must_use]
-pub fn injections(conditions: Conditions) -> Value {
+pub fn mutating_configuration(conditions: MatchConditionSupport) -> Value {
     let entries = ENTRIES.iter().map(|entry| webhook(entry, conditions));
     json!({
         "apiVersion": "admissionregistration.k8s.io/v1",
@@ -54,14 +56,14 @@ pub fn injections(conditions: Conditions) -> Value {
     })
 }
 
-fn webhook(entry: &Entry, conditions: Conditions) -> Value {
+fn webhook(entry: &Entry, conditions: MatchConditionSupport) -> Value {
     let rules = rules(entry.operation);
-    let mut webhook = call((entry.name, "/mutate"), &rules, false, SECONDS);
+    let mut webhook = base_webhook(entry.name, "/mutate", &rules, false, TIMEOUT_SECONDS);
     webhook["sideEffects"] = json!("None");
     webhook["reinvocationPolicy"] = json!("IfNeeded");
-    webhook["namespaceSelector"] = spared();
-    if conditions == Conditions::Known {
-        webhook["matchConditions"] = written(entry.conditions);
+    webhook["namespaceSelector"] = namespace_selector();
+    if conditions == MatchConditionSupport::Known {
+        webhook["matchConditions"] = match_conditions(entry.conditions);
     }
     webhook
 }
@@ -75,7 +77,7 @@ fn rules(operation: &str) -> Value {
         groups.entry(database.group).or_default().extend(plurals);
     }
     let rule = |(group, plurals): (&str, Vec<&str>)| {
-        rule((group, ANY), &[operation], &plurals, Scope::Namespaced)
+        rule(group, ANY, &[operation], &plurals, Scope::Namespaced)
     };
     groups.into_iter().map(rule).collect()
 }

@@ -9,7 +9,7 @@ use crate::fault;
 
 /// A match condition. The webhook is called only if all conditions of its entry are true.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Condition {
+pub enum MatchCondition {
     /// The user is not a chaos tool's controller.
     NotATool,
     /// The request is not a chaos tool's controller updating only status or finalizers.
@@ -51,7 +51,7 @@ pub enum Condition {
     UndeclaredWorkflow,
 }
 
-impl Condition {
+impl MatchCondition {
     /// Returns the name used in `matchConditions`.
     #[must_use]
     pub fn name(self) -> &'static str {
@@ -81,11 +81,11 @@ impl Condition {
     #[must_use]
     pub fn expression(self) -> String {
         match self {
-            Self::NotATool => format!("!({})", tool()),
-            Self::NotItsBooks => format!("!({})", books()),
-            Self::NotAnOperator => format!("!({})", operator()),
-            Self::NotTheCluster => format!("!({CLUSTER})"),
-            Self::NotInternal => format!("!({})", internal()),
+            Self::NotATool => format!("!({})", is_chaos_tool()),
+            Self::NotItsBooks => format!("!({})", is_status_update()),
+            Self::NotAnOperator => format!("!({})", is_operator()),
+            Self::NotTheCluster => format!("!({IS_SYSTEM_USER})"),
+            Self::NotInternal => format!("!({})", is_chaos_mesh_internal()),
             Self::NotLeaving => "!has(object.metadata.deletionTimestamp)".to_owned(),
             Self::NotLeavingAsItWas => format!(
                 "!has(object.metadata.deletionTimestamp) || {}",
@@ -98,8 +98,8 @@ impl Condition {
                 let declared = labelled(fault::POLICY_LABELS);
                 format!("request.kind.group == 'networking.k8s.io' || {declared}")
             }
-            Self::DeclaredProgram => declared_program(),
-            Self::UndeclaredProgram => format!("!({})", declared_program()),
+            Self::DeclaredProgram => is_labelled_workload(),
+            Self::UndeclaredProgram => format!("!({})", is_labelled_workload()),
             Self::DeclaredWorkflow => labelled(fault::PROGRAM_LABELS),
             Self::UndeclaredWorkflow => format!("!({})", labelled(fault::PROGRAM_LABELS)),
             Self::Changed => changed("spec"),
@@ -118,7 +118,7 @@ impl Condition {
 }
 
 /// Matches Kubernetes system components, like `fault::is_system_account`.
-const CLUSTER: &str = "request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || \
+const IS_SYSTEM_USER: &str = "request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || \
     request.userInfo.username.startsWith('system:kube-') || \
     request.userInfo.username.startsWith('system:node:')";
 
@@ -126,24 +126,24 @@ const CLUSTER: &str = "request.userInfo.username.startsWith('system:serviceaccou
 const MAY_DELETE_PODS: &str = "request.userInfo.username.startsWith('system:serviceaccount:') && \
     authorizer.group('').resource('pods').check('delete').allowed()";
 
-fn tool() -> String {
+fn is_chaos_tool() -> String {
     let names: Vec<&str> = fault::TOOLS.iter().map(|row| row.0).collect();
     format!("request.userInfo.username in [{}]", quoted(&names))
 }
 
 /// A controller writes only the status and the finalizers, as in `fault::writes_only_status`.
-fn books() -> String {
+fn is_status_update() -> String {
     let paths = ["spec", "metadata.labels", "metadata.annotations"];
     let unchanged = paths.map(|path| format!("!({})", changed(path)));
     format!("{} && {MAY_DELETE_PODS}", unchanged.join(" && "))
 }
 
-fn operator() -> String {
+fn is_operator() -> String {
     let names = fault::OPERATORS.join("|");
     format!("request.userInfo.username.matches('^system:serviceaccount:[^:]*:({names})$')")
 }
 
-fn internal() -> String {
+fn is_chaos_mesh_internal() -> String {
     let kinds = quoted(fault::INTERNAL);
     format!(
         "request.kind.group == 'chaos-mesh.org' && request.kind.kind in [{kinds}] && {MAY_DELETE_PODS}"
@@ -152,18 +152,18 @@ fn internal() -> String {
 
 /// Matches workloads that are labelled as chaos. Database pods are excluded: they may inherit a
 /// chaos label from their custom resource, and must start while firebreak is down.
-fn declared_program() -> String {
+fn is_labelled_workload() -> String {
     let groups: Vec<&str> = fault::DATABASE_RESOURCES
         .iter()
         .map(|it| it.group)
         .collect();
-    let of_database = format!(
+    let owned_by_database = format!(
         "has(object.metadata.ownerReferences) && \
          object.metadata.ownerReferences.exists(owner, owner.apiVersion.split('/')[0] in [{}])",
         quoted(&groups)
     );
     let labelled = labelled(fault::PROGRAM_LABELS);
-    format!("{labelled} && !({CLUSTER}) && !({of_database})")
+    format!("{labelled} && !({IS_SYSTEM_USER}) && !({owned_by_database})")
 }
 
 fn labelled(labels: &[&str]) -> String {
@@ -183,16 +183,16 @@ fn changed(path: &str) -> String {
 
 /// Returns CEL that is true if the field at `path` exists. Each segment needs its own `has()`.
 fn present(root: &str, path: &str) -> String {
-    let mut at = root.to_owned();
+    let mut prefix = root.to_owned();
     let mut parts = Vec::new();
     for key in path.split('.') {
-        at = format!("{at}.{key}");
-        parts.push(format!("has({at})"));
+        prefix = format!("{prefix}.{key}");
+        parts.push(format!("has({prefix})"));
     }
     parts.join(" && ")
 }
 
-fn quoted(texts: &[&str]) -> String {
-    let texts: Vec<String> = texts.iter().map(|text| format!("'{text}'")).collect();
-    texts.join(", ")
+fn quoted(values: &[&str]) -> String {
+    let values: Vec<String> = values.iter().map(|text| format!("'{text}'")).collect();
+    values.join(", ")
 }

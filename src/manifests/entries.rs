@@ -4,25 +4,25 @@
 //! Chaos is never urgent, so creating it fails closed. Everything else fails open: a tool that
 //! cannot save its status injects again, and pods must start even while firebreak is down.
 
-use super::conditions::Condition;
+use super::conditions::MatchCondition;
 use crate::fault;
-use crate::k8s::resources::Guard;
+use crate::k8s::resources::AdmissionClass;
 
 /// One webhook in a configuration.
 #[derive(Debug)]
-pub struct Entry {
+pub struct WebhookEntry {
     /// Name, without the domain suffix.
     pub name: &'static str,
     /// Operations to match: `CREATE`, `UPDATE` or `DELETE`.
     pub operations: &'static [&'static str],
     /// Classes of kinds to match.
-    pub guards: &'static [Guard],
+    pub guards: &'static [AdmissionClass],
     /// Whether the webhook fails closed (`failurePolicy: Fail`).
     pub closed: bool,
     /// Timeout in seconds.
     pub seconds: u32,
     /// Match conditions.
-    pub conditions: &'static [Condition],
+    pub conditions: &'static [MatchCondition],
     /// Label keys of which an object must carry one. Used as object selectors if match conditions
     /// are unsupported.
     pub labels: &'static [&'static str],
@@ -31,7 +31,7 @@ pub struct Entry {
 }
 
 /// Defaults for an entry: fails open and has no match conditions.
-const ENTRY: Entry = Entry {
+const DEFAULT_ENTRY: WebhookEntry = WebhookEntry {
     name: "",
     operations: &[],
     guards: &[],
@@ -43,154 +43,157 @@ const ENTRY: Entry = Entry {
 };
 
 /// Webhooks of the configuration that is always installed.
-pub const ENTRIES: &[Entry] = &[
-    Entry {
+pub const ENTRIES: &[WebhookEntry] = &[
+    WebhookEntry {
         name: "create.chaos",
         operations: &["CREATE"],
-        guards: &[Guard::Chaos],
+        guards: &[AdmissionClass::Chaos],
         closed: true,
         seconds: 5,
-        conditions: &[Condition::NotInternal],
-        ..ENTRY
+        conditions: &[MatchCondition::NotInternal],
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "update.chaos",
         operations: &["UPDATE"],
-        guards: &[Guard::Chaos],
-        conditions: &[Condition::NotItsBooks, Condition::NotLeavingAsItWas],
-        ..ENTRY
+        guards: &[AdmissionClass::Chaos],
+        conditions: &[
+            MatchCondition::NotItsBooks,
+            MatchCondition::NotLeavingAsItWas,
+        ],
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "declare.workflow",
         operations: &["CREATE"],
-        guards: &[Guard::Workflow],
+        guards: &[AdmissionClass::Workflow],
         closed: true,
         seconds: 5,
-        conditions: &[Condition::DeclaredWorkflow],
+        conditions: &[MatchCondition::DeclaredWorkflow],
         labels: fault::PROGRAM_LABELS,
-        ..ENTRY
+        ..DEFAULT_ENTRY
     },
     // Chaos embedded in an unlabelled workflow still fails closed when the workflow applies it.
-    Entry {
+    WebhookEntry {
         name: "create.workflow",
         operations: &["CREATE"],
-        guards: &[Guard::Workflow],
-        conditions: &[Condition::UndeclaredWorkflow],
-        ..ENTRY
+        guards: &[AdmissionClass::Workflow],
+        conditions: &[MatchCondition::UndeclaredWorkflow],
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "update.workflow",
         operations: &["UPDATE"],
-        guards: &[Guard::Workflow],
-        conditions: &[Condition::Changed],
-        ..ENTRY
+        guards: &[AdmissionClass::Workflow],
+        conditions: &[MatchCondition::Changed],
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "declare.network",
         operations: &["CREATE"],
-        guards: &[Guard::Network, Guard::Foreign],
+        guards: &[AdmissionClass::Network, AdmissionClass::Foreign],
         closed: true,
         seconds: 5,
-        conditions: &[Condition::DeclaredNetwork],
+        conditions: &[MatchCondition::DeclaredNetwork],
         labels: fault::POLICY_LABELS,
-        ..ENTRY
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "create.network",
         operations: &["CREATE"],
-        guards: &[Guard::Network],
-        conditions: &[Condition::UndeclaredNetwork],
-        ..ENTRY
+        guards: &[AdmissionClass::Network],
+        conditions: &[MatchCondition::UndeclaredNetwork],
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "update.network",
         operations: &["UPDATE"],
-        guards: &[Guard::Network, Guard::Foreign],
-        conditions: &[Condition::UnderstoodNetwork, Condition::Changed],
-        ..ENTRY
+        guards: &[AdmissionClass::Network, AdmissionClass::Foreign],
+        conditions: &[MatchCondition::UnderstoodNetwork, MatchCondition::Changed],
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "declare.program",
         operations: &["CREATE"],
-        guards: &[Guard::Program],
+        guards: &[AdmissionClass::Program],
         closed: true,
         seconds: 5,
-        conditions: &[Condition::DeclaredProgram],
+        conditions: &[MatchCondition::DeclaredProgram],
         labels: fault::PROGRAM_LABELS,
-        ..ENTRY
+        ..DEFAULT_ENTRY
     },
     // Includes pods created by controllers. A workload that was scaled to zero when it was judged
     // is judged again through its pods, which are the only sign that it was scaled up.
-    Entry {
+    WebhookEntry {
         name: "create.program",
         operations: &["CREATE"],
-        guards: &[Guard::Program],
+        guards: &[AdmissionClass::Program],
         seconds: 1,
-        conditions: &[Condition::UndeclaredProgram],
+        conditions: &[MatchCondition::UndeclaredProgram],
         spares: true,
-        ..ENTRY
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "create.workload",
         operations: &["CREATE"],
-        guards: &[Guard::Workload],
+        guards: &[AdmissionClass::Workload],
         seconds: 1,
         spares: true,
-        ..ENTRY
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "update.workload",
         operations: &["UPDATE"],
-        guards: &[Guard::Program, Guard::Workload],
+        guards: &[AdmissionClass::Program, AdmissionClass::Workload],
         seconds: 1,
         conditions: &[
-            Condition::NotTheCluster,
-            Condition::NotLeavingAsItWas,
-            Condition::ChangedOrEnrolled,
+            MatchCondition::NotTheCluster,
+            MatchCondition::NotLeavingAsItWas,
+            MatchCondition::ChangedOrEnrolled,
         ],
         spares: true,
-        ..ENTRY
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "update.node",
         operations: &["UPDATE"],
-        guards: &[Guard::Node],
+        guards: &[AdmissionClass::Node],
         seconds: 1,
-        conditions: &[Condition::NotTheCluster, Condition::Tainted],
-        ..ENTRY
+        conditions: &[MatchCondition::NotTheCluster, MatchCondition::Tainted],
+        ..DEFAULT_ENTRY
     },
-    Entry {
+    WebhookEntry {
         name: "write.policy",
         operations: &["CREATE", "UPDATE"],
-        guards: &[Guard::Rule, Guard::Sanction],
+        guards: &[AdmissionClass::Rule, AdmissionClass::Sanction],
         closed: true,
         seconds: 5,
         // Foreground deletion removes a finalizer, which must work while the webhook is down.
-        conditions: &[Condition::NotLeavingAsItWas],
-        ..ENTRY
+        conditions: &[MatchCondition::NotLeavingAsItWas],
+        ..DEFAULT_ENTRY
     },
 ];
 
 /// Webhooks of the optional configuration that guards pod deletion.
-pub const DELETIONS: &[Removal] = &[
-    Removal {
+pub const DELETIONS: &[PodRemovalEntry] = &[
+    PodRemovalEntry {
         name: "delete.pod",
         operation: "DELETE",
         resource: "pods",
-        conditions: &[Condition::NotTheCluster, Condition::NotGoing],
+        conditions: &[MatchCondition::NotTheCluster, MatchCondition::NotGoing],
     },
-    Removal {
+    PodRemovalEntry {
         name: "evict.pod",
         operation: "CREATE",
         resource: "pods/eviction",
-        conditions: &[Condition::NotTheCluster],
+        conditions: &[MatchCondition::NotTheCluster],
     },
 ];
 
 /// A webhook for one way of removing a pod. Its timeout is short, because a delete by name may hit
 /// the pod's replacement while the API server waits for the webhook.
 #[derive(Debug)]
-pub struct Removal {
+pub struct PodRemovalEntry {
     /// Name, without the domain suffix.
     pub name: &'static str,
     /// Operation to match.
@@ -198,5 +201,5 @@ pub struct Removal {
     /// Resource or subresource to match.
     pub resource: &'static str,
     /// Match conditions.
-    pub conditions: &'static [Condition],
+    pub conditions: &'static [MatchCondition],
 }

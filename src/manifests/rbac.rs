@@ -6,60 +6,60 @@ use serde_json::{Value, json};
 
 use super::{NAME, NAMESPACE, labels};
 use crate::backup;
-use crate::controller::audit::{DIALECTS, Dialect};
+use crate::controller::audit::{REPORT_APIS, ReportApi};
 use crate::controller::run;
-use crate::inventory::watched;
-use crate::k8s::resources::{ANY, Guard, of_kind, resources};
+use crate::inventory::watched_group_kinds;
+use crate::k8s::resources::{ANY, AdmissionClass, of_kind, resources};
 use crate::policy::spec::GROUP;
 use crate::run::pin;
 
 /// Label that aggregates a ClusterRole into firebreak's, so that more kinds can be watched.
-pub const AGGREGATE: &str = "firebreak.dev/aggregate-to-firebreak";
+pub const AGGREGATE_LABEL: &str = "firebreak.dev/aggregate-to-firebreak";
 
-const API: &str = "rbac.authorization.k8s.io/v1";
+const RBAC_API_VERSION: &str = "rbac.authorization.k8s.io/v1";
 /// Names of the backup storage Secrets that firebreak may read.
 pub const BACKUP_SECRETS: &[&str] = &["percona-backup-minio-credentials"];
 
-const WATCH: &[&str] = &["list", "watch"];
+const WATCH_VERBS: &[&str] = &["list", "watch"];
 
 /// Returns the roles and bindings, in apply order.
 #[must_use]
-pub fn rights() -> Vec<Value> {
-    let mut watch = role("ClusterRole", "firebreak-watch", &seen(WATCH));
-    watch["metadata"]["labels"][AGGREGATE] = json!("true");
+pub fn roles_and_bindings() -> Vec<Value> {
+    let mut watch = role("ClusterRole", "firebreak-watch", &watch_rules(WATCH_VERBS));
+    watch["metadata"]["labels"][AGGREGATE_LABEL] = json!("true");
     vec![
-        gathered(),
+        aggregated_role(),
         watch,
-        role("ClusterRole", "firebreak-webhooks", &webhooks()),
-        role("ClusterRole", "firebreak-backups", &secrets()),
-        role("ClusterRole", "firebreak-companions", &companions()),
-        role("ClusterRole", "firebreak-experiments", &experiments()),
-        role("ClusterRole", "firebreak-injections", &injections()),
-        role("ClusterRole", "firebreak-audits", &reports()),
-        role("ClusterRole", "firebreak-viewer", &viewed()),
-        own(role("Role", NAME, &kept())),
+        role("ClusterRole", "firebreak-webhooks", &webhook_rules()),
+        role("ClusterRole", "firebreak-backups", &secret_rules()),
+        role("ClusterRole", "firebreak-companions", &companion_rules()),
+        role("ClusterRole", "firebreak-experiments", &experiment_rules()),
+        role("ClusterRole", "firebreak-injections", &injection_rules()),
+        role("ClusterRole", "firebreak-audits", &report_rules()),
+        role("ClusterRole", "firebreak-viewer", &viewer_rules()),
+        in_own_namespace(role("Role", NAME, &namespace_rules())),
         binding("ClusterRole", NAME),
         binding("ClusterRole", "firebreak-webhooks"),
         binding("ClusterRole", "firebreak-backups"),
         binding("ClusterRole", "firebreak-companions"),
         binding("ClusterRole", "firebreak-experiments"),
         binding("ClusterRole", "firebreak-audits"),
-        own(binding("Role", NAME)),
+        in_own_namespace(binding("Role", NAME)),
     ]
 }
 
 /// Grants `verbs` on the watched kinds and on firebreak's own kinds.
-fn seen(verbs: &[&str]) -> Value {
+fn watch_rules(verbs: &[&str]) -> Value {
     let mut groups = BTreeMap::<&str, BTreeSet<&str>>::new();
-    let rules = resources().filter(|row| row.guard == Guard::Rule);
+    let rules = resources().filter(|row| row.guard == AdmissionClass::Rule);
     let rules = rules.map(|row| (row.group, row.kind));
-    for (group, kind) in watched().chain(rules) {
+    for (group, kind) in watched_group_kinds().chain(rules) {
         let plurals = of_kind(group, kind).into_iter().map(|row| row.plural);
         groups.entry(group).or_default().extend(plurals);
     }
     let rule = |(group, plurals): (&str, BTreeSet<&str>)| {
-        let whole = plurals.contains(ANY);
-        let plurals: Vec<&str> = if whole {
+        let has_wildcard = plurals.contains(ANY);
+        let plurals: Vec<&str> = if has_wildcard {
             vec![ANY]
         } else {
             plurals.into_iter().collect()
@@ -71,22 +71,22 @@ fn seen(verbs: &[&str]) -> Value {
 
 /// Rules for read-only users of a live cluster: the watched kinds, SanctionedExperiments, and CRDs,
 /// whose schemas show which backup settings a database supports.
-fn viewed() -> Value {
-    let definitions = rule(
+fn viewer_rules() -> Value {
+    let crds = rule(
         "apiextensions.k8s.io",
         &["customresourcedefinitions"],
         &["list"],
     );
     let experiments = rule(GROUP, &["sanctionedexperiments"], &["get", "list"]);
-    let seen = seen(&["get", "list"]);
-    let watched = seen.as_array().into_iter().flatten().cloned();
-    watched.chain([definitions, experiments]).collect()
+    let read_rules = watch_rules(&["get", "list"]);
+    let watched = read_rules.as_array().into_iter().flatten().cloned();
+    watched.chain([crds, experiments]).collect()
 }
 
 /// Cluster-wide rules of the webhook server. It injects the CA into its own webhook configurations
 /// only, watches CRDs to discover kinds, updates the status of its own kinds, and emits Events for
 /// denials. SubjectAccessReviews recognize controllers.
-fn webhooks() -> Value {
+fn webhook_rules() -> Value {
     let group = "admissionregistration.k8s.io";
     let names = [NAME, "firebreak-deletions"];
     let configurations = rule(
@@ -97,20 +97,20 @@ fn webhooks() -> Value {
         ],
         &["get", "patch"],
     );
-    let definitions = rule(
+    let crds = rule(
         "apiextensions.k8s.io",
         &["customresourcedefinitions"],
         &["list", "watch"],
     );
-    let told = [
+    let statuses = [
         "backupdefaults/status",
         "blastradiuspolicies/status",
         "exemptions/status",
     ];
     json!([
-        named(configurations, &names),
-        definitions,
-        rule("firebreak.dev", &told, &["patch"]),
+        with_resource_names(configurations, &names),
+        crds,
+        rule("firebreak.dev", &statuses, &["patch"]),
         rule("events.k8s.io", &["events"], &["create", "patch"]),
         rule(
             "authorization.k8s.io",
@@ -122,12 +122,15 @@ fn webhooks() -> Value {
 
 /// Grants `get`, in all namespaces, on the storage Secrets that the shipped BackupDefaults name.
 /// RBAC cannot allow checking that a Secret exists without allowing reading it.
-fn secrets() -> Value {
-    json!([named(rule("", &["secrets"], &["get"]), BACKUP_SECRETS)])
+fn secret_rules() -> Value {
+    json!([with_resource_names(
+        rule("", &["secrets"], &["get"]),
+        BACKUP_SECRETS
+    )])
 }
 
 /// Rules for the backup objects that are created alongside databases, in all namespaces.
-fn companions() -> Value {
+fn companion_rules() -> Value {
     let verbs = ["create", "delete", "patch"];
     let kinds = backup::COMPANIONS.iter();
     let rows = kinds.flat_map(|(group, kind)| of_kind(group, kind));
@@ -137,9 +140,9 @@ fn companions() -> Value {
 
 /// Rules for the kinds of sanctioned experiments, their status and Events, and their target pods.
 /// They do not allow injecting faults.
-fn experiments() -> Value {
+fn experiment_rules() -> Value {
     let group = "firebreak.dev";
-    let told = [
+    let statuses = [
         "emergencystops/status",
         "experimentruns/status",
         "sanctionedexperiments/status",
@@ -152,7 +155,7 @@ fn experiments() -> Value {
             &["create", "delete", "get", "list", "patch"]
         ),
         rule(group, &["emergencystops"], &["create", "list"]),
-        rule(group, &told, &["update"]),
+        rule(group, &statuses, &["update"]),
         rule("", &["events"], &["create"]),
         rule("", &["pods"], &["get"]),
     ])
@@ -160,37 +163,37 @@ fn experiments() -> Value {
 
 /// Rules for injecting and reverting the faults of sanctioned experiments, in all namespaces. The
 /// role is not bound by default: an administrator binds it to let firebreak run experiments.
-fn injections() -> Value {
-    let made = ["create", "delete", "get", "patch"];
+fn injection_rules() -> Value {
+    let lifecycle_verbs = ["create", "delete", "get", "patch"];
     let mut rules = vec![
         rule("", &["pods"], &["delete", "patch"]),
         rule("", &["pods/eviction"], &["create"]),
         rule("", &["nodes"], &["get", "patch"]),
         rule("apps", &["deployments", "statefulsets"], &["get", "patch"]),
-        rule("batch", &["jobs"], &made),
+        rule("batch", &["jobs"], &lifecycle_verbs),
         rule("batch", &["cronjobs"], &["get"]),
-        rule("networking.k8s.io", &["networkpolicies"], &made),
+        rule("networking.k8s.io", &["networkpolicies"], &lifecycle_verbs),
         rule(
             "postgres-operator.crunchydata.com",
             &["postgresclusters"],
             &["get", "patch"],
         ),
     ];
-    rules.extend(by_group(pin::kinds(), &made));
-    rules.extend(by_group(run::backup_kinds(), &["create", "get"]));
+    rules.extend(rules_by_group(pin::kinds(), &lifecycle_verbs));
+    rules.extend(rules_by_group(run::backup_kinds(), &["create", "get"]));
     Value::Array(rules)
 }
 
 /// Rules for audit reports, in each supported report API. RBAC cannot restrict `create` to
 /// firebreak's own reports.
-fn reports() -> Value {
+fn report_rules() -> Value {
     let verbs = ["create", "delete", "list", "update"];
-    let rule = |it: &Dialect| rule(it.group, &it.kinds.map(|(_, plural)| plural), &verbs);
-    DIALECTS.iter().map(rule).collect()
+    let rule = |it: &ReportApi| rule(it.group, &it.kinds.map(|(_, plural)| plural), &verbs);
+    REPORT_APIS.iter().map(rule).collect()
 }
 
 /// Builds one rule per API group.
-fn by_group(
+fn rules_by_group(
     kinds: impl Iterator<Item = (&'static str, &'static str)>,
     verbs: &[&str],
 ) -> Vec<Value> {
@@ -207,13 +210,13 @@ fn by_group(
 }
 
 /// Rules for firebreak's own namespace. RBAC cannot restrict `create` by resource name.
-fn kept() -> Value {
+fn namespace_rules() -> Value {
     let group = "coordination.k8s.io";
     json!([
         rule(group, &["leases"], &["create"]),
-        named(rule(group, &["leases"], &["get", "update"]), &[NAME]),
+        with_resource_names(rule(group, &["leases"], &["get", "update"]), &[NAME]),
         rule("", &["secrets"], &["create"]),
-        named(
+        with_resource_names(
             rule("", &["secrets"], &["get", "update"]),
             &["firebreak-tls"]
         ),
@@ -229,25 +232,25 @@ fn rule(group: &str, resources: &[&str], verbs: &[&str]) -> Value {
     json!({"apiGroups": [group], "resources": resources, "verbs": verbs})
 }
 
-fn named(mut rule: Value, names: &[&str]) -> Value {
+fn with_resource_names(mut rule: Value, names: &[&str]) -> Value {
     rule["resourceNames"] = json!(names);
     rule
 }
 
 /// Builds the ClusterRole that aggregates all roles labelled with `AGGREGATE_LABEL`.
-fn gathered() -> Value {
+fn aggregated_role() -> Value {
     let mut role = role("ClusterRole", NAME, &Value::Null);
     if let Some(role) = role.as_object_mut() {
         role.remove("rules");
     }
     role["aggregationRule"] =
-        json!({"clusterRoleSelectors": [{"matchLabels": {AGGREGATE: "true"}}]});
+        json!({"clusterRoleSelectors": [{"matchLabels": {AGGREGATE_LABEL: "true"}}]});
     role
 }
 
 fn role(kind: &str, name: &str, rules: &Value) -> Value {
     json!({
-        "apiVersion": API,
+        "apiVersion": RBAC_API_VERSION,
         "kind": kind,
         "metadata": {"name": name, "labels": labels()},
         "rules": rules,
@@ -256,7 +259,7 @@ fn role(kind: &str, name: &str, rules: &Value) -> Value {
 
 fn binding(kind: &str, name: &str) -> Value {
     json!({
-        "apiVersion": API,
+        "apiVersion": RBAC_API_VERSION,
         "kind": format!("{kind}Binding"),
         "metadata": {"name": name, "labels": labels()},
         "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": kind, "name": name},
@@ -264,7 +267,7 @@ fn binding(kind: &str, name: &str) -> Value {
     })
 }
 
-fn own(mut object: Value) -> Value {
+fn in_own_namespace(mut object: Value) -> Value {
     object["metadata"]["namespace"] = json!(NAMESPACE);
     object
 }

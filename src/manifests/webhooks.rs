@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::conditions::Condition;
-use super::entries::{DELETIONS, ENTRIES, Entry};
+use super::conditions::MatchCondition;
+use super::entries::{DELETIONS, ENTRIES, WebhookEntry};
 use super::{NAME, NAMESPACE, annotations, labels};
 use crate::fault::NEGATIVE_VALUES;
-use crate::k8s::resources::{ANY, Guard, Resource, Scope, resources};
+use crate::k8s::resources::{ANY, AdmissionClass, Resource, Scope, resources};
 
 /// Suffix of all webhook names, which must be fully qualified.
 pub const DOMAIN: &str = "firebreak.dev";
@@ -16,7 +16,7 @@ pub const DOMAIN: &str = "firebreak.dev";
 /// Whether the API server supports `matchConditions`: always from 1.30, and from 1.28 unless they
 /// are disabled. Without them every request reaches the webhook, which makes the same decision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Conditions {
+pub enum MatchConditionSupport {
     /// Match conditions are supported.
     Known,
     /// Match conditions are not supported.
@@ -25,28 +25,29 @@ pub enum Conditions {
 
 /// Builds the configuration that is always installed.
 #[must_use]
-pub fn webhooks(conditions: Conditions) -> Value {
+pub fn validating_configuration(conditions: MatchConditionSupport) -> Value {
     let entries = ENTRIES.iter().flat_map(|entry| match conditions {
-        Conditions::Known => vec![webhook(entry, entry.conditions)],
-        Conditions::Unknown => plain(entry),
+        MatchConditionSupport::Known => vec![webhook(entry, entry.conditions)],
+        MatchConditionSupport::Unknown => without_match_conditions(entry),
     });
     configuration(NAME, &entries.collect::<Vec<_>>())
 }
 
 /// Builds the optional configuration that guards pod deletion.
 #[must_use]
-pub fn deletions(conditions: Conditions) -> Value {
+pub fn deletion_configuration(conditions: MatchConditionSupport) -> Value {
     let entries = DELETIONS.iter().map(|removal| {
         let (group, version) = ("", "v1");
         let rule = rule(
-            (group, version),
+            group,
+            version,
             &[removal.operation],
             &[removal.resource],
             Scope::Namespaced,
         );
-        let mut webhook = validation(removal.name, &json!([rule]), false, 1);
-        if conditions == Conditions::Known {
-            webhook["matchConditions"] = written(removal.conditions);
+        let mut webhook = validating_webhook(removal.name, &json!([rule]), false, 1);
+        if conditions == MatchConditionSupport::Known {
+            webhook["matchConditions"] = match_conditions(removal.conditions);
         }
         webhook
     });
@@ -55,30 +56,30 @@ pub fn deletions(conditions: Conditions) -> Value {
 
 /// Builds the rules of an entry, one per group, version and scope.
 #[must_use]
-pub fn rules(entry: &Entry) -> Value {
+pub fn rules(entry: &WebhookEntry) -> Value {
     let mut rules = BTreeMap::<(&str, Scope), Vec<&str>>::new();
     for Resource {
         group,
         plural,
         scope,
         ..
-    } in covered(entry.guards)
+    } in covered_resources(entry.guards)
     {
         rules.entry((group, scope)).or_default().push(plural);
     }
     let rule = |((group, scope), mut plurals): ((&str, Scope), Vec<&str>)| {
         plurals.sort_unstable();
-        rule((group, version(group)), entry.operations, &plurals, scope)
+        rule(group, version(group), entry.operations, &plurals, scope)
     };
     rules.into_iter().map(rule).collect()
 }
 
 /// Returns the resources of `guards`. For a group that has a wildcard row, only that row is
 /// returned.
-fn covered(guards: &[Guard]) -> impl Iterator<Item = Resource> {
-    let whole = |group: &str| resources().any(|row| row.group == group && row.plural == ANY);
+fn covered_resources(guards: &[AdmissionClass]) -> impl Iterator<Item = Resource> {
+    let has_wildcard = |group: &str| resources().any(|row| row.group == group && row.plural == ANY);
     let guarded = resources().filter(|row| guards.contains(&row.guard));
-    guarded.filter(move |row| row.plural == ANY || !whole(row.group))
+    guarded.filter(move |row| row.plural == ANY || !has_wildcard(row.group))
 }
 
 /// Returns the API version to match. Built-in kinds are read as `v1`, to which the API server
@@ -91,7 +92,8 @@ fn version(group: &str) -> &'static str {
 }
 
 pub(super) fn rule(
-    (group, version): (&str, &str),
+    group: &str,
+    version: &str,
     operations: &[&str],
     resources: &[&str],
     scope: Scope,
@@ -101,13 +103,13 @@ pub(super) fn rule(
         "apiVersions": [version],
         "operations": operations,
         "resources": resources,
-        "scope": scope.word(),
+        "scope": scope.as_str(),
     })
 }
 
 /// Builds the webhooks of an entry without match conditions. Label conditions become object
 /// selectors, with one webhook per label.
-fn plain(entry: &Entry) -> Vec<Value> {
+fn without_match_conditions(entry: &WebhookEntry) -> Vec<Value> {
     if entry.labels.is_empty() {
         return vec![webhook(entry, &[])];
     }
@@ -121,13 +123,13 @@ fn plain(entry: &Entry) -> Vec<Value> {
     entry.labels.iter().map(labelled).collect()
 }
 
-fn webhook(entry: &Entry, conditions: &[Condition]) -> Value {
-    let mut webhook = validation(entry.name, &rules(entry), entry.closed, entry.seconds);
+fn webhook(entry: &WebhookEntry, conditions: &[MatchCondition]) -> Value {
+    let mut webhook = validating_webhook(entry.name, &rules(entry), entry.closed, entry.seconds);
     if !conditions.is_empty() {
-        webhook["matchConditions"] = written(conditions);
+        webhook["matchConditions"] = match_conditions(conditions);
     }
     if entry.spares {
-        webhook["namespaceSelector"] = spared();
+        webhook["namespaceSelector"] = namespace_selector();
     }
     webhook
 }
@@ -135,7 +137,7 @@ fn webhook(entry: &Entry, conditions: &[Condition]) -> Value {
 /// Returns a selector that excludes the system namespaces needed for cluster startup, and
 /// firebreak's own. A user who can create pods there already controls the cluster or firebreak.
 /// Chaos objects and objects labelled as chaos are still judged there.
-pub(super) fn spared() -> Value {
+pub(super) fn namespace_selector() -> Value {
     let values = ["kube-node-lease", "kube-system", NAMESPACE];
     json!({"matchExpressions": [{
         "key": "kubernetes.io/metadata.name",
@@ -144,19 +146,25 @@ pub(super) fn spared() -> Value {
     }]})
 }
 
-pub(super) fn written(conditions: &[Condition]) -> Value {
-    let condition = |it: &Condition| json!({"name": it.name(), "expression": it.expression()});
+pub(super) fn match_conditions(conditions: &[MatchCondition]) -> Value {
+    let condition = |it: &MatchCondition| json!({"name": it.name(), "expression": it.expression()});
     conditions.iter().map(condition).collect()
 }
 
-fn validation(name: &str, rules: &Value, closed: bool, seconds: u32) -> Value {
-    let mut webhook = call((name, "/validate"), rules, closed, seconds);
+fn validating_webhook(name: &str, rules: &Value, fail_closed: bool, timeout_seconds: u32) -> Value {
+    let mut webhook = base_webhook(name, "/validate", rules, fail_closed, timeout_seconds);
     webhook["sideEffects"] = json!("NoneOnDryRun");
     webhook
 }
 
 /// Builds the fields common to validating and mutating webhooks.
-pub(super) fn call((name, path): (&str, &str), rules: &Value, closed: bool, seconds: u32) -> Value {
+pub(super) fn base_webhook(
+    name: &str,
+    path: &str,
+    rules: &Value,
+    fail_closed: bool,
+    timeout_seconds: u32,
+) -> Value {
     json!({
         "name": format!("{name}.{DOMAIN}"),
         "admissionReviewVersions": ["v1"],
@@ -166,10 +174,10 @@ pub(super) fn call((name, path): (&str, &str), rules: &Value, closed: bool, seco
             "path": path,
             "port": 443,
         }},
-        "failurePolicy": if closed { "Fail" } else { "Ignore" },
+        "failurePolicy": if fail_closed { "Fail" } else { "Ignore" },
         "matchPolicy": "Equivalent",
         "rules": rules,
-        "timeoutSeconds": seconds,
+        "timeoutSeconds": timeout_seconds,
     })
 }
 

@@ -18,7 +18,7 @@ use super::Unreadable;
 #[derive(Debug, Clone)]
 pub struct Field<'a> {
     /// Path of the parent field, and the step from there to this one.
-    below: Option<(Rc<str>, Step<'a>)>,
+    parent: Option<(Rc<str>, Step<'a>)>,
     path: OnceCell<Rc<str>>,
     value: Option<&'a Value>,
 }
@@ -35,30 +35,31 @@ impl<'a> Field<'a> {
     #[must_use]
     pub fn at(path: impl Into<Rc<str>>, value: &'a Value) -> Self {
         Self {
-            below: None,
+            parent: None,
             path: OnceCell::from(path.into()),
-            value: present(Some(value)),
+            value: non_null(Some(value)),
         }
     }
 
-    fn below(&self, step: Step<'a>, value: Option<&'a Value>) -> Self {
+    fn child(&self, step: Step<'a>, value: Option<&'a Value>) -> Self {
         Self {
-            below: Some((Rc::clone(self.words()), step)),
+            parent: Some((Rc::clone(self.shared_path()), step)),
             path: OnceCell::new(),
-            value: present(value),
+            value: non_null(value),
         }
     }
 
     /// Returns the path from the root of the object, such as `spec.selector.namespaces[0]`.
     #[must_use]
     pub fn path(&self) -> &str {
-        self.words()
+        self.shared_path()
     }
 
-    fn words(&self) -> &Rc<str> {
-        let below = self.below.as_ref();
-        let words = || below.map_or_else(Rc::default, |(above, step)| step.below(above));
-        self.path.get_or_init(words)
+    fn shared_path(&self) -> &Rc<str> {
+        let origin = self.parent.as_ref();
+        let format_path =
+            || origin.map_or_else(Rc::default, |(parent, step)| step.append_to(parent));
+        self.path.get_or_init(format_path)
     }
 
     /// Returns the value, unless it is absent or null.
@@ -76,13 +77,13 @@ impl<'a> Field<'a> {
     /// Returns the entry `key` of this map.
     #[must_use]
     pub fn get(&self, key: &'a str) -> Self {
-        self.below(Step::Key(key), self.value.and_then(|value| value.get(key)))
+        self.child(Step::Key(key), self.value.and_then(|value| value.get(key)))
     }
 
     /// Creates an error with this field's path and value, and a description of what is accepted.
     #[must_use]
     pub fn unreadable(&self, expected: impl Into<String>) -> Unreadable {
-        let found = self.value.map_or_else(|| "missing".to_owned(), brief);
+        let found = self.value.map_or_else(|| "missing".to_owned(), abbreviate);
         Unreadable::new(self.path(), found, expected)
     }
 
@@ -90,7 +91,7 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is not a string.
-    pub fn text(&self) -> Result<Option<&'a str>, Unreadable> {
+    pub fn string(&self) -> Result<Option<&'a str>, Unreadable> {
         match self.value {
             None => Ok(None),
             Some(Value::String(text)) => Ok(Some(text)),
@@ -102,8 +103,8 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is missing or not a string.
-    pub fn required_text(&self) -> Result<&'a str, Unreadable> {
-        self.text()?.ok_or_else(|| self.unreadable("a string"))
+    pub fn required_string(&self) -> Result<&'a str, Unreadable> {
+        self.string()?.ok_or_else(|| self.unreadable("a string"))
     }
 
     /// Returns the integer, or `None` if the field is absent.
@@ -127,7 +128,7 @@ impl<'a> Field<'a> {
     pub fn boolean(&self) -> Result<Option<bool>, Unreadable> {
         match self.value {
             None => Ok(None),
-            Some(Value::Bool(truth)) => Ok(Some(*truth)),
+            Some(Value::Bool(value)) => Ok(Some(*value)),
             Some(_) => Err(self.unreadable("true or false")),
         }
     }
@@ -141,7 +142,7 @@ impl<'a> Field<'a> {
             return Ok(Vec::new());
         };
         let items = value.as_array().ok_or_else(|| self.unreadable("a list"))?;
-        let field = |(index, item)| self.below(Step::Index(index), Some(item));
+        let field = |(index, item)| self.child(Step::Index(index), Some(item));
         Ok(items.iter().enumerate().map(field).collect())
     }
 
@@ -149,11 +150,11 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is not a list, or an item is not a string.
-    pub fn texts(&self) -> Result<Option<Vec<String>>, Unreadable> {
+    pub fn strings(&self) -> Result<Option<Vec<String>>, Unreadable> {
         if !self.is_set() {
             return Ok(None);
         }
-        let text = |item: Field<'a>| item.required_text().map(str::to_owned);
+        let text = |item: Field<'a>| item.required_string().map(str::to_owned);
         self.items()?
             .into_iter()
             .map(text)
@@ -194,13 +195,13 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is not a map, or an entry is not a string.
-    pub fn text_map(&self) -> Result<Option<BTreeMap<String, String>>, Unreadable> {
+    pub fn string_map(&self) -> Result<Option<BTreeMap<String, String>>, Unreadable> {
         if !self.is_set() {
             return Ok(None);
         }
         let mut map = BTreeMap::new();
         for (key, field) in self.entries()? {
-            map.insert(key.to_owned(), field.required_text()?.to_owned());
+            map.insert(key.to_owned(), field.required_string()?.to_owned());
         }
         Ok(Some(map))
     }
@@ -208,36 +209,36 @@ impl<'a> Field<'a> {
 
 impl Step<'_> {
     /// Appends this step to the path `parent`.
-    fn below(self, above: &str) -> Rc<str> {
+    fn append_to(self, parent: &str) -> Rc<str> {
         let key = match self {
-            Self::Index(index) => return format!("{above}[{index}]").into(),
+            Self::Index(index) => return format!("{parent}[{index}]").into(),
             Self::Key(key) => key,
         };
-        let odd = key.bytes().any(|byte| matches!(byte, b'.' | b'/' | b'['));
-        let (before, after) = match (odd, above) {
+        let needs_quotes = key.bytes().any(|byte| matches!(byte, b'.' | b'/' | b'['));
+        let (before, after) = match (needs_quotes, parent) {
             (true, _) => ("[\"", "\"]"),
             (false, "") => return key.into(),
             (false, _) => (".", ""),
         };
-        let mut path = String::with_capacity(above.len() + key.len() + 4);
-        path.extend([above, before, key, after]);
+        let mut path = String::with_capacity(parent.len() + key.len() + 4);
+        path.extend([parent, before, key, after]);
         path.into()
     }
 }
 
-fn present(value: Option<&Value>) -> Option<&Value> {
+fn non_null(value: Option<&Value>) -> Option<&Value> {
     value.filter(|value| !value.is_null())
 }
 
 /// Formats a value for an error message, truncating it if it is long.
-pub(super) fn brief(value: &Value) -> String {
-    const LONGEST: usize = 60;
+pub(super) fn abbreviate(value: &Value) -> String {
+    const MAX_CHARS: usize = 60;
     let text = value.to_string();
-    if text.chars().count() <= LONGEST {
+    if text.chars().count() <= MAX_CHARS {
         return text;
     }
-    let cut: String = text.chars().take(LONGEST).collect();
-    format!("{cut}…")
+    let truncated: String = text.chars().take(MAX_CHARS).collect();
+    format!("{truncated}…")
 }
 
 #[cfg(test)]
@@ -248,7 +249,7 @@ mod tests {
     use crate::object::Object;
 
     #[test]
-    fn a_wrong_type_is_reported_with_its_path() {
+    fn wrong_type_is_reported_with_its_path() {
         let object = Object::new(json!({
             "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "metadata": {"name": "x"}, "spec": {"selector": {"namespaces": ["db", 3]}}
@@ -258,7 +259,7 @@ mod tests {
             .spec()
             .get("selector")
             .get("namespaces")
-            .texts()
+            .strings()
             .unwrap_err();
         assert_eq!(
             error.to_string(),
@@ -273,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_absent_has_no_keys() {
+    fn absent_field_has_no_keys() {
         let value = json!({"a": 1});
         assert_eq!(Field::at("", &value).get("b").keys().unwrap().count(), 0);
     }

@@ -1,16 +1,16 @@
 //! Untyped Kubernetes objects, references to them, and typed access to their fields.
 
 mod field;
-mod visible;
+mod escape;
 
+pub use escape::{escape_invisible, escape_to_one_line};
 pub use field::Field;
-pub use visible::{on_one_line, visible};
 
 use std::fmt;
 
 use serde_json::Value;
 
-use field::brief;
+use field::abbreviate;
 
 /// The annotation in which `kubectl apply` and Argo CD store a manifest as its author wrote it,
 /// before any fields were pruned.
@@ -69,7 +69,7 @@ impl fmt::Display for ObjectRef {
 
 /// Returns the namespace, or `default` if it is empty, as `kubectl` does.
 #[must_use]
-pub fn place(namespace: &str) -> &str {
+pub fn namespace_or_default(namespace: &str) -> &str {
     match namespace {
         "" => "default",
         _ => namespace,
@@ -152,7 +152,7 @@ impl Object {
             Some(Value::String(text)) if !text.is_empty() => Ok(text.as_str()),
             Some(other) => Err(NotAnObject {
                 field,
-                problem: format!("must be a non-empty string, found {}", brief(other)),
+                problem: format!("must be a non-empty string, found {}", abbreviate(other)),
             }),
             None => Err(NotAnObject {
                 field,
@@ -165,12 +165,12 @@ impl Object {
             let found = value
                 .get("metadata")
                 .and_then(|metadata| metadata.get(name));
-            on_one_line(found.and_then(Value::as_str).unwrap_or_default())
+            escape_to_one_line(found.and_then(Value::as_str).unwrap_or_default())
         };
         let reference = ObjectRef {
-            group: on_one_line(group),
-            version: on_one_line(version),
-            kind: on_one_line(text("/kind")?),
+            group: escape_to_one_line(group),
+            version: escape_to_one_line(version),
+            kind: escape_to_one_line(text("/kind")?),
             namespace: metadata("namespace"),
             name: metadata("name"),
         };
@@ -278,7 +278,7 @@ impl Object {
     /// Whether the object has a `deletionTimestamp`. A finalizer may delay the deletion for a long
     /// time.
     #[must_use]
-    pub fn is_leaving(&self) -> bool {
+    pub fn is_terminating(&self) -> bool {
         let since = self.at(&["metadata", "deletionTimestamp"]);
         since.is_some_and(|since| !since.is_null())
     }
@@ -319,13 +319,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_object_without_kind_is_refused() {
+    fn object_without_kind_is_rejected() {
         let error = Object::new(json!({"apiVersion": "v1"})).unwrap_err();
         assert_eq!(error.to_string(), "/kind: missing");
     }
 
     #[test]
-    fn a_name_is_one_line_of_which_everything_can_be_seen() {
+    fn control_characters_in_names_are_escaped() {
         let metadata = json!({"namespace": "a", "name": "b\n::error::c\u{1b}[8m"});
         let object = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata});
         let name = Object::new(object).unwrap().reference().to_string();

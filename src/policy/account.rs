@@ -1,16 +1,16 @@
 //! Wildcard patterns for the names of users, groups and chaos objects.
 
-pub(super) use crate::request::fits;
+pub(super) use crate::request::matches_glob;
 
 use crate::request::User;
 
 /// Returns true if a pattern matches the user or one of the user's groups.
-pub(super) fn listed(patterns: &[String], user: &User) -> bool {
+pub(super) fn matches_user(patterns: &[String], user: &User) -> bool {
     patterns
         .iter()
         .any(|pattern| match pattern.strip_prefix("group:") {
-            Some(group) => user.groups.iter().any(|name| fits(group, name)),
-            None => fits(pattern, &user.name),
+            Some(group) => user.groups.iter().any(|name| matches_glob(group, name)),
+            None => matches_glob(pattern, &user.name),
         })
 }
 
@@ -19,7 +19,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_star_stands_for_any_text() {
+    fn wildcard_matches_any_string() {
         let runner = "system:serviceaccount:chaos-testing:runner";
         for pattern in [
             "*",
@@ -28,7 +28,7 @@ mod tests {
             "*runner",
             "s*:*:*r",
         ] {
-            assert!(fits(pattern, runner), "{pattern}");
+            assert!(matches_glob(pattern, runner), "{pattern}");
         }
         for pattern in [
             "",
@@ -36,24 +36,24 @@ mod tests {
             "system:serviceaccount:chaos-*:walker",
             "*runner:",
         ] {
-            assert!(!fits(pattern, runner), "{pattern}");
+            assert!(!matches_glob(pattern, runner), "{pattern}");
         }
         assert!(
-            !fits("ab*ba", "aba"),
+            !matches_glob("ab*ba", "aba"),
             "the prefix and the suffix must not overlap"
         );
     }
 
     #[test]
-    fn a_group_is_no_user() {
+    fn group_patterns_and_user_patterns_are_distinct() {
         let user = User {
             name: "sre".to_owned(),
             groups: vec!["dba".to_owned()],
             ..User::default()
         };
-        assert!(listed(&["group:dba".to_owned()], &user));
-        assert!(!listed(&["group:sre".to_owned()], &user));
-        assert!(!listed(&["dba".to_owned()], &user));
-        assert!(!listed(&[], &user));
+        assert!(matches_user(&["group:dba".to_owned()], &user));
+        assert!(!matches_user(&["group:sre".to_owned()], &user));
+        assert!(!matches_user(&["dba".to_owned()], &user));
+        assert!(!matches_user(&[], &user));
     }
 }

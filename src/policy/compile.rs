@@ -9,12 +9,12 @@ use serde_json::Value;
 use super::Enforcement;
 use super::exemption::Exemption;
 use super::limits::{self, Limit};
-use super::protects::Protected;
-use super::rules::Rules;
+use super::protects::ProtectedSelector;
+use super::rules::CompiledRules;
 use super::spec::limits::Limits;
 use super::spec::{BlastRadiusPolicySpec, EXEMPTION, GROUP, POLICY, VERSION};
 use super::windows::PolicyWindows;
-use crate::fault::{Accounts, Recognition, Trust};
+use crate::fault::{Accounts, ControllerTrust, Recognition};
 use crate::object::{Field, Object, ObjectRef, Unreadable};
 use crate::request::Request;
 use crate::selector_text::{valid_key, valid_value};
@@ -39,15 +39,15 @@ pub struct Policy {
     /// Enforcement of `SuspectedChaos`.
     pub(super) suspected_chaos: Enforcement,
     /// Selects the workloads and databases that the policy protects.
-    pub protects: Protected,
+    pub protects: ProtectedSelector,
     /// The limits from the spec.
     pub(super) limits: Limits,
     /// The built-in limits that the policy sets.
-    pub(super) held: Vec<&'static Limit>,
+    pub(super) active_limits: Vec<&'static Limit>,
     /// Allowed hours and blackouts.
     pub(super) windows: Option<PolicyWindows>,
     /// CEL rules and match conditions.
-    pub(super) rules: Arc<Rules>,
+    pub(super) rules: Arc<CompiledRules>,
 }
 
 /// A set of compiled policies and exemptions.
@@ -73,7 +73,7 @@ impl PolicySet {
     pub fn compile<'a>(
         objects: impl IntoIterator<Item = &'a Object>,
     ) -> Result<Self, Vec<PolicyError>> {
-        let (set, errors) = Self::sort(&mut objects.into_iter());
+        let (set, errors) = Self::compile_all(&mut objects.into_iter());
         if errors.is_empty() {
             Ok(set)
         } else {
@@ -85,7 +85,7 @@ impl PolicySet {
     /// can no longer be rejected. All chaos is denied while a policy is invalid. An invalid
     /// exemption lifts nothing.
     pub fn in_force<'a>(objects: impl IntoIterator<Item = &'a Object>) -> Self {
-        let (set, mut broken) = Self::sort(&mut objects.into_iter());
+        let (set, mut broken) = Self::compile_all(&mut objects.into_iter());
         broken.retain(|error| error.object.kind == POLICY);
         Self { broken, ..set }
     }
@@ -93,14 +93,14 @@ impl PolicySet {
     /// Returns the set for a cluster whose policies cannot be listed, for the given cause. It
     /// denies all chaos.
     #[must_use]
-    pub fn unknown(why: &str) -> Self {
+    pub fn unknown(cause: &str) -> Self {
         let object = ObjectRef {
             group: GROUP.to_owned(),
             version: VERSION.to_owned(),
             kind: POLICY.to_owned(),
             ..ObjectRef::default()
         };
-        let problem = Unreadable::new("", why, "the policies to be listable");
+        let problem = Unreadable::new("", cause, "the policies to be listable");
         Self {
             broken: vec![PolicyError { object, problem }],
             ..Self::default()
@@ -109,14 +109,14 @@ impl PolicySet {
 
     /// Returns the objects that compile and the errors of the rest. Takes a `dyn Iterator` so that
     /// this large function is not monomorphized for each caller.
-    fn sort(objects: &mut dyn Iterator<Item = &Object>) -> (Self, Vec<PolicyError>) {
+    fn compile_all(objects: &mut dyn Iterator<Item = &Object>) -> (Self, Vec<PolicyError>) {
         let mut set = Self::default();
         let mut errors = Vec::new();
         for object in objects {
             let added = match object.reference().kind.as_str() {
                 _ if object.reference().group != GROUP => Ok(()),
-                POLICY => policy(object).and_then(|policy| set.add(policy)),
-                EXEMPTION => set.exempt(object),
+                POLICY => compile_policy(object).and_then(|policy| set.add(policy)),
+                EXEMPTION => set.add_exemption(object),
                 _ => Ok(()),
             };
             if object.is(GROUP, POLICY) || object.is(GROUP, EXEMPTION) {
@@ -143,7 +143,7 @@ impl PolicySet {
         Ok(())
     }
 
-    fn exempt(&mut self, object: &Object) -> Result<(), Vec<Unreadable>> {
+    fn add_exemption(&mut self, object: &Object) -> Result<(), Vec<Unreadable>> {
         let exemption = Exemption::compile(object).map_err(|problem| vec![problem])?;
         Arc::make_mut(&mut self.exemptions).push(exemption);
         Ok(())
@@ -157,9 +157,9 @@ impl PolicySet {
 
     /// Makes every policy check all limits, including those that it does not set.
     #[cfg(test)]
-    pub(super) fn ask_every_limit(&mut self) {
+    pub(super) fn enable_all_limits(&mut self) {
         for policy in Arc::make_mut(&mut self.policies) {
-            policy.held = limits::LIMITS.iter().collect();
+            policy.active_limits = limits::LIMITS.iter().collect();
         }
     }
 
@@ -185,8 +185,8 @@ impl PolicySet {
         }
     }
 
-    pub(crate) fn trust(&self) -> Trust<'_> {
-        Trust {
+    pub(crate) fn trust(&self) -> ControllerTrust<'_> {
+        ControllerTrust {
             accounts: &self.accounts,
             recognition: self.recognition,
         }
@@ -253,10 +253,10 @@ fn digest(object: &Object) -> u64 {
     hasher.finish()
 }
 
-fn policy(object: &Object) -> Result<Policy, Vec<Unreadable>> {
+fn compile_policy(object: &Object) -> Result<Policy, Vec<Unreadable>> {
     let spec: BlastRadiusPolicySpec = read(object).map_err(|problem| vec![problem])?;
-    let rules = Rules::compile(&spec);
-    match (limited(object, spec), rules) {
+    let rules = CompiledRules::compile(&spec);
+    match (compile_without_rules(object, spec), rules) {
         (Ok(policy), Ok(rules)) => Ok(Policy {
             rules: Arc::new(rules),
             ..policy
@@ -270,16 +270,19 @@ fn policy(object: &Object) -> Result<Policy, Vec<Unreadable>> {
 }
 
 /// Compiles a policy without its CEL rules.
-fn limited(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy, Unreadable> {
+fn compile_without_rules(
+    object: &Object,
+    spec: BlastRadiusPolicySpec,
+) -> Result<Policy, Unreadable> {
     let field = object.spec();
-    bounds(&field.get("limits"), &spec.limits)?;
+    validate_limits(&field.get("limits"), &spec.limits)?;
     let policy = Policy {
         name: object.reference().name.clone(),
         enforcement: spec.enforcement.into(),
         suspected_chaos: spec.suspected_chaos.map_or(Enforcement::Audit, Into::into),
-        protects: Protected::compile(&field.get("protects"), spec.protects.databases)?,
+        protects: ProtectedSelector::compile(&field.get("protects"), spec.protects.databases)?,
         limits: spec.limits,
-        held: Vec::new(),
+        active_limits: Vec::new(),
         windows: spec
             .windows
             .map(|windows| PolicyWindows::compile(&field.get("windows"), windows))
@@ -287,7 +290,7 @@ fn limited(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy, Unrea
         rules: Arc::default(),
     };
     Ok(Policy {
-        held: limits::set_by(&policy),
+        active_limits: limits::set_by(&policy),
         ..policy
     })
 }
@@ -298,7 +301,7 @@ fn limited(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy, Unrea
 ///
 /// Returns the invalid field, its value and the accepted values.
 pub fn read<T: DeserializeOwned>(object: &Object) -> Result<T, Unreadable> {
-    const KNOWN: [&str; 5] = ["apiVersion", "kind", "metadata", "spec", "status"];
+    const TOP_LEVEL_FIELDS: [&str; 5] = ["apiVersion", "kind", "metadata", "spec", "status"];
     let root = object.root();
     if object.reference().version != VERSION {
         let accepted = format!("{GROUP}/{VERSION}");
@@ -308,7 +311,7 @@ pub fn read<T: DeserializeOwned>(object: &Object) -> Result<T, Unreadable> {
         return Err(root.get("metadata").get("name").unreadable("a name"));
     }
     for (key, field) in root.entries()? {
-        if !KNOWN.contains(&key) {
+        if !TOP_LEVEL_FIELDS.contains(&key) {
             return Err(
                 field.unreadable("no such field at the top level; settings belong under spec")
             );
@@ -316,11 +319,11 @@ pub fn read<T: DeserializeOwned>(object: &Object) -> Result<T, Unreadable> {
     }
     let spec = object.spec();
     let value = spec.value().ok_or_else(|| spec.unreadable("a map"))?;
-    serde_path_to_error::deserialize(value).map_err(|error| explain(&error))
+    serde_path_to_error::deserialize(value).map_err(|error| split_serde_error(&error))
 }
 
 /// Splits a serde error into the field, the value found and the accepted values.
-fn explain(error: &serde_path_to_error::Error<serde_json::Error>) -> Unreadable {
+fn split_serde_error(error: &serde_path_to_error::Error<serde_json::Error>) -> Unreadable {
     let field = match error.path().to_string().as_str() {
         "." => "spec".to_owned(),
         path => format!("spec.{path}"),
@@ -333,10 +336,10 @@ fn explain(error: &serde_path_to_error::Error<serde_json::Error>) -> Unreadable 
 }
 
 /// Validates the constraints on limits that their types do not express.
-fn bounds(field: &Field<'_>, limits: &Limits) -> Result<(), Unreadable> {
-    let refuse = |wrong: bool, path: &[&str], accepted: &str| {
+fn validate_limits(field: &Field<'_>, limits: &Limits) -> Result<(), Unreadable> {
+    let reject_if = |invalid: bool, path: &[&str], accepted: &str| {
         let at = path.iter().fold(field.clone(), |field, key| field.get(key));
-        if wrong {
+        if invalid {
             Err(at.unreadable(accepted))
         } else {
             Ok(())
@@ -345,36 +348,40 @@ fn bounds(field: &Field<'_>, limits: &Limits) -> Result<(), Unreadable> {
     let database = limits.database.as_ref();
     let actions = limits.actions.as_ref();
     let opt_in = limits.opt_in.as_ref();
-    let none = |count: Option<u32>| count == Some(0);
-    refuse(
+    let is_zero = |count: Option<u32>| count == Some(0);
+    reject_if(
         limits
             .max_share_percent
             .is_some_and(|percent| percent > 100),
         &["maxSharePercent"],
         "a percentage from 0 to 100",
     )?;
-    refuse(none(limits.max_concurrent), &["maxConcurrent"], "1 or more")?;
-    refuse(
-        database.is_some_and(|database| none(database.min_standbys)),
+    reject_if(
+        is_zero(limits.max_concurrent),
+        &["maxConcurrent"],
+        "1 or more",
+    )?;
+    reject_if(
+        database.is_some_and(|database| is_zero(database.min_standbys)),
         &["database", "minStandbys"],
         "1 or more",
     )?;
-    refuse(
-        database.is_some_and(|database| none(database.max_units)),
+    reject_if(
+        database.is_some_and(|database| is_zero(database.max_units)),
         &["database", "maxUnits"],
         "1 or more",
     )?;
-    refuse(
+    reject_if(
         actions.is_some_and(|actions| actions.allow.is_some() == actions.deny.is_some()),
         &["actions"],
         "exactly one of allow and deny",
     )?;
-    refuse(
+    reject_if(
         opt_in.is_some_and(|opt_in| !valid_key(&opt_in.label)),
         &["optIn", "label"],
         "a valid label key",
     )?;
-    refuse(
+    reject_if(
         opt_in.is_some_and(|opt_in| !valid_value(&opt_in.value)),
         &["optIn", "value"],
         "a valid label value",
@@ -388,14 +395,14 @@ mod tests {
     use super::super::fixture::{object, policy};
     use super::*;
 
-    fn refused(spec: &Value) -> String {
+    fn compile_errors(spec: &Value) -> String {
         let errors = PolicySet::compile(&[policy(spec)]).unwrap_err();
-        let texts: Vec<String> = errors.iter().map(ToString::to_string).collect();
-        texts.join("\n")
+        let messages: Vec<String> = errors.iter().map(ToString::to_string).collect();
+        messages.join("\n")
     }
 
     #[test]
-    fn an_error_names_the_field_what_was_found_and_what_is_accepted() {
+    fn error_names_field_value_and_accepted_values() {
         let cases = [
             (
                 json!({"limits": {"minHealthy": "most"}}),
@@ -438,14 +445,14 @@ mod tests {
             ),
         ];
         for (spec, expected) in cases {
-            let text = refused(&spec);
+            let text = compile_errors(&spec);
             assert!(text.contains(expected), "{text}");
         }
     }
 
     #[test]
-    fn what_cannot_be_meant_is_refused() {
-        let wrong = [
+    fn invalid_specs_are_rejected() {
+        let invalid = [
             json!({"limits": {"actions": {}}}),
             json!({"limits": {"actions": {"allow": [], "deny": []}}}),
             json!({"limits": {"maxSharePercent": 101}}),
@@ -468,13 +475,13 @@ mod tests {
             json!({"windows": {"blackouts": [
                 {"name": "a", "from": "2027-01-01T00:00:00Z", "to": "2026-01-01T00:00:00Z"}]}}),
         ];
-        for spec in wrong {
-            refused(&spec);
+        for spec in invalid {
+            compile_errors(&spec);
         }
     }
 
     #[test]
-    fn only_our_own_kinds_in_our_version_are_compiled() {
+    fn only_firebreak_kinds_in_supported_version_compile() {
         let mut value = policy(&json!({})).value().clone();
         value["apiVersion"] = json!("firebreak.dev/v1");
         let errors = PolicySet::compile(&[object(value.clone())]).unwrap_err();
@@ -484,7 +491,7 @@ mod tests {
     }
 
     #[test]
-    fn a_field_beside_the_spec_and_a_second_policy_of_one_name_are_refused() {
+    fn unknown_top_level_field_and_duplicate_name_are_rejected() {
         let mut value = policy(&json!({})).value().clone();
         value["limits"] = json!({});
         assert!(PolicySet::compile(&[object(value)]).is_err());
@@ -493,24 +500,24 @@ mod tests {
     }
 
     #[test]
-    fn every_error_is_told() {
-        let wrong = policy(&json!({"limits": 1}));
-        let errors = PolicySet::compile(&[wrong.clone(), wrong]).unwrap_err();
+    fn all_errors_are_reported() {
+        let invalid = policy(&json!({"limits": 1}));
+        let errors = PolicySet::compile(&[invalid.clone(), invalid]).unwrap_err();
         assert_eq!(errors.len(), 2);
     }
 
     #[test]
-    fn the_edition_is_another_once_a_policy_says_something_else() {
+    fn edition_changes_with_the_spec() {
         let edition = |pods: u32| {
-            let written = policy(&json!({"limits": {"maxPods": pods}}));
-            PolicySet::compile(&[written]).unwrap().edition()
+            let object = policy(&json!({"limits": {"maxPods": pods}}));
+            PolicySet::compile(&[object]).unwrap().edition()
         };
         assert_eq!(edition(1), edition(1));
         assert_ne!(edition(1), edition(2));
     }
 
     #[test]
-    fn a_policy_has_a_name() {
+    fn policy_name_is_required() {
         let mut nameless = policy(&json!({})).value().clone();
         nameless["metadata"] = json!({"generateName": "production-"});
         let problem = read::<Value>(&Object::new(nameless).unwrap()).unwrap_err();

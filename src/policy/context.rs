@@ -5,36 +5,37 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use super::compile::{Policy, PolicySet};
-use super::protects::Protected;
-use super::{Case, Reason, Violation};
+use super::protects::ProtectedSelector;
+use super::{PolicyCase, Reason, Violation};
 use crate::blast::{BudgetImpact, FaultReach, Impact};
-use crate::fault::{self, Aim, Experiment, Fault, Lifetime, Target, Tool};
+use crate::fault::{self, Experiment, Fault, FaultTarget, Lifetime, Target, Tool};
 use crate::inventory::{
-    Active, Budget, EmptyWorkload, Group, GroupId, Inventory, Namespace, PodId, View,
+    ActiveExperiment, DisruptionBudget, EmptyWorkload, Group, GroupId, Inventory, Namespace, PodId,
+    SelectionTime,
 };
 use crate::object::ObjectRef;
 
 /// A case and the data derived from it once for all policies.
-pub(super) struct Common<'a> {
-    case: &'a Case<'a>,
+pub(super) struct SharedContext<'a> {
+    case: &'a PolicyCase<'a>,
     /// The reachable databases and workloads, sorted by ID.
     victims: Vec<Victim<'a>>,
     /// Whether more may be reached later: a fault is waiting for pods, or its target cannot be
     /// resolved.
-    open: bool,
+    may_reach_more: bool,
     /// Maximum size of each fault's selection list. Every violation needs it, so it is computed
     /// once, on first use.
-    lists: Vec<OnceCell<usize>>,
+    list_sizes: Vec<OnceCell<usize>>,
     /// Name of the workflow that the experiment is a step of, either directly or as a run of a
     /// Schedule step.
     workflow: Option<String>,
     /// The schedule or workflow that created the requested object.
-    pub(super) maker: Option<ObjectRef>,
+    pub(super) parent: Option<ObjectRef>,
 }
 
 /// A reachable database or workload.
 struct Victim<'a> {
-    reached: Reached<'a>,
+    reached: ReachedGroup<'a>,
     namespace: Option<&'a Namespace>,
     /// The pods of the group that can be hit.
     hit: Vec<PodId>,
@@ -45,13 +46,13 @@ impl Victim<'_> {
         self.reached.impact.group
     }
 
-    fn is_covered(&self, by: &Protected, inventory: &Inventory) -> bool {
-        by.covers_in((self.reached.group, self.namespace), &self.hit, inventory)
+    fn is_covered(&self, by: &ProtectedSelector, inventory: &Inventory) -> bool {
+        by.covers_in(self.reached.group, self.namespace, &self.hit, inventory)
     }
 }
 
-impl<'a> Common<'a> {
-    pub(super) fn of(case: &'a Case<'a>, policies: &PolicySet) -> Self {
+impl<'a> SharedContext<'a> {
+    pub(super) fn of(case: &'a PolicyCase<'a>, policies: &PolicySet) -> Self {
         let mut hit = BTreeMap::<_, Vec<PodId>>::new();
         for pod in &case.blast.candidates {
             let group = case.inventory.pod(*pod).group;
@@ -61,7 +62,7 @@ impl<'a> Common<'a> {
         let victims = impacts.map(|impact| {
             let group = case.inventory.group(impact.group);
             Victim {
-                reached: Reached { impact, group },
+                reached: ReachedGroup { impact, group },
                 namespace: case.inventory.namespace(&group.namespace),
                 hit: hit.remove(&impact.group).unwrap_or_default(),
             }
@@ -74,50 +75,52 @@ impl<'a> Common<'a> {
         let waits = case.blast.faults.iter().any(waits);
         let unknown = faults
             .iter()
-            .any(|fault| matches!(fault.aim, Aim::Unknown(_)));
-        let maker = maker(case, policies);
-        let by_tool = maker.as_ref().filter(|_| policies.is_by_tool(case.request));
-        let workflow = by_tool.map(|it| case.inventory.outermost(it));
+            .any(|fault| matches!(fault.aim, FaultTarget::Unknown(_)));
+        let parent = parent(case, policies);
+        let by_tool = parent
+            .as_ref()
+            .filter(|_| policies.is_by_tool(case.request));
+        let workflow = by_tool.map(|it| case.inventory.root_parent(it));
         let workflow = workflow.filter(|it| it.kind == "Workflow");
         Self {
             case,
             victims,
-            open: waits || unknown || !case.blast.unknown.is_empty(),
-            lists: vec![OnceCell::new(); faults.len()],
+            may_reach_more: waits || unknown || !case.blast.unknown.is_empty(),
+            list_sizes: vec![OnceCell::new(); faults.len()],
             workflow: workflow.map(|it| it.name.clone()),
-            maker,
+            parent,
         }
     }
 }
 
 /// Returns the schedule or workflow that created the requested object. The claim is trusted only if
 /// it comes from the control plane or the tool's controller, or from a file, which has no user.
-fn maker(case: &Case<'_>, policies: &PolicySet) -> Option<ObjectRef> {
+fn parent(case: &PolicyCase<'_>, policies: &PolicySet) -> Option<ObjectRef> {
     let user = &case.request.user;
     let by_cluster = fault::is_system_account(user) || user.name.is_empty();
-    let believed = by_cluster || policies.is_by_tool(case.request);
-    let object = case.request.object.as_ref().filter(|_| believed)?;
-    fault::maker_of(object, case.inventory.surroundings())
+    let is_trusted = by_cluster || policies.is_by_tool(case.request);
+    let object = case.request.object.as_ref().filter(|_| is_trusted)?;
+    fault::parent_of(object, case.inventory.referenced_objects())
 }
 
-impl Common<'_> {
+impl SharedContext<'_> {
     /// Returns the pods of a group that can be hit.
     fn hit(&self, group: GroupId) -> &[PodId] {
-        let found = self.victims.binary_search_by_key(&group, Victim::id).ok();
-        found.map_or(&[], |at| &self.victims[at].hit)
+        let position = self.victims.binary_search_by_key(&group, Victim::id).ok();
+        position.map_or(&[], |at| &self.victims[at].hit)
     }
 }
 
 /// The part of a case that concerns one policy.
 pub(super) struct LimitContext<'a> {
     pub(super) policy: &'a Policy,
-    pub(super) case: &'a Case<'a>,
-    common: &'a Common<'a>,
+    pub(super) case: &'a PolicyCase<'a>,
+    shared: &'a SharedContext<'a>,
     /// The databases and workloads that the policy protects and the experiment can reach, sorted by
     /// ID.
-    pub(super) reached: Vec<Reached<'a>>,
+    pub(super) reached: Vec<ReachedGroup<'a>>,
     /// The faults that the policy applies to.
-    pub(super) faults: Vec<Seen<'a>>,
+    pub(super) faults: Vec<ApplicableFault<'a>>,
     /// Protected groups that a fault could match later, each with the index of the fault.
     pub(super) addressable: Vec<(usize, GroupId)>,
     /// Protected workloads without pods that a fault could match later, each with the index of the
@@ -127,51 +130,51 @@ pub(super) struct LimitContext<'a> {
 
 /// A protected database or workload that the experiment can reach.
 #[derive(Clone, Copy)]
-pub(super) struct Reached<'a> {
+pub(super) struct ReachedGroup<'a> {
     pub(super) impact: &'a Impact,
     pub(super) group: &'a Group,
 }
 
 /// A fault that the policy applies to.
 #[derive(Clone, Copy)]
-pub(super) struct Seen<'a> {
+pub(super) struct ApplicableFault<'a> {
     pub(super) index: usize,
     pub(super) fault: &'a Fault,
     pub(super) armed: bool,
 }
 
 impl<'a> LimitContext<'a> {
-    pub(super) fn new(policy: &'a Policy, common: &'a Common<'a>) -> Self {
-        let case = common.case;
-        let victims = common.victims.iter();
+    pub(super) fn new(policy: &'a Policy, shared: &'a SharedContext<'a>) -> Self {
+        let case = shared.case;
+        let victims = shared.victims.iter();
         let victims = victims.filter(|it| it.is_covered(&policy.protects, case.inventory));
         let mut context = Self {
             policy,
             case,
-            common,
+            shared,
             reached: victims.map(|it| it.reached).collect(),
             faults: Vec::new(),
             addressable: Vec::new(),
             empty: Vec::new(),
         };
-        if common.open {
+        if shared.may_reach_more {
             let inventory = case.inventory;
             let covers = |id| {
-                let (group, hit) = (inventory.group(id), common.hit(id));
+                let (group, hit) = (inventory.group(id), shared.hit(id));
                 policy.protects.covers(group, hit, inventory)
             };
             context.addressable = addressable(case, covers);
             context.empty = empty(case, &policy.protects);
         }
-        if common.open || !context.reached.is_empty() {
-            context.faults = context.seen();
+        if shared.may_reach_more || !context.reached.is_empty() {
+            context.faults = context.applicable_faults();
         }
         context
     }
 
     /// Returns the faults that reach, or might reach, something the policy protects. That includes
     /// faults with an unresolvable target, and faults that match nothing yet and never end.
-    fn seen(&self) -> Vec<Seen<'a>> {
+    fn applicable_faults(&self) -> Vec<ApplicableFault<'a>> {
         let reaches = |index: &usize| {
             self.reached
                 .iter()
@@ -179,22 +182,22 @@ impl<'a> LimitContext<'a> {
                 || self.touches(*index)
         };
         let addresses = |index: &usize| {
-            let mut known = self.addressable.iter().map(|(fault, _)| fault);
+            let mut addressable = self.addressable.iter().map(|(fault, _)| fault);
             let mut empty = self.empty.iter().map(|(fault, _)| fault);
-            known.any(|fault| fault == index) || empty.any(|fault| fault == index)
+            addressable.any(|fault| fault == index) || empty.any(|fault| fault == index)
         };
         let faults = self.case.experiment.faults.iter().enumerate();
         faults
-            .map(|(index, fault)| Seen {
+            .map(|(index, fault)| ApplicableFault {
                 index,
                 fault,
                 armed: self.reach(index).is_some_and(|reach| reach.armed),
             })
-            .filter(|seen| {
-                reaches(&seen.index)
-                    || addresses(&seen.index)
-                    || self.is_unknown(seen)
-                    || (seen.armed && is_endless(seen.fault))
+            .filter(|applicable| {
+                reaches(&applicable.index)
+                    || addresses(&applicable.index)
+                    || self.is_unknown(applicable)
+                    || (applicable.armed && is_endless(applicable.fault))
             })
             .collect()
     }
@@ -210,13 +213,14 @@ impl<'a> LimitContext<'a> {
         !self.reached.is_empty() && groups.any(|group| self.has(group))
     }
 
-    fn is_unknown(&self, seen: &Seen<'_>) -> bool {
+    fn is_unknown(&self, applicable: &ApplicableFault<'_>) -> bool {
         let mut unknown = self.case.blast.unknown.iter();
-        matches!(seen.fault.aim, Aim::Unknown(_)) || unknown.any(|it| it.fault == Some(seen.index))
+        matches!(applicable.fault.aim, FaultTarget::Unknown(_))
+            || unknown.any(|it| it.fault == Some(applicable.index))
     }
 
     /// Returns true if the policy applies to the case.
-    pub(super) fn is_asked(&self) -> bool {
+    pub(super) fn applies(&self) -> bool {
         !self.reached.is_empty() || !self.faults.is_empty() || !self.case.blast.unknown.is_empty()
     }
 
@@ -230,35 +234,39 @@ impl<'a> LimitContext<'a> {
     }
 
     /// Returns the maximum size of the list that a fault's target draws from.
-    pub(super) fn listed(&self, fault: usize, target: &Target) -> usize {
+    pub(super) fn list_size(&self, fault: usize, target: &Target) -> usize {
         let later = || {
-            let later = self.inventory().select(&target.selection, View::Later);
+            let later = self
+                .inventory()
+                .select(&target.selection, SelectionTime::Later);
             let now = self.reach(fault).map_or(0, |reach| reach.candidates.len());
             later.listed.max(now)
         };
-        let told = self.common.lists.get(fault);
-        told.map_or_else(later, |cell| *cell.get_or_init(later))
+        let cached = self.shared.list_sizes.get(fault);
+        cached.map_or_else(later, |cell| *cell.get_or_init(later))
     }
 
     /// Returns the pods of a group that can be hit.
     pub(super) fn hit(&self, group: GroupId) -> &[PodId] {
-        self.common.hit(group)
+        self.shared.hit(group)
     }
 
     /// Returns true if the policy protects this group and the experiment can reach it.
     pub(super) fn has(&self, group: GroupId) -> bool {
-        let place = |reached: &Reached<'_>| reached.impact.group;
-        self.reached.binary_search_by_key(&group, place).is_ok()
+        let group_id = |reached: &ReachedGroup<'_>| reached.impact.group;
+        self.reached.binary_search_by_key(&group, group_id).is_ok()
     }
 
     /// Returns the PodDisruptionBudgets that cover pods the policy protects.
-    pub(super) fn budgets(&self) -> impl Iterator<Item = (&'a BudgetImpact, &'a Budget)> + '_ {
+    pub(super) fn budgets(
+        &self,
+    ) -> impl Iterator<Item = (&'a BudgetImpact, &'a DisruptionBudget)> + '_ {
         let budgets = self.case.blast.budgets.iter();
-        let known = budgets.filter_map(|impact| {
+        let resolved = budgets.filter_map(|impact| {
             let budget = self.inventory().budgets().get(impact.budget)?;
             Some((impact, budget))
         });
-        known.filter(|(_, budget)| {
+        resolved.filter(|(_, budget)| {
             let mut groups = budget
                 .pods
                 .iter()
@@ -268,7 +276,10 @@ impl<'a> LimitContext<'a> {
     }
 
     /// Returns the other live experiments that reach this group.
-    pub(super) fn concurrent(&self, group: GroupId) -> impl Iterator<Item = &'a Active> + '_ {
+    pub(super) fn concurrent(
+        &self,
+        group: GroupId,
+    ) -> impl Iterator<Item = &'a ActiveExperiment> + '_ {
         let concurrent = self.case.blast.concurrent.iter();
         concurrent
             .filter(move |other| other.group == group)
@@ -277,7 +288,7 @@ impl<'a> LimitContext<'a> {
 
     /// Returns the remedy of waiting for another live experiment on this group to end, if there is
     /// one.
-    pub(super) fn once_another_ends(&self, group: GroupId) -> Option<String> {
+    pub(super) fn wait_for_other_remedy(&self, group: GroupId) -> Option<String> {
         let other = self.concurrent(group).next()?;
         let object = &other.experiment.object;
         Some(format!("retry after {object} has ended"))
@@ -285,18 +296,18 @@ impl<'a> LimitContext<'a> {
 
     /// Returns the other live experiments on this group, except steps of the same workflow, which
     /// was admitted as one experiment.
-    pub(super) fn others(&self, group: GroupId) -> impl Iterator<Item = &'a Active> + '_ {
-        let own = self.common.workflow.as_deref();
+    pub(super) fn others(&self, group: GroupId) -> impl Iterator<Item = &'a ActiveExperiment> + '_ {
+        let own = self.shared.workflow.as_deref();
         let namespace = &self.case.experiment.object.namespace;
         self.concurrent(group).filter(move |other| {
-            let near = other.experiment.object.namespace == *namespace;
-            own.is_none() || !near || other.workflow.as_deref() != own
+            let same_namespace = other.experiment.object.namespace == *namespace;
+            own.is_none() || !same_namespace || other.workflow.as_deref() != own
         })
     }
 
     /// Returns the schedule or workflow that created the requested object.
-    pub(super) fn maker(&self) -> Option<&'a ObjectRef> {
-        self.common.maker.as_ref()
+    pub(super) fn parent(&self) -> Option<&'a ObjectRef> {
+        self.shared.parent.as_ref()
     }
 
     /// Returns a violation of this policy with empty details, for the caller to fill in.
@@ -319,24 +330,29 @@ impl<'a> LimitContext<'a> {
 }
 
 /// Returns the faults that take effect now or later.
-fn acting<'a>(case: &Case<'a>) -> impl Iterator<Item = (usize, &'a FaultReach)> + use<'a> {
+fn effective_faults<'a>(
+    case: &PolicyCase<'a>,
+) -> impl Iterator<Item = (usize, &'a FaultReach)> + use<'a> {
     let faults = case.experiment.faults.iter().zip(&case.blast.faults);
-    let acting = faults
+    let effective = faults
         .enumerate()
         .filter(|(_, (fault, _))| fault.lifetime != Lifetime::Never);
-    acting.map(|(index, (_, reach))| (index, reach))
+    effective.map(|(index, (_, reach))| (index, reach))
 }
 
-fn addressable(case: &Case<'_>, covers: impl Fn(GroupId) -> bool) -> Vec<(usize, GroupId)> {
-    acting(case)
+fn addressable(case: &PolicyCase<'_>, covers: impl Fn(GroupId) -> bool) -> Vec<(usize, GroupId)> {
+    effective_faults(case)
         .flat_map(|(index, reach)| reach.addressable.iter().map(move |group| (index, *group)))
         .filter(|(_, group)| covers(*group))
         .collect()
 }
 
-fn empty<'a>(case: &Case<'a>, protects: &Protected) -> Vec<(usize, &'a EmptyWorkload)> {
+fn empty<'a>(
+    case: &PolicyCase<'a>,
+    protects: &ProtectedSelector,
+) -> Vec<(usize, &'a EmptyWorkload)> {
     let inventory = case.inventory;
-    let all = acting(case)
+    let all = effective_faults(case)
         .flat_map(|(index, reach)| reach.empty.iter().map(move |at| (index, *at)))
         .filter_map(|(index, at)| Some((index, inventory.empty_workloads().get(at)?)));
     all.filter(|(_, workload)| protects.covers_empty(workload, inventory))
@@ -346,9 +362,9 @@ fn empty<'a>(case: &Case<'a>, protects: &Protected) -> Vec<(usize, &'a EmptyWork
 /// Returns true if an experiment starts on its schedule instead of immediately. An Argo Workflow
 /// starts immediately, because it may run containers in addition to the schedules that it applies.
 /// Each step of a Chaos Mesh Workflow is judged when it starts.
-pub(super) fn begins_later(experiment: &Experiment) -> bool {
-    let at_once = experiment.tool == Tool::Argo && experiment.object.kind == "Workflow";
-    experiment.schedule.is_some() && !at_once
+pub(super) fn starts_later(experiment: &Experiment) -> bool {
+    let is_immediate = experiment.tool == Tool::Argo && experiment.object.kind == "Workflow";
+    experiment.schedule.is_some() && !is_immediate
 }
 
 /// Returns true if the fault can wait for a matching pod forever. An instantaneous fault has no
@@ -366,7 +382,7 @@ mod tests {
 
     use super::super::fixture::{Fixture, every_ten_minutes, object, policy};
     use super::*;
-    use crate::blast::Unknown;
+    use crate::blast::UnresolvedItem;
     use crate::inventory::Origin;
 
     /// Builds a fixture with two pods that have no owner, and one fault for each.
@@ -396,38 +412,42 @@ mod tests {
     }
 
     /// Returns the indices of the faults that a policy with this `protects` applies to.
-    fn seen(fixture: &Fixture, protects: &Value) -> Vec<usize> {
+    fn applicable_faults(fixture: &Fixture, protects: &Value) -> Vec<usize> {
         let set = PolicySet::compile(&[policy(&json!({"protects": protects}))]).unwrap();
         let case = fixture.case();
-        let common = Common::of(&case, &set);
-        let context = LimitContext::new(&set.policies()[0], &common);
+        let shared = SharedContext::of(&case, &set);
+        let context = LimitContext::new(&set.policies()[0], &shared);
         context.faults.iter().map(|it| it.index).collect()
     }
 
     #[test]
-    fn a_policy_sees_the_faults_that_reach_what_it_protects() {
+    fn policy_applies_to_faults_that_reach_protected_pods() {
         for (name, expected) in [("a", vec![0]), ("b", vec![1]), ("c", vec![])] {
             let protects = json!({"pods": {"matchLabels": {"app": name}}});
-            assert_eq!(seen(&two_pods(), &protects), expected, "{name}");
+            assert_eq!(
+                applicable_faults(&two_pods(), &protects),
+                expected,
+                "{name}"
+            );
         }
     }
 
     #[test]
-    fn every_policy_sees_a_fault_of_which_nobody_can_tell_whom_it_reaches() {
+    fn every_policy_applies_to_unresolvable_fault() {
         let mut fixture = two_pods();
-        fixture.blast.unknown.push(Unknown {
+        fixture.blast.unknown.push(UnresolvedItem {
             fault: Some(1),
             what: "no node of this cluster is the machine \"m1\"".to_owned(),
         });
         let others =
             json!({"namespaces": {"matchLabels": {"kubernetes.io/metadata.name": "other"}}});
-        assert_eq!(seen(&fixture, &others), [1]);
+        assert_eq!(applicable_faults(&fixture, &others), [1]);
     }
 
     #[test]
-    fn what_recurs_begins_later_but_for_a_workflow_of_argo() {
+    fn scheduled_experiment_starts_later_except_argo_workflow() {
         let mut experiment = Fixture::new(3, 1).experiment;
-        assert!(!begins_later(&experiment));
+        assert!(!starts_later(&experiment));
         experiment.schedule = Some(every_ten_minutes());
         let rows = [
             (Tool::Argo, "Workflow", false),
@@ -437,28 +457,28 @@ mod tests {
         for (tool, kind, expected) in rows {
             experiment.tool = tool;
             experiment.object.kind = kind.to_owned();
-            assert_eq!(begins_later(&experiment), expected, "{tool:?} {kind}");
+            assert_eq!(starts_later(&experiment), expected, "{tool:?} {kind}");
         }
     }
 
     #[test]
-    fn of_each_group_the_pods_that_can_be_hit_are_known() {
+    fn candidates_are_indexed_by_group() {
         let fixture = two_pods();
         let case = fixture.case();
-        let common = Common::of(&case, &PolicySet::default());
+        let shared = SharedContext::of(&case, &PolicySet::default());
         for pod in [PodId(0), PodId(1)] {
-            assert_eq!(common.hit(fixture.inventory.pod(pod).group), [pod]);
+            assert_eq!(shared.hit(fixture.inventory.pod(pod).group), [pod]);
         }
     }
 
     #[test]
-    fn a_group_that_a_fault_could_match_later_is_seen() {
+    fn group_that_could_match_later_is_included() {
         let mut fixture = Fixture::new(3, 1);
         fixture.blast.faults[0].addressable = vec![GroupId(0)];
         let set = PolicySet::compile(&[policy(&json!({}))]).unwrap();
         let case = fixture.case();
-        let common = Common::of(&case, &set);
-        let context = LimitContext::new(&set.policies()[0], &common);
+        let shared = SharedContext::of(&case, &set);
+        let context = LimitContext::new(&set.policies()[0], &shared);
         assert_eq!(context.addressable, [(0, GroupId(0))]);
     }
 }

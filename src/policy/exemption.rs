@@ -4,20 +4,20 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::account::{fits, listed};
+use super::account::{matches_glob, matches_user};
 use super::compile::read;
-use super::context::begins_later;
+use super::context::starts_later;
 use super::spec::exemption::ExemptionSpec;
-use super::{Case, Newcomer, Reason, Violation};
+use super::{PolicyCase, Reason, Requester, Violation};
 use crate::fault::{Experiment, Lifetime};
 use crate::object::{Object, ObjectRef, Unreadable};
 use crate::request::User;
 
 /// Maximum validity period of an exemption.
-const LONGEST: Duration = Duration::from_hours(30 * 24);
+const MAX_VALIDITY: Duration = Duration::from_hours(30 * 24);
 
 /// Explanation and remedy for an experiment that keeps injecting faults on its own.
-const GOES_ON: &str = "the experiment would keep injecting faults after it expires; use a Schedule or a \
+const KEEPS_INJECTING: &str = "the experiment would keep injecting faults after it expires; use a Schedule or a \
  SanctionedExperiment, whose runs are judged one by one";
 
 /// Explanation and remedy for a fault that never ends.
@@ -37,7 +37,7 @@ pub struct Exemption {
 impl Exemption {
     pub(super) fn compile(object: &Object) -> Result<Self, Unreadable> {
         let spec: ExemptionSpec = read(object)?;
-        check(object, &spec)?;
+        validate(object, &spec)?;
         Ok(Self {
             name: object.reference().name.clone(),
             spec,
@@ -53,44 +53,56 @@ impl Exemption {
     /// Returns true if the exemption lifts this violation. An exemption for a schedule or workflow
     /// also covers the runs and steps that it creates, which have other names and kinds.
     #[must_use]
-    pub fn lifts(&self, violation: &Violation, case: &Case<'_>, maker: Option<&ObjectRef>) -> bool {
+    pub fn lifts(
+        &self,
+        violation: &Violation,
+        case: &PolicyCase<'_>,
+        parent: Option<&ObjectRef>,
+    ) -> bool {
         let permits = |object: &ObjectRef| {
             let user = &case.request.user;
-            let source = (violation.policy.as_str(), violation.word());
-            self.permits(source, Newcomer { object, user }, case.now)
+            let source = (violation.policy.as_str(), violation.reason_name());
+            self.permits(source, Requester { object, user }, case.now)
         };
-        permits(&case.experiment.object) || made_of(case, maker).any(permits)
+        permits(&case.experiment.object) || ancestors(case, parent).any(permits)
     }
 
     /// Returns true if the exemption admits a requester although a window of `policy` is closed
     /// with `reason`.
     #[must_use]
-    pub(super) fn opens(
+    pub(super) fn opens_window(
         &self,
-        (policy, reason): (&str, Reason),
-        newcomer: Newcomer<'_>,
+        policy: &str,
+        reason: Reason,
+        requester: Requester<'_>,
         now: Timestamp,
     ) -> bool {
-        self.permits((policy, reason.name()), newcomer, now)
+        self.permits((policy, reason.name()), requester, now)
     }
 
-    fn permits(&self, source: (&str, &str), whose: Newcomer<'_>, now: Timestamp) -> bool {
-        self.is_about(source, now) && self.is_meant_for(whose.object) && self.accepts(whose.user)
+    fn permits(&self, source: (&str, &str), requester: Requester<'_>, now: Timestamp) -> bool {
+        self.covers_reason(source.0, source.1, now)
+            && self.matches_object(requester.object)
+            && self.matches_user(requester.user)
     }
 
     /// Returns true if the exemption is active and permits this reason under this policy.
-    fn is_about(&self, (policy, word): (&str, &str), now: Timestamp) -> bool {
+    fn covers_reason(&self, policy: &str, reason_name: &str, now: Timestamp) -> bool {
         self.is_active(now)
             && self.spec.policies.iter().any(|it| it == policy)
-            && self.spec.permits.iter().any(|permit| permit.0 == word)
+            && self
+                .spec
+                .permits
+                .iter()
+                .any(|permit| permit.0 == reason_name)
     }
 
     /// Returns an explanation if the experiment would outlast the exemption, unless
     /// `DurationMissing` is permitted. An experiment that keeps injecting faults on its own is
     /// never exempted, because it would never be judged again.
     fn outlived_by(&self, experiment: &Experiment, now: Timestamp) -> Option<&'static str> {
-        if experiment.goes_on() {
-            return Some(GOES_ON);
+        if experiment.repeats_unchecked() {
+            return Some(KEEPS_INJECTING);
         }
         let mut permits = self.spec.permits.iter();
         if permits.any(|it| it.0 == Reason::DurationMissing.name()) {
@@ -100,7 +112,7 @@ impl Exemption {
         faults.find_map(|it| match it.lifetime {
             Lifetime::Forever => Some(ENDLESS),
             // Each run of a schedule is judged when it is created.
-            Lifetime::For(lasts) if !begins_later(experiment) => {
+            Lifetime::For(lasts) if !starts_later(experiment) => {
                 let end = now.saturating_add(lasts).unwrap_or(Timestamp::MAX);
                 (end > self.spec.until.0).then_some(OUTLASTS)
             }
@@ -108,19 +120,21 @@ impl Exemption {
         })
     }
 
-    fn is_meant_for(&self, object: &ObjectRef) -> bool {
+    fn matches_object(&self, object: &ObjectRef) -> bool {
         let objects = &self.spec.objects;
         let any = |list: &Option<Vec<String>>, fits: &dyn Fn(&String) -> bool| {
             list.as_ref().is_none_or(|list| list.iter().any(fits))
         };
         any(&objects.kinds, &|kind| *kind == object.kind)
             && any(&objects.namespaces, &|name| *name == object.namespace)
-            && any(&objects.names, &|pattern| fits(pattern, &object.name))
+            && any(&objects.names, &|pattern| {
+                matches_glob(pattern, &object.name)
+            })
     }
 
-    fn accepts(&self, user: &User) -> bool {
+    fn matches_user(&self, user: &User) -> bool {
         let accounts = self.spec.accounts.as_ref();
-        accounts.is_none_or(|accounts| listed(&accounts.allow, user))
+        accounts.is_none_or(|accounts| matches_user(&accounts.allow, user))
     }
 }
 
@@ -129,113 +143,119 @@ impl Exemption {
 pub(super) fn lift(
     violation: &mut Violation,
     exemptions: &[Exemption],
-    case: &Case<'_>,
-    maker: Option<&ObjectRef>,
+    case: &PolicyCase<'_>,
+    parent: Option<&ObjectRef>,
 ) {
-    let lifts = |it: &&Exemption| it.lifts(violation, case, maker);
-    let meant = exemptions.iter().filter(lifts);
-    let meant: Vec<&Exemption> = meant.collect();
+    let lifts = |it: &&Exemption| it.lifts(violation, case, parent);
+    let matching = exemptions.iter().filter(lifts);
+    let matching: Vec<&Exemption> = matching.collect();
     let mut outlived = None;
-    for exemption in meant {
-        let Some(why) = exemption.outlived_by(case.experiment, case.now) else {
+    for exemption in matching {
+        let Some(explanation) = exemption.outlived_by(case.experiment, case.now) else {
             violation.exempted_by = Some(exemption.name.clone());
             return;
         };
-        outlived = outlived.or(Some((&exemption.name, why)));
+        outlived = outlived.or(Some((&exemption.name, explanation)));
     }
-    let told = match outlived {
-        Some((name, why)) => Some(format!("Exemption {name} does not apply because {why}")),
-        None => made_of(case, maker).find_map(|it| for_others(violation, exemptions, (case, it))),
+    let hint = match outlived {
+        Some((name, explanation)) => Some(format!(
+            "Exemption {name} does not apply because {explanation}"
+        )),
+        None => ancestors(case, parent)
+            .find_map(|it| missing_account_hint(violation, exemptions, case, it)),
     };
-    if let Some(told) = told {
+    if let Some(hint) = hint {
         let remedy = std::mem::take(&mut violation.remedy);
-        let all = [remedy, told].into_iter().filter(|it| !it.is_empty());
+        let all = [remedy, hint].into_iter().filter(|it| !it.is_empty());
         violation.remedy = all.collect::<Vec<_>>().join("; ");
     }
 }
 
 /// Returns the ancestors of an object: its schedule or workflow, and the workflow that the schedule
 /// is a step of.
-fn made_of<'a>(
-    case: &Case<'a>,
-    maker: Option<&'a ObjectRef>,
+fn ancestors<'a>(
+    case: &PolicyCase<'a>,
+    parent: Option<&'a ObjectRef>,
 ) -> impl Iterator<Item = &'a ObjectRef> + use<'a> {
     let inventory = case.inventory;
-    let workflow = maker.map(|it| inventory.outermost(it));
-    maker.into_iter().chain(workflow)
+    let workflow = parent.map(|it| inventory.root_parent(it));
+    parent.into_iter().chain(workflow)
 }
 
 /// Returns a hint if an exemption matches the object's parent but not the account that creates the
 /// object. The author of the parent is no longer known at that point.
-fn for_others(
+fn missing_account_hint(
     violation: &Violation,
     exemptions: &[Exemption],
-    (case, maker): (&Case<'_>, &ObjectRef),
+    case: &PolicyCase<'_>,
+    parent: &ObjectRef,
 ) -> Option<String> {
     let user = &case.request.user;
-    let source = (violation.policy.as_str(), violation.word());
-    let meant = |it: &&Exemption| it.is_about(source, case.now) && it.is_meant_for(maker);
-    let mut others = exemptions.iter().filter(meant);
-    let other = others.find(|it| !user.name.is_empty() && !it.accepts(user))?;
+    let source = (violation.policy.as_str(), violation.reason_name());
+    let matching = |it: &&Exemption| {
+        it.covers_reason(source.0, source.1, case.now) && it.matches_object(parent)
+    };
+    let mut others = exemptions.iter().filter(matching);
+    let other = others.find(|it| !user.name.is_empty() && !it.matches_user(user))?;
     Some(format!(
-        "Exemption {} covers the parent {maker}, but this object is created by {}; add that user to the Exemption's accounts",
+        "Exemption {} covers the parent {parent}, but this object is created by {}; add that user to the Exemption's accounts",
         other.name, user.name
     ))
 }
 
 /// Validates the constraints on an exemption that its types do not express.
-fn check(object: &Object, spec: &ExemptionSpec) -> Result<(), Unreadable> {
+fn validate(object: &Object, spec: &ExemptionSpec) -> Result<(), Unreadable> {
     let field = object.spec();
-    let refuse = |wrong: bool, name: &str, accepted: &str| {
-        if wrong {
+    let reject_if = |invalid: bool, name: &str, accepted: &str| {
+        if invalid {
             Err(field.get(name).unreadable(accepted))
         } else {
             Ok(())
         }
     };
     let length = spec.until.0.duration_since(spec.from.0);
-    let bounded = Duration::try_from(length).is_ok_and(|it| !it.is_zero() && it <= LONGEST);
+    let bounded = Duration::try_from(length).is_ok_and(|it| !it.is_zero() && it <= MAX_VALIDITY);
     let objects = &spec.objects;
     let lists = [&objects.kinds, &objects.namespaces, &objects.names];
     let mut given = lists.iter().filter_map(|list| list.as_ref());
-    let meant = given.clone().next().is_some() && given.all(|list| !list.is_empty());
-    let risks = spec
+    let has_objects = given.clone().next().is_some() && given.all(|list| !list.is_empty());
+    let permits_primary = spec
         .permits
         .iter()
         .any(|it| it.0 == Reason::PrimaryAtRisk.name());
-    refuse(
+    reject_if(
         spec.reason.trim().is_empty(),
         "reason",
         "a non-empty justification",
     )?;
-    refuse(
+    reject_if(
         spec.approved_by.trim().is_empty(),
         "approvedBy",
         "the name of the approver",
     )?;
-    refuse(
+    reject_if(
         spec.policies.is_empty(),
         "policies",
         "at least one policy name",
     )?;
-    refuse(spec.permits.is_empty(), "permits", "at least one reason")?;
-    refuse(
+    reject_if(spec.permits.is_empty(), "permits", "at least one reason")?;
+    reject_if(
         !bounded,
         "until",
         "a time after spec.from and at most 30 days later",
     )?;
-    refuse(
-        !meant,
+    reject_if(
+        !has_objects,
         "objects",
         "at least one kind, namespace or name, and no empty lists",
     )?;
-    refuse(
-        spec.primary.is_some() && !risks,
+    reject_if(
+        spec.primary.is_some() && !permits_primary,
         "primary",
         "it to be set only if spec.permits includes PrimaryAtRisk",
     )?;
-    refuse(
-        spec.primary.is_none() && risks,
+    reject_if(
+        spec.primary.is_none() && permits_primary,
         "primary",
         "\"Allowed\", because spec.permits includes PrimaryAtRisk",
     )
@@ -279,17 +299,21 @@ mod tests {
         fixture.now = now.parse().unwrap();
         let limits = json!({"limits": {"maxSharePercent": 25, "maxPods": 5}});
         let set = PolicySet::compile(&[policy(&limits), object(exemption)]).unwrap();
-        let found = evaluate(&set, &fixture.case());
-        assert_eq!(found.len(), 2, "an exempted violation must still be listed");
+        let violations = evaluate(&set, &fixture.case());
         assert_eq!(
-            found[1].exempted_by, None,
+            violations.len(),
+            2,
+            "an exempted violation must still be listed"
+        );
+        assert_eq!(
+            violations[1].exempted_by, None,
             "the exemption does not permit MaxPodsExceeded"
         );
-        found[0].exempted_by.as_deref() == Some("drill")
+        violations[0].exempted_by.as_deref() == Some("drill")
     }
 
     #[test]
-    fn it_holds_from_its_beginning_to_before_its_end() {
+    fn exemption_applies_only_within_its_validity_period() {
         assert!(lifts(exemption(), "2026-11-21T10:00:00Z"));
         // The fault lasts five minutes.
         assert!(lifts(exemption(), "2026-11-21T16:55:00Z"));
@@ -299,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn it_lifts_only_what_it_names() {
+    fn exemption_lifts_only_matching_violations() {
         let now = "2026-11-21T12:00:00Z";
         let others = [
             ("policies", json!(["staging"])),
@@ -318,7 +342,10 @@ mod tests {
 
     /// Returns `exempted_by` and the remedy of the `MaxShareExceeded` violation after changing the
     /// fixture.
-    fn told(permits: &Value, change: impl Fn(&mut Fixture)) -> (Option<String>, String) {
+    fn exemption_and_remedy(
+        permits: &Value,
+        change: impl Fn(&mut Fixture),
+    ) -> (Option<String>, String) {
         let mut fixture = Fixture::new(10, 6);
         fixture.request.user.groups.push("dba".to_owned());
         fixture.now = "2026-11-21T12:00:00Z".parse().unwrap();
@@ -326,14 +353,14 @@ mod tests {
         let limits = json!({"limits": {"maxSharePercent": 25}});
         let exemption = with("permits", permits.clone());
         let set = PolicySet::compile(&[policy(&limits), object(exemption)]).unwrap();
-        let found = evaluate(&set, &fixture.case()).remove(0);
-        (found.exempted_by, found.remedy)
+        let violation = evaluate(&set, &fixture.case()).remove(0);
+        (violation.exempted_by, violation.remedy)
     }
 
     #[test]
-    fn what_a_tool_makes_of_an_object_is_covered_with_it() {
+    fn exemption_covers_children_created_by_the_tool() {
         const TOOL: &str = "system:serviceaccount:chaos-mesh:chaos-controller-manager";
-        let told = |user: &str, accounts: &Value| {
+        let evaluate_as = |user: &str, accounts: &Value| {
             let mut fixture = Fixture::new(10, 6);
             let step = object(json!({
                 "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
@@ -344,70 +371,80 @@ mod tests {
             fixture.experiment.object = step.reference().clone();
             fixture.request.object = Some(step);
             fixture.request.user.name = user.to_owned();
-            let mut meant = with(
+            let mut spec = with(
                 "objects",
                 json!({"kinds": ["Workflow"], "names": ["kill-*"]}),
             );
-            meant["spec"]["accounts"] = accounts.clone();
+            spec["spec"]["accounts"] = accounts.clone();
             let limits = policy(&json!({"limits": {"maxSharePercent": 25}}));
-            let set = PolicySet::compile(&[limits, object(meant)]).unwrap();
-            let found = evaluate(&set, &fixture.case()).remove(0);
-            (found.exempted_by, found.remedy)
+            let set = PolicySet::compile(&[limits, object(spec)]).unwrap();
+            let violation = evaluate(&set, &fixture.case()).remove(0);
+            (violation.exempted_by, violation.remedy)
         };
-        assert_eq!(told(TOOL, &Value::Null).0.as_deref(), Some("drill"));
+        assert_eq!(evaluate_as(TOOL, &Value::Null).0.as_deref(), Some("drill"));
         // Any user can set the workflow label, including one who uses another tool's
         // ServiceAccount.
-        assert_eq!(told("jane", &Value::Null).0, None);
+        assert_eq!(evaluate_as("jane", &Value::Null).0, None);
         let other = "system:serviceaccount:litmus:litmus-admin";
-        assert_eq!(told(other, &Value::Null).0, None);
-        let (by, remedy) = told(TOOL, &json!({"allow": ["group:dba"]}));
+        assert_eq!(evaluate_as(other, &Value::Null).0, None);
+        let (by, remedy) = evaluate_as(TOOL, &json!({"allow": ["group:dba"]}));
         assert_eq!(by, None);
         assert!(remedy.contains(TOOL), "{remedy}");
         let both = json!({"allow": ["group:dba", TOOL]});
-        assert_eq!(told(TOOL, &both).0.as_deref(), Some("drill"));
+        assert_eq!(evaluate_as(TOOL, &both).0.as_deref(), Some("drill"));
         // Files have no user.
-        assert_eq!(told("", &Value::Null).0.as_deref(), Some("drill"));
-        let (_, remedy) = told("", &json!({"allow": ["group:dba"]}));
+        assert_eq!(evaluate_as("", &Value::Null).0.as_deref(), Some("drill"));
+        let (_, remedy) = evaluate_as("", &json!({"allow": ["group:dba"]}));
         assert!(!remedy.contains("Exemption"), "{remedy}");
     }
 
     #[test]
-    fn what_nothing_ends_is_lifted_only_where_that_is_permitted_too() {
+    fn endless_fault_requires_duration_missing_permit() {
         let endless = |fixture: &mut Fixture| fixture.fault().lifetime = Lifetime::Forever;
-        let (by, remedy) = told(&json!(["MaxShareExceeded"]), endless);
+        let (by, remedy) = exemption_and_remedy(&json!(["MaxShareExceeded"]), endless);
         assert_eq!(by, None);
         assert!(remedy.ends_with("also permit DurationMissing"), "{remedy}");
-        let (by, remedy) = told(&json!(["MaxShareExceeded", "DurationMissing"]), endless);
+        let (by, remedy) =
+            exemption_and_remedy(&json!(["MaxShareExceeded", "DurationMissing"]), endless);
         assert_eq!(by.as_deref(), Some("drill"));
         assert!(!remedy.contains("Exemption"), "{remedy}");
-        let beside = |fixture: &mut Fixture| {
+        let add_endless_fault = |fixture: &mut Fixture| {
             let endless = Fault {
                 lifetime: Lifetime::Forever,
                 ..fixture.fault().clone()
             };
             fixture.experiment.faults.push(endless);
         };
-        assert_eq!(told(&json!(["MaxShareExceeded"]), beside).0, None);
+        assert_eq!(
+            exemption_and_remedy(&json!(["MaxShareExceeded"]), add_endless_fault).0,
+            None
+        );
     }
 
     #[test]
-    fn what_would_outlast_it_is_not_lifted() {
+    fn fault_that_outlasts_exemption_is_not_lifted() {
         let permits = json!(["MaxShareExceeded"]);
         let lasts = |hours| {
             move |fixture: &mut Fixture| {
                 fixture.fault().lifetime = Lifetime::For(Duration::from_hours(hours));
             }
         };
-        assert_eq!(told(&permits, lasts(5)).0.as_deref(), Some("drill"));
-        let (by, remedy) = told(&permits, lasts(6));
+        assert_eq!(
+            exemption_and_remedy(&permits, lasts(5)).0.as_deref(),
+            Some("drill")
+        );
+        let (by, remedy) = exemption_and_remedy(&permits, lasts(6));
         assert_eq!(by, None);
         assert!(remedy.ends_with("shorten the duration"), "{remedy}");
         let permits = json!(["MaxShareExceeded", "DurationMissing"]);
-        assert_eq!(told(&permits, lasts(6)).0.as_deref(), Some("drill"));
+        assert_eq!(
+            exemption_and_remedy(&permits, lasts(6)).0.as_deref(),
+            Some("drill")
+        );
     }
 
     #[test]
-    fn what_takes_no_time_is_lifted_until_it_ends() {
+    fn instant_fault_is_lifted_until_expiry() {
         let kills = |now: &'static str| {
             move |fixture: &mut Fixture| {
                 fixture.fault().lifetime = Lifetime::Instant;
@@ -415,13 +452,16 @@ mod tests {
             }
         };
         let permits = json!(["MaxShareExceeded"]);
-        let (by, _) = told(&permits, kills("2026-11-21T16:59:59Z"));
+        let (by, _) = exemption_and_remedy(&permits, kills("2026-11-21T16:59:59Z"));
         assert_eq!(by.as_deref(), Some("drill"));
-        assert_eq!(told(&permits, kills("2026-11-21T17:00:00Z")).0, None);
+        assert_eq!(
+            exemption_and_remedy(&permits, kills("2026-11-21T17:00:00Z")).0,
+            None
+        );
     }
 
     #[test]
-    fn of_several_that_one_lifts_which_has_not_ended_by_then() {
+    fn exemption_that_outlasts_the_fault_is_chosen() {
         let mut fixture = Fixture::new(10, 6);
         fixture.request.user.groups.push("dba".to_owned());
         fixture.now = "2026-11-21T12:00:00Z".parse().unwrap();
@@ -430,13 +470,17 @@ mod tests {
         longer["metadata"]["name"] = json!("exercise");
         let limits = policy(&json!({"limits": {"maxSharePercent": 25}}));
         let set = PolicySet::compile(&[limits, object(exemption()), object(longer)]).unwrap();
-        let found = evaluate(&set, &fixture.case()).remove(0);
-        assert_eq!(found.exempted_by.as_deref(), Some("exercise"));
-        assert!(!found.remedy.contains("Exemption"), "{}", found.remedy);
+        let violation = evaluate(&set, &fixture.case()).remove(0);
+        assert_eq!(violation.exempted_by.as_deref(), Some("exercise"));
+        assert!(
+            !violation.remedy.contains("Exemption"),
+            "{}",
+            violation.remedy
+        );
     }
 
     #[test]
-    fn what_strikes_again_by_itself_is_never_lifted() {
+    fn self_repeating_experiment_is_never_lifted() {
         let permits = json!(["MaxShareExceeded", "DurationMissing"]);
         let recurs = |tool: Tool| {
             move |fixture: &mut Fixture| {
@@ -445,23 +489,23 @@ mod tests {
                 fixture.experiment.schedule = Some(every_ten_minutes());
             }
         };
-        let (by, remedy) = told(&permits, recurs(Tool::Chaoskube));
+        let (by, remedy) = exemption_and_remedy(&permits, recurs(Tool::Chaoskube));
         assert_eq!(by, None);
         assert!(remedy.contains("keep injecting faults"), "{remedy}");
         // Each run of a Schedule is a separate object and is judged.
-        let (by, _) = told(&permits, recurs(Tool::ChaosMesh));
+        let (by, _) = exemption_and_remedy(&permits, recurs(Tool::ChaosMesh));
         assert_eq!(by.as_deref(), Some("drill"));
         let lasting = |fixture: &mut Fixture| {
             recurs(Tool::ChaosMesh)(fixture);
             fixture.fault().lifetime = Lifetime::For(Duration::from_hours(6));
         };
-        let (by, _) = told(&json!(["MaxShareExceeded"]), lasting);
+        let (by, _) = exemption_and_remedy(&json!(["MaxShareExceeded"]), lasting);
         assert_eq!(by.as_deref(), Some("drill"));
     }
 
     #[test]
-    fn one_that_says_too_little_or_too_much_is_refused() {
-        let wrong = [
+    fn invalid_exemptions_are_rejected() {
+        let invalid = [
             ("reason", json!(" ")),
             ("approvedBy", json!("")),
             ("policies", json!([])),
@@ -476,14 +520,14 @@ mod tests {
             ("until", json!("2026-12-21T10:00:01Z")),
             ("forever", json!(true)),
         ];
-        for (field, value) in wrong {
+        for (field, value) in invalid {
             let set = PolicySet::compile(&[object(with(field, value.clone()))]);
             assert!(set.is_err(), "{field}: {value}");
         }
     }
 
     #[test]
-    fn thirty_days_and_a_primary_said_twice_are_accepted() {
+    fn thirty_days_and_confirmed_primary_are_accepted() {
         let mut longest = with("until", json!("2026-12-21T10:00:00Z"));
         longest["spec"]["permits"] = json!(["PrimaryAtRisk"]);
         longest["spec"]["primary"] = json!("Allowed");

@@ -6,16 +6,16 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::compile::PolicySet;
-use super::context::{Common, LimitContext, Reached};
+use super::context::{LimitContext, ReachedGroup, SharedContext};
 use super::limits::LIMITS;
-use super::{Case, Violation};
+use super::{PolicyCase, Violation};
 use crate::blast::{BlastRadius, FaultReach, Impact};
 use crate::fault::{
-    Action, Aim, Effect, Experiment, Fault, Intensity, Lifetime, Mode, Overlap, Recurrence,
+    Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Mode, Overlap, Recurrence,
     Selection, Target, Tool,
 };
 use crate::inventory::{
-    Backup, Database, Group, GroupId, Inventory, Origin, PodId, Quorum, Writer,
+    Database, Group, GroupId, Inventory, LastBackup, Origin, PodId, Quorum, Writer,
 };
 use crate::object::{Object, ObjectRef};
 use crate::request::{Request, User};
@@ -96,7 +96,7 @@ fn fault() -> Fault {
     Fault {
         action: Action::PodFailure,
         effect: Effect::Down,
-        aim: Aim::Pods(Target {
+        aim: FaultTarget::Pods(Target {
             selection: Selection::default(),
             mode: Mode::Percent(60),
             mode_field: "spec.mode".to_owned(),
@@ -125,7 +125,7 @@ pub(super) fn database(standbys: u32) -> Database {
         mending: false,
         paused: false,
         lag: None,
-        backup: Backup::Never,
+        backup: LastBackup::Never,
         restored: None,
         point_in_time: None,
         backed_up_by: None,
@@ -204,12 +204,12 @@ impl Fixture {
 
     pub(super) fn target(&mut self) -> &mut Target {
         match &mut self.experiment.faults[0].aim {
-            Aim::Pods(target) => target,
-            Aim::Each { .. }
-            | Aim::Cut { .. }
-            | Aim::Nodes(_)
-            | Aim::Isolation(_)
-            | Aim::Unknown(_) => {
+            FaultTarget::Pods(target) => target,
+            FaultTarget::Each { .. }
+            | FaultTarget::Cut { .. }
+            | FaultTarget::Nodes(_)
+            | FaultTarget::Isolation(_)
+            | FaultTarget::Unknown(_) => {
                 panic!("the fault does not target pods")
             }
         }
@@ -219,12 +219,12 @@ impl Fixture {
         &mut self.blast.impacts[0]
     }
 
-    pub(super) fn facts(&mut self) -> &mut Database {
+    pub(super) fn database_mut(&mut self) -> &mut Database {
         self.group.database.as_mut().unwrap()
     }
 
-    pub(super) fn case(&self) -> Case<'_> {
-        Case {
+    pub(super) fn case(&self) -> PolicyCase<'_> {
+        PolicyCase {
             request: &self.request,
             experiment: &self.experiment,
             blast: &self.blast,
@@ -234,14 +234,16 @@ impl Fixture {
     }
 
     /// Returns the violations of a policy with this `spec`, regardless of what it protects.
-    pub(super) fn under(&self, spec: &Value) -> Vec<Violation> {
+    pub(super) fn violations(&self, spec: &Value) -> Vec<Violation> {
         let set = PolicySet::compile(&[policy(spec)]).unwrap();
         let case = self.case();
-        let common = Common::of(&case, &set);
-        let mut context = LimitContext::new(&set.policies()[0], &common);
+        let shared = SharedContext::of(&case, &set);
+        let mut context = LimitContext::new(&set.policies()[0], &shared);
         let group = &self.group;
         let impacts = self.blast.impacts.iter();
-        context.reached = impacts.map(|impact| Reached { impact, group }).collect();
+        context.reached = impacts
+            .map(|impact| ReachedGroup { impact, group })
+            .collect();
         LIMITS
             .iter()
             .flat_map(|limit| (limit.check)(&context))
@@ -249,32 +251,32 @@ impl Fixture {
     }
 
     /// Returns the violation of these limits, and asserts that there is exactly one.
-    pub(super) fn only(&self, limits: &Value) -> Violation {
-        let mut violations = self.under(&json!({"limits": limits}));
+    pub(super) fn single_violation(&self, limits: &Value) -> Violation {
+        let mut violations = self.violations(&json!({"limits": limits}));
         assert_eq!(violations.len(), 1, "{violations:#?}");
         violations.remove(0)
     }
 
     /// Asserts that these limits are satisfied.
-    pub(super) fn keeps(&self, limits: &Value) {
-        assert_eq!(self.under(&json!({"limits": limits})), Vec::new());
+    pub(super) fn assert_satisfies(&self, limits: &Value) {
+        assert_eq!(self.violations(&json!({"limits": limits})), Vec::new());
     }
 
     /// Adds another experiment that has been live on the same group since `started`.
-    pub(super) fn live(mut self, started: Option<Timestamp>) -> Self {
+    pub(super) fn with_live_experiment(mut self, started: Option<Timestamp>) -> Self {
         let mut experiment = self.experiment.clone();
         experiment.object = ObjectRef {
             name: "other".to_owned(),
             ..experiment.object
         };
-        let active = crate::inventory::Active {
+        let active = crate::inventory::ActiveExperiment {
             experiment: std::sync::Arc::new(experiment),
             records: None,
             started,
             workflow: None,
         };
         self.inventory = self.inventory.with_active(vec![active]);
-        self.blast.concurrent = vec![crate::blast::Concurrent {
+        self.blast.concurrent = vec![crate::blast::ConcurrentExperiment {
             active: 0,
             group: GroupId(0),
         }];

@@ -17,17 +17,17 @@ mod remedy;
 mod undeclared;
 
 // Window checks that need no case.
-mod shut;
+mod closed_windows;
 
 #[cfg(test)]
 mod fixture;
 
+pub use closed_windows::{ClosedWindow, Requester, closed_windows, possibly_closed_windows};
 pub use compile::{Policy, PolicyError, PolicySet, read};
 pub use exemption::Exemption;
 pub(crate) use limits::age_of;
 pub use limits::limit_names;
-pub use protects::Protected;
-pub use shut::{Newcomer, Shut, may_shut, shut};
+pub use protects::ProtectedSelector;
 pub use spec::crds::{crds, tidied};
 pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
 pub(crate) use violation::COMPILATION;
@@ -35,8 +35,8 @@ pub use violation::{EVERY_LIMIT, Enforcement, Reason, Violation};
 
 use jiff::Timestamp;
 
-use context::{Common, LimitContext};
-use rules::{Facts, Trial};
+use context::{LimitContext, SharedContext};
+use rules::{RuleEvaluator, RuleInputs};
 
 use crate::blast::BlastRadius;
 use crate::fault::Experiment;
@@ -45,7 +45,7 @@ use crate::request::{Request, User};
 
 /// Input of a policy evaluation: everything that a limit or a rule can read.
 #[derive(Debug, Clone, Copy)]
-pub struct Case<'a> {
+pub struct PolicyCase<'a> {
     /// The admission request.
     pub request: &'a Request,
     /// The faults that the request would inject.
@@ -61,23 +61,23 @@ pub struct Case<'a> {
 /// Returns the violations of every policy that protects something the case can reach, in a stable
 /// order. Violations that an exemption lifts are included, with `exempted_by` set.
 #[must_use]
-pub fn evaluate(policies: &PolicySet, case: &Case<'_>) -> Vec<Violation> {
+pub fn evaluate(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
     let mut violations = Vec::new();
-    let (facts, common) = (Facts::of(case), Common::of(case, policies));
+    let (facts, common) = (RuleInputs::of(case), SharedContext::of(case, policies));
     for policy in policies.policies() {
         let context = LimitContext::new(policy, &common);
-        if context.is_asked() {
-            ask(&context, &facts, &mut violations);
+        if context.applies() {
+            evaluate_policy(&context, &facts, &mut violations);
         }
     }
-    violations.sort_by(|a, b| order(a).cmp(&order(b)));
+    violations.sort_by(|a, b| sort_key(a).cmp(&sort_key(b)));
     violations.dedup();
     for violation in &mut violations {
         exemption::lift(
             violation,
             policies.exemptions(),
             case,
-            common.maker.as_ref(),
+            common.parent.as_ref(),
         );
     }
     violations
@@ -86,48 +86,56 @@ pub fn evaluate(policies: &PolicySet, case: &Case<'_>) -> Vec<Violation> {
 /// Returns the names of the policies that apply to a case: they protect something it can reach, and
 /// none of their match conditions is false.
 #[must_use]
-pub fn asked<'p>(policies: &'p PolicySet, case: &Case<'_>) -> Vec<&'p str> {
-    let (facts, common) = (Facts::of(case), Common::of(case, policies));
-    let has_a_say = |policy: &&Policy| {
+pub fn applicable_policies<'p>(policies: &'p PolicySet, case: &PolicyCase<'_>) -> Vec<&'p str> {
+    let (facts, common) = (RuleInputs::of(case), SharedContext::of(case, policies));
+    let applies = |policy: &&Policy| {
         let context = LimitContext::new(policy, &common);
-        let mut trial = Trial::new(&policy.rules, &facts);
-        context.is_asked() && trial.conditions(&context).is_some()
+        let mut trial = RuleEvaluator::new(&policy.rules, &facts);
+        context.applies() && trial.conditions(&context).is_some()
     };
-    let asked = policies.policies().iter().filter(has_a_say);
-    asked.map(|policy| policy.name.as_str()).collect()
+    let applicable = policies.policies().iter().filter(applies);
+    applicable.map(|policy| policy.name.as_str()).collect()
 }
 
 /// Returns the name of the first applicable policy whose `accounts` limit does not list `user`.
 #[must_use]
-pub fn barring<'p>(policies: &'p PolicySet, case: &Case<'_>, user: &User) -> Option<&'p str> {
-    let bars = |policy: &&Policy| {
+pub fn policy_excluding_user<'p>(
+    policies: &'p PolicySet,
+    case: &PolicyCase<'_>,
+    user: &User,
+) -> Option<&'p str> {
+    let excludes_user = |policy: &&Policy| {
         let accounts = policy.limits.accounts.as_ref();
-        accounts.is_some_and(|it| !account::listed(&it.allow, user))
+        accounts.is_some_and(|it| !account::matches_user(&it.allow, user))
     };
-    let barring: Vec<&Policy> = policies.policies().iter().filter(bars).collect();
-    if barring.is_empty() {
+    let excluding: Vec<&Policy> = policies.policies().iter().filter(excludes_user).collect();
+    if excluding.is_empty() {
         return None;
     }
-    let asked = asked(policies, case);
-    let mut names = barring.into_iter().map(|it| it.name.as_str());
-    names.find(|name| asked.contains(name))
+    let applicable = applicable_policies(policies, case);
+    let mut names = excluding.into_iter().map(|it| it.name.as_str());
+    names.find(|name| applicable.contains(name))
 }
 
 /// Appends the violations of a policy that protects something in reach, unless one of its match
 /// conditions is false.
-fn ask(context: &LimitContext<'_>, facts: &Facts<'_>, violations: &mut Vec<Violation>) {
-    let mut trial = Trial::new(&context.policy.rules, facts);
+fn evaluate_policy(
+    context: &LimitContext<'_>,
+    facts: &RuleInputs<'_>,
+    violations: &mut Vec<Violation>,
+) {
+    let mut trial = RuleEvaluator::new(&context.policy.rules, facts);
     let Some(failed) = trial.conditions(context) else {
         return;
     };
     violations.extend(failed);
-    for limit in &context.policy.held {
+    for limit in &context.policy.active_limits {
         violations.append(&mut (limit.check)(context));
     }
     violations.extend(trial.rules(context));
 }
 
-fn order(violation: &Violation) -> impl Ord + '_ {
+fn sort_key(violation: &Violation) -> impl Ord + '_ {
     let Violation {
         reason,
         policy,
@@ -154,22 +162,22 @@ mod tests {
     }
 
     #[test]
-    fn every_policy_that_protects_a_victim_applies_in_a_stable_order() {
+    fn all_protecting_policies_apply_in_stable_order() {
         let fixture = Fixture::new(10, 6);
         let share = json!({"limits": {"maxSharePercent": 50, "minHealthy": 5}});
         let warn = json!({"enforcement": "Warn", "limits": {"maxSharePercent": 25}});
         let other = json!({"protects": {"namespaces": {"matchLabels": {"environment": "staging"}}},
             "limits": {"protected": true}});
         let mut objects = [named("b", &share), named("a", &warn), named("c", &other)];
-        let found = |objects: &[crate::object::Object]| {
+        let violations_of = |objects: &[crate::object::Object]| {
             evaluate(&PolicySet::compile(objects).unwrap(), &fixture.case())
         };
-        let first = found(&objects);
-        let told = first
+        let first = violations_of(&objects);
+        let summary = first
             .iter()
             .map(|it| (it.policy.as_str(), it.reason, it.enforcement));
         assert_eq!(
-            told.collect::<Vec<_>>(),
+            summary.collect::<Vec<_>>(),
             [
                 ("b", Reason::MinHealthyBreached, Enforcement::Deny),
                 ("a", Reason::MaxShareExceeded, Enforcement::Warn),
@@ -177,11 +185,11 @@ mod tests {
             ]
         );
         objects.reverse();
-        assert_eq!(found(&objects), first);
+        assert_eq!(violations_of(&objects), first);
     }
 
     #[test]
-    fn what_two_faults_do_alike_is_said_once() {
+    fn identical_violations_are_deduplicated() {
         let mut fixture = Fixture::new(10, 6);
         let fault = fixture.fault().clone();
         fixture.experiment.faults.push(fault);
@@ -199,31 +207,31 @@ mod tests {
     }
 
     #[test]
-    fn a_limit_that_a_policy_does_not_set_has_nothing_to_say() {
+    fn unset_limits_produce_no_violations() {
         let specs = [
             json!({}),
             json!({"limits": {"minHealthy": 3, "maxPods": 1, "maxConcurrent": 1, "protected": true}}),
             json!({"limits": {"maxSharePercent": 1, "maxNodes": 0, "maxDurations": {"PodFailure": "1m"}}}),
             json!({"limits": {"database": {"maxUnits": 1, "backup": {"maxAge": "1h"}}, "effects": ["Degraded"]}}),
         ];
-        let mut endless = Fixture::database(3, 3).live(None);
+        let mut endless = Fixture::database(3, 3).with_live_experiment(None);
         endless.fault().lifetime = crate::fault::Lifetime::Forever;
         for fixture in [
             Fixture::new(3, 3),
-            Fixture::database(3, 3).live(None),
+            Fixture::database(3, 3).with_live_experiment(None),
             endless,
         ] {
             for spec in &specs {
                 let mut set = PolicySet::compile(&[policy(spec)]).unwrap();
-                let found = evaluate(&set, &fixture.case());
-                set.ask_every_limit();
-                assert_eq!(evaluate(&set, &fixture.case()), found, "{spec}");
+                let violations = evaluate(&set, &fixture.case());
+                set.enable_all_limits();
+                assert_eq!(evaluate(&set, &fixture.case()), violations, "{spec}");
             }
         }
     }
 
     #[test]
-    fn only_who_protects_something_in_reach_and_meets_its_conditions_is_asked() {
+    fn policy_applies_only_if_target_and_conditions_match() {
         let staging = json!({"namespaces": {"matchLabels": {"environment": "staging"}}});
         let condition = |expression: &str| json!([{"name": "on", "expression": expression}]);
         let objects = [
@@ -232,11 +240,14 @@ mod tests {
             named("on", &json!({"matchConditions": condition("true")})),
         ];
         let set = PolicySet::compile(&objects).unwrap();
-        assert_eq!(asked(&set, &Fixture::new(3, 1).case()), ["on"]);
+        assert_eq!(
+            applicable_policies(&set, &Fixture::new(3, 1).case()),
+            ["on"]
+        );
     }
 
     #[test]
-    fn the_limits_have_a_name_each() {
+    fn limit_names_are_unique() {
         let mut names: Vec<&str> = limit_names().collect();
         let all = names.len();
         names.sort_unstable();

@@ -8,13 +8,13 @@ use crate::selector_text::read_valid;
 
 /// The compiled `spec.protects` of a policy.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Protected {
+pub struct ProtectedSelector {
     namespaces: LabelSelector,
     pods: LabelSelector,
     databases: Option<Vec<String>>,
 }
 
-impl Protected {
+impl ProtectedSelector {
     pub(super) fn compile(
         field: &Field<'_>,
         databases: Option<Vec<String>>,
@@ -24,7 +24,7 @@ impl Protected {
             return Err(field.get("databases").unreadable(accepted));
         }
         for kind in field.get("databases").items()? {
-            refuse_unknown(&kind)?;
+            validate_kind(&kind)?;
         }
         Ok(Self {
             namespaces: read_valid(&field.get("namespaces"))?,
@@ -38,13 +38,14 @@ impl Protected {
     #[must_use]
     pub fn covers(&self, group: &Group, others: &[PodId], inventory: &Inventory) -> bool {
         let namespace = inventory.namespace(&group.namespace);
-        self.covers_in((group, namespace), others, inventory)
+        self.covers_in(group, namespace, others, inventory)
     }
 
     /// Like [`Self::covers`], for a group whose namespace has already been looked up.
     pub(super) fn covers_in(
         &self,
-        (group, namespace): (&Group, Option<&Namespace>),
+        group: &Group,
+        namespace: Option<&Namespace>,
         others: &[PodId],
         inventory: &Inventory,
     ) -> bool {
@@ -99,7 +100,7 @@ impl Protected {
 }
 
 /// Workload kinds that identify databases which are not managed by an operator.
-const WORKLOADS: [&str; 5] = [
+const WORKLOAD_KINDS: [&str; 5] = [
     "DaemonSet",
     "Deployment",
     "Pod",
@@ -109,21 +110,23 @@ const WORKLOADS: [&str; 5] = [
 
 /// Rejects a kind that no database can have, because the policy would silently protect nothing. An
 /// unknown kind is accepted if its API group is unknown too.
-fn refuse_unknown(field: &Field<'_>) -> Result<(), Unreadable> {
-    let text = field.required_text()?;
-    let known = match text.split_once('.') {
+fn validate_kind(field: &Field<'_>) -> Result<(), Unreadable> {
+    let text = field.required_string()?;
+    let is_valid = match text.split_once('.') {
         Some((kind, api_group)) => {
-            let near = families().filter(|it| it.kind == kind || it.group == api_group);
-            let near: Vec<_> = near.collect();
-            let is_it = |it: &FamilyKind| it.kind == kind && it.group == api_group;
-            near.is_empty() || near.iter().any(is_it)
+            let related = families().filter(|it| it.kind == kind || it.group == api_group);
+            let related: Vec<_> = related.collect();
+            let is_exact = |it: &FamilyKind| it.kind == kind && it.group == api_group;
+            related.is_empty() || related.iter().any(is_exact)
         }
-        None => text == "*" || WORKLOADS.contains(&text) || families().any(|it| it.kind == text),
+        None => {
+            text == "*" || WORKLOAD_KINDS.contains(&text) || families().any(|it| it.kind == text)
+        }
     };
-    if known {
+    if is_valid {
         return Ok(());
     }
-    let kinds: Vec<&str> = families().map(|it| it.kind).chain(WORKLOADS).collect();
+    let kinds: Vec<&str> = families().map(|it| it.kind).chain(WORKLOAD_KINDS).collect();
     Err(field.unreadable(format!(
         "\"*\", one of {}, or another kind qualified with its API group",
         kinds.join(", ")
@@ -152,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn the_victim_decides_by_its_namespace_and_by_any_of_its_pods() {
+    fn group_matches_by_its_namespace_and_any_of_its_pods() {
         let cases = [
             (json!({}), true),
             (
@@ -182,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn a_policy_for_databases_covers_no_workload() {
+    fn database_policy_does_not_cover_plain_workloads() {
         let cases = [
             (json!({"databases": ["*"]}), true),
             (json!({"databases": ["StatefulSet"]}), true),
@@ -225,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn a_namespace_that_is_not_known_may_be_any() {
+    fn unknown_namespace_matches_any_selector() {
         let mut fixture = Fixture::new(3, 1);
         fixture.group.namespace = "elsewhere".into();
         let staging = json!({"namespaces": {"matchLabels": {"environment": "staging"}}});
@@ -235,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn a_namespace_that_is_known_by_its_pods_alone_may_have_any_label_but_another_name() {
+    fn inferred_namespace_matches_any_label_except_another_name() {
         let mut fixture = Fixture::new(3, 1);
         let pod = json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": "ledger-0", "namespace": "shop"}});

@@ -2,31 +2,30 @@
 
 use super::context::LimitContext;
 use crate::calendar::format_duration;
-use crate::fault::{Aim, Fault, Mode, Overlap, Target, Tool};
+use crate::fault::{Fault, FaultTarget, Mode, Overlap, Target, Tool};
 
 /// A field of the chaos object and advice on how to change it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct Remedy {
     pub(super) field: String,
-    pub(super) phrase: String,
+    pub(super) advice: String,
 }
 
 /// The fault to change: the one that hits the most pods among those given.
 #[derive(Clone, Copy)]
-pub(super) struct Culprit<'a> {
+pub(super) struct LargestFault<'a> {
     index: usize,
     pub(super) fault: &'a Fault,
     alone: bool,
 }
 
-impl<'a> Culprit<'a> {
+impl<'a> LargestFault<'a> {
     pub(super) fn of(context: &LimitContext<'a>, faults: &[usize]) -> Option<Self> {
         let all = faults.iter().filter_map(|index| {
             let fault = context.case.experiment.faults.get(*index)?;
             Some((*index, fault, context.reach(*index)?.hits))
         });
-        let (index, fault, _) =
-            all.reduce(|most, next| if next.2 > most.2 { next } else { most })?;
+        let (index, fault, _) = all.reduce(|max, next| if next.2 > max.2 { next } else { max })?;
         Some(Self {
             index,
             fault,
@@ -37,101 +36,109 @@ impl<'a> Culprit<'a> {
     /// Returns the path of the field that selects the pods.
     pub(super) fn selector_field(&self) -> String {
         let field = match &self.fault.aim {
-            Aim::Pods(target) | Aim::Each { target, .. } | Aim::Cut { from: target, .. } => {
-                &target.selector_field
-            }
-            Aim::Nodes(nodes) => &nodes.field,
-            Aim::Isolation(_) | Aim::Unknown(_) => &self.fault.field,
+            FaultTarget::Pods(target)
+            | FaultTarget::Each { target, .. }
+            | FaultTarget::Cut { from: target, .. } => &target.selector_field,
+            FaultTarget::Nodes(nodes) => &nodes.field,
+            FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => &self.fault.field,
         };
-        or(field, &self.fault.field)
+        non_empty_or(field, &self.fault.field)
     }
 
     /// Returns a remedy that makes the fault hit at most `permitted` of `size` pods.
-    pub(super) fn fewer(&self, context: &LimitContext<'_>, permitted: u32, size: u32) -> Remedy {
+    pub(super) fn reduce_pods(
+        &self,
+        context: &LimitContext<'_>,
+        permitted: u32,
+        size: u32,
+    ) -> Remedy {
         let pods = format!("at most {permitted} of {size} pods");
         match &self.fault.aim {
-            _ if self.is_felt_around(context) => Remedy {
+            _ if self.is_node_wide(context) => Remedy {
                 field: self.selector_field(),
-                phrase: around(permitted, size),
+                advice: node_wide_advice(permitted, size),
             },
             _ if permitted == 0 => Remedy {
                 field: self.selector_field(),
-                phrase: "change the target so that it excludes these pods".to_owned(),
+                advice: "change the target so that it excludes these pods".to_owned(),
             },
-            Aim::Pods(target) if target.is_drawn() => Remedy {
+            FaultTarget::Pods(target) if target.is_recorded() => Remedy {
                 field: self.selector_field(),
-                phrase: format!(
+                advice: format!(
                     "its pods have already been selected; create a new experiment that targets {pods}"
                 ),
             },
-            Aim::Pods(target) if self.alone => self.draw(context, target, (permitted, size)),
-            Aim::Pods(target) | Aim::Each { target, .. } | Aim::Cut { from: target, .. } => {
-                Remedy {
-                    field: amount_field(target, &self.fault.field),
-                    phrase: format!("target {pods}"),
-                }
+            FaultTarget::Pods(target) if self.alone => {
+                self.reduce_draw(context, target, permitted, size)
             }
-            Aim::Nodes(_) | Aim::Isolation(_) | Aim::Unknown(_) => Remedy {
+            FaultTarget::Pods(target)
+            | FaultTarget::Each { target, .. }
+            | FaultTarget::Cut { from: target, .. } => Remedy {
+                field: amount_field(target, &self.fault.field),
+                advice: format!("target {pods}"),
+            },
+            FaultTarget::Nodes(_) | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => Remedy {
                 field: self.selector_field(),
-                phrase: format!("target {pods}"),
+                advice: format!("target {pods}"),
             },
         }
     }
 
     /// Returns true if the fault affects every pod on the nodes of the selected pods, so that
     /// neither the number nor the labels of the selected pods bound it.
-    pub(super) fn is_felt_around(&self, context: &LimitContext<'_>) -> bool {
-        let selects_pods = !matches!(self.fault.aim, Aim::Nodes(_));
+    pub(super) fn is_node_wide(&self, context: &LimitContext<'_>) -> bool {
+        let selects_pods = !matches!(self.fault.aim, FaultTarget::Nodes(_));
         let reach = context.reach(self.index);
         selects_pods && reach.is_some_and(|reach| !reach.nodes.is_empty())
     }
 
     /// Returns a remedy that keeps a single draw within `permitted`, in terms of the target's mode.
-    fn draw(
+    fn reduce_draw(
         &self,
         context: &LimitContext<'_>,
         target: &Target,
-        (permitted, size): (u32, u32),
+        permitted: u32,
+        size: u32,
     ) -> Remedy {
-        let Some(draws) = self.each_draw(permitted) else {
-            return self.rarer(context, (permitted, size));
+        let Some(draws) = self.pods_per_draw(permitted) else {
+            return self.reduce_frequency(context, permitted, size);
         };
-        let listed = context.listed(self.index, target);
+        let listed = context.list_size(self.index, target);
         let tool = context.case.experiment.tool;
         Remedy {
             field: amount_field(target, &self.fault.field),
-            phrase: bound(target.mode, draws, listed, tool)
+            advice: mode_advice(target.mode, draws, listed, tool)
                 .unwrap_or_else(|| format!("target at most {draws} of {size} pods")),
         }
     }
 
     /// Returns a remedy for a fault that draws again before the previous pods have recovered.
-    fn rarer(&self, context: &LimitContext<'_>, (permitted, size): (u32, u32)) -> Remedy {
+    fn reduce_frequency(&self, context: &LimitContext<'_>, permitted: u32, size: u32) -> Remedy {
         let experiment = context.case.experiment;
         let lifetime = self.fault.lifetime;
         let schedule = experiment.schedule.as_ref();
-        let (field, how) = match schedule.and_then(|it| Some((it, it.lacking_gap(lifetime)?))) {
+        let (field, hint) = match schedule.and_then(|it| Some((it, it.required_gap(lifetime)?))) {
             Some((schedule, gap)) => {
-                let how = format!("; leave at least {} between runs", format_duration(gap));
-                (&schedule.field, how)
+                let hint = format!("; leave at least {} between runs", format_duration(gap));
+                (&schedule.field, hint)
             }
             None if experiment.tool == Tool::Litmus => {
-                let how = "; set CHAOS_INTERVAL to at least this duration so that pods are selected only once";
-                (&self.fault.duration_field, how.to_owned())
+                let hint = "; set CHAOS_INTERVAL to at least this duration so that pods are selected only once";
+                (&self.fault.duration_field, hint.to_owned())
             }
             None => (&self.fault.duration_field, String::new()),
         };
         Remedy {
             field: field.clone(),
-            phrase: format!(
+            advice: format!(
                 "at most {permitted} of {size} pods may be hit at once, but new pods are \
-                 selected before the previous ones have recovered{how}"
+                 selected before the previous ones have recovered{hint}"
             ),
         }
     }
 
     /// Returns the number of pods that each draw may take when several draws overlap.
-    fn each_draw(&self, permitted: u32) -> Option<u32> {
+    fn pods_per_draw(&self, permitted: u32) -> Option<u32> {
         match self.fault.overlap {
             Overlap::AtMost(draws) => permitted.checked_div(draws.max(1)).filter(|each| *each > 0),
             Overlap::Unbounded => None,
@@ -140,18 +147,20 @@ impl<'a> Culprit<'a> {
 }
 
 /// Returns the advice for making a node-wide fault hit at most `permitted` of `size` pods.
-fn around(permitted: u32, size: u32) -> String {
-    let few = if permitted == 0 {
+fn node_wide_advice(permitted: u32, size: u32) -> String {
+    let amount = if permitted == 0 {
         "none of these pods".to_owned()
     } else {
         format!("at most {permitted} of these {size} pods")
     };
-    format!("this fault affects every pod on the selected nodes; target only nodes that run {few}")
+    format!(
+        "this fault affects every pod on the selected nodes; target only nodes that run {amount}"
+    )
 }
 
 /// Returns advice with the largest value of `mode` that draws at most `draws` pods from a list of
 /// `listed`.
-fn bound(mode: Mode, draws: u32, listed: usize, tool: Tool) -> Option<String> {
+fn mode_advice(mode: Mode, draws: u32, listed: usize, tool: Tool) -> Option<String> {
     match mode {
         Mode::One | Mode::All => (tool == Tool::ChaosMesh)
             .then(|| format!("use mode fixed and set the value to \"{draws}\" or less")),
@@ -160,13 +169,13 @@ fn bound(mode: Mode, draws: u32, listed: usize, tool: Tool) -> Option<String> {
         | Mode::UpToPercent(_)
         | Mode::AtLeastOne(_)
         | Mode::Nearest { .. } => mode
-            .at_most(draws.into(), listed)
+            .max_value_for(draws.into(), listed)
             .map(|number| format!("reduce the value to {number} or less")),
     }
 }
 
 /// Returns the path of the field that sets how many pods are drawn.
-fn amount_field(target: &Target, whole: &str) -> String {
+fn amount_field(target: &Target, fallback: &str) -> String {
     let field = match target.mode {
         Mode::One | Mode::All => &target.mode_field,
         Mode::Fixed(_)
@@ -175,10 +184,10 @@ fn amount_field(target: &Target, whole: &str) -> String {
         | Mode::AtLeastOne(_)
         | Mode::Nearest { .. } => &target.value_field,
     };
-    or(field, whole)
+    non_empty_or(field, fallback)
 }
 
-fn or(field: &str, otherwise: &str) -> String {
+fn non_empty_or(field: &str, otherwise: &str) -> String {
     if field.is_empty() { otherwise } else { field }.to_owned()
 }
 
@@ -192,35 +201,35 @@ mod tests {
     use crate::fault::{Lifetime, Recurrence};
     use crate::inventory::NodeId;
     use crate::policy::PolicySet;
-    use crate::policy::context::Common;
+    use crate::policy::context::SharedContext;
     use crate::policy::fixture::{Fixture, policy};
 
     #[test]
-    fn what_a_whole_node_feels_is_bounded_by_who_runs_there() {
+    fn node_wide_fault_remedy_is_to_select_other_nodes() {
         let mut fixture = Fixture::new(10, 6);
         fixture.blast.faults[0].nodes = vec![NodeId(0)];
-        for (limit, few) in [
+        for (limit, amount) in [
             (25, "at most 2 of these 10 pods"),
             (5, "none of these pods"),
         ] {
-            let found = fixture.only(&json!({"maxSharePercent": limit}));
-            assert_eq!(found.field, "spec.selector");
-            let phrase = format!("target only nodes that run {few}");
-            assert!(found.remedy.ends_with(&phrase), "{}", found.remedy);
+            let violation = fixture.single_violation(&json!({"maxSharePercent": limit}));
+            assert_eq!(violation.field, "spec.selector");
+            let advice = format!("target only nodes that run {amount}");
+            assert!(violation.remedy.ends_with(&advice), "{}", violation.remedy);
         }
     }
 
     #[test]
-    fn what_draws_again_too_soon_is_told_how_not_to() {
+    fn overlapping_draws_remedy_is_a_longer_interval() {
         let mut fixture = Fixture::new(10, 6);
         fixture.fault().overlap = Overlap::Unbounded;
         fixture.fault().lifetime = Lifetime::Instant;
         fixture.experiment.tool = Tool::Litmus;
-        let mut told = |schedule| {
+        let mut remedy_for = |schedule| {
             fixture.experiment.schedule = schedule;
-            let found = fixture.only(&json!({"minHealthy": 6}));
-            let how = found.remedy.rsplit("; ").next().map(str::to_owned);
-            (found.field, how.unwrap_or_default())
+            let violation = fixture.single_violation(&json!({"minHealthy": 6}));
+            let hint = violation.remedy.rsplit("; ").next().map(str::to_owned);
+            (violation.field, hint.unwrap_or_default())
         };
         let every = |minutes| Recurrence {
             schedules: Vec::new(),
@@ -228,24 +237,24 @@ mod tests {
             time_zone: None,
             shortest_gap: Duration::from_mins(minutes),
         };
-        let (field, how) = told(Some(every(1)));
+        let (field, hint) = remedy_for(Some(every(1)));
         assert_eq!(field, "spec.schedule");
-        assert_eq!(how, "leave at least 5m between runs");
+        assert_eq!(hint, "leave at least 5m between runs");
         let once =
             "set CHAOS_INTERVAL to at least this duration so that pods are selected only once";
         for schedule in [None, Some(every(5))] {
-            let (field, how) = told(schedule);
-            assert_eq!((field.as_str(), how.as_str()), ("spec.duration", once));
+            let (field, hint) = remedy_for(schedule);
+            assert_eq!((field.as_str(), hint.as_str()), ("spec.duration", once));
         }
         // Only Litmus has such a field.
         fixture.experiment.tool = Tool::ChaosMesh;
-        let remedy = fixture.only(&json!({"minHealthy": 6})).remedy;
+        let remedy = fixture.single_violation(&json!({"minHealthy": 6})).remedy;
         let end = "new pods are selected before the previous ones have recovered";
         assert!(remedy.ends_with(end), "{remedy}");
     }
 
     #[test]
-    fn the_bound_is_the_largest_value_that_draws_no_more() {
+    fn advised_value_is_the_largest_within_the_limit() {
         for listed in 1..40_usize {
             for draws in 1..=u32::try_from(listed).unwrap() {
                 let nearest = |percent| Mode::Nearest {
@@ -253,12 +262,12 @@ mod tests {
                     most: u64::MAX,
                 };
                 for mode in [Mode::Percent, Mode::UpToPercent, Mode::AtLeastOne, nearest] {
-                    let phrase = bound(mode(1), draws, listed, Tool::ChaosMesh).unwrap();
-                    let value: u32 = phrase.split(' ').nth(4).unwrap().parse().unwrap();
-                    let most = |value| mode(value).most_draws(listed);
-                    assert!(most(value) <= draws as usize, "{value} of {listed}");
+                    let advice = mode_advice(mode(1), draws, listed, Tool::ChaosMesh).unwrap();
+                    let value: u32 = advice.split(' ').nth(4).unwrap().parse().unwrap();
+                    let max = |value| mode(value).max_draws(listed);
+                    assert!(max(value) <= draws as usize, "{value} of {listed}");
                     assert!(
-                        value == 100 || most(value + 1) > draws as usize,
+                        value == 100 || max(value + 1) > draws as usize,
                         "{value} of {listed}"
                     );
                 }
@@ -267,39 +276,39 @@ mod tests {
     }
 
     #[test]
-    fn a_percentage_below_one_is_not_proposed() {
-        assert_eq!(bound(Mode::Percent(5), 1, 101, Tool::ChaosMesh), None);
+    fn percentage_below_one_is_not_advised() {
+        assert_eq!(mode_advice(Mode::Percent(5), 1, 101, Tool::ChaosMesh), None);
     }
 
     #[test]
     fn mode_all_becomes_a_fixed_number_where_the_tool_has_one() {
         let fixed = "use mode fixed and set the value to \"2\" or less";
         assert_eq!(
-            bound(Mode::All, 2, 3, Tool::ChaosMesh).as_deref(),
+            mode_advice(Mode::All, 2, 3, Tool::ChaosMesh).as_deref(),
             Some(fixed)
         );
-        assert_eq!(bound(Mode::All, 2, 3, Tool::Litmus), None);
+        assert_eq!(mode_advice(Mode::All, 2, 3, Tool::Litmus), None);
     }
 
     #[test]
-    fn of_several_faults_the_first_that_hits_most_is_to_change() {
+    fn remedy_applies_to_first_fault_with_most_hits() {
         let mut fixture = Fixture::new(10, 6);
         let (fault, reach) = (fixture.fault().clone(), fixture.blast.faults[0].clone());
         fixture.experiment.faults.push(fault);
         fixture.blast.faults.push(reach);
         let set = PolicySet::compile(&[policy(&json!({}))]).unwrap();
         for (hits, index) in [([6, 6], 0), ([6, 5], 0), ([5, 6], 1)] {
-            for (reach, most) in fixture.blast.faults.iter_mut().zip(hits) {
-                reach.hits = most;
+            for (reach, max) in fixture.blast.faults.iter_mut().zip(hits) {
+                reach.hits = max;
             }
             let case = fixture.case();
-            let common = Common::of(&case, &set);
-            let context = LimitContext::new(&set.policies()[0], &common);
-            let culprit = Culprit::of(&context, &[0, 1]).unwrap();
-            assert_eq!(culprit.index, index, "{hits:?}");
+            let shared = SharedContext::of(&case, &set);
+            let context = LimitContext::new(&set.policies()[0], &shared);
+            let largest = LargestFault::of(&context, &[0, 1]).unwrap();
+            assert_eq!(largest.index, index, "{hits:?}");
             // The allowed value of one fault's mode depends on the other faults.
-            let remedy = culprit.fewer(&context, 2, 10);
-            assert_eq!(remedy.phrase, "target at most 2 of 10 pods");
+            let remedy = largest.reduce_pods(&context, 2, 10);
+            assert_eq!(remedy.advice, "target at most 2 of 10 pods");
         }
     }
 }

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use super::{Case, Policy, PolicySet, Reason, Violation, evaluate, exemption};
+use super::{Policy, PolicyCase, PolicySet, Reason, Violation, evaluate, exemption};
 use crate::inventory::GroupId;
 
 /// Returns the violations that the evidence in an object causes for protected databases.
-pub(crate) fn evaluate_evidence(policies: &PolicySet, case: &Case<'_>) -> Vec<Violation> {
+pub(crate) fn evaluate_evidence(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
     let is_database = |id: GroupId| case.inventory.group(id).database.is_some();
     let all = policies.policies().iter();
-    let concerned = all.filter(|policy| protects_a_victim(policy, case));
+    let concerned = all.filter(|policy| protects_reachable_database(policy, case));
     let concerned: Vec<&str> = concerned.map(|policy| policy.name.as_str()).collect();
     let mut violations = evaluate(policies, case);
     violations
@@ -19,7 +19,7 @@ pub(crate) fn evaluate_evidence(policies: &PolicySet, case: &Case<'_>) -> Vec<Vi
 }
 
 /// Returns one `SuspectedChaos` for each policy that the worst case of an object would violate.
-pub(crate) fn evaluate_suspicion(policies: &PolicySet, case: &Case<'_>) -> Vec<Violation> {
+pub(crate) fn evaluate_suspicion(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
     let worst_case = evaluate_evidence(policies, case);
     let finding = |policy: &Policy| {
         let own = worst_case.iter().filter(|it| it.policy == policy.name);
@@ -32,7 +32,7 @@ pub(crate) fn evaluate_suspicion(policies: &PolicySet, case: &Case<'_>) -> Vec<V
 }
 
 /// Returns true if the policy protects a database within reach. A fault without a known target can reach any.
-fn protects_a_victim(policy: &Policy, case: &Case<'_>) -> bool {
+fn protects_reachable_database(policy: &Policy, case: &PolicyCase<'_>) -> bool {
     let (inventory, blast) = (case.inventory, case.blast);
     let protects = |id: GroupId| {
         let group = inventory.group(id);
@@ -43,9 +43,13 @@ fn protects_a_victim(policy: &Policy, case: &Case<'_>) -> bool {
         || is_unbounded && inventory.groups().any(|(id, _)| protects(id))
 }
 
-fn summarize(policy: &Policy, violations: &[&Violation], case: &Case<'_>) -> Option<Violation> {
+fn summarize(
+    policy: &Policy,
+    violations: &[&Violation],
+    case: &PolicyCase<'_>,
+) -> Option<Violation> {
     let first = violations.first()?;
-    let reasons: BTreeSet<&str> = violations.iter().map(|it| it.word()).collect();
+    let reasons: BTreeSet<&str> = violations.iter().map(|it| it.reason_name()).collect();
     let measured = Vec::from_iter(reasons).join(", ");
     let group = violations.iter().find_map(|it| it.group);
     let victim = group.map_or_else(

@@ -128,7 +128,7 @@ impl Reason {
 
     /// Returns true if the reason comes from a CEL expression instead of a built-in limit.
     #[must_use]
-    pub fn is_of_rules(self) -> bool {
+    pub fn is_from_cel(self) -> bool {
         [Self::RuleNotKept, Self::RuleFailed].contains(&self)
     }
 }
@@ -184,7 +184,7 @@ pub struct Violation {
 impl Violation {
     /// Returns the machine-readable reason, which is the rule's custom reason if it has one.
     #[must_use]
-    pub fn word(&self) -> &str {
+    pub fn reason_name(&self) -> &str {
         self.own_reason.as_deref().unwrap_or(self.reason.name())
     }
 
@@ -193,7 +193,7 @@ impl Violation {
     #[must_use]
     pub fn source(&self) -> String {
         let Self { policy, limit, .. } = self;
-        if limit == EVERY_LIMIT || self.reason.is_of_rules() {
+        if limit == EVERY_LIMIT || self.reason.is_from_cel() {
             format!("policy {policy}, {limit}")
         } else {
             format!("policy {policy}, limit {limit}")

@@ -9,13 +9,14 @@ use jiff::tz::TimeZone;
 use super::Reason;
 use super::spec::windows::{BlackoutSpec, Day, Hours, WindowsSpec};
 use crate::calendar::{
-    Blackout, Closure, Dialect, Opening, Period, Schedule, WindowError, Windows, zone,
+    AllowedHours, Blackout, BlackoutPeriod, ClosedReason, Dialect, Schedule, WindowError, Windows,
+    zone,
 };
 use crate::inventory::Group;
 use crate::object::{Field, Unreadable};
 
 /// Assumed duration of a backup if the policy does not set one.
-const BACKUP: Duration = Duration::from_hours(1);
+const DEFAULT_BACKUP_DURATION: Duration = Duration::from_hours(1);
 
 /// The compiled windows of a policy. Hours and blackouts are evaluated separately, because an
 /// exemption for one does not cover the other.
@@ -30,7 +31,7 @@ pub(super) struct PolicyWindows {
 #[derive(Debug, Clone)]
 pub(super) struct BackupBlackout {
     name: String,
-    lasts: Duration,
+    duration: Duration,
     halt_running: bool,
 }
 
@@ -38,9 +39,8 @@ impl PolicyWindows {
     pub(super) fn compile(field: &Field<'_>, spec: WindowsSpec) -> Result<Self, Unreadable> {
         let zone = match &spec.time_zone {
             None => TimeZone::UTC,
-            Some(named) => {
-                zone(named).map_err(|error| field.get("timeZone").unreadable(error.to_string()))?
-            }
+            Some(zone_name) => zone(zone_name)
+                .map_err(|error| field.get("timeZone").unreadable(error.to_string()))?,
         };
         let empty = Windows {
             zone,
@@ -76,7 +76,7 @@ impl PolicyWindows {
                 to: None,
                 from_database_backups: false,
                 ..
-            } => Period::recurring(schedule, &self.blackouts.zone, duration.0),
+            } => BlackoutPeriod::recurring(schedule, &self.blackouts.zone, duration.0),
             BlackoutSpec {
                 schedule: None,
                 duration: None,
@@ -84,7 +84,7 @@ impl PolicyWindows {
                 to: Some(to),
                 from_database_backups: false,
                 ..
-            } => Period::once(from.0, to.0),
+            } => BlackoutPeriod::once(from.0, to.0),
             BlackoutSpec {
                 schedule: None,
                 from: None,
@@ -94,7 +94,9 @@ impl PolicyWindows {
             } => {
                 self.backups.push(BackupBlackout {
                     name: spec.name,
-                    lasts: spec.duration.map_or(BACKUP, |duration| duration.0),
+                    duration: spec
+                        .duration
+                        .map_or(DEFAULT_BACKUP_DURATION, |duration| duration.0),
                     halt_running: spec.halt_running,
                 });
                 return Ok(());
@@ -107,7 +109,7 @@ impl PolicyWindows {
         };
         self.blackouts.blackouts.push(Blackout {
             name: spec.name,
-            period: period.map_err(|error| refused(field, &error))?,
+            period: period.map_err(|error| window_error(field, &error))?,
             halt_running: spec.halt_running,
         });
         Ok(())
@@ -120,17 +122,17 @@ impl PolicyWindows {
 
     /// Returns the blackouts for a database's scheduled backups, or an error if a backup schedule
     /// cannot be parsed. The schedules are not read if the policy has no such blackouts.
-    pub(super) fn of_database(&self, group: &Group) -> Result<Windows, Unreadable> {
+    pub(super) fn backup_blackouts(&self, group: &Group) -> Result<Windows, Unreadable> {
         let database = group.database.iter().filter(|_| !self.backups.is_empty());
         let schedules = database.flat_map(|database| &database.backup_schedules);
         let mut blackouts = Vec::new();
-        for (text, named) in schedules {
-            let schedule = backup_schedule(text, named.as_deref())?;
+        for (text, zone_name) in schedules {
+            let schedule = backup_schedule(text, zone_name.as_deref())?;
             blackouts.extend(self.backups.iter().map(|backup| Blackout {
                 name: backup.name.clone(),
-                period: Period::Recurring {
+                period: BlackoutPeriod::Recurring {
                     schedule: schedule.clone(),
-                    duration: backup.lasts,
+                    duration: backup.duration,
                 },
                 halt_running: backup.halt_running,
             }));
@@ -144,26 +146,26 @@ impl PolicyWindows {
 }
 
 /// Returns the reason under which a closure is reported and can be exempted.
-pub(super) fn reason(by: &Closure) -> Reason {
+pub(super) fn reason(by: &ClosedReason) -> Reason {
     match by {
-        Closure::OutsideHours => Reason::OutsideWindow,
-        Closure::Blackout(_) => Reason::Blackout,
+        ClosedReason::OutsideHours => Reason::OutsideWindow,
+        ClosedReason::Blackout(_) => Reason::Blackout,
     }
 }
 
 /// Describes the start of a closure, as a clause that follows a time.
-pub(super) fn describe_start(by: &Closure) -> String {
+pub(super) fn describe_start(by: &ClosedReason) -> String {
     match by {
-        Closure::OutsideHours => "when the allowed hours end".to_owned(),
-        Closure::Blackout(_) => format!("when {by} starts"),
+        ClosedReason::OutsideHours => "when the allowed hours end".to_owned(),
+        ClosedReason::Blackout(_) => format!("when {by} starts"),
     }
 }
 
-fn refused(field: &Field<'_>, error: &WindowError) -> Unreadable {
+fn window_error(field: &Field<'_>, error: &WindowError) -> Unreadable {
     field.unreadable(error.to_string())
 }
 
-fn opening(hours: &Hours, field: &Field<'_>) -> Result<Opening, Unreadable> {
+fn opening(hours: &Hours, field: &Field<'_>) -> Result<AllowedHours, Unreadable> {
     let days = hours.days.as_deref();
     if days.is_some_and(<[Day]>::is_empty) {
         return Err(field
@@ -176,7 +178,7 @@ fn opening(hours: &Hours, field: &Field<'_>) -> Result<Opening, Unreadable> {
         .copied()
         .map(weekday)
         .collect();
-    Opening::new(&days, &hours.from, &hours.to).map_err(|error| refused(field, &error))
+    AllowedHours::new(&days, &hours.from, &hours.to).map_err(|error| window_error(field, &error))
 }
 
 fn weekday(day: Day) -> Weekday {
@@ -192,16 +194,16 @@ fn weekday(day: Day) -> Weekday {
 }
 
 /// Parses an operator's cron schedule: five fields, or six with seconds first.
-fn backup_schedule(text: &str, named: Option<&str>) -> Result<Schedule, Unreadable> {
-    let refused = |error: &dyn std::fmt::Display| {
+fn backup_schedule(text: &str, zone_name: Option<&str>) -> Result<Schedule, Unreadable> {
+    let invalid = |error: &dyn std::fmt::Display| {
         Unreadable::new("schedule", format!("{text:?}"), error.to_string())
     };
-    let zone = named
+    let zone = zone_name
         .map_or(Ok(TimeZone::UTC), zone)
-        .map_err(|error| refused(&error))?;
+        .map_err(|error| invalid(&error))?;
     Schedule::parse(text, Dialect::Standard, &zone)
         .or_else(|_| Schedule::parse(text, Dialect::Seconds, &zone))
-        .map_err(|error| refused(&error))
+        .map_err(|error| invalid(&error))
 }
 
 #[cfg(test)]
@@ -209,7 +211,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_days_are_those_of_the_calendar() {
+    fn days_map_to_weekdays() {
         let days = [
             Day::Mon,
             Day::Tue,

@@ -11,11 +11,11 @@ use kube::Client;
 use kube::api::{Api, AttachParams};
 use tokio::io::{AsyncRead, copy, sink};
 
-use super::secrets::why;
-use super::window::{Told, Wrong};
+use super::secrets::describe_api_error;
+use super::window::{AttemptResult, ProbeError};
 use crate::run::observed::Member;
 use crate::run::spec::probe::ExecSpec;
-use crate::run::spec::sanctioned::TargetsWord;
+use crate::run::spec::sanctioned::TargetRole;
 
 /// Last observed members of a database or workload.
 #[derive(Clone, Default)]
@@ -28,47 +28,51 @@ impl Members {
     }
 
     /// Returns the first ready member, by name, that matches `role`.
-    fn first(&self, word: TargetsWord) -> Option<Member> {
+    fn first_ready(&self, role: TargetRole) -> Option<Member> {
         let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let fits = |it: &&Member| match word {
-            TargetsWord::Replicas => !it.primary,
-            TargetsWord::Primary => it.primary,
-            TargetsWord::Any => true,
+        let has_role = |it: &&Member| match role {
+            TargetRole::Replicas => !it.primary,
+            TargetRole::Primary => it.primary,
+            TargetRole::Any => true,
         };
-        let ready = all.iter().filter(|it| it.ready).filter(fits);
+        let ready = all.iter().filter(|it| it.ready).filter(has_role);
         let first = ready.min_by(|a, b| (&a.name, &a.namespace).cmp(&(&b.name, &b.namespace)));
         first.cloned()
     }
 }
 
 /// Probe that runs a command in a member pod.
-pub(super) struct Exec {
+pub(super) struct ExecProbe {
     pub(super) spec: ExecSpec,
     pub(super) client: Client,
     pub(super) members: Members,
 }
 
-impl Exec {
-    pub(super) async fn ask(&self) -> Told {
-        let Some(member) = self.members.first(self.spec.member) else {
-            let wanted = match self.spec.member {
-                TargetsWord::Replicas => "no replica is ready",
-                TargetsWord::Primary => "no primary is ready",
-                TargetsWord::Any => "no member is ready",
+impl ExecProbe {
+    pub(super) async fn probe(&self) -> AttemptResult {
+        let Some(member) = self.members.first_ready(self.spec.member) else {
+            let message = match self.spec.member {
+                TargetRole::Replicas => "no replica is ready",
+                TargetRole::Primary => "no primary is ready",
+                TargetRole::Any => "no member is ready",
             };
-            return Err(Wrong::Failed(wanted.to_owned()));
+            return Err(ProbeError::Failed(message.to_owned()));
         };
         let pod = member.name;
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), &member.namespace);
         // The API server does not choose a default among several containers.
-        let own = Some(member.container).filter(|it| !it.is_empty());
+        let default_container = Some(member.container).filter(|it| !it.is_empty());
         let params = AttachParams {
-            container: self.spec.container.clone().or(own),
+            container: self.spec.container.clone().or(default_container),
             ..AttachParams::default()
         };
         let process = pods.exec(&pod, &self.spec.command, &params).await;
-        let mut process = process
-            .map_err(|error| Wrong::Failed(format!("failed to exec in {pod}: {}", why(&error))))?;
+        let mut process = process.map_err(|error| {
+            ProbeError::Failed(format!(
+                "failed to exec in {pod}: {}",
+                describe_api_error(&error)
+            ))
+        })?;
         let status = process.take_status();
         let (out, err) = (process.stdout(), process.stderr());
         let status = async {
@@ -79,26 +83,28 @@ impl Exec {
         };
         // Unread output would block the command. Only the status signals that it has exited.
         let output = async {
-            join(drained(out), drained(err)).await;
+            join(drain(out), drain(err)).await;
             pending::<Infallible>().await
         };
         tokio::select! {
-            status = status => ended(&pod, status),
+            status = status => exit_result(&pod, status),
             never = output => match never {},
         }
     }
 }
 
-async fn drained(output: Option<impl AsyncRead + Unpin>) {
+async fn drain(output: Option<impl AsyncRead + Unpin>) {
     if let Some(mut output) = output {
         copy(&mut output, &mut sink()).await.ok();
     }
 }
 
 /// Converts the exec status to a result. A missing status is a failure.
-fn ended(pod: &str, status: Option<Status>) -> Told {
+fn exit_result(pod: &str, status: Option<Status>) -> AttemptResult {
     let Some(status) = status else {
-        return Err(Wrong::Failed(format!("lost the exec connection to {pod}")));
+        return Err(ProbeError::Failed(format!(
+            "lost the exec connection to {pod}"
+        )));
     };
     if status.status.as_deref() == Some("Success") {
         return Ok(format!("exit code 0 in {pod}"));
@@ -109,7 +115,7 @@ fn ended(pod: &str, status: Option<Status>) -> Told {
     let code = code.and_then(|it| it.message);
     let code = code.map(|it| format!("exit code {it}")).or(status.reason);
     let code = code.unwrap_or_else(|| "unknown exit status".to_owned());
-    Err(Wrong::Failed(format!("{code} in {pod}")))
+    Err(ProbeError::Failed(format!("{code} in {pod}")))
 }
 
 #[cfg(test)]
@@ -129,28 +135,28 @@ mod tests {
     }
 
     #[test]
-    fn the_first_member_that_fits_and_is_ready_is_asked() {
+    fn first_ready_matching_member_is_chosen() {
         let members = Members::default();
-        assert_eq!(members.first(TargetsWord::Any), None);
+        assert_eq!(members.first_ready(TargetRole::Any), None);
         members.set(&[
             member("pg-2", true, false),
             member("pg-0", true, true),
             member("pg-1", false, false),
         ]);
-        let first = |word| members.first(word).unwrap().name;
-        assert_eq!(first(TargetsWord::Any), "pg-0");
-        assert_eq!(first(TargetsWord::Primary), "pg-0");
-        assert_eq!(first(TargetsWord::Replicas), "pg-2");
+        let first = |role| members.first_ready(role).unwrap().name;
+        assert_eq!(first(TargetRole::Any), "pg-0");
+        assert_eq!(first(TargetRole::Primary), "pg-0");
+        assert_eq!(first(TargetRole::Replicas), "pg-2");
     }
 
     #[test]
-    fn a_command_ends_well_only_where_that_is_told() {
-        let status = |word: &str| Status {
-            status: Some(word.to_owned()),
+    fn command_succeeds_only_with_success_status() {
+        let status = |value: &str| Status {
+            status: Some(value.to_owned()),
             ..Status::default()
         };
-        assert!(ended("pg-0", Some(status("Success"))).is_ok());
-        assert!(ended("pg-0", None).is_err());
+        assert!(exit_result("pg-0", Some(status("Success"))).is_ok());
+        assert!(exit_result("pg-0", None).is_err());
         let cause = StatusCause {
             reason: Some("ExitCode".to_owned()),
             message: Some("2".to_owned()),
@@ -164,8 +170,8 @@ mod tests {
             ..status("Failure")
         };
         assert_eq!(
-            ended("pg-0", Some(failed)),
-            Err(Wrong::Failed("exit code 2 in pg-0".to_owned()))
+            exit_result("pg-0", Some(failed)),
+            Err(ProbeError::Failed("exit code 2 in pg-0".to_owned()))
         );
     }
 }

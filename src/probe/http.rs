@@ -2,24 +2,24 @@
 
 use http::Request;
 
-use super::secrets::{Kept, Secrets};
-use super::window::{Told, Wrong};
+use super::secrets::{Cached, SecretReader};
+use super::window::{AttemptResult, ProbeError};
 use crate::run::spec::probe::HttpSpec;
-use crate::tls::http_client::{Page, fetch};
+use crate::tls::http_client::{HttpResponse, fetch};
 
 /// Probe for one URL.
-pub(super) struct Http {
+pub(super) struct HttpProbe {
     spec: HttpSpec,
-    secrets: Secrets,
-    authority: Kept<Option<String>>,
+    secrets: SecretReader,
+    ca: Cached<Option<String>>,
 }
 
-impl Http {
-    pub(super) fn new(spec: &HttpSpec, secrets: Secrets) -> Self {
+impl HttpProbe {
+    pub(super) fn new(spec: &HttpSpec, secrets: SecretReader) -> Self {
         Self {
             spec: spec.clone(),
             secrets,
-            authority: Kept::default(),
+            ca: Cached::default(),
         }
     }
 
@@ -27,42 +27,43 @@ impl Http {
     pub(super) async fn prepare(&self) -> Result<(), String> {
         let read = async {
             match &self.spec.authority_secret {
-                Some(name) => self.secrets.authority(name).await.map(Some),
+                Some(name) => self.secrets.read_ca(name).await.map(Some),
                 None => Ok(None),
             }
         };
-        self.authority.fresh(read).await.map(drop)
+        self.ca.get_or_refresh(read).await.map(drop)
     }
 
-    pub(super) async fn ask(&self) -> Told {
-        let Some(authority) = self.authority.held() else {
-            return Err(Wrong::Failed(
+    pub(super) async fn probe(&self) -> AttemptResult {
+        let Some(ca) = self.ca.last_value() else {
+            return Err(ProbeError::Failed(
                 "the CA certificate has not been loaded".to_owned(),
             ));
         };
         let request = Request::get(self.spec.url.as_str());
-        let page = fetch(request, Vec::new(), (*authority).as_deref()).await;
-        page.map_err(Wrong::Failed)
-            .and_then(|page| said(&self.spec, &page))
+        let response = fetch(request, Vec::new(), (*ca).as_deref()).await;
+        response
+            .map_err(ProbeError::Failed)
+            .and_then(|response| evaluate(&self.spec, &response))
     }
 }
 
 /// Checks the status and body of a response against the spec.
-fn said(spec: &HttpSpec, page: &Page) -> Told {
-    let status = page.status;
-    let good = match spec.status {
-        Some(wanted) => status.as_u16() == wanted,
+fn evaluate(spec: &HttpSpec, response: &HttpResponse) -> AttemptResult {
+    let status = response.status;
+    let status_matches = match spec.status {
+        Some(expected) => status.as_u16() == expected,
         None => status.is_success(),
     };
-    if !good {
-        let wanted = spec.status.map(|it| it.to_string());
-        let wanted = wanted.unwrap_or_else(|| "200 to 299".to_owned());
-        return Err(Wrong::Failed(format!("{status}, expected {wanted}")));
+    if !status_matches {
+        let expected = spec.status.map(|it| it.to_string());
+        let expected = expected.unwrap_or_else(|| "200 to 299".to_owned());
+        return Err(ProbeError::Failed(format!("{status}, expected {expected}")));
     }
     match &spec.contains {
-        Some(text) if !contains(&page.body, text.as_bytes()) => Err(Wrong::Failed(format!(
-            "{status}, but the body does not contain {text:?}"
-        ))),
+        Some(text) if !contains(&response.body, text.as_bytes()) => Err(ProbeError::Failed(
+            format!("{status}, but the body does not contain {text:?}"),
+        )),
         Some(_) | None => Ok(status.to_string()),
     }
 }
@@ -77,35 +78,35 @@ mod tests {
 
     use super::*;
 
-    fn told(spec: &HttpSpec, status: StatusCode, body: &str) -> Result<String, String> {
-        let page = Page {
+    fn check(spec: &HttpSpec, status: StatusCode, body: &str) -> Result<String, String> {
+        let response = HttpResponse {
             status,
             body: body.into(),
         };
-        said(spec, &page).map_err(|wrong| match wrong {
-            Wrong::Failed(seen) | Wrong::Silent(seen) => seen,
+        evaluate(spec, &response).map_err(|error| match error {
+            ProbeError::Failed(detail) | ProbeError::NoData(detail) => detail,
         })
     }
 
     #[test]
-    fn a_status_and_a_body_are_what_they_should_be_or_not() {
+    fn status_and_body_are_checked_against_spec() {
         let any = HttpSpec::default();
         assert_eq!(
-            told(&any, StatusCode::NO_CONTENT, "").unwrap(),
+            check(&any, StatusCode::NO_CONTENT, "").unwrap(),
             "204 No Content"
         );
-        let moved = told(&any, StatusCode::FOUND, "").unwrap_err();
+        let moved = check(&any, StatusCode::FOUND, "").unwrap_err();
         assert_eq!(moved, "302 Found, expected 200 to 299");
         let spec = HttpSpec {
             status: Some(503),
             contains: Some("away".to_owned()),
             ..any
         };
-        assert!(told(&spec, StatusCode::SERVICE_UNAVAILABLE, "far away").is_ok());
-        assert!(told(&spec, StatusCode::OK, "far away").is_err());
-        let wrong = told(&spec, StatusCode::SERVICE_UNAVAILABLE, "awa y").unwrap_err();
+        assert!(check(&spec, StatusCode::SERVICE_UNAVAILABLE, "far away").is_ok());
+        assert!(check(&spec, StatusCode::OK, "far away").is_err());
+        let error = check(&spec, StatusCode::SERVICE_UNAVAILABLE, "awa y").unwrap_err();
         assert_eq!(
-            wrong,
+            error,
             "503 Service Unavailable, but the body does not contain \"away\""
         );
     }

@@ -5,19 +5,19 @@ use std::time::Duration;
 use kube::Client;
 use tokio::time::Instant;
 
-use super::condition::Standing;
-use super::exec::{Exec, Members};
-use super::http::Http;
-use super::secrets::Secrets;
-use super::sql::Sql;
-use super::window::{Told, Wrong};
+use super::condition::ConditionProbe;
+use super::exec::{ExecProbe, Members};
+use super::http::HttpProbe;
+use super::secrets::SecretReader;
+use super::sql::SqlProbe;
+use super::window::{AttemptResult, ProbeError};
 use super::{promql, tcp};
 use crate::k8s::Clock;
 use crate::run::spec::probe::{ProbeSpec, QuerySpec, TcpSpec};
-use crate::telemetry::metrics::probes::Traffic;
+use crate::telemetry::metrics::probes::ProbeTraffic;
 
 /// Clients and run identity that a probe needs.
-pub(super) struct Place {
+pub(super) struct ProbeContext {
     pub(super) client: Client,
     pub(super) now: Clock,
     pub(super) uid: String,
@@ -26,18 +26,18 @@ pub(super) struct Place {
 }
 
 /// A probe of any type.
-pub(super) enum Kind {
-    Http(Http),
+pub(super) enum ProbeKind {
+    Http(HttpProbe),
     Tcp(TcpSpec),
-    Exec(Exec),
-    Sql(Box<Sql>),
+    Exec(ExecProbe),
+    Sql(Box<SqlProbe>),
     Query(QuerySpec),
-    Condition(Standing),
-    Nothing,
+    Condition(ConditionProbe),
+    Empty,
 }
 
-impl Kind {
-    pub(super) fn of(question: &ProbeSpec, place: Place) -> Self {
+impl ProbeKind {
+    pub(super) fn new(probe_spec: &ProbeSpec, context: ProbeContext) -> Self {
         let ProbeSpec {
             http,
             tcp,
@@ -46,37 +46,42 @@ impl Kind {
             prometheus,
             condition,
             ..
-        } = question;
-        let Place {
+        } = probe_spec;
+        let ProbeContext {
             client,
             now,
             uid,
             namespace,
             members,
-        } = place;
-        let secrets = || Secrets {
+        } = context;
+        let secrets = || SecretReader {
             client: client.clone(),
             namespace: namespace.clone(),
         };
         if let Some(spec) = http {
-            Self::Http(Http::new(spec, secrets()))
+            Self::Http(HttpProbe::new(spec, secrets()))
         } else if let Some(spec) = tcp {
             Self::Tcp(spec.clone())
         } else if let Some(spec) = exec {
             let spec = spec.clone();
-            Self::Exec(Exec {
+            Self::Exec(ExecProbe {
                 spec,
                 client,
                 members,
             })
         } else if let Some(spec) = sql {
-            Self::Sql(Box::new(Sql::new(spec, secrets(), (&uid, token(&now)))))
+            Self::Sql(Box::new(SqlProbe::new(
+                spec,
+                secrets(),
+                &uid,
+                writer_token(&now),
+            )))
         } else if let Some(spec) = prometheus {
             Self::Query(spec.clone())
         } else if let Some(spec) = condition {
-            Self::Condition(Standing::new(client, spec, &namespace))
+            Self::Condition(ConditionProbe::new(client, spec, &namespace))
         } else {
-            Self::Nothing
+            Self::Empty
         }
     }
 
@@ -85,39 +90,41 @@ impl Kind {
         match self {
             Self::Http(http) => http.prepare().await,
             Self::Sql(sql) => sql.prepare().await,
-            Self::Tcp(_) | Self::Exec(_) | Self::Query(_) | Self::Condition(_) | Self::Nothing => {
+            Self::Tcp(_) | Self::Exec(_) | Self::Query(_) | Self::Condition(_) | Self::Empty => {
                 Ok(())
             }
         }
     }
 
-    pub(super) async fn ask(&self) -> Told {
+    pub(super) async fn probe(&self) -> AttemptResult {
         match self {
-            Self::Http(http) => http.ask().await,
-            Self::Tcp(spec) => tcp::ask(spec).await,
-            Self::Exec(exec) => exec.ask().await,
-            Self::Sql(sql) => sql.ask().await,
-            Self::Query(spec) => promql::ask(spec).await,
-            Self::Condition(standing) => standing.ask().await,
-            Self::Nothing => Err(Wrong::Failed("the probe specifies no check".to_owned())),
+            Self::Http(http) => http.probe().await,
+            Self::Tcp(spec) => tcp::probe(spec).await,
+            Self::Exec(exec) => exec.probe().await,
+            Self::Sql(sql) => sql.probe().await,
+            Self::Query(spec) => promql::probe(spec).await,
+            Self::Condition(condition) => condition.probe().await,
+            Self::Empty => Err(ProbeError::Failed(
+                "the probe specifies no check".to_owned(),
+            )),
         }
     }
 
     /// Returns the error for a probe that exceeded its timeout.
-    pub(super) fn late(&self, limit: Duration) -> Wrong {
-        let seen = format!("timed out after {}s", limit.as_secs_f64());
+    pub(super) fn timeout_error(&self, limit: Duration) -> ProbeError {
+        let detail = format!("timed out after {}s", limit.as_secs_f64());
         match self {
-            Self::Query(_) => Wrong::Silent(seen),
+            Self::Query(_) => ProbeError::NoData(detail),
             Self::Http(_)
             | Self::Tcp(_)
             | Self::Exec(_)
             | Self::Sql(_)
             | Self::Condition(_)
-            | Self::Nothing => Wrong::Failed(seen),
+            | Self::Empty => ProbeError::Failed(detail),
         }
     }
 
-    fn sql(&self) -> Option<&Sql> {
+    fn sql(&self) -> Option<&SqlProbe> {
         match self {
             Self::Sql(sql) => Some(sql),
             Self::Http(_)
@@ -125,7 +132,7 @@ impl Kind {
             | Self::Exec(_)
             | Self::Query(_)
             | Self::Condition(_)
-            | Self::Nothing => None,
+            | Self::Empty => None,
         }
     }
 
@@ -134,57 +141,57 @@ impl Kind {
         matches!(self, Self::Http(_) | Self::Tcp(_) | Self::Sql(_))
     }
 
-    pub(super) fn is_inside(&self) -> bool {
-        self.sql().is_some_and(Sql::is_inside)
+    pub(super) fn has_open_session(&self) -> bool {
+        self.sql().is_some_and(SqlProbe::has_open_session)
     }
 
     pub(super) fn writes(&self) -> bool {
         self.sql().is_some_and(|it| it.writes().is_some())
     }
 
-    pub(super) fn wrong(&self) -> Option<String> {
-        self.sql()?.writes()?.wrong()
+    pub(super) fn data_error(&self) -> Option<String> {
+        self.sql()?.writes()?.data_error()
     }
 
-    pub(super) fn account(&self, traffic: &mut Traffic) {
+    pub(super) fn add_write_stats(&self, traffic: &mut ProbeTraffic) {
         let Some((bytes, writes)) = self
             .sql()
             .and_then(|it| Some((it.row_bytes(), it.writes()?)))
         else {
             return;
         };
-        let found = writes.found();
-        traffic.lost = found.lost;
-        traffic.lost_bytes = found.lost.saturating_mul(bytes);
-        traffic.doubled = found.doubled;
-        traffic.late = found.late;
-        traffic.unseen = !writes.is_seen();
+        let anomalies = writes.anomalies();
+        traffic.lost = anomalies.lost;
+        traffic.lost_bytes = anomalies.lost.saturating_mul(bytes);
+        traffic.doubled = anomalies.duplicated;
+        traffic.late = anomalies.late;
+        traffic.unseen = !writes.is_verified();
         traffic.write_downtime = Some(writes.downtime(Instant::now()));
     }
 
     /// Discards the write downtime accumulated before `now`.
-    pub(super) fn count_from(&self, now: Instant) {
-        if let Some(mut writes) = self.sql().and_then(Sql::writes) {
-            writes.count_from(now);
+    pub(super) fn reset_downtime(&self, now: Instant) {
+        if let Some(mut writes) = self.sql().and_then(SqlProbe::writes) {
+            writes.reset_downtime(now);
         }
     }
 
     /// Requires another read of the written rows, because the fault has ended.
-    pub(super) fn outlive(&self) {
-        if let Some(mut writes) = self.sql().and_then(Sql::writes) {
-            writes.outlive();
+    pub(super) fn require_recheck(&self) {
+        if let Some(mut writes) = self.sql().and_then(SqlProbe::writes) {
+            writes.require_recheck();
         }
     }
 
-    pub(super) async fn tidy(&self) {
+    pub(super) async fn clean_up(&self) {
         if let Some(sql) = self.sql() {
-            sql.tidy().await;
+            sql.clean_up().await;
         }
     }
 }
 
 /// Generates a writer token that is unique among probers.
-fn token(now: &Clock) -> String {
+fn writer_token(now: &Clock) -> String {
     let nanos = now().as_nanosecond();
     format!(
         "{:x}{:08x}",
@@ -202,9 +209,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_token_is_short_and_plain() {
+    fn writer_token_is_short_and_hexadecimal() {
         let clock: Clock = Arc::new(Timestamp::now);
-        let token = token(&clock);
+        let token = writer_token(&clock);
         assert!(
             token.len() <= 32 && token.chars().all(|it| it.is_ascii_hexdigit()),
             "{token}"

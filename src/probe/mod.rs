@@ -39,27 +39,27 @@ use jiff::Timestamp;
 use kube::Client;
 
 use crate::k8s::Clock;
-use crate::run::observed::{Answers, Member};
+use crate::run::observed::{Member, ProbeResult};
 use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
-use crate::telemetry::metrics::probes::Traffic;
+use crate::telemetry::metrics::probes::ProbeTraffic;
 use exec::Members;
-use kind::Place;
-use latency::Latency;
-use runner::Asker;
-use throughput::Pace;
+use kind::ProbeContext;
+use latency::LatencyHistogram;
+use runner::ProbeRunner;
+use throughput::Throughput;
 
 /// Maximum number of probes per run. It covers all that an experiment can declare.
-const MOST: usize = 64;
+const MAX_PROBES_PER_RUN: usize = 64;
 
 /// Runs the probes of experiment runs.
 pub struct Prober {
     client: Client,
     now: Clock,
-    runs: Mutex<BTreeMap<String, Run>>,
+    runs: Mutex<BTreeMap<String, RunState>>,
 }
 
 /// A run and the probes that should be active for it now.
-pub struct Probed<'a> {
+pub struct RunProbes<'a> {
     /// UID of the run.
     pub uid: &'a str,
     /// Namespace of the experiment, from which Secrets are read.
@@ -74,24 +74,24 @@ pub struct Probed<'a> {
 
 /// Probe state of one run.
 #[derive(Default)]
-struct Run {
+struct RunState {
     members: Members,
-    askers: Vec<Asker>,
+    runners: Vec<ProbeRunner>,
     /// Stage of the fault when this process first probed the run.
-    joined: Option<Stage>,
+    first_stage: Option<FaultStage>,
     /// Measurements of stopped probes.
-    before: Measured,
+    stopped_measurements: Measurements,
     /// Throughput of stopped probes.
-    paces: Vec<Pace>,
+    stopped_throughputs: Vec<Throughput>,
     /// Times at which stopped probes started to fail.
-    onsets: Vec<Timestamp>,
+    stopped_failure_starts: Vec<Timestamp>,
     /// Request and failure counts at the last call of `take_traffic_delta`.
-    told: (u64, u64),
+    reported_counts: (u64, u64),
 }
 
 /// Stage of a run, relative to its fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
+pub enum FaultStage {
     /// Nothing is injected yet.
     Before,
     /// The fault is in effect.
@@ -102,9 +102,9 @@ pub enum Stage {
 
 /// Measurements of one or more probes.
 #[derive(Debug, Clone, Default)]
-struct Measured {
-    traffic: Traffic,
-    latency: Latency,
+struct Measurements {
+    traffic: ProbeTraffic,
+    latency: LatencyHistogram,
 }
 
 impl Prober {
@@ -123,73 +123,77 @@ impl Prober {
     /// Starts new probes and stops those that are no longer listed. Write probes continue until the
     /// run is stopped and are still reported under their names, because their rows must exist at
     /// the end of the run.
-    pub fn answers(&self, run: &Probed<'_>) -> Ready<Vec<Answers>> {
-        let questions = run.questions();
+    pub fn results(&self, run: &RunProbes<'_>) -> Ready<Vec<ProbeResult>> {
+        let specs = run.specs();
         let mut runs = self.runs();
-        let known = runs.entry(run.uid.to_owned()).or_default();
-        known.members.set(run.members);
-        known.end(|asker| questions.contains(asker.question()) || asker.writes());
-        for question in &questions {
-            if known.asker(question).is_none() && known.askers.len() < MOST {
-                let place = self.place(run, &known.members);
-                known.askers.push(Asker::begin(question.clone(), place));
+        let state = runs.entry(run.uid.to_owned()).or_default();
+        state.members.set(run.members);
+        state.retain_runners(|runner| specs.contains(runner.spec()) || runner.writes());
+        for spec in &specs {
+            if state.runner(spec).is_none() && state.runners.len() < MAX_PROBES_PER_RUN {
+                let context = self.context(run, &state.members);
+                state
+                    .runners
+                    .push(ProbeRunner::start(spec.clone(), context));
             }
         }
-        let told = questions.iter().map(|it| known.says(it));
-        let mut told: Vec<Answers> = told.collect();
-        let silent = known.askers.iter();
-        let silent = silent.filter(|it| !questions.contains(it.question()));
-        told.extend(silent.map(Asker::still_says));
-        ready(told)
+        let results = specs.iter().map(|it| state.result(it));
+        let mut results: Vec<ProbeResult> = results.collect();
+        let background_writers = state.runners.iter();
+        let background_writers = background_writers.filter(|it| !specs.contains(it.spec()));
+        results.extend(background_writers.map(ProbeRunner::background_result));
+        ready(results)
     }
 
     /// Clears the result windows and probes immediately, because results from during a fault say
     /// nothing about the time after it. Measurements and written rows are retained.
-    pub fn anew(&self, uid: &str) {
+    pub fn reset(&self, uid: &str) {
         if let Some(run) = self.runs().get(uid) {
-            run.askers.iter().for_each(Asker::anew);
+            run.runners.iter().for_each(ProbeRunner::reset);
         }
     }
 
     /// Probes immediately, keeping earlier results. Otherwise a probe whose interval is longer than
     /// the fault might never run during it.
-    pub fn hurry(&self, uid: &str) {
+    pub fn probe_now(&self, uid: &str) {
         if let Some(run) = self.runs().get(uid) {
-            run.askers.iter().for_each(Asker::hurry);
+            run.runners.iter().for_each(ProbeRunner::probe_now);
         }
     }
 
     /// Stops all probes of a run and deletes the rows that they wrote.
-    pub fn forget(&self, uid: &str) {
+    pub fn stop_run(&self, uid: &str) {
         if let Some(run) = self.runs().remove(uid) {
-            run.askers.into_iter().for_each(Asker::end);
+            run.runners.into_iter().for_each(ProbeRunner::stop);
         }
     }
 
     /// Stops the probes of all runs and deletes the rows that they wrote.
-    pub fn forget_all(&self) {
+    pub fn stop_all(&self) {
         let runs = std::mem::take(&mut *self.runs());
-        let askers = runs.into_values().flat_map(|run| run.askers);
-        askers.for_each(Asker::end);
+        let runners = runs.into_values().flat_map(|run| run.runners);
+        runners.for_each(ProbeRunner::stop);
     }
 
     /// Returns the combined measurements of a run's probes.
     #[must_use]
-    pub fn traffic(&self, uid: &str) -> Traffic {
+    pub fn traffic(&self, uid: &str) -> ProbeTraffic {
         let runs = self.runs();
         let Some(run) = runs.get(uid) else {
-            return Traffic::default();
+            return ProbeTraffic::default();
         };
-        let mut all = run.before.clone();
-        run.askers.iter().for_each(|it| all.add(&it.measured()));
+        let mut total = run.stopped_measurements.clone();
+        run.runners
+            .iter()
+            .for_each(|it| total.add(&it.measurements()));
         // A replica that takes over a run does not know which rows were acknowledged to its
         // predecessor.
-        let late = run.joined.is_some_and(|it| it > Stage::Before);
-        Traffic {
-            unseen: all.traffic.unseen || late,
-            p50: all.latency.quantile(50),
-            p99: all.latency.quantile(99),
-            ..all.traffic
+        let joined_late = run.first_stage.is_some_and(|it| it > FaultStage::Before);
+        ProbeTraffic {
+            unseen: total.traffic.unseen || joined_late,
+            p50: total.latency.quantile(50),
+            p99: total.latency.quantile(99),
+            ..total.traffic
         }
     }
 
@@ -199,47 +203,48 @@ impl Prober {
     pub fn throughput_drop(&self, uid: &str) -> Option<f64> {
         let runs = self.runs();
         let run = runs.get(uid)?;
-        let asked = run.askers.iter().filter_map(Asker::pace);
-        throughput::drop(asked.chain(run.paces.iter().copied()))
+        let active = run.runners.iter().filter_map(ProbeRunner::throughput);
+        throughput::drop_ratio(active.chain(run.stopped_throughputs.iter().copied()))
     }
 
     /// Records the stage that a run's fault has reached.
-    pub fn enter(&self, uid: &str, stage: Stage) {
+    pub fn enter_stage(&self, uid: &str, stage: FaultStage) {
         if let Some(run) = self.runs().get_mut(uid) {
-            run.joined = run.joined.or(Some(stage));
-            run.askers.iter().for_each(|it| it.enter(stage));
+            run.first_stage = run.first_stage.or(Some(stage));
+            run.runners.iter().for_each(|it| it.enter_stage(stage));
         }
     }
 
     /// Like `traffic`, but the request and failure counts cover only the time since the previous
     /// call.
     #[must_use]
-    pub fn news(&self, uid: &str) -> Traffic {
-        let all = self.traffic(uid);
+    pub fn take_traffic_delta(&self, uid: &str) -> ProbeTraffic {
+        let total = self.traffic(uid);
         let mut runs = self.runs();
         let Some(run) = runs.get_mut(uid) else {
-            return all;
+            return total;
         };
-        let (asked, failed) = std::mem::replace(&mut run.told, (all.asked, all.failed));
-        Traffic {
-            asked: all.asked.saturating_sub(asked),
-            failed: all.failed.saturating_sub(failed),
-            ..all
+        let (requests, failed) =
+            std::mem::replace(&mut run.reported_counts, (total.asked, total.failed));
+        ProbeTraffic {
+            asked: total.asked.saturating_sub(requests),
+            failed: total.failed.saturating_sub(failed),
+            ..total
         }
     }
 
     /// Returns the first time, at or after `since`, at which a probe of the run started to fail.
     #[must_use]
-    pub fn first_failed(&self, uid: &str, since: Timestamp) -> Option<Timestamp> {
+    pub fn first_failure_since(&self, uid: &str, since: Timestamp) -> Option<Timestamp> {
         let runs = self.runs();
         let run = runs.get(uid)?;
-        let asked = run.askers.iter().flat_map(Asker::onsets);
-        let all = asked.chain(run.onsets.iter().copied());
+        let active = run.runners.iter().flat_map(ProbeRunner::failure_starts);
+        let all = active.chain(run.stopped_failure_starts.iter().copied());
         all.filter(|it| *it >= since).min()
     }
 
-    fn place(&self, run: &Probed<'_>, members: &Members) -> Place {
-        Place {
+    fn context(&self, run: &RunProbes<'_>, members: &Members) -> ProbeContext {
+        ProbeContext {
             client: self.client.clone(),
             now: self.now.clone(),
             uid: run.uid.to_owned(),
@@ -248,14 +253,14 @@ impl Prober {
         }
     }
 
-    fn runs(&self) -> MutexGuard<'_, BTreeMap<String, Run>> {
+    fn runs(&self) -> MutexGuard<'_, BTreeMap<String, RunState>> {
         self.runs.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl Probed<'_> {
+impl RunProbes<'_> {
     /// Returns the specs of all probes. A circuit breaker is a Prometheus probe.
-    fn questions(&self) -> Vec<ProbeSpec> {
+    fn specs(&self) -> Vec<ProbeSpec> {
         let breaker = |it: &&BreakerSpec| ProbeSpec {
             name: it.name.clone(),
             prometheus: Some(it.prometheus.clone()),
@@ -266,35 +271,35 @@ impl Probed<'_> {
     }
 }
 
-impl Run {
-    fn asker(&self, question: &ProbeSpec) -> Option<&Asker> {
-        self.askers.iter().find(|it| it.question() == question)
+impl RunState {
+    fn runner(&self, spec: &ProbeSpec) -> Option<&ProbeRunner> {
+        self.runners.iter().find(|it| it.spec() == spec)
     }
 
-    fn says(&self, question: &ProbeSpec) -> Answers {
-        self.asker(question).map_or_else(
-            || runner::unknown(&question.name, "this run has too many probes"),
-            Asker::says,
+    fn result(&self, spec: &ProbeSpec) -> ProbeResult {
+        self.runner(spec).map_or_else(
+            || runner::unknown_result(&spec.name, "this run has too many probes"),
+            ProbeRunner::result,
         )
     }
 
     /// Stops the probes for which `should_keep` is false, and retains their measurements.
-    fn end(&mut self, stays: impl Fn(&Asker) -> bool) {
-        let (stay, ended) = std::mem::take(&mut self.askers)
+    fn retain_runners(&mut self, should_keep: impl Fn(&ProbeRunner) -> bool) {
+        let (retained, stopped) = std::mem::take(&mut self.runners)
             .into_iter()
-            .partition(stays);
-        self.askers = stay;
-        let ended: Vec<Asker> = ended;
-        for asker in ended {
-            self.before.add(&asker.measured());
-            self.paces.extend(asker.pace());
-            self.onsets.extend(asker.onsets());
-            asker.end();
+            .partition(should_keep);
+        self.runners = retained;
+        let stopped: Vec<ProbeRunner> = stopped;
+        for runner in stopped {
+            self.stopped_measurements.add(&runner.measurements());
+            self.stopped_throughputs.extend(runner.throughput());
+            self.stopped_failure_starts.extend(runner.failure_starts());
+            runner.stop();
         }
     }
 }
 
-impl Measured {
+impl Measurements {
     fn add(&mut self, other: &Self) {
         let (to, from) = (&mut self.traffic, &other.traffic);
         to.asked = to.asked.saturating_add(from.asked);
@@ -307,6 +312,6 @@ impl Measured {
         to.outage = to.outage.max(from.outage);
         // The write downtime of a run is that of its worst probe.
         to.write_downtime = to.write_downtime.max(from.write_downtime);
-        self.latency.add(&other.latency);
+        self.latency.merge(&other.latency);
     }
 }

@@ -9,40 +9,40 @@ use tokio_postgres::config::SslMode;
 use tokio_postgres::error::SqlState;
 use tokio_postgres::{Client, Config, Error, NoTls, SimpleQueryMessage};
 
-use super::secrets::Login;
-use super::sql::{Refused, Rows};
-use crate::run::spec::probe::{SqlSpec, TlsWord};
+use super::secrets::Credentials;
+use super::sql::{RowCounts, SqlError};
+use crate::run::spec::probe::{SqlSpec, SqlTlsMode};
 use crate::tls;
-use crate::tls::http_client::chain;
+use crate::tls::http_client::error_chain;
 
-const PORT: u16 = 5432;
+const DEFAULT_PORT: u16 = 5432;
 /// SQLSTATE class of authorization failures.
-const NO_ENTRY: &str = "28";
+const AUTH_ERROR_CLASS: &str = "28";
 /// The `SSLRequest` message: its length, and a code that is not a protocol version.
-const ENCRYPT: [u8; 8] = [0, 0, 0, 8, 4, 210, 22, 47];
+const SSL_REQUEST: [u8; 8] = [0, 0, 0, 8, 4, 210, 22, 47];
 
 /// An open PostgreSQL connection.
 pub(super) struct Session {
     client: Client,
     /// Drives the connection's I/O while it is polled.
-    line: Fuse<BoxFuture<'static, Result<(), Error>>>,
+    connection: Fuse<BoxFuture<'static, Result<(), Error>>>,
 }
 
 impl Session {
-    pub(super) async fn open(spec: &SqlSpec, login: &Login) -> Result<Self, Refused> {
-        let port = spec.port.unwrap_or(PORT);
+    pub(super) async fn open(spec: &SqlSpec, login: &Credentials) -> Result<Self, SqlError> {
+        let port = spec.port.unwrap_or(DEFAULT_PORT);
         let stream = TcpStream::connect((spec.host.as_str(), port)).await;
-        let stream = stream.map_err(|error| Refused::new(error.to_string()))?;
+        let stream = stream.map_err(|error| SqlError::new(error.to_string()))?;
         match spec.tls {
-            TlsWord::Disable => Self::start(spec, login, stream).await,
-            TlsWord::Verify | TlsWord::Encrypt => {
-                let stream = encrypted(spec, login, stream).await?;
+            SqlTlsMode::Disable => Self::start(spec, login, stream).await,
+            SqlTlsMode::Verify | SqlTlsMode::Encrypt => {
+                let stream = start_tls(spec, login, stream).await?;
                 Self::start(spec, login, stream).await
             }
         }
     }
 
-    async fn start<S>(spec: &SqlSpec, login: &Login, stream: S) -> Result<Self, Refused>
+    async fn start<S>(spec: &SqlSpec, login: &Credentials, stream: S) -> Result<Self, SqlError>
     where
         S: AsyncRead + AsyncWrite + Send + Unpin + 'static,
     {
@@ -55,18 +55,18 @@ impl Session {
             // The stream is already encrypted if TLS is configured.
             .ssl_mode(SslMode::Disable);
         let started = config.connect_raw(stream, NoTls).await;
-        let (client, connection) = started.map_err(|error| refused(&error))?;
+        let (client, connection) = started.map_err(|error| to_sql_error(&error))?;
         Ok(Self {
             client,
-            line: connection.boxed().fuse(),
+            connection: connection.boxed().fuse(),
         })
     }
 
-    pub(super) async fn run(&mut self, statement: &str) -> Result<(), Refused> {
+    pub(super) async fn execute(&mut self, statement: &str) -> Result<(), SqlError> {
         self.query(statement).await.map(drop)
     }
 
-    pub(super) async fn rows(&mut self, statement: &str) -> Result<Rows, Refused> {
+    pub(super) async fn query_counts(&mut self, statement: &str) -> Result<RowCounts, SqlError> {
         let messages = self.query(statement).await?;
         let row = |message| {
             if let SimpleQueryMessage::Row(row) = message {
@@ -78,9 +78,9 @@ impl Session {
         let rows = messages.into_iter().filter_map(row);
         let number = |text: Option<&str>| text.and_then(|it| it.parse::<u64>().ok());
         let pairs = rows.map(|row| Some((number(row.get(0))?, number(row.get(1))?)));
-        let pairs: Option<Rows> = pairs.collect();
+        let pairs: Option<RowCounts> = pairs.collect();
         pairs.ok_or_else(|| {
-            Refused::new("unexpected query result, expected two integers per row".to_owned())
+            SqlError::new("unexpected query result, expected two integers per row".to_owned())
         })
     }
 
@@ -88,51 +88,51 @@ impl Session {
     pub(super) async fn close(self) {
         drop(self.client);
         // The session ends even if this fails.
-        self.line.await.ok();
+        self.connection.await.ok();
     }
 
-    async fn query(&mut self, statement: &str) -> Result<Vec<SimpleQueryMessage>, Refused> {
-        let Self { client, line } = self;
+    async fn query(&mut self, statement: &str) -> Result<Vec<SimpleQueryMessage>, SqlError> {
+        let Self { client, connection } = self;
         tokio::select! {
             biased;
-            ended = line => Err(match ended {
-                Ok(()) => Refused::new("the connection was closed".to_owned()),
-                Err(error) => refused(&error),
+            closed = connection => Err(match closed {
+                Ok(()) => SqlError::new("the connection was closed".to_owned()),
+                Err(error) => to_sql_error(&error),
             }),
-            answer = client.simple_query(statement) => answer.map_err(|error| refused(&error)),
+            response = client.simple_query(statement) => response.map_err(|error| to_sql_error(&error)),
         }
     }
 }
 
 /// Upgrades the stream to TLS. Only the one-byte reply to `SSLRequest` is read, so plaintext
 /// injected before the handshake is never trusted.
-async fn encrypted(
+async fn start_tls(
     spec: &SqlSpec,
-    login: &Login,
+    login: &Credentials,
     mut stream: TcpStream,
-) -> Result<impl AsyncRead + AsyncWrite + Send + Unpin + use<>, Refused> {
-    let failed = |error: std::io::Error| Refused::new(error.to_string());
-    stream.write_all(&ENCRYPT).await.map_err(failed)?;
-    if stream.read_u8().await.map_err(failed)? != b'S' {
-        return Err(Refused::new("the server does not support TLS".to_owned()));
+) -> Result<impl AsyncRead + AsyncWrite + Send + Unpin + use<>, SqlError> {
+    let io_error = |error: std::io::Error| SqlError::new(error.to_string());
+    stream.write_all(&SSL_REQUEST).await.map_err(io_error)?;
+    if stream.read_u8().await.map_err(io_error)? != b'S' {
+        return Err(SqlError::new("the server does not support TLS".to_owned()));
     }
-    let config = match (spec.tls, &login.authority) {
-        (TlsWord::Verify, Some(authority)) => tls::client(authority),
-        (TlsWord::Verify, None) => tls::outside(true),
-        (TlsWord::Encrypt | TlsWord::Disable, _) => tls::outside(false),
+    let config = match (spec.tls, &login.ca) {
+        (SqlTlsMode::Verify, Some(ca)) => tls::client_config_with_ca(ca),
+        (SqlTlsMode::Verify, None) => tls::public_client_config(true),
+        (SqlTlsMode::Encrypt | SqlTlsMode::Disable, _) => tls::public_client_config(false),
     };
-    let config = config.map_err(|error| Refused::new(error.to_string()))?;
-    let stream = tls::encrypt(config, &spec.host, stream).await;
-    stream.map_err(|error| Refused::new(error.to_string()))
+    let config = config.map_err(|error| SqlError::new(error.to_string()))?;
+    let stream = tls::connect(config, &spec.host, stream).await;
+    stream.map_err(|error| SqlError::new(error.to_string()))
 }
 
-fn refused(error: &Error) -> Refused {
-    let Some(said) = error.as_db_error() else {
-        return Refused::new(chain(error));
+fn to_sql_error(error: &Error) -> SqlError {
+    let Some(db_error) = error.as_db_error() else {
+        return SqlError::new(error_chain(error));
     };
-    Refused {
-        no_table: *said.code() == SqlState::UNDEFINED_TABLE,
-        no_entry: said.code().code().starts_with(NO_ENTRY),
-        seen: format!("{} ({})", said.message(), said.code().code()),
+    SqlError {
+        table_missing: *db_error.code() == SqlState::UNDEFINED_TABLE,
+        auth_failed: db_error.code().code().starts_with(AUTH_ERROR_CLASS),
+        message: format!("{} ({})", db_error.message(), db_error.code().code()),
     }
 }

@@ -4,66 +4,69 @@
 use http::Request;
 use serde_json::Value;
 
-use super::window::{Told, Wrong};
+use super::window::{AttemptResult, ProbeError};
 use crate::run::spec::probe::QuerySpec;
-use crate::tls::http_client::{Page, fetch};
+use crate::tls::http_client::{HttpResponse, fetch};
 
 /// Maximum length of a reported server error, in characters.
-const TOLD: usize = 200;
+const MAX_ERROR_CHARS: usize = 200;
 
-pub(super) async fn ask(spec: &QuerySpec) -> Told {
+pub(super) async fn probe(spec: &QuerySpec) -> AttemptResult {
     let url = format!("{}/api/v1/query", spec.url.trim_end_matches('/'));
     let form = "application/x-www-form-urlencoded";
     let request = Request::post(url).header("content-type", form);
-    let body = format!("query={}", encoded(&spec.query));
-    let page = fetch(request, body.into_bytes(), None).await;
-    let figures = page.and_then(|page| figures(&page));
-    figures
-        .map_err(Wrong::Silent)
-        .and_then(|it| held(spec, &it))
+    let body = format!("query={}", form_encode(&spec.query));
+    let response = fetch(request, body.into_bytes(), None).await;
+    let values = response.and_then(|response| parse_values(&response));
+    values
+        .map_err(ProbeError::NoData)
+        .and_then(|it| check_bounds(spec, &it))
 }
 
 /// Checks every value against the bounds. NaN is out of bounds.
-fn held(spec: &QuerySpec, figures: &[f64]) -> Told {
+fn check_bounds(spec: &QuerySpec, values: &[f64]) -> AttemptResult {
     let is_number = |it: &&f64| !it.is_nan();
-    if figures.iter().find(is_number).is_none() {
-        return Err(Wrong::Silent("the query returned no value".to_owned()));
+    if values.iter().find(is_number).is_none() {
+        return Err(ProbeError::NoData("the query returned no value".to_owned()));
     }
-    let above = |it: f64| spec.over.is_some_and(|most| it > most);
-    let below = |it: f64| spec.under.is_some_and(|least| it < least);
-    let out = figures
+    let above = |it: f64| spec.over.is_some_and(|max| it > max);
+    let below = |it: f64| spec.under.is_some_and(|min| it < min);
+    let violation = values
         .iter()
         .find(|it| it.is_nan() || above(**it) || below(**it));
-    match (out, figures) {
-        (Some(out), _) => Err(Wrong::Failed(format!("{out}, expected {}", bounds(spec)))),
+    match (violation, values) {
+        (Some(violation), _) => Err(ProbeError::Failed(format!(
+            "{violation}, expected {}",
+            describe_bounds(spec)
+        ))),
         (None, [only]) => Ok(only.to_string()),
         (None, all) => Ok(format!("{} values within bounds", all.len())),
     }
 }
 
-fn bounds(spec: &QuerySpec) -> String {
-    let most = spec.over.map(|it| format!("at most {it}"));
-    let least = spec.under.map(|it| format!("at least {it}"));
-    let both: Vec<String> = least.into_iter().chain(most).collect();
+fn describe_bounds(spec: &QuerySpec) -> String {
+    let max = spec.over.map(|it| format!("at most {it}"));
+    let min = spec.under.map(|it| format!("at least {it}"));
+    let both: Vec<String> = min.into_iter().chain(max).collect();
     both.join(" and ")
 }
 
 /// Extracts all sample values from a query response.
-fn figures(page: &Page) -> Result<Vec<f64>, String> {
-    let answer: Value = serde_json::from_slice(&page.body).map_err(|_| {
+fn parse_values(response: &HttpResponse) -> Result<Vec<f64>, String> {
+    let json: Value = serde_json::from_slice(&response.body).map_err(|_| {
         format!(
             "{}, but the body is not a Prometheus JSON response",
-            page.status
+            response.status
         )
     })?;
-    if answer["status"] != "success" {
-        let kind = answer["errorType"].as_str().unwrap_or("error");
-        let error = answer["error"].as_str().unwrap_or_default();
-        let error: String = error.chars().take(TOLD).collect();
-        return Err(format!("{}, {kind}: {error}", page.status));
+    if json["status"] != "success" {
+        let kind = json["errorType"].as_str().unwrap_or("error");
+        let error = json["error"].as_str().unwrap_or_default();
+        let error: String = error.chars().take(MAX_ERROR_CHARS).collect();
+        return Err(format!("{}, {kind}: {error}", response.status));
     }
-    let result = &answer["data"]["result"];
-    let pairs: Vec<&Value> = match answer["data"]["resultType"].as_str() {
+    let result = &json["data"]["result"];
+    let pairs: Vec<&Value> = match json["data"]["resultType"].as_str() {
         Some("scalar") => vec![result],
         Some("vector") => items(result).iter().map(|it| &it["value"]).collect(),
         Some("matrix") => items(result)
@@ -84,7 +87,7 @@ fn items(value: &Value) -> &[Value] {
 }
 
 /// Percent-encodes a form value.
-fn encoded(text: &str) -> String {
+fn form_encode(text: &str) -> String {
     let mut form = String::with_capacity(text.len());
     for byte in text.bytes() {
         if byte.is_ascii_alphanumeric() || b"-_.".contains(&byte) {
@@ -106,18 +109,18 @@ mod tests {
 
     use super::*;
 
-    fn told(answer: &Value) -> Told {
+    fn check(body: &Value) -> AttemptResult {
         let spec = QuerySpec {
             over: Some(0.25),
             under: Some(0.0),
             ..QuerySpec::default()
         };
-        let page = Page {
+        let response = HttpResponse {
             status: StatusCode::OK,
-            body: answer.to_string().into_bytes(),
+            body: body.to_string().into_bytes(),
         };
-        let figures = figures(&page).map_err(Wrong::Silent)?;
-        held(&spec, &figures)
+        let values = parse_values(&response).map_err(ProbeError::NoData)?;
+        check_bounds(&spec, &values)
     }
 
     fn vector(values: &[&str]) -> Value {
@@ -126,52 +129,52 @@ mod tests {
         json!({"status": "success", "data": {"resultType": "vector", "result": result}})
     }
 
-    fn is_silent(told: &Told) -> bool {
-        matches!(told, Err(Wrong::Silent(_)))
+    fn is_no_data(result: &AttemptResult) -> bool {
+        matches!(result, Err(ProbeError::NoData(_)))
     }
 
     #[test]
-    fn every_figure_counts() {
-        assert_eq!(told(&vector(&["0.25"])).unwrap(), "0.25");
-        assert!(told(&vector(&["0", "0.1"])).is_ok());
-        let wrong = Wrong::Failed("0.3, expected at least 0 and at most 0.25".to_owned());
-        assert_eq!(told(&vector(&["0.1", "0.3"])), Err(wrong));
+    fn every_value_is_checked() {
+        assert_eq!(check(&vector(&["0.25"])).unwrap(), "0.25");
+        assert!(check(&vector(&["0", "0.1"])).is_ok());
+        let expected = ProbeError::Failed("0.3, expected at least 0 and at most 0.25".to_owned());
+        assert_eq!(check(&vector(&["0.1", "0.3"])), Err(expected));
         for value in ["-0.1", "+Inf", "-Inf"] {
             assert!(
-                matches!(told(&vector(&[value])), Err(Wrong::Failed(_))),
+                matches!(check(&vector(&[value])), Err(ProbeError::Failed(_))),
                 "{value}"
             );
         }
         let scalar =
             json!({"status": "success", "data": {"resultType": "scalar", "result": [1, "0.2"]}});
-        assert_eq!(told(&scalar).unwrap(), "0.2");
+        assert_eq!(check(&scalar).unwrap(), "0.2");
         let matrix = json!({"status": "success", "data": {"resultType": "matrix",
             "result": [{"values": [[1, "0.2"], [2, "0.9"]]}]}});
-        assert!(matches!(told(&matrix), Err(Wrong::Failed(_))));
+        assert!(matches!(check(&matrix), Err(ProbeError::Failed(_))));
     }
 
     #[test]
-    fn no_figure_is_no_success() {
-        assert!(is_silent(&told(&vector(&[]))));
-        assert!(is_silent(&told(&vector(&["NaN"]))));
-        assert!(is_silent(&told(&vector(&["many"]))));
-        assert!(told(&vector(&["0.1", "NaN"])).is_err());
+    fn missing_value_is_not_a_success() {
+        assert!(is_no_data(&check(&vector(&[]))));
+        assert!(is_no_data(&check(&vector(&["NaN"]))));
+        assert!(is_no_data(&check(&vector(&["many"]))));
+        assert!(check(&vector(&["0.1", "NaN"])).is_err());
         let text =
             json!({"status": "success", "data": {"resultType": "string", "result": [1, "0.2"]}});
-        assert!(is_silent(&told(&text)));
+        assert!(is_no_data(&check(&text)));
         let error = json!({"status": "error", "errorType": "bad_data", "error": "parse error"});
-        let wrong = Wrong::Silent("200 OK, bad_data: parse error".to_owned());
-        assert_eq!(told(&error), Err(wrong));
-        assert!(is_silent(&told(&json!({}))));
+        let expected = ProbeError::NoData("200 OK, bad_data: parse error".to_owned());
+        assert_eq!(check(&error), Err(expected));
+        assert!(is_no_data(&check(&json!({}))));
         let histogram = json!({"status": "success", "data": {"resultType": "vector",
             "result": [{"metric": {}, "histogram": [1, {}]}]}});
-        assert!(is_silent(&told(&histogram)));
+        assert!(is_no_data(&check(&histogram)));
     }
 
     #[test]
-    fn a_query_is_written_so_that_nothing_of_it_is_taken_for_something_else() {
+    fn query_is_form_encoded() {
         assert_eq!(
-            encoded("a{b=\"c\"} + 1&x=é"),
+            form_encode("a{b=\"c\"} + 1&x=é"),
             "a%7Bb%3D%22c%22%7D%20%2B%201%26x%3D%C3%A9"
         );
     }

@@ -8,254 +8,256 @@ use jiff::Timestamp;
 use tokio::sync::{Notify, oneshot};
 use tokio::time::{Instant, sleep_until, timeout};
 
-use super::kind::{Kind, Place};
-use super::latency::Latency;
+use super::kind::{ProbeContext, ProbeKind};
+use super::latency::LatencyHistogram;
 use super::outage::Outage;
-use super::rule::{PAUSE, Rule};
-use super::throughput::{Pace, Pacer};
-use super::window::{Told, Window, Wrong};
-use super::{Measured, Stage};
+use super::rule::{MAX_BACKOFF, ProbeRule};
+use super::throughput::{Throughput, ThroughputMeter};
+use super::window::{AttemptResult, ProbeError, ResultWindow};
+use super::{FaultStage, Measurements};
 use crate::k8s::Clock;
-use crate::run::observed::Answers;
+use crate::run::observed::ProbeResult;
 use crate::run::spec::probe::ProbeSpec;
-use crate::run::spec::status::ResultWord;
-use crate::telemetry::metrics::probes::Traffic;
+use crate::run::spec::status::CheckOutcome;
+use crate::telemetry::metrics::probes::ProbeTraffic;
 
 /// Number of failure start times that are retained.
-const ONSETS: usize = 64;
+const MAX_FAILURE_STARTS: usize = 64;
 
 /// Handle of a probe that runs in the background. Dropping it stops the probe.
-pub(super) struct Asker {
-    question: ProbeSpec,
-    work: Arc<Work>,
-    order: oneshot::Sender<()>,
+pub(super) struct ProbeRunner {
+    spec: ProbeSpec,
+    worker: Arc<Worker>,
+    stop_tx: oneshot::Sender<()>,
 }
 
 /// State shared with the background task.
-struct Work {
-    rule: Rule,
-    kind: Kind,
+struct Worker {
+    rule: ProbeRule,
+    kind: ProbeKind,
     now: Clock,
-    hurry: Notify,
+    wake: Notify,
     state: Mutex<State>,
 }
 
 /// Results so far.
 struct State {
-    window: Window,
-    asked: u64,
+    window: ResultWindow,
+    requests: u64,
     failed: u64,
     /// Request and failure counts at the start of the fault.
-    before: (u64, u64),
-    latency: Latency,
+    baseline: (u64, u64),
+    latency: LatencyHistogram,
     outage: Outage,
-    fails: bool,
+    failing: bool,
     /// Times at which the probe started to fail.
-    onsets: VecDeque<Timestamp>,
-    pacer: Pacer,
+    failure_starts: VecDeque<Timestamp>,
+    meter: ThroughputMeter,
 }
 
 /// Returns an `Unknown` result for the named probe.
-pub(super) fn unknown(name: &str, seen: &str) -> Answers {
-    Answers {
+pub(super) fn unknown_result(name: &str, detail: &str) -> ProbeResult {
+    ProbeResult {
         name: name.to_owned(),
-        result: ResultWord::Unknown,
-        seen: seen.to_owned(),
+        result: CheckOutcome::Unknown,
+        seen: detail.to_owned(),
         data: None,
     }
 }
 
-impl Asker {
+impl ProbeRunner {
     /// Spawns the background task.
-    pub(super) fn begin(question: ProbeSpec, place: Place) -> Self {
-        let rule = Rule::of(&question);
+    pub(super) fn start(spec: ProbeSpec, context: ProbeContext) -> Self {
+        let rule = ProbeRule::from_spec(&spec);
         let state = State {
-            window: Window::new(rule.clone()),
-            asked: 0,
+            window: ResultWindow::new(rule.clone()),
+            requests: 0,
             failed: 0,
-            before: (0, 0),
-            latency: Latency::default(),
+            baseline: (0, 0),
+            latency: LatencyHistogram::default(),
             outage: Outage::default(),
-            fails: false,
-            onsets: VecDeque::new(),
-            pacer: Pacer::default(),
+            failing: false,
+            failure_starts: VecDeque::new(),
+            meter: ThroughputMeter::default(),
         };
-        let work = Arc::new(Work {
+        let worker = Arc::new(Worker {
             rule,
-            now: place.now.clone(),
-            kind: Kind::of(&question, place),
-            hurry: Notify::new(),
+            now: context.now.clone(),
+            kind: ProbeKind::new(&spec, context),
+            wake: Notify::new(),
             state: Mutex::new(state),
         });
-        let (order, ended) = oneshot::channel();
-        tokio::spawn(go_on(Arc::clone(&work), ended));
+        let (stop_tx, stop_rx) = oneshot::channel();
+        tokio::spawn(run_until_stopped(Arc::clone(&worker), stop_rx));
         Self {
-            question,
-            work,
-            order,
+            spec,
+            worker,
+            stop_tx,
         }
     }
 
-    pub(super) fn question(&self) -> &ProbeSpec {
-        &self.question
+    pub(super) fn spec(&self) -> &ProbeSpec {
+        &self.spec
     }
 
     pub(super) fn writes(&self) -> bool {
-        self.work.kind.writes()
+        self.worker.kind.writes()
     }
 
     /// Returns the current result.
-    pub(super) fn says(&self) -> Answers {
-        let (result, seen) = self.work.state().window.says(Instant::now());
-        Answers {
-            name: self.question.name.clone(),
+    pub(super) fn result(&self) -> ProbeResult {
+        let (result, detail) = self.worker.state().window.evaluate(Instant::now());
+        ProbeResult {
+            name: self.spec.name.clone(),
             result,
-            seen,
-            data: self.work.kind.wrong(),
+            seen: detail,
+            data: self.worker.kind.data_error(),
         }
     }
 
     /// Returns the result of a write probe that is no longer listed. Only missing or duplicate rows
     /// matter; failures in its window are no longer a breach.
-    pub(super) fn still_says(&self) -> Answers {
-        let says = self.says();
-        let result = match says.result {
-            ResultWord::Good => ResultWord::Good,
-            ResultWord::Bad | ResultWord::Waiting | ResultWord::Unknown => ResultWord::Waiting,
+    pub(super) fn background_result(&self) -> ProbeResult {
+        let current = self.result();
+        let result = match current.result {
+            CheckOutcome::Good => CheckOutcome::Good,
+            CheckOutcome::Bad | CheckOutcome::Waiting | CheckOutcome::Unknown => {
+                CheckOutcome::Waiting
+            }
         };
-        Answers { result, ..says }
+        ProbeResult { result, ..current }
     }
 
     /// Records the stage that the fault has reached.
-    pub(super) fn enter(&self, stage: Stage) {
-        let mut state = self.work.state();
-        let good = state.asked.saturating_sub(state.failed);
-        let new = state.pacer.enter(stage, (Instant::now(), good));
-        if new && stage == Stage::During {
+    pub(super) fn enter_stage(&self, stage: FaultStage) {
+        let mut state = self.worker.state();
+        let successes = state.requests.saturating_sub(state.failed);
+        let entered = state.meter.enter_stage(stage, Instant::now(), successes);
+        if entered && stage == FaultStage::During {
             // A run reports what clients experienced from the start of the fault.
-            state.before = (state.asked, state.failed);
-            state.latency = Latency::default();
-            state.outage.count_from(Instant::now());
-            self.work.kind.count_from(Instant::now());
+            state.baseline = (state.requests, state.failed);
+            state.latency = LatencyHistogram::default();
+            state.outage.reset(Instant::now());
+            self.worker.kind.reset_downtime(Instant::now());
         }
-        if new && stage == Stage::After {
-            self.work.kind.outlive();
+        if entered && stage == FaultStage::After {
+            self.worker.kind.require_recheck();
         }
     }
 
     /// Returns the throughput before and during the fault, if the probe counts as traffic.
-    pub(super) fn pace(&self) -> Option<Pace> {
-        let state = self.work.kind.is_traffic().then(|| self.work.state())?;
-        state.pacer.pace(self.work.rule.interval)
+    pub(super) fn throughput(&self) -> Option<Throughput> {
+        let state = self.worker.kind.is_traffic().then(|| self.worker.state())?;
+        state.meter.throughput(self.worker.rule.interval)
     }
 
     /// Clears the result window and probes immediately.
-    pub(super) fn anew(&self) {
-        self.work.state().window.anew();
-        self.hurry();
+    pub(super) fn reset(&self) {
+        self.worker.state().window.reset();
+        self.probe_now();
     }
 
     /// Probes immediately.
-    pub(super) fn hurry(&self) {
-        self.work.hurry.notify_one();
+    pub(super) fn probe_now(&self) {
+        self.worker.wake.notify_one();
     }
 
     /// Returns the retained times at which the probe started to fail.
-    pub(super) fn onsets(&self) -> Vec<Timestamp> {
-        self.work.state().onsets.iter().copied().collect()
+    pub(super) fn failure_starts(&self) -> Vec<Timestamp> {
+        self.worker.state().failure_starts.iter().copied().collect()
     }
 
     /// Returns the probe's measurements.
-    pub(super) fn measured(&self) -> Measured {
-        let kind = &self.work.kind;
+    pub(super) fn measurements(&self) -> Measurements {
+        let kind = &self.worker.kind;
         if !kind.is_traffic() {
-            return Measured::default();
+            return Measurements::default();
         }
-        let state = self.work.state();
-        let asked = state.asked.saturating_sub(state.before.0);
-        let mut traffic = Traffic {
-            asked,
-            failed: state.failed.saturating_sub(state.before.1),
-            outage: (asked > 0).then(|| state.outage.lasted(Instant::now())),
-            ..Traffic::default()
+        let state = self.worker.state();
+        let requests = state.requests.saturating_sub(state.baseline.0);
+        let mut traffic = ProbeTraffic {
+            asked: requests,
+            failed: state.failed.saturating_sub(state.baseline.1),
+            outage: (requests > 0).then(|| state.outage.total(Instant::now())),
+            ..ProbeTraffic::default()
         };
         let latency = state.latency.clone();
         drop(state);
-        kind.account(&mut traffic);
-        Measured { traffic, latency }
+        kind.add_write_stats(&mut traffic);
+        Measurements { traffic, latency }
     }
 
     /// Stops the probe and deletes the rows that it wrote.
-    pub(super) fn end(self) {
+    pub(super) fn stop(self) {
         // If the receiver is gone, the task has already ended.
-        self.order.send(()).ok();
+        self.stop_tx.send(()).ok();
     }
 }
 
 /// Probes until a stop is requested or the handle is dropped. Only a requested stop cleans up.
-async fn go_on(work: Arc<Work>, ended: oneshot::Receiver<()>) {
+async fn run_until_stopped(worker: Arc<Worker>, stop_rx: oneshot::Receiver<()>) {
     tokio::select! {
-        told = ended => {
-            if told.is_ok() {
-                work.kind.tidy().await;
+        result = stop_rx => {
+            if result.is_ok() {
+                worker.kind.clean_up().await;
             }
         }
-        () = work.ask_on() => {}
+        () = worker.probe_loop() => {}
     }
 }
 
-impl Work {
-    async fn ask_on(&self) {
-        let mut left = 0_u32;
+impl Worker {
+    async fn probe_loop(&self) {
+        let mut hung_attempts = 0_u32;
         loop {
-            let began = Instant::now();
-            left = if self.ask().await {
-                left.saturating_add(1)
+            let started = Instant::now();
+            hung_attempts = if self.probe_once().await {
+                hung_attempts.saturating_add(1)
             } else {
                 0
             };
-            let pause = pause(self.rule.interval, left);
+            let delay = next_delay(self.rule.interval, hung_attempts);
             tokio::select! {
-                () = sleep_until(began + pause) => {}
-                () = self.hurry.notified() => {}
+                () = sleep_until(started + delay) => {}
+                () = self.wake.notified() => {}
             }
         }
     }
 
     /// Runs one attempt. Returns whether it timed out with a session open on the server.
-    async fn ask(&self) -> bool {
-        self.state().outage.ask(Instant::now());
-        if let Err(why) = self.kind.prepare().await {
-            self.note(Err(Wrong::Failed(why)), None);
+    async fn probe_once(&self) -> bool {
+        self.state().outage.start_attempt(Instant::now());
+        if let Err(error) = self.kind.prepare().await {
+            self.record(Err(ProbeError::Failed(error)), None);
             return false;
         }
-        let began = Instant::now();
-        if let Ok(told) = timeout(self.rule.timeout, self.kind.ask()).await {
-            self.note(told, Some(began.elapsed()));
+        let started = Instant::now();
+        if let Ok(result) = timeout(self.rule.timeout, self.kind.probe()).await {
+            self.record(result, Some(started.elapsed()));
             return false;
         }
-        self.note(Err(self.kind.late(self.rule.timeout)), None);
-        self.kind.is_inside()
+        self.record(Err(self.kind.timeout_error(self.rule.timeout)), None);
+        self.kind.has_open_session()
     }
 
-    fn note(&self, told: Told, took: Option<Duration>) {
+    fn record(&self, result: AttemptResult, elapsed: Option<Duration>) {
         let mut state = self.state();
-        state.asked = state.asked.saturating_add(1);
-        let fails = told.is_err();
-        if fails {
+        state.requests = state.requests.saturating_add(1);
+        let failed = result.is_err();
+        if failed {
             state.failed = state.failed.saturating_add(1);
-        } else if let Some(took) = took {
-            state.latency.count(took);
+        } else if let Some(elapsed) = elapsed {
+            state.latency.record(elapsed);
         }
-        if fails && !state.fails {
-            state.onsets.push_back((self.now)());
-            if state.onsets.len() > ONSETS {
-                state.onsets.pop_front();
+        if failed && !state.failing {
+            state.failure_starts.push_back((self.now)());
+            if state.failure_starts.len() > MAX_FAILURE_STARTS {
+                state.failure_starts.pop_front();
             }
         }
-        state.fails = fails;
-        state.outage.note(fails, Instant::now());
-        state.window.add(Instant::now(), told);
+        state.failing = failed;
+        state.outage.finish_attempt(failed, Instant::now());
+        state.window.add(Instant::now(), result);
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -266,9 +268,9 @@ impl Work {
 /// Returns the delay between the starts of two attempts. It backs off exponentially while a server
 /// accepts sessions but does not respond, because each attempt may use up one of its few
 /// connections.
-fn pause(interval: Duration, left: u32) -> Duration {
-    let longer = interval.saturating_mul(1_u32.checked_shl(left).unwrap_or(u32::MAX));
-    longer.min(PAUSE.max(interval))
+fn next_delay(interval: Duration, hung_attempts: u32) -> Duration {
+    let backoff = interval.saturating_mul(1_u32.checked_shl(hung_attempts).unwrap_or(u32::MAX));
+    backoff.min(MAX_BACKOFF.max(interval))
 }
 
 #[cfg(test)]
@@ -276,12 +278,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_server_that_does_not_answer_is_asked_less_and_less_often() {
+    fn unresponsive_server_is_probed_with_backoff() {
         let seconds = Duration::from_secs;
-        assert_eq!(pause(seconds(5), 0), seconds(5));
-        assert_eq!(pause(seconds(5), 1), seconds(10));
-        assert_eq!(pause(seconds(5), 3), PAUSE);
-        assert_eq!(pause(seconds(5), 4_000_000_000), PAUSE);
-        assert_eq!(pause(seconds(60), 2), seconds(60));
+        assert_eq!(next_delay(seconds(5), 0), seconds(5));
+        assert_eq!(next_delay(seconds(5), 1), seconds(10));
+        assert_eq!(next_delay(seconds(5), 3), MAX_BACKOFF);
+        assert_eq!(next_delay(seconds(5), 4_000_000_000), MAX_BACKOFF);
+        assert_eq!(next_delay(seconds(60), 2), seconds(60));
     }
 }

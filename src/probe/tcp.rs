@@ -2,12 +2,12 @@
 
 use tokio::net::TcpStream;
 
-use super::window::{Told, Wrong};
+use super::window::{AttemptResult, ProbeError};
 use crate::run::spec::probe::TcpSpec;
 
-pub(super) async fn ask(spec: &TcpSpec) -> Told {
+pub(super) async fn probe(spec: &TcpSpec) -> AttemptResult {
     match TcpStream::connect((spec.host.as_str(), spec.port)).await {
         Ok(_) => Ok("connection accepted".to_owned()),
-        Err(error) => Err(Wrong::Failed(error.to_string())),
+        Err(error) => Err(ProbeError::Failed(error.to_string())),
     }
 }

@@ -4,31 +4,31 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::Stage;
-use super::rule::ENOUGH;
+use super::FaultStage;
+use super::rule::MIN_SAMPLES;
 
 /// Time and success count of a probe at the start of each stage.
 #[derive(Debug, Default)]
-pub(super) struct Pacer {
-    begun: [Option<(Instant, u64)>; 3],
+pub(super) struct ThroughputMeter {
+    stage_starts: [Option<(Instant, u64)>; 3],
 }
 
 /// Successful requests per second, before and during a fault.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(super) struct Pace {
+pub(super) struct Throughput {
     before: f64,
     during: f64,
 }
 
-impl Pacer {
+impl ThroughputMeter {
     /// Records the start of a stage, unless it or a later one has already started. Returns whether
     /// it was recorded. A skipped stage stays unobserved.
-    pub(super) fn enter(&mut self, stage: Stage, (now, good): (Instant, u64)) -> bool {
-        let at = stage as usize;
-        let later = self.begun.iter().skip(at).any(Option::is_some);
-        match self.begun.get_mut(at) {
-            Some(begun) if !later => {
-                *begun = Some((now, good));
+    pub(super) fn enter_stage(&mut self, stage: FaultStage, now: Instant, successes: u64) -> bool {
+        let index = stage as usize;
+        let later = self.stage_starts.iter().skip(index).any(Option::is_some);
+        match self.stage_starts.get_mut(index) {
+            Some(start) if !later => {
+                *start = Some((now, successes));
                 true
             }
             Some(_) | None => false,
@@ -36,32 +36,34 @@ impl Pacer {
     }
 
     /// Returns the throughput, if both stages lasted long enough for a probe with this interval.
-    pub(super) fn pace(&self, interval: Duration) -> Option<Pace> {
-        let [before, during, after] = self.begun;
-        Some(Pace {
-            before: rate((before?, during?), interval)?,
-            during: rate((during?, after?), interval)?,
+    pub(super) fn throughput(&self, interval: Duration) -> Option<Throughput> {
+        let [before, during, after] = self.stage_starts;
+        Some(Throughput {
+            before: rate(before?, during?, interval)?,
+            during: rate(during?, after?, interval)?,
         })
     }
 }
 
 fn rate(
-    ((from, had), (to, has)): ((Instant, u64), (Instant, u64)),
-    every: Duration,
+    (from, start_count): (Instant, u64),
+    (to, end_count): (Instant, u64),
+    interval: Duration,
 ) -> Option<f64> {
-    let lasted = to.saturating_duration_since(from);
-    let good = u32::try_from(has.saturating_sub(had)).ok()?;
-    (lasted >= every.saturating_mul(ENOUGH)).then(|| f64::from(good) / lasted.as_secs_f64())
+    let elapsed = to.saturating_duration_since(from);
+    let successes = u32::try_from(end_count.saturating_sub(start_count)).ok()?;
+    (elapsed >= interval.saturating_mul(MIN_SAMPLES))
+        .then(|| f64::from(successes) / elapsed.as_secs_f64())
 }
 
 /// Returns the fraction by which the combined throughput fell.
-pub(super) fn drop(paces: impl Iterator<Item = Pace>) -> Option<f64> {
-    let add = |sum: Pace, it: Pace| Pace {
+pub(super) fn drop_ratio(throughputs: impl Iterator<Item = Throughput>) -> Option<f64> {
+    let add = |sum: Throughput, it: Throughput| Throughput {
         before: sum.before + it.before,
         during: sum.during + it.during,
     };
-    let all = paces.reduce(add)?;
-    (all.before > 0.0).then(|| (1.0 - all.during / all.before).clamp(0.0, 1.0))
+    let total = throughputs.reduce(add)?;
+    (total.before > 0.0).then(|| (1.0 - total.during / total.before).clamp(0.0, 1.0))
 }
 
 #[cfg(test)]
@@ -70,40 +72,46 @@ mod tests {
 
     const SECOND: Duration = Duration::from_secs(1);
 
-    fn pace(before: (u64, u64), during: (u64, u64)) -> Option<Pace> {
+    fn measure(before: (u64, u64), during: (u64, u64)) -> Option<Throughput> {
         let start = Instant::now();
-        let mut pacer = Pacer::default();
-        pacer.enter(Stage::Before, (start, 0));
+        let mut meter = ThroughputMeter::default();
+        meter.enter_stage(FaultStage::Before, start, 0);
         let injected = start + SECOND * u32::try_from(before.0).unwrap();
-        pacer.enter(Stage::During, (injected, before.1));
-        pacer.enter(Stage::During, (injected + SECOND, 1_000));
+        meter.enter_stage(FaultStage::During, injected, before.1);
+        meter.enter_stage(FaultStage::During, injected + SECOND, 1_000);
         let ended = injected + SECOND * u32::try_from(during.0).unwrap();
-        pacer.enter(Stage::After, (ended, before.1 + during.1));
-        pacer.pace(SECOND)
+        meter.enter_stage(FaultStage::After, ended, before.1 + during.1);
+        meter.throughput(SECOND)
     }
 
     #[test]
-    fn the_drop_is_that_of_good_answers_a_second() {
-        let half = pace((10, 10), (20, 10));
-        assert_eq!(drop(half.into_iter()), Some(0.5));
+    fn drop_is_based_on_successes_per_second() {
+        let half = measure((10, 10), (20, 10));
+        assert_eq!(drop_ratio(half.into_iter()), Some(0.5));
         // An increase is no drop, and no successes at all is a drop of 1.
-        assert_eq!(drop(pace((10, 10), (10, 20)).into_iter()), Some(0.0));
-        assert_eq!(drop(pace((10, 10), (10, 0)).into_iter()), Some(1.0));
         assert_eq!(
-            drop([half, pace((10, 10), (10, 10))].into_iter().flatten()),
+            drop_ratio(measure((10, 10), (10, 20)).into_iter()),
+            Some(0.0)
+        );
+        assert_eq!(
+            drop_ratio(measure((10, 10), (10, 0)).into_iter()),
+            Some(1.0)
+        );
+        assert_eq!(
+            drop_ratio([half, measure((10, 10), (10, 10))].into_iter().flatten()),
             Some(0.25)
         );
     }
 
     #[test]
-    fn what_was_not_asked_for_long_enough_tells_nothing() {
-        assert_eq!(pace((2, 2), (10, 10)), None);
-        assert_eq!(pace((10, 10), (2, 2)), None);
-        assert_eq!(drop(std::iter::empty()), None);
-        assert_eq!(drop(pace((10, 0), (10, 10)).into_iter()), None);
-        let mut late = Pacer::default();
-        late.enter(Stage::After, (Instant::now(), 3));
-        late.enter(Stage::Before, (Instant::now(), 3));
-        assert_eq!(late.pace(SECOND), None);
+    fn short_stages_yield_no_throughput() {
+        assert_eq!(measure((2, 2), (10, 10)), None);
+        assert_eq!(measure((10, 10), (2, 2)), None);
+        assert_eq!(drop_ratio(std::iter::empty()), None);
+        assert_eq!(drop_ratio(measure((10, 0), (10, 10)).into_iter()), None);
+        let mut late = ThroughputMeter::default();
+        late.enter_stage(FaultStage::After, Instant::now(), 3);
+        late.enter_stage(FaultStage::Before, Instant::now(), 3);
+        assert_eq!(late.throughput(SECOND), None);
     }
 }

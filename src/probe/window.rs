@@ -4,143 +4,147 @@ use std::collections::VecDeque;
 
 use tokio::time::Instant;
 
-use super::rule::{ENOUGH, Lasting, Rule};
-use crate::run::spec::status::ResultWord;
+use super::rule::{MIN_SAMPLES, ProbeRule, Tolerance};
+use crate::run::spec::status::CheckOutcome;
 
 /// Maximum number of results in the window.
-const MOST: usize = 10_000;
+const MAX_RESULTS: usize = 10_000;
 
 /// Result of one attempt, with a human-readable detail.
-pub(super) type Told = Result<String, Wrong>;
+pub(super) type AttemptResult = Result<String, ProbeError>;
 
 /// A failed attempt.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Wrong {
+pub(super) enum ProbeError {
     /// The response was wrong or missing.
     Failed(String),
     /// A Prometheus query returned no value.
-    Silent(String),
+    NoData(String),
 }
 
-impl Wrong {
-    fn seen(&self) -> &str {
+impl ProbeError {
+    fn detail(&self) -> &str {
         match self {
-            Self::Failed(seen) | Self::Silent(seen) => seen,
+            Self::Failed(detail) | Self::NoData(detail) => detail,
         }
     }
 }
 
 /// Recent results of one probe.
 #[derive(Debug)]
-pub(super) struct Window {
-    rule: Rule,
+pub(super) struct ResultWindow {
+    rule: ProbeRule,
     /// Time of each result, and whether it was a success.
-    answers: VecDeque<(Instant, bool)>,
-    last: Option<(Instant, Told)>,
-    failing: Failing,
+    results: VecDeque<(Instant, bool)>,
+    last: Option<(Instant, AttemptResult)>,
+    streak: FailureStreak,
 }
 
 /// Current streak of consecutive failures.
 #[derive(Debug, Default)]
-struct Failing {
+struct FailureStreak {
     since: Option<Instant>,
     count: u32,
-    silent: u32,
+    no_data: u32,
 }
 
-impl Window {
-    pub(super) fn new(rule: Rule) -> Self {
+impl ResultWindow {
+    pub(super) fn new(rule: ProbeRule) -> Self {
         Self {
             rule,
-            answers: VecDeque::new(),
+            results: VecDeque::new(),
             last: None,
-            failing: Failing::default(),
+            streak: FailureStreak::default(),
         }
     }
 
     /// Discards all results.
-    pub(super) fn anew(&mut self) {
+    pub(super) fn reset(&mut self) {
         *self = Self::new(self.rule.clone());
     }
 
-    pub(super) fn add(&mut self, at: Instant, told: Told) {
-        match &told {
-            Ok(_) => self.failing = Failing::default(),
-            Err(wrong) => {
-                let silent = matches!(wrong, Wrong::Silent(_));
-                let failing = &mut self.failing;
-                failing.since = failing.since.or(Some(at));
-                failing.count = failing.count.saturating_add(1);
-                failing.silent = if silent {
-                    failing.silent.saturating_add(1)
+    pub(super) fn add(&mut self, at: Instant, result: AttemptResult) {
+        match &result {
+            Ok(_) => self.streak = FailureStreak::default(),
+            Err(error) => {
+                let is_no_data = matches!(error, ProbeError::NoData(_));
+                let streak = &mut self.streak;
+                streak.since = streak.since.or(Some(at));
+                streak.count = streak.count.saturating_add(1);
+                streak.no_data = if is_no_data {
+                    streak.no_data.saturating_add(1)
                 } else {
                     0
                 };
             }
         }
-        self.answers.push_back((at, told.is_ok()));
-        self.last = Some((at, told));
-        self.slide(at);
+        self.results.push_back((at, result.is_ok()));
+        self.last = Some((at, result));
+        self.evict(at);
     }
 
     /// Evicts results that are older than the window.
-    fn slide(&mut self, now: Instant) {
-        let over = self.rule.over;
-        let old = |(at, _): &(Instant, bool)| now.saturating_duration_since(*at) > over;
-        while self.answers.len() > MOST || self.answers.front().is_some_and(old) {
-            self.answers.pop_front();
+    fn evict(&mut self, now: Instant) {
+        let window_length = self.rule.window;
+        let old = |(at, _): &(Instant, bool)| now.saturating_duration_since(*at) > window_length;
+        while self.results.len() > MAX_RESULTS || self.results.front().is_some_and(old) {
+            self.results.pop_front();
         }
     }
 
     /// Evaluates the window. Returns the result and a human-readable detail.
-    pub(super) fn says(&mut self, now: Instant) -> (ResultWord, String) {
-        self.slide(now);
+    pub(super) fn evaluate(&mut self, now: Instant) -> (CheckOutcome, String) {
+        self.evict(now);
         let Some((at, last)) = &self.last else {
-            return (ResultWord::Unknown, "no result yet".to_owned());
+            return (CheckOutcome::Unknown, "no result yet".to_owned());
         };
         let age = now.saturating_duration_since(*at);
-        if age > self.rule.stale() {
-            let seen = format!("no result for {}s", age.as_secs());
-            return (ResultWord::Unknown, seen);
+        if age > self.rule.stale_after() {
+            let detail = format!("no result for {}s", age.as_secs());
+            return (CheckOutcome::Unknown, detail);
         }
-        let breach = self.share().or_else(|| self.figure(*at));
+        let breach = self
+            .failure_rate_breach()
+            .or_else(|| self.streak_breach(*at));
         match (breach, last) {
-            (Some(breach), Err(wrong)) => (ResultWord::Bad, format!("{breach}: {}", wrong.seen())),
-            (Some(breach), Ok(_)) => (ResultWord::Bad, breach),
-            (None, Err(wrong)) => (ResultWord::Waiting, wrong.seen().to_owned()),
-            (None, Ok(seen)) => (ResultWord::Good, seen.clone()),
+            (Some(breach), Err(error)) => {
+                (CheckOutcome::Bad, format!("{breach}: {}", error.detail()))
+            }
+            (Some(breach), Ok(_)) => (CheckOutcome::Bad, breach),
+            (None, Err(error)) => (CheckOutcome::Waiting, error.detail().to_owned()),
+            (None, Ok(detail)) => (CheckOutcome::Good, detail.clone()),
         }
     }
 
     /// Describes the breach if the failure rate exceeds its limit.
-    fn share(&self) -> Option<String> {
-        let most = self.rule.share?;
-        let all = self.answers.len();
-        let failed = self.answers.iter().filter(|(_, good)| !good).count();
-        let most_of_all = all.saturating_mul(usize::try_from(most).unwrap_or(usize::MAX));
-        let breach = all >= self.rule.enough() && failed.saturating_mul(100) > most_of_all;
-        let over = self.rule.over.as_secs();
+    fn failure_rate_breach(&self) -> Option<String> {
+        let limit = self.rule.max_failed_percent?;
+        let total = self.results.len();
+        let failed = self.results.iter().filter(|(_, success)| !success).count();
+        let scaled_limit = total.saturating_mul(usize::try_from(limit).unwrap_or(usize::MAX));
+        let breach = total >= self.rule.min_samples() && failed.saturating_mul(100) > scaled_limit;
+        let window_length = self.rule.window.as_secs();
         breach.then(|| {
-            format!("{failed} of {all} attempts in {over}s failed, exceeding the limit of {most}%")
+            format!("{failed} of {total} attempts in {window_length}s failed, exceeding the limit of {limit}%")
         })
     }
 
     /// Describes the breach if a value has been out of bounds or missing for too long.
-    fn figure(&self, last: Instant) -> Option<String> {
-        let lasting = self.rule.figure?;
-        let Failing {
+    fn streak_breach(&self, last: Instant) -> Option<String> {
+        let tolerance = self.rule.tolerance?;
+        let FailureStreak {
             since,
             count,
-            silent,
-        } = &self.failing;
-        let lasted = last.saturating_duration_since((*since)?);
+            no_data,
+        } = &self.streak;
+        let elapsed = last.saturating_duration_since((*since)?);
         // The tolerance for out-of-bounds values does not extend to missing data.
-        let breach = *silent >= ENOUGH
-            || match lasting {
-                Lasting::Answers(most) => *count >= most,
-                Lasting::For(most) => lasted >= most,
+        let breach = *no_data >= MIN_SAMPLES
+            || match tolerance {
+                Tolerance::Consecutive(limit) => *count >= limit,
+                Tolerance::For(limit) => elapsed >= limit,
             };
-        breach.then(|| format!("{count} consecutive failures over {}s", lasted.as_secs()))
+        breach.then(|| format!("{count} consecutive failures over {}s", elapsed.as_secs()))
     }
 }
 
@@ -149,37 +153,40 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::policy::spec::values::Span;
+    use crate::policy::spec::values::DurationString;
     use crate::run::spec::probe::{ProbeSpec, QuerySpec};
 
-    fn failed() -> Told {
-        Err(Wrong::Failed("refused".to_owned()))
+    fn failed() -> AttemptResult {
+        Err(ProbeError::Failed("refused".to_owned()))
     }
 
-    fn silent() -> Told {
-        Err(Wrong::Silent("empty".to_owned()))
+    fn no_data() -> AttemptResult {
+        Err(ProbeError::NoData("empty".to_owned()))
     }
 
-    const GOOD: fn() -> Told = || Ok("200".to_owned());
-    const FAILED: fn() -> Told = failed;
-    const SILENT: fn() -> Told = silent;
+    const GOOD: fn() -> AttemptResult = || Ok("200".to_owned());
+    const FAILED: fn() -> AttemptResult = failed;
+    const NO_DATA: fn() -> AttemptResult = no_data;
 
     /// Evaluates a window after one result per interval.
-    fn says(probe: &ProbeSpec, answers: &[fn() -> Told]) -> (ResultWord, String) {
-        let rule = Rule::of(probe);
+    fn evaluate_after(
+        probe: &ProbeSpec,
+        results: &[fn() -> AttemptResult],
+    ) -> (CheckOutcome, String) {
+        let rule = ProbeRule::from_spec(probe);
         let mut now = Instant::now();
-        let mut window = Window::new(rule.clone());
-        for answer in answers {
+        let mut window = ResultWindow::new(rule.clone());
+        for result in results {
             now += rule.interval;
-            window.add(now, answer());
+            window.add(now, result());
         }
-        window.says(now)
+        window.evaluate(now)
     }
 
-    fn figure(lasting: Option<u64>) -> ProbeSpec {
-        let lasting = lasting.map(|it| Span(Duration::from_secs(it)));
+    fn query_probe(tolerance: Option<u64>) -> ProbeSpec {
+        let tolerance = tolerance.map(|it| DurationString(Duration::from_secs(it)));
         let prometheus = QuerySpec {
-            lasting,
+            lasting: tolerance,
             ..QuerySpec::default()
         };
         ProbeSpec {
@@ -189,90 +196,114 @@ mod tests {
     }
 
     #[test]
-    fn what_was_not_asked_is_unknown() {
-        assert_eq!(says(&ProbeSpec::default(), &[]).0, ResultWord::Unknown);
+    fn empty_window_is_unknown() {
+        assert_eq!(
+            evaluate_after(&ProbeSpec::default(), &[]).0,
+            CheckOutcome::Unknown
+        );
     }
 
     #[test]
-    fn a_share_of_failures_is_a_breach_once_there_are_enough_answers() {
+    fn failure_rate_is_a_breach_after_enough_samples() {
         let probe = ProbeSpec::default();
-        assert_eq!(says(&probe, &[GOOD]), (ResultWord::Good, "200".to_owned()));
-        assert_eq!(says(&probe, &[failed]).0, ResultWord::Waiting);
-        assert_eq!(says(&probe, &[failed, failed]).0, ResultWord::Waiting);
-        let (result, seen) = says(&probe, &[failed, failed, failed]);
-        assert_eq!(result, ResultWord::Bad);
         assert_eq!(
-            seen,
+            evaluate_after(&probe, &[GOOD]),
+            (CheckOutcome::Good, "200".to_owned())
+        );
+        assert_eq!(evaluate_after(&probe, &[failed]).0, CheckOutcome::Waiting);
+        assert_eq!(
+            evaluate_after(&probe, &[failed, failed]).0,
+            CheckOutcome::Waiting
+        );
+        let (result, detail) = evaluate_after(&probe, &[failed, failed, failed]);
+        assert_eq!(result, CheckOutcome::Bad);
+        assert_eq!(
+            detail,
             "3 of 3 attempts in 60s failed, exceeding the limit of 25%: refused"
         );
         // A quarter may fail but a third may not, regardless of the latest result.
         assert_eq!(
-            says(&probe, &[failed, GOOD, GOOD, GOOD]).0,
-            ResultWord::Good
+            evaluate_after(&probe, &[failed, GOOD, GOOD, GOOD]).0,
+            CheckOutcome::Good
         );
-        assert_eq!(says(&probe, &[failed, GOOD, GOOD]).0, ResultWord::Bad);
         assert_eq!(
-            says(&probe, &[GOOD, GOOD, GOOD, failed]).0,
-            ResultWord::Waiting
+            evaluate_after(&probe, &[failed, GOOD, GOOD]).0,
+            CheckOutcome::Bad
+        );
+        assert_eq!(
+            evaluate_after(&probe, &[GOOD, GOOD, GOOD, failed]).0,
+            CheckOutcome::Waiting
         );
     }
 
     #[test]
-    fn a_window_with_room_for_two_is_judged_by_two() {
-        let span = |seconds| Some(Span(Duration::from_secs(seconds)));
+    fn window_of_two_intervals_needs_two_samples() {
+        let span = |seconds| Some(DurationString(Duration::from_secs(seconds)));
         let probe = ProbeSpec {
             interval: span(30),
             over: span(60),
             max_failed_percent: Some(0),
             ..ProbeSpec::default()
         };
-        assert_eq!(says(&probe, &[failed]).0, ResultWord::Waiting);
-        assert_eq!(says(&probe, &[GOOD, failed]).0, ResultWord::Bad);
+        assert_eq!(evaluate_after(&probe, &[failed]).0, CheckOutcome::Waiting);
+        assert_eq!(evaluate_after(&probe, &[GOOD, failed]).0, CheckOutcome::Bad);
     }
 
     #[test]
-    fn failures_leave_the_window_and_answers_that_stay_away_are_unknown() {
-        let rule = Rule::of(&ProbeSpec::default());
-        let mut window = Window::new(rule.clone());
+    fn old_failures_expire_and_stale_results_are_unknown() {
+        let rule = ProbeRule::from_spec(&ProbeSpec::default());
+        let mut window = ResultWindow::new(rule.clone());
         let now = Instant::now();
         (0..3).for_each(|_| window.add(now, failed()));
-        assert_eq!(window.says(now).0, ResultWord::Bad);
+        assert_eq!(window.evaluate(now).0, CheckOutcome::Bad);
         let later = now + Duration::from_secs(61);
         window.add(later, Ok("200".to_owned()));
-        assert_eq!(window.says(later).0, ResultWord::Good);
-        let stale = later + rule.stale() + Duration::from_secs(1);
-        assert_eq!(window.says(stale).0, ResultWord::Unknown);
-        window.anew();
-        assert_eq!(window.says(later).0, ResultWord::Unknown);
+        assert_eq!(window.evaluate(later).0, CheckOutcome::Good);
+        let stale = later + rule.stale_after() + Duration::from_secs(1);
+        assert_eq!(window.evaluate(stale).0, CheckOutcome::Unknown);
+        window.reset();
+        assert_eq!(window.evaluate(later).0, CheckOutcome::Unknown);
     }
 
     #[test]
-    fn a_figure_is_a_breach_after_three_answers_in_a_row() {
-        let probe = figure(None);
-        assert_eq!(says(&probe, &[failed, failed]).0, ResultWord::Waiting);
-        assert_eq!(says(&probe, &[failed, failed, failed]).0, ResultWord::Bad);
-        assert_eq!(says(&probe, &[failed, silent, failed]).0, ResultWord::Bad);
-        let broken: [fn() -> Told; 5] = [failed, failed, GOOD, failed, failed];
-        assert_eq!(says(&probe, &broken).0, ResultWord::Waiting);
+    fn query_breaches_after_three_consecutive_failures() {
+        let probe = query_probe(None);
+        assert_eq!(
+            evaluate_after(&probe, &[failed, failed]).0,
+            CheckOutcome::Waiting
+        );
+        assert_eq!(
+            evaluate_after(&probe, &[failed, failed, failed]).0,
+            CheckOutcome::Bad
+        );
+        assert_eq!(
+            evaluate_after(&probe, &[failed, no_data, failed]).0,
+            CheckOutcome::Bad
+        );
+        let broken: [fn() -> AttemptResult; 5] = [failed, failed, GOOD, failed, failed];
+        assert_eq!(evaluate_after(&probe, &broken).0, CheckOutcome::Waiting);
         // Failures that are not a breach do not accumulate, unless `maxFailedPercent` is set.
-        let broken: [fn() -> Told; 4] = [failed, failed, GOOD, GOOD];
-        assert_eq!(says(&probe, &broken).0, ResultWord::Good);
+        let broken: [fn() -> AttemptResult; 4] = [failed, failed, GOOD, GOOD];
+        assert_eq!(evaluate_after(&probe, &broken).0, CheckOutcome::Good);
         let strict = ProbeSpec {
             max_failed_percent: Some(25),
             ..probe
         };
-        assert_eq!(says(&strict, &broken).0, ResultWord::Bad);
+        assert_eq!(evaluate_after(&strict, &broken).0, CheckOutcome::Bad);
     }
 
     #[test]
-    fn a_figure_that_may_be_out_of_its_bounds_for_long_may_not_be_away_for_long() {
-        let probe = figure(Some(20));
-        assert_eq!(says(&probe, &[FAILED; 4]).0, ResultWord::Waiting);
-        assert_eq!(says(&probe, &[FAILED; 5]).0, ResultWord::Bad);
-        assert_eq!(says(&probe, &[SILENT; 3]).0, ResultWord::Bad);
+    fn long_tolerance_does_not_cover_missing_data() {
+        let probe = query_probe(Some(20));
         assert_eq!(
-            says(&probe, &[silent, failed, silent, silent]).0,
-            ResultWord::Waiting
+            evaluate_after(&probe, &[FAILED; 4]).0,
+            CheckOutcome::Waiting
+        );
+        assert_eq!(evaluate_after(&probe, &[FAILED; 5]).0, CheckOutcome::Bad);
+        assert_eq!(evaluate_after(&probe, &[NO_DATA; 3]).0, CheckOutcome::Bad);
+        assert_eq!(
+            evaluate_after(&probe, &[no_data, failed, no_data, no_data]).0,
+            CheckOutcome::Waiting
         );
     }
 }

@@ -13,175 +13,175 @@ use tokio::time::Instant;
 
 /// Number of most recent rows that are checked. Older rows were checked as many times before they
 /// were evicted.
-const MOST: usize = 10_000;
+const MAX_TRACKED_ROWS: usize = 10_000;
 /// Maximum number of sequence numbers listed in a message.
-const TOLD: usize = 5;
+const MAX_LISTED_ROWS: usize = 5;
 
 /// Log of the writes of one probe.
 #[derive(Debug, Default)]
-pub(super) struct Writes {
+pub(super) struct WriteLog {
     /// Number of evicted rows, which is one less than the first tracked sequence number.
-    before: u64,
+    evicted: u64,
     rows: VecDeque<Row>,
     /// Anomalies found in evicted rows.
-    gone: Found,
+    evicted_anomalies: Anomalies,
     /// Whether the rows have been read; once the fault has ended, whether they were read after
     /// that.
-    seen: bool,
+    verified: bool,
     /// Time of the last acknowledgement, or else of the first attempt.
     since: Option<Instant>,
     /// Whether an attempt has failed since then.
     missed: bool,
-    down: Duration,
+    past_downtime: Duration,
 }
 
 #[derive(Debug, Default, Clone, Copy)]
 struct Row {
     acknowledged: bool,
     /// Number of copies found by the last read.
-    there: Option<u64>,
+    copies: Option<u64>,
 }
 
 /// Counts of lost, duplicated and late rows.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Found {
+pub(super) struct Anomalies {
     pub(super) lost: u64,
-    pub(super) doubled: u64,
+    pub(super) duplicated: u64,
     pub(super) late: u64,
 }
 
 impl Row {
     fn is_lost(self) -> bool {
-        self.acknowledged && self.there == Some(0)
+        self.acknowledged && self.copies == Some(0)
     }
 
-    fn is_doubled(self) -> bool {
-        self.there.is_some_and(|there| there > 1)
+    fn is_duplicated(self) -> bool {
+        self.copies.is_some_and(|copies| copies > 1)
     }
 
     fn is_late(self) -> bool {
-        !self.acknowledged && self.there.is_some_and(|there| there > 0)
+        !self.acknowledged && self.copies.is_some_and(|copies| copies > 0)
     }
 }
 
-impl Found {
+impl Anomalies {
     fn count(&mut self, row: Row) {
         self.lost += u64::from(row.is_lost());
-        self.doubled += u64::from(row.is_doubled());
+        self.duplicated += u64::from(row.is_duplicated());
         self.late += u64::from(row.is_late());
     }
 }
 
-impl Writes {
+impl WriteLog {
     /// Starts an attempt and returns its unique sequence number.
-    pub(super) fn begin(&mut self, now: Instant) -> u64 {
+    pub(super) fn start_attempt(&mut self, now: Instant) -> u64 {
         self.missed |= self.rows.back().is_some_and(|row| !row.acknowledged);
         self.since = self.since.or(Some(now));
-        if self.rows.len() >= MOST
+        if self.rows.len() >= MAX_TRACKED_ROWS
             && let Some(row) = self.rows.pop_front()
         {
-            self.gone.count(row);
-            self.before += 1;
+            self.evicted_anomalies.count(row);
+            self.evicted += 1;
         }
         self.rows.push_back(Row::default());
-        self.last()
+        self.last_seq()
     }
 
     /// Marks an attempt as acknowledged.
     pub(super) fn acknowledge(&mut self, number: u64, now: Instant) {
-        let index = number.checked_sub(self.before + 1);
+        let index = number.checked_sub(self.evicted + 1);
         let row = index.and_then(|it| self.rows.get_mut(usize::try_from(it).ok()?));
         if let Some(row) = row {
             row.acknowledged = true;
         }
-        self.down = self.downtime(now);
+        self.past_downtime = self.downtime(now);
         self.missed = false;
         self.since = Some(now);
     }
 
     /// Returns the first tracked sequence number.
-    pub(super) fn first(&self) -> u64 {
-        self.before + 1
+    pub(super) fn first_seq(&self) -> u64 {
+        self.evicted + 1
     }
 
     /// Records a read. `counts` must cover all sequence numbers from the first tracked to the
     /// newest.
-    pub(super) fn look(&mut self, there: &BTreeMap<u64, u64>) {
-        self.seen = true;
-        for (number, row) in (self.before + 1..).zip(&mut self.rows) {
-            row.there = Some(there.get(&number).copied().unwrap_or(0));
+    pub(super) fn record_read(&mut self, counts: &BTreeMap<u64, u64>) {
+        self.verified = true;
+        for (number, row) in (self.evicted + 1..).zip(&mut self.rows) {
+            row.copies = Some(counts.get(&number).copied().unwrap_or(0));
         }
     }
 
     /// Invalidates earlier reads when the fault ends, because they do not show its final effect.
-    pub(super) fn outlive(&mut self) {
-        self.seen = false;
+    pub(super) fn require_recheck(&mut self) {
+        self.verified = false;
     }
 
     /// Whether the rows have been read since the last invalidation.
-    pub(super) fn is_seen(&self) -> bool {
-        self.seen
+    pub(super) fn is_verified(&self) -> bool {
+        self.verified
     }
 
     /// Describes lost and duplicated rows, if any. Late rows are not an error.
-    pub(super) fn wrong(&self) -> Option<String> {
-        let found = self.found();
-        let lost = self.numbers(Row::is_lost);
-        let doubled = self.numbers(Row::is_doubled);
-        let all = [
+    pub(super) fn data_error(&self) -> Option<String> {
+        let anomalies = self.anomalies();
+        let lost = self.format_seqs(Row::is_lost);
+        let duplicated = self.format_seqs(Row::is_duplicated);
+        let messages = [
             (
-                found.lost,
-                format!("acknowledged rows lost: {}{lost}", found.lost),
+                anomalies.lost,
+                format!("acknowledged rows lost: {}{lost}", anomalies.lost),
             ),
             (
-                found.doubled,
-                format!("duplicate rows: {}{doubled}", found.doubled),
+                anomalies.duplicated,
+                format!("duplicate rows: {}{duplicated}", anomalies.duplicated),
             ),
         ];
-        let all = all.into_iter().filter(|(count, _)| *count > 0);
-        let all: Vec<String> = all.map(|(_, told)| told).collect();
-        (!all.is_empty()).then(|| all.join(", "))
+        let messages = messages.into_iter().filter(|(count, _)| *count > 0);
+        let messages: Vec<String> = messages.map(|(_, message)| message).collect();
+        (!messages.is_empty()).then(|| messages.join(", "))
     }
 
-    pub(super) fn found(&self) -> Found {
-        let mut found = self.gone;
-        self.rows.iter().for_each(|row| found.count(*row));
-        found
+    pub(super) fn anomalies(&self) -> Anomalies {
+        let mut anomalies = self.evicted_anomalies;
+        self.rows.iter().for_each(|row| anomalies.count(*row));
+        anomalies
     }
 
     /// Returns an upper bound on the write downtime up to `now`. Each outage counts from the last
     /// acknowledgement before a failure to the first one after it.
     pub(super) fn downtime(&self, now: Instant) -> Duration {
-        let open = self.since.filter(|_| self.missed);
-        let open = open.map_or(Duration::ZERO, |since| now.saturating_duration_since(since));
-        self.down.saturating_add(open)
+        let ongoing = self.since.filter(|_| self.missed);
+        let ongoing = ongoing.map_or(Duration::ZERO, |since| now.saturating_duration_since(since));
+        self.past_downtime.saturating_add(ongoing)
     }
 
     /// Discards the write downtime accumulated before `now`.
-    pub(super) fn count_from(&mut self, now: Instant) {
-        self.down = Duration::ZERO;
+    pub(super) fn reset_downtime(&mut self, now: Instant) {
+        self.past_downtime = Duration::ZERO;
         self.since = self.since.map(|_| now);
     }
 
-    fn last(&self) -> u64 {
+    fn last_seq(&self) -> u64 {
         let rows = u64::try_from(self.rows.len()).unwrap_or(u64::MAX);
-        self.before.saturating_add(rows)
+        self.evicted.saturating_add(rows)
     }
 
     /// Formats the first sequence numbers of the rows that match `predicate`.
-    fn numbers(&self, is: impl Fn(Row) -> bool) -> String {
-        let each = (self.before + 1..).zip(&self.rows);
-        let mut each = each
-            .filter(|(_, row)| is(**row))
+    fn format_seqs(&self, predicate: impl Fn(Row) -> bool) -> String {
+        let seqs = (self.evicted + 1..).zip(&self.rows);
+        let mut seqs = seqs
+            .filter(|(_, row)| predicate(**row))
             .map(|(it, _)| it.to_string());
-        let mut told: Vec<String> = each.by_ref().take(TOLD).collect();
-        if each.next().is_some() {
-            told.push("...".to_owned());
+        let mut listed: Vec<String> = seqs.by_ref().take(MAX_LISTED_ROWS).collect();
+        if seqs.next().is_some() {
+            listed.push("...".to_owned());
         }
-        if told.is_empty() {
+        if listed.is_empty() {
             return String::new();
         }
-        format!(" (seq {})", told.join(", "))
+        format!(" (seq {})", listed.join(", "))
     }
 }
 
@@ -194,11 +194,11 @@ mod tests {
     }
 
     /// Builds a log with one attempt per second, acknowledged as given.
-    fn written(start: Instant, acknowledged: &[bool]) -> Writes {
-        let mut writes = Writes::default();
-        for (at, good) in (0..).zip(acknowledged) {
-            let number = writes.begin(seconds(start, at));
-            if *good {
+    fn write_log(start: Instant, acknowledged: &[bool]) -> WriteLog {
+        let mut writes = WriteLog::default();
+        for (at, is_acknowledged) in (0..).zip(acknowledged) {
+            let number = writes.start_attempt(seconds(start, at));
+            if *is_acknowledged {
                 writes.acknowledge(number, seconds(start, at));
             }
         }
@@ -206,67 +206,67 @@ mod tests {
     }
 
     #[test]
-    fn lost_doubled_and_late_rows_are_told_apart() {
-        let mut writes = written(Instant::now(), &[true, true, false, false, true]);
-        assert_eq!(writes.found(), Found::default());
-        assert_eq!(writes.wrong(), None);
-        writes.look(&BTreeMap::from([(1, 1), (3, 1), (5, 2)]));
-        let found = Found {
+    fn lost_duplicated_and_late_rows_are_distinguished() {
+        let mut writes = write_log(Instant::now(), &[true, true, false, false, true]);
+        assert_eq!(writes.anomalies(), Anomalies::default());
+        assert_eq!(writes.data_error(), None);
+        writes.record_read(&BTreeMap::from([(1, 1), (3, 1), (5, 2)]));
+        let anomalies = Anomalies {
             lost: 1,
-            doubled: 1,
+            duplicated: 1,
             late: 1,
         };
-        assert_eq!(writes.found(), found);
-        let wrong = "acknowledged rows lost: 1 (seq 2), duplicate rows: 1 (seq 5)";
-        assert_eq!(writes.wrong().unwrap(), wrong);
+        assert_eq!(writes.anomalies(), anomalies);
+        let expected = "acknowledged rows lost: 1 (seq 2), duplicate rows: 1 (seq 5)";
+        assert_eq!(writes.data_error().unwrap(), expected);
     }
 
     #[test]
-    fn an_attempt_that_was_not_acknowledged_is_never_lost() {
-        let mut writes = written(Instant::now(), &[true, false, true]);
-        writes.look(&BTreeMap::from([(1, 1), (3, 1)]));
-        assert_eq!(writes.found(), Found::default());
+    fn unacknowledged_row_is_never_lost() {
+        let mut writes = write_log(Instant::now(), &[true, false, true]);
+        writes.record_read(&BTreeMap::from([(1, 1), (3, 1)]));
+        assert_eq!(writes.anomalies(), Anomalies::default());
         // The row eventually arrives. It is late, which is not an error.
-        writes.look(&BTreeMap::from([(1, 1), (2, 1), (3, 1)]));
-        assert_eq!(writes.found().late, 1);
-        assert_eq!(writes.wrong(), None);
+        writes.record_read(&BTreeMap::from([(1, 1), (2, 1), (3, 1)]));
+        assert_eq!(writes.anomalies().late, 1);
+        assert_eq!(writes.data_error(), None);
     }
 
     #[test]
-    fn nothing_could_be_written_from_the_last_acknowledgement_to_the_next() {
+    fn downtime_spans_last_acknowledgement_to_next() {
         let start = Instant::now();
-        let mut writes = written(start, &[true, true, false, false, true, true]);
+        let mut writes = write_log(start, &[true, true, false, false, true, true]);
         assert_eq!(writes.downtime(seconds(start, 60)), Duration::from_secs(3));
-        writes.begin(seconds(start, 6));
+        writes.start_attempt(seconds(start, 6));
         assert_eq!(writes.downtime(seconds(start, 6)), Duration::from_secs(3));
-        writes.begin(seconds(start, 7));
+        writes.start_attempt(seconds(start, 7));
         // An ongoing outage counts from the last acknowledgement until now.
         assert_eq!(writes.downtime(seconds(start, 10)), Duration::from_secs(8));
-        writes.count_from(seconds(start, 10));
+        writes.reset_downtime(seconds(start, 10));
         assert_eq!(writes.downtime(seconds(start, 12)), Duration::from_secs(2));
     }
 
     #[test]
-    fn a_long_run_keeps_its_newest_rows_and_what_was_found_of_the_others() {
-        let mut writes = written(Instant::now(), &[true]);
-        writes.look(&BTreeMap::new());
-        for _ in 0..MOST {
-            let number = writes.begin(Instant::now());
+    fn long_run_evicts_old_rows_but_keeps_their_anomalies() {
+        let mut writes = write_log(Instant::now(), &[true]);
+        writes.record_read(&BTreeMap::new());
+        for _ in 0..MAX_TRACKED_ROWS {
+            let number = writes.start_attempt(Instant::now());
             writes.acknowledge(number, Instant::now());
         }
-        assert_eq!(writes.first(), 2);
-        assert_eq!(writes.rows.len(), MOST);
-        assert_eq!(writes.found().lost, 1);
-        assert_eq!(writes.wrong().unwrap(), "acknowledged rows lost: 1");
+        assert_eq!(writes.first_seq(), 2);
+        assert_eq!(writes.rows.len(), MAX_TRACKED_ROWS);
+        assert_eq!(writes.anomalies().lost, 1);
+        assert_eq!(writes.data_error().unwrap(), "acknowledged rows lost: 1");
     }
 
     #[test]
-    fn what_was_there_before_the_end_of_a_fault_need_not_be_there_after() {
-        let mut writes = written(Instant::now(), &[true]);
-        assert!(!writes.is_seen());
-        writes.look(&BTreeMap::from([(1, 1)]));
-        assert!(writes.is_seen());
-        writes.outlive();
-        assert!(!writes.is_seen());
+    fn rows_must_be_read_again_after_the_fault() {
+        let mut writes = write_log(Instant::now(), &[true]);
+        assert!(!writes.is_verified());
+        writes.record_read(&BTreeMap::from([(1, 1)]));
+        assert!(writes.is_verified());
+        writes.require_recheck();
+        assert!(!writes.is_verified());
     }
 }

@@ -4,7 +4,7 @@ use super::spec::status::{ChaosObject, UndoStatus};
 
 /// An action to execute after the status that requests it has been stored.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Effect {
+pub enum RunEffect {
     /// Add the finalizer, so that the run cannot be deleted before it is closed.
     Hold,
     /// Remove the finalizer.

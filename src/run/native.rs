@@ -4,26 +4,26 @@
 use super::pin::Victim;
 use super::spec::native::NativeSpec;
 use crate::fault::{
-    Action, Aim, Effect, Experiment, Fault, Intensity, Lifetime, Listing, Mode, Namespaces,
+    Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
     NodeQuery, NodeTarget, Overlap, PodQuery, Selection, Target, Tool,
 };
 use crate::object::ObjectRef;
-use crate::policy::spec::values::{Count, Span};
+use crate::policy::spec::values::{Count, DurationString};
 
 /// Returns the number of pods that the fault targets, out of `candidates`.
 #[must_use]
-pub fn wanted(native: &NativeSpec, candidates: usize) -> usize {
+pub fn target_count(native: &NativeSpec, candidates: usize) -> usize {
     let size = u32::try_from(candidates).unwrap_or(u32::MAX);
     let count = |count: Option<Count>| count.unwrap_or(Count::Pods(1)).of(size);
-    let each = [
+    let counts = [
         native.pod_delete.as_ref().map(|it| count(it.count)),
         native.partition.as_ref().map(|it| count(it.count)),
         native.stress.as_ref().map(|it| count(it.count)),
         native.scale.as_ref().map(|it| it.by.of(size)),
         native.drain.as_ref().map(|it| count(it.count)),
     ];
-    let most = each.into_iter().flatten().max().unwrap_or(0);
-    usize::try_from(most).unwrap_or(usize::MAX)
+    let max = counts.into_iter().flatten().max().unwrap_or(0);
+    usize::try_from(max).unwrap_or(usize::MAX)
 }
 
 /// Builds the experiment for a native fault aimed at `victims`. If `victims` is empty, the target
@@ -35,9 +35,10 @@ pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>
         let grace = delete.grace.map(|it| it.0);
         let mut fault = fault(
             "podDelete",
-            (Action::PodKill, Effect::Down),
+            Action::PodKill,
+            Effect::Down,
             None,
-            pods(victims),
+            pod_target(victims),
         );
         fault.intensity.grace = grace;
         faults.push(fault);
@@ -46,23 +47,30 @@ pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>
         let kind = (Action::NetworkPartition, Effect::Isolated);
         faults.push(fault(
             "partition",
-            kind,
+            kind.0,
+            kind.1,
             Some(partition.duration),
-            pods(victims),
+            pod_target(victims),
         ));
     }
     if let Some(stress) = &native.stress {
         // Treated like a stress Job created by anyone else: it affects everything on the nodes.
         let kind = (Action::NodeStress, Effect::Degraded);
-        let aim = nodes(victims, "stress");
-        let mut fault = fault("stress", kind, Some(stress.duration), aim);
+        let target = node_target(victims, "stress");
+        let mut fault = fault("stress", kind.0, kind.1, Some(stress.duration), target);
         fault.intensity.cpu_percent = Some(100);
         fault.intensity.memory_percent = Some(100);
         faults.push(fault);
     }
     if let Some(scale) = &native.scale {
         let kind = (Action::Scale, Effect::Down);
-        faults.push(fault("scale", kind, Some(scale.duration), pods(victims)));
+        faults.push(fault(
+            "scale",
+            kind.0,
+            kind.1,
+            Some(scale.duration),
+            pod_target(victims),
+        ));
     }
     if let Some(drain) = &native.drain {
         let effect = if drain.evict {
@@ -71,7 +79,13 @@ pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>
             Effect::Degraded
         };
         let kind = (Action::NodeDrain, effect);
-        faults.push(fault("drain", kind, Some(drain.duration), pods(victims)));
+        faults.push(fault(
+            "drain",
+            kind.0,
+            kind.1,
+            Some(drain.duration),
+            pod_target(victims),
+        ));
     }
     Experiment {
         object: object.clone(),
@@ -85,13 +99,19 @@ pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>
     }
 }
 
-fn fault(name: &str, (action, effect): (Action, Effect), lasts: Option<Span>, aim: Aim) -> Fault {
+fn fault(
+    name: &str,
+    action: Action,
+    effect: Effect,
+    duration: Option<DurationString>,
+    target: FaultTarget,
+) -> Fault {
     let field = format!("spec.native.{name}");
     Fault {
         action,
         effect,
-        aim,
-        lifetime: lasts.map_or(Lifetime::Instant, |it| Lifetime::For(it.0)),
+        aim: target,
+        lifetime: duration.map_or(Lifetime::Instant, |it| Lifetime::For(it.0)),
         overlap: Overlap::AtMost(1),
         intensity: Intensity::default(),
         duration_field: format!("{field}.duration"),
@@ -100,9 +120,9 @@ fn fault(name: &str, (action, effect): (Action, Effect), lasts: Option<Span>, ai
     }
 }
 
-fn pods(victims: &[Victim<'_>]) -> Aim {
+fn pod_target(victims: &[Victim<'_>]) -> FaultTarget {
     if victims.is_empty() {
-        return Aim::Unknown("members that are selected at run time".to_owned());
+        return FaultTarget::Unknown("members that are selected at run time".to_owned());
     }
     let query = |victim: &Victim<'_>| PodQuery {
         namespaces: Namespaces::Named(vec![victim.namespace.to_owned()]),
@@ -110,7 +130,7 @@ fn pods(victims: &[Victim<'_>]) -> Aim {
         ..PodQuery::default()
     };
     let field = "spec.targets".to_owned();
-    Aim::Pods(Target {
+    FaultTarget::Pods(Target {
         selection: Selection {
             queries: victims.iter().map(query).collect(),
             list: Listing::WithRepeats,
@@ -122,12 +142,14 @@ fn pods(victims: &[Victim<'_>]) -> Aim {
     })
 }
 
-fn nodes(victims: &[Victim<'_>], name: &str) -> Aim {
+fn node_target(victims: &[Victim<'_>], name: &str) -> FaultTarget {
     if victims.is_empty() {
-        return Aim::Unknown("the nodes of members that are selected at run time".to_owned());
+        return FaultTarget::Unknown(
+            "the nodes of members that are selected at run time".to_owned(),
+        );
     }
     let names = victims.iter().map(|it| it.node.to_owned()).collect();
-    Aim::Nodes(NodeTarget {
+    FaultTarget::Nodes(NodeTarget {
         nodes: Some(NodeQuery {
             names,
             ..NodeQuery::default()
@@ -153,15 +175,15 @@ mod tests {
     };
 
     #[test]
-    fn a_stress_is_one_of_nodes_and_takes_all_that_it_may() {
+    fn stress_targets_nodes_at_full_intensity() {
         let stress = json!({"stress": {"duration": "60s", "image": "stress:1", "command": ["stress"],
             "limits": {"cpu": "1", "memory": "1Gi"}}});
         let native: NativeSpec = serde_json::from_value(stress).unwrap();
-        let found = experiment(&native, &ObjectRef::default(), &[VICTIM]);
-        let fault = &found.faults[0];
+        let built = experiment(&native, &ObjectRef::default(), &[VICTIM]);
+        let fault = &built.faults[0];
         assert_eq!(fault.action, Action::NodeStress);
-        let taken = (fault.intensity.cpu_percent, fault.intensity.memory_percent);
-        assert_eq!(taken, (Some(100), Some(100)));
+        let intensity = (fault.intensity.cpu_percent, fault.intensity.memory_percent);
+        assert_eq!(intensity, (Some(100), Some(100)));
         let hosts = NodeTarget {
             nodes: Some(NodeQuery {
                 names: vec!["node-1".to_owned()],
@@ -171,11 +193,11 @@ mod tests {
             mode: Mode::All,
             field: "spec.native.stress".to_owned(),
         };
-        assert_eq!(fault.aim, Aim::Nodes(hosts));
+        assert_eq!(fault.aim, FaultTarget::Nodes(hosts));
     }
 
     #[test]
-    fn as_many_are_hit_as_it_says_and_else_one() {
+    fn target_count_follows_spec_and_defaults_to_one() {
         for (delete, expected) in [
             (json!({}), 1),
             (json!({"count": 2}), 2),
@@ -183,18 +205,18 @@ mod tests {
         ] {
             let native = json!({"podDelete": delete});
             let native: NativeSpec = serde_json::from_value(native).unwrap();
-            assert_eq!(wanted(&native, 3), expected, "{delete}");
+            assert_eq!(target_count(&native, 3), expected, "{delete}");
         }
     }
 
     #[test]
-    fn who_is_scaled_away_is_down_for_as_long_as_it_lasts() {
+    fn scaled_down_pods_are_down_for_the_duration() {
         let scale = json!({"scale": {"by": 1, "duration": "90s"}});
         let native: NativeSpec = serde_json::from_value(scale).unwrap();
-        let found = experiment(&native, &ObjectRef::default(), &[VICTIM]);
-        let fault = &found.faults[0];
+        let built = experiment(&native, &ObjectRef::default(), &[VICTIM]);
+        let fault = &built.faults[0];
         assert_eq!((fault.action, fault.effect), (Action::Scale, Effect::Down));
-        assert_eq!(fault.aim, pods(&[VICTIM]));
+        assert_eq!(fault.aim, pod_target(&[VICTIM]));
         assert_eq!(fault.lifetime, Lifetime::For(Duration::from_secs(90)));
     }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::spec::status::ResultWord;
+use super::spec::status::CheckOutcome;
 
 /// All external state that a run depends on. Anything that could not be observed is marked as such.
 #[derive(Debug, Clone, PartialEq)]
@@ -12,37 +12,37 @@ pub struct Observed {
     /// Message of an EmergencyStop whose scope includes the run.
     pub stopped: Option<String>,
     /// A policy window that is closed, or that closes before the run would end.
-    pub closed: Option<Closed>,
+    pub closed: Option<WindowClosure>,
     /// Denial message, if the policies have changed since they allowed the run and now deny its
     /// active fault.
     pub forbidden: Option<String>,
     /// The targeted database or workload.
-    pub subject: Sight<Subject>,
+    pub subject: Observation<RunSubject>,
     /// Checks of things other than the subject.
     pub checks: Vec<Check>,
     /// Probe results since the previous observation.
-    pub probes: Vec<Answers>,
+    pub probes: Vec<ProbeResult>,
     /// State of the latest backup, or of the one that the run requested.
-    pub backup: Backup,
+    pub backup: BackupState,
     /// State of the run's reservations.
-    pub promise: Promise,
+    pub promise: RunReservation,
     /// The run's chaos object; `Seen(None)` if it does not exist.
-    pub object: Sight<Option<Sighting>>,
+    pub object: Observation<Option<ChaosObjectState>>,
     /// Whether each entry of `status.undo` is in its original state, in the same order. A `Rank`
     /// entry counts as reverted only once the fault is being ended, because the pod that ranks
     /// first is removed by the fault itself.
-    pub put_back: Vec<Sight<bool>>,
+    pub put_back: Vec<Observation<bool>>,
     /// Whether any other objects with the run's label remain.
-    pub leftovers: Sight<bool>,
+    pub leftovers: Observation<bool>,
     /// Error of the last attempt to reserve the victims or inject the fault, if it failed.
     pub last_failure: Option<String>,
     /// The selected targets and the chaos object to create. Computed only in the `Reserving` phase.
-    pub chosen: Option<Result<Chosen, Refused>>,
+    pub chosen: Option<Result<SelectedTargets, TargetingError>>,
 }
 
 /// A closed policy window that blocks a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Closed {
+pub struct WindowClosure {
     /// Human-readable reason.
     pub why: String,
     /// Whether the window also aborts faults that are already running.
@@ -51,16 +51,16 @@ pub struct Closed {
 
 /// An observed value, or the reason it could not be observed.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Sight<T> {
+pub enum Observation<T> {
     /// The observed value.
     Seen(T),
     /// The value could not be observed, for this reason.
     Blind(String),
 }
 
-impl<T> Sight<T> {
+impl<T> Observation<T> {
     /// Returns the value if it was observed.
-    pub fn seen(&self) -> Option<&T> {
+    pub fn value(&self) -> Option<&T> {
         match self {
             Self::Seen(it) => Some(it),
             Self::Blind(_) => None,
@@ -70,7 +70,7 @@ impl<T> Sight<T> {
 
 /// Observed state of the database or workload that a run targets.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Subject {
+pub struct RunSubject {
     /// Desired number of members.
     pub size: u32,
     /// Minimum number of healthy members.
@@ -94,7 +94,7 @@ pub struct Subject {
     pub generation: Option<i64>,
 }
 
-impl Subject {
+impl RunSubject {
     /// Returns the number of ready, writable members, or `None` if the primary is not reported.
     #[must_use]
     pub fn writers(&self) -> Option<usize> {
@@ -112,11 +112,12 @@ impl Subject {
     /// Returns a message if too few members would stay ready once those matching `is_hit` are hit.
     #[must_use]
     pub fn too_few_without(&self, is_hit: impl Fn(&Member) -> bool) -> Option<String> {
-        let left = self.members.iter().filter(|it| it.ready && !is_hit(it));
-        let left = u32::try_from(left.count()).unwrap_or(u32::MAX);
-        let least = self.minimum;
-        (left < least)
-            .then(|| format!("ready members would drop to {left}, below the minimum of {least}"))
+        let remaining = self.members.iter().filter(|it| it.ready && !is_hit(it));
+        let remaining = u32::try_from(remaining.count()).unwrap_or(u32::MAX);
+        let minimum = self.minimum;
+        (remaining < minimum).then(|| {
+            format!("ready members would drop to {remaining}, below the minimum of {minimum}")
+        })
     }
 
     /// Returns the member with this namespace and name, regardless of its UID.
@@ -157,18 +158,18 @@ pub struct Check {
     /// Name of the check.
     pub name: String,
     /// Result of the check.
-    pub result: ResultWord,
+    pub result: CheckOutcome,
     /// Human-readable detail.
     pub seen: String,
 }
 
 /// Result of a probe since the previous observation.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Answers {
+pub struct ProbeResult {
     /// Name of the probe or circuit breaker.
     pub name: String,
     /// Whether the probe currently passes, is breached, or has no result.
-    pub result: ResultWord,
+    pub result: CheckOutcome,
     /// Human-readable detail.
     pub seen: String,
     /// Data inconsistency that the probe found, if it checks data.
@@ -177,7 +178,7 @@ pub struct Answers {
 
 /// Observed state of the subject's backups.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Backup {
+pub enum BackupState {
     /// The latest known backup has finished.
     At {
         /// Completion time.
@@ -197,7 +198,7 @@ pub enum Backup {
 
 /// State of a run's reservations in the ledgers.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Promise {
+pub enum RunReservation {
     /// Nothing is reserved.
     None,
     /// All pinned pods are reserved.
@@ -210,7 +211,7 @@ pub enum Promise {
 
 /// Observed state of a run's chaos object.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Sighting {
+pub struct ChaosObjectState {
     /// UID of the object.
     pub uid: String,
     /// Whether its label and fence identify it as created by this run.
@@ -254,7 +255,7 @@ impl ToolState {
 
 /// The targets selected for a run, and what is needed to inject and revert its fault.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Chosen {
+pub struct SelectedTargets {
     /// Members that the run may hit.
     pub members: Vec<Member>,
     /// Changes to revert afterwards, as stored in `status.undo`.
@@ -269,16 +270,16 @@ pub struct Chosen {
 
 /// Error when no targets could be selected, or the selected ones may not be hit.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Refused {
+pub struct TargetingError {
     /// Machine-readable reason.
-    pub reason: Refusal,
+    pub reason: TargetingErrorReason,
     /// Human-readable message.
     pub message: String,
 }
 
 /// Machine-readable reason of a [`TargetingError`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Refusal {
+pub enum TargetingErrorReason {
     /// The experiment is no longer valid.
     Invalid,
     /// No members match, or too few.
@@ -295,7 +296,7 @@ pub enum Refusal {
     GuardUnavailable,
 }
 
-impl Refusal {
+impl TargetingErrorReason {
     /// All reasons.
     pub const ALL: [Self; 7] = [
         Self::Invalid,
@@ -327,20 +328,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn neither_who_is_hit_nor_who_is_not_ready_is_left() {
+    fn minimum_excludes_hit_and_unready_members() {
         let member = |name: &str, ready: bool| Member {
             name: name.to_owned(),
             ready,
             ..Member::default()
         };
-        let subject = Subject {
+        let subject = RunSubject {
             minimum: 1,
             members: vec![member("a", true), member("b", false)],
-            ..Subject::default()
+            ..RunSubject::default()
         };
         let without = |name: &str| subject.too_few_without(|it| it.name == name);
-        let told = "ready members would drop to 0, below the minimum of 1";
-        assert_eq!(without("a").as_deref(), Some(told));
+        let expected = "ready members would drop to 0, below the minimum of 1";
+        assert_eq!(without("a").as_deref(), Some(expected));
         assert_eq!(without("b"), None);
     }
 }

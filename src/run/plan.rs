@@ -2,31 +2,31 @@
 
 use std::time::Duration;
 
-use super::spec::sanctioned::{BackupWord, ClockWord, SanctionedExperimentSpec};
-use super::spec::status::PhaseWord;
+use super::spec::sanctioned::{PreRunBackup, RecoveryStart, SanctionedExperimentSpec};
+use super::spec::status::RunPhase;
 use crate::fault::{Action, Effect, Experiment, Fault, Lifetime};
-use crate::policy::spec::values::Span;
+use crate::policy::spec::values::DurationString;
 
 /// Default timeouts of the phases.
-const PREFLIGHT: Duration = Duration::from_mins(2);
-const BACKUP: Duration = Duration::from_mins(30);
-const RESERVING: Duration = Duration::from_mins(1);
+const PREFLIGHT_TIMEOUT: Duration = Duration::from_mins(2);
+const BACKUP_TIMEOUT: Duration = Duration::from_mins(30);
+const RESERVE_TIMEOUT: Duration = Duration::from_mins(1);
 /// Time allowed to create the chaos object, and then to observe its effect.
-const CREATION: Duration = Duration::from_secs(30);
-const CONFIRMATION: Duration = Duration::from_mins(1);
+const CREATE_TIMEOUT: Duration = Duration::from_secs(30);
+const CONFIRM_TIMEOUT: Duration = Duration::from_mins(1);
 /// Time by which a fault may overrun its declared duration.
-const GRACE: Duration = Duration::from_mins(1);
+const OVERRUN_GRACE: Duration = Duration::from_mins(1);
 /// Default recovery deadline.
-pub(super) const RECOVERY: Span = Span(Duration::from_mins(2));
+pub(super) const DEFAULT_RECOVERY_DEADLINE: DurationString = DurationString(Duration::from_mins(2));
 /// Default interval between recovery checks.
-const POLL: Duration = Duration::from_secs(15);
+const DEFAULT_RECOVERY_POLL: Duration = Duration::from_secs(15);
 /// Time after which a fault that does not end is reported as stuck.
-const REVERTING: Duration = Duration::from_mins(2);
+const REVERT_STUCK_AFTER: Duration = Duration::from_mins(2);
 /// Time for which an instantaneous fault is watched before recovery is awaited.
-const INSTANT: Duration = Duration::from_secs(1);
+const INSTANT_FAULT_WATCH: Duration = Duration::from_secs(1);
 
 /// Actions whose effect is visible in the API server's view of the pods.
-const SHOWN: [Action; 6] = [
+const VISIBLE_ACTIONS: [Action; 6] = [
     Action::PodKill,
     Action::PodFailure,
     Action::ContainerKill,
@@ -49,7 +49,7 @@ pub struct Plan {
     /// Whether the spec sets `max_lag` explicitly.
     pub lag_matters: bool,
     /// Policy for taking a backup before injection.
-    pub backup: BackupWord,
+    pub backup: PreRunBackup,
     /// Maximum age of the latest backup.
     pub max_age: Option<Duration>,
     /// Timeout for taking a backup.
@@ -67,7 +67,7 @@ pub struct Plan {
     /// Time by which the fault may overrun its duration.
     pub grace: Duration,
     /// Evidence that confirms the injection.
-    pub evidence: Evidence,
+    pub evidence: InjectionEvidence,
     /// Maximum time without a writable member.
     pub max_no_primary: Duration,
     /// Maximum time without a successful observation before the run is aborted.
@@ -77,7 +77,7 @@ pub struct Plan {
     /// Time after which a fault that does not end is reported as stuck.
     pub stuck_after: Duration,
     /// Point from which recovery time is measured.
-    pub clock: ClockWord,
+    pub clock: RecoveryStart,
     /// Time allowed for recovery.
     pub recovery: Duration,
     /// Time for which all checks must pass to count as recovered.
@@ -88,7 +88,7 @@ pub struct Plan {
 
 /// Evidence that a fault is in effect, in addition to its tool's report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Evidence {
+pub enum InjectionEvidence {
     /// A pinned pod is gone, has restarted, or is no longer ready.
     Pods,
     /// Nothing changes in the API server's view of the pods, so the tool's report has to suffice.
@@ -98,95 +98,104 @@ pub enum Evidence {
 impl Plan {
     /// Builds the plan from a spec and the experiment that was read from it.
     #[must_use]
-    pub fn of(spec: &SanctionedExperimentSpec, experiment: &Experiment) -> Self {
-        let or = |span: Option<Span>, default: u64| {
+    pub fn new(spec: &SanctionedExperimentSpec, experiment: &Experiment) -> Self {
+        let or_secs = |span: Option<DurationString>, default: u64| {
             span.map_or(Duration::from_secs(default), |span| span.0)
         };
-        let stable_before = or(spec.preflight.stable_for, 45);
-        let recovery = spec.recovery.deadline.unwrap_or(RECOVERY).0;
-        let lasts = lasts(experiment);
+        let stable_before = or_secs(spec.preflight.stable_for, 45);
+        let recovery = spec
+            .recovery
+            .deadline
+            .unwrap_or(DEFAULT_RECOVERY_DEADLINE)
+            .0;
+        let lasts = fault_duration(experiment);
         let clock = if lasts.is_some() {
-            ClockWord::Revert
+            RecoveryStart::Revert
         } else {
-            ClockWord::Injection
+            RecoveryStart::Injection
         };
         Self {
-            starting_deadline: or(spec.starting_deadline, 300).saturating_add(or(spec.jitter, 0)),
+            starting_deadline: or_secs(spec.starting_deadline, 300)
+                .saturating_add(or_secs(spec.jitter, 0)),
             stable_before,
-            preflight: PREFLIGHT.saturating_add(stable_before),
-            max_lag: or(spec.preflight.max_lag, 10),
+            preflight: PREFLIGHT_TIMEOUT.saturating_add(stable_before),
+            max_lag: or_secs(spec.preflight.max_lag, 10),
             lag_matters: spec.preflight.max_lag.is_some(),
             backup: spec.backup.before,
             max_age: max_age(spec),
-            backup_within: BACKUP,
-            reserve_within: RESERVING,
-            create_within: CREATION,
-            confirm_within: CONFIRMATION,
+            backup_within: BACKUP_TIMEOUT,
+            reserve_within: RESERVE_TIMEOUT,
+            create_within: CREATE_TIMEOUT,
+            confirm_within: CONFIRM_TIMEOUT,
             lasts,
             ends_itself: spec.native.is_none(),
-            grace: GRACE,
+            grace: OVERRUN_GRACE,
             evidence: evidence(experiment),
-            max_no_primary: or(spec.safety.max_no_primary, 60),
+            max_no_primary: or_secs(spec.safety.max_no_primary, 60),
             blind: Duration::from_secs(30),
             watch: Duration::from_secs(5),
-            stuck_after: REVERTING,
+            stuck_after: REVERT_STUCK_AFTER,
             clock: spec.recovery.from.unwrap_or(clock),
             recovery,
-            stable_after: or(spec.recovery.stable_for, 30),
+            stable_after: or_secs(spec.recovery.stable_for, 30),
             // If the first poll came at the deadline, every recovery would look late.
-            poll: spec.recovery.poll.map_or(POLL.min(recovery / 2), |it| it.0),
+            poll: spec
+                .recovery
+                .poll
+                .map_or(DEFAULT_RECOVERY_POLL.min(recovery / 2), |it| it.0),
         }
     }
 
     /// Returns the maximum duration of a run, measured from its tick.
     #[must_use]
-    pub fn longest(&self) -> Duration {
-        self.longest_from(PhaseWord::Pending)
+    pub fn max_duration(&self) -> Duration {
+        self.max_remaining(RunPhase::Pending)
     }
 
     /// Returns the maximum remaining duration of a run that is in `phase`.
     #[must_use]
-    pub fn longest_from(&self, phase: PhaseWord) -> Duration {
+    pub fn max_remaining(&self, phase: RunPhase) -> Duration {
         let parts = [
-            (PhaseWord::Preflight, self.preflight),
-            (PhaseWord::BackingUp, self.backing_up()),
-            (PhaseWord::Reserving, self.reserve_within),
-            (PhaseWord::Injecting, self.create_within),
-            (PhaseWord::Injecting, self.confirm_within),
-            (PhaseWord::Active, self.in_effect()),
-            (PhaseWord::Active, self.grace),
-            (PhaseWord::Reverting, self.stuck_after),
-            (PhaseWord::Verifying, self.recovery),
+            (RunPhase::Preflight, self.preflight),
+            (RunPhase::BackingUp, self.backup_timeout()),
+            (RunPhase::Reserving, self.reserve_within),
+            (RunPhase::Injecting, self.create_within),
+            (RunPhase::Injecting, self.confirm_within),
+            (RunPhase::Active, self.active_duration()),
+            (RunPhase::Active, self.grace),
+            (RunPhase::Reverting, self.stuck_after),
+            (RunPhase::Verifying, self.recovery),
         ];
-        let left = parts.into_iter().filter(|(part, _)| *part >= phase);
-        left.map(|(_, part)| part)
+        let remaining = parts.into_iter().filter(|(part, _)| *part >= phase);
+        remaining
+            .map(|(_, part)| part)
             .fold(Duration::ZERO, Duration::saturating_add)
     }
 
     /// Returns the maximum time from the tick to the injection, if every earlier phase uses its
     /// full timeout.
     #[must_use]
-    pub fn latest(&self) -> Duration {
+    pub fn max_time_to_injection(&self) -> Duration {
         // A long stability period is sampled rarely, so its completion may be noticed only after
         // the timeout.
         let preflight = self.preflight.saturating_add(self.stable_before);
-        let parts = [preflight, self.backing_up(), self.reserve_within];
+        let parts = [preflight, self.backup_timeout(), self.reserve_within];
         let parts = parts.into_iter();
         parts.fold(self.starting_deadline, Duration::saturating_add)
     }
 
     /// Returns the backup timeout, or zero if the run takes no backup.
-    fn backing_up(&self) -> Duration {
+    fn backup_timeout(&self) -> Duration {
         match self.backup {
-            BackupWord::Never => Duration::ZERO,
-            BackupWord::IfStale | BackupWord::Always => self.backup_within,
+            PreRunBackup::Never => Duration::ZERO,
+            PreRunBackup::IfStale | PreRunBackup::Always => self.backup_within,
         }
     }
 
     /// Returns the declared duration of the fault, or a short watch period if it is instantaneous.
     #[must_use]
-    pub fn in_effect(&self) -> Duration {
-        self.lasts.unwrap_or(INSTANT)
+    pub fn active_duration(&self) -> Duration {
+        self.lasts.unwrap_or(INSTANT_FAULT_WATCH)
     }
 }
 
@@ -195,29 +204,29 @@ fn max_age(spec: &SanctionedExperimentSpec) -> Option<Duration> {
     let day = Duration::from_hours(24);
     match (spec.backup.max_age, spec.backup.before) {
         (Some(span), _) => Some(span.0),
-        (None, BackupWord::IfStale) => Some(day),
-        (None, BackupWord::Never | BackupWord::Always) => None,
+        (None, PreRunBackup::IfStale) => Some(day),
+        (None, PreRunBackup::Never | PreRunBackup::Always) => None,
     }
 }
 
 /// Returns the duration of the longest fault, or `None` if all faults are instantaneous.
-pub(super) fn lasts(experiment: &Experiment) -> Option<Duration> {
-    let each = experiment.faults.iter().filter_map(|it| match it.lifetime {
+pub(super) fn fault_duration(experiment: &Experiment) -> Option<Duration> {
+    let durations = experiment.faults.iter().filter_map(|it| match it.lifetime {
         Lifetime::For(duration) => Some(duration),
         Lifetime::Forever => Some(Duration::MAX),
         Lifetime::Instant | Lifetime::Never => None,
     });
-    each.max()
+    durations.max()
 }
 
-fn evidence(experiment: &Experiment) -> Evidence {
+fn evidence(experiment: &Experiment) -> InjectionEvidence {
     // A drain is visible through the pods that leave the node; a mere cordon is not.
     let drains = |fault: &Fault| fault.action == Action::NodeDrain && fault.effect == Effect::Down;
-    let shows = |fault: &Fault| SHOWN.contains(&fault.action) || drains(fault);
-    if experiment.faults.iter().any(shows) {
-        Evidence::Pods
+    let is_visible = |fault: &Fault| VISIBLE_ACTIONS.contains(&fault.action) || drains(fault);
+    if experiment.faults.iter().any(is_visible) {
+        InjectionEvidence::Pods
     } else {
-        Evidence::ToolAlone
+        InjectionEvidence::ToolAlone
     }
 }
 
@@ -235,27 +244,30 @@ mod tests {
         spec["hypothesis"] = json!("it holds");
         let spec: SanctionedExperimentSpec = serde_json::from_value(spec).unwrap();
         let nothing = native::experiment(&NativeSpec::default(), &ObjectRef::default(), &[]);
-        Plan::of(&spec, &nothing)
+        Plan::new(&spec, &nothing)
     }
 
     #[test]
-    fn a_recovery_that_has_to_be_quick_is_looked_at_before_its_deadline() {
+    fn short_recovery_deadline_shortens_poll_interval() {
         let poll = |deadline: &str| plan(json!({"recovery": {"deadline": deadline}})).poll;
         assert_eq!(["10s", "2m"].map(poll), [5, 15].map(Duration::from_secs));
     }
 
     #[test]
-    fn a_run_that_makes_a_backup_may_take_as_much_longer() {
+    fn backup_timeout_extends_max_duration() {
         let [never, always] =
             ["Never", "Always"].map(|before| plan(json!({"backup": {"before": before}})));
-        assert_eq!(always.longest(), never.longest() + BACKUP);
-        assert_eq!(always.latest(), never.latest() + BACKUP);
+        assert_eq!(always.max_duration(), never.max_duration() + BACKUP_TIMEOUT);
+        assert_eq!(
+            always.max_time_to_injection(),
+            never.max_time_to_injection() + BACKUP_TIMEOUT
+        );
     }
 
     #[test]
-    fn a_run_may_still_take_what_the_phase_may_that_it_is_in() {
+    fn max_remaining_includes_current_phase() {
         let plan = plan(json!({"recovery": {"deadline": "3m"}}));
-        let left = plan.longest_from(PhaseWord::Verifying);
-        assert_eq!(left, Duration::from_mins(3));
+        let remaining = plan.max_remaining(RunPhase::Verifying);
+        assert_eq!(remaining, Duration::from_mins(3));
     }
 }

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::pin::For;
+use super::pin::RunRef;
 use super::plan::Plan;
 use super::spec::run::ExperimentRunSpec;
 use super::spec::status::ExperimentRunStatus;
@@ -14,9 +14,9 @@ pub const STOP_REASON: &str = "firebreak.dev/stop-reason";
 
 /// Maximum length of a backup name. Operators may append a 15-character timestamp and use the
 /// result as a label value, which is limited to 63.
-const LONGEST_BACKUP: usize = 48;
+const MAX_BACKUP_NAME_LEN: usize = 48;
 /// Number of UID characters appended to a truncated name to keep it unique.
-const MARK: usize = 8;
+const UID_SUFFIX_LEN: usize = 8;
 
 /// One execution of a sanctioned experiment, as stored in the cluster.
 #[derive(Debug, Clone, PartialEq)]
@@ -57,8 +57,8 @@ pub fn due(spec: &ExperimentRunSpec, created: Timestamp) -> Timestamp {
 impl Run {
     /// Returns the reference with which objects created for this run are marked.
     #[must_use]
-    pub fn identity(&self) -> For<'_> {
-        For {
+    pub fn identity(&self) -> RunRef<'_> {
+        RunRef {
             namespace: &self.namespace,
             name: &self.name,
             uid: &self.uid,
@@ -69,19 +69,22 @@ impl Run {
     /// Returns the name of the backup that the run requests.
     #[must_use]
     pub fn backup_name(&self) -> String {
-        let asked = self.status.backup.as_ref().and_then(|it| it.name.clone());
-        asked.unwrap_or_else(|| fitting(&self.name, &self.uid))
+        let recorded = self.status.backup.as_ref().and_then(|it| it.name.clone());
+        recorded.unwrap_or_else(|| derive_backup_name(&self.name, &self.uid))
     }
 }
 
 /// Derives a backup name from the name and UID of a run, truncating it if necessary.
-fn fitting(name: &str, uid: &str) -> String {
-    if name.len() <= LONGEST_BACKUP {
+fn derive_backup_name(name: &str, uid: &str) -> String {
+    if name.len() <= MAX_BACKUP_NAME_LEN {
         return name.to_owned();
     }
-    let cut: String = name.chars().take(LONGEST_BACKUP - MARK - 1).collect();
-    let mark: String = uid.chars().take(MARK).collect();
-    format!("{}-{mark}", cut.trim_end_matches(['-', '.']))
+    let prefix: String = name
+        .chars()
+        .take(MAX_BACKUP_NAME_LEN - UID_SUFFIX_LEN - 1)
+        .collect();
+    let suffix: String = uid.chars().take(UID_SUFFIX_LEN).collect();
+    format!("{}-{suffix}", prefix.trim_end_matches(['-', '.']))
 }
 
 #[cfg(test)]
@@ -89,14 +92,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_backup_of_a_run_with_a_long_name_has_a_shorter_one_of_its_own() {
-        assert_eq!(fitting("drill-29800000", "u-1"), "drill-29800000");
-        let longest = "a".repeat(LONGEST_BACKUP);
-        assert_eq!(fitting(&longest, "u-1"), longest);
+    fn long_run_name_gives_short_unique_backup_name() {
+        assert_eq!(
+            derive_backup_name("drill-29800000", "u-1"),
+            "drill-29800000"
+        );
+        let longest = "a".repeat(MAX_BACKUP_NAME_LEN);
+        assert_eq!(derive_backup_name(&longest, "u-1"), longest);
         let run = format!("{}-29800000", "a".repeat(44));
-        let names = ["0f5f5a3e-8a6b", "7d1c2b9a-8a6b"].map(|uid| fitting(&run, uid));
+        let names = ["0f5f5a3e-8a6b", "7d1c2b9a-8a6b"].map(|uid| derive_backup_name(&run, uid));
         assert_eq!(names[0], format!("{}-0f5f5a3e", "a".repeat(39)));
-        assert_eq!(names[0].len(), LONGEST_BACKUP);
+        assert_eq!(names[0].len(), MAX_BACKUP_NAME_LEN);
         assert_ne!(names[0], names[1]);
     }
 }

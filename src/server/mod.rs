@@ -7,5 +7,5 @@
 
 pub mod ops;
 pub mod signals;
-mod running;
+mod shutdown;
 pub mod serve;

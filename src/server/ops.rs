@@ -11,23 +11,23 @@ use axum::routing::get;
 use jiff::Timestamp;
 use tokio::sync::watch;
 
-use crate::telemetry::metrics::{Family, Format, Metrics, metrics};
-use crate::webhook::listener::Phase;
+use crate::telemetry::metrics::{ExpositionFormat, Family, Metrics, metrics};
+use crate::webhook::listener::ListenerPhase;
 
 /// Readiness check. Returns the reason why the server is not ready, or `None`.
-pub type Missing = Box<dyn Fn() -> Option<String> + Send + Sync>;
+pub type ReadinessCheck = Box<dyn Fn() -> Option<String> + Send + Sync>;
 
 /// Callback that updates metrics at scrape time.
-pub type Measure = Box<dyn Fn(&Metrics) + Send + Sync>;
+pub type ScrapeHook = Box<dyn Fn(&Metrics) + Send + Sync>;
 
 /// State of the health and metrics endpoints.
-pub struct Ops {
+pub struct OpsState {
     /// Readiness checks.
-    pub missing: Vec<Missing>,
+    pub missing: Vec<ReadinessCheck>,
     /// Shutdown phase of the webhook listener.
-    pub phase: watch::Receiver<Phase>,
+    pub phase: watch::Receiver<ListenerPhase>,
     /// Callbacks that run on each scrape.
-    pub measured: Vec<Measure>,
+    pub measured: Vec<ScrapeHook>,
 }
 
 /// Builds the router. `/healthz` succeeds while the process responds, and `/readyz` only while it
@@ -35,40 +35,43 @@ pub struct Ops {
 /// on the `Accept` header.
 ///
 /// Liveness never depends on external systems, because a restart would not help.
-pub fn router(ops: Arc<Ops>) -> Router {
+pub fn router(ops: Arc<OpsState>) -> Router {
     Router::new()
         .route("/healthz", get(async || "ok\n"))
-        .route("/readyz", get(ready))
-        .route("/metrics", get(measured))
+        .route("/readyz", get(readyz_handler))
+        .route("/metrics", get(metrics_handler))
         .with_state(ops)
 }
 
-async fn measured(State(ops): State<Arc<Ops>>, headers: HeaderMap) -> impl IntoResponse {
+async fn metrics_handler(
+    State(ops): State<Arc<OpsState>>,
+    headers: HeaderMap,
+) -> impl IntoResponse {
     let metrics = metrics();
-    for measure in &ops.measured {
-        measure(metrics);
+    for hook in &ops.measured {
+        hook(metrics);
     }
     let clock = Timestamp::now().as_duration().as_secs_f64();
     metrics.set(Family::Clock, &[], clock);
     let accept = headers.get(header::ACCEPT);
     let accept = accept.and_then(|it| it.to_str().ok()).unwrap_or_default();
-    let format = Format::accepted(accept);
-    let kind = [(header::CONTENT_TYPE, format.content_type())];
-    (kind, metrics.page_as(format))
+    let format = ExpositionFormat::negotiate(accept);
+    let content_type = [(header::CONTENT_TYPE, format.content_type())];
+    (content_type, metrics.encode_as(format))
 }
 
-async fn ready(State(ops): State<Arc<Ops>>) -> (StatusCode, String) {
-    let leaving = *ops.phase.borrow() > Phase::Serving;
-    let leaving = leaving.then(|| "shutting down".to_owned());
+async fn readyz_handler(State(ops): State<Arc<OpsState>>) -> (StatusCode, String) {
+    let shutting_down = *ops.phase.borrow() > ListenerPhase::Serving;
+    let shutting_down = shutting_down.then(|| "shutting down".to_owned());
     let missing = ops.missing.iter().filter_map(|missing| missing());
-    let reasons: Vec<String> = leaving.into_iter().chain(missing).collect();
+    let reasons: Vec<String> = shutting_down.into_iter().chain(missing).collect();
     if reasons.is_empty() {
         return (StatusCode::OK, "ok\n".to_owned());
     }
-    let mut page = "not ready\n".to_owned();
+    let mut body = "not ready\n".to_owned();
     for reason in reasons {
         // Writing to a `String` cannot fail.
-        let _ = writeln!(page, "- {reason}");
+        let _ = writeln!(body, "- {reason}");
     }
-    (StatusCode::SERVICE_UNAVAILABLE, page)
+    (StatusCode::SERVICE_UNAVAILABLE, body)
 }

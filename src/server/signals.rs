@@ -9,13 +9,13 @@ use tokio::sync::mpsc;
 /// # Errors
 ///
 /// Fails if a signal handler cannot be installed.
-pub fn signals() -> anyhow::Result<mpsc::Receiver<&'static str>> {
+pub fn shutdown_signals() -> anyhow::Result<mpsc::Receiver<&'static str>> {
     let (sender, receiver) = mpsc::channel(2);
-    let asked = [
+    let kinds = [
         ("SIGTERM", SignalKind::terminate()),
         ("SIGINT", SignalKind::interrupt()),
     ];
-    for (name, kind) in asked {
+    for (name, kind) in kinds {
         let mut signal = signal(kind).context(name)?;
         let sender = sender.clone();
         tokio::spawn(async move {

@@ -11,7 +11,7 @@ use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::util::SubscriberInitExt as _;
 
 use crate::backup::Injection;
-use crate::config::{Format, Level, Log};
+use crate::config::{LogConfig, LogFormat, LogLevel};
 use crate::judge::Verdict;
 use crate::policy::Violation;
 use crate::request::Request;
@@ -21,18 +21,18 @@ use crate::request::Request;
 /// # Errors
 ///
 /// Fails if a logger is already installed.
-pub fn start(log: Log) -> anyhow::Result<()> {
-    let level = level(log.level);
+pub fn init(log: LogConfig) -> anyhow::Result<()> {
+    let level = level_filter(log.level);
     let targets = Targets::new()
         .with_target("firebreak", level)
         .with_default(level.min(LevelFilter::WARN));
     let layer = fmt::layer().with_writer(std::io::stderr).with_ansi(false);
     let registry = tracing_subscriber::registry().with(targets);
     match log.format {
-        Format::Json => registry
+        LogFormat::Json => registry
             .with(layer.json().flatten_event(true).with_current_span(false))
             .try_init()?,
-        Format::Text => registry.with(layer).try_init()?,
+        LogFormat::Text => registry.with(layer).try_init()?,
     }
     panic::set_hook(Box::new(|info| {
         // The panic message is omitted because it could quote an object.
@@ -42,18 +42,18 @@ pub fn start(log: Log) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn level(level: Level) -> LevelFilter {
+fn level_filter(level: LogLevel) -> LevelFilter {
     match level {
-        Level::Error => LevelFilter::ERROR,
-        Level::Warn => LevelFilter::WARN,
-        Level::Info => LevelFilter::INFO,
-        Level::Debug => LevelFilter::DEBUG,
-        Level::Trace => LevelFilter::TRACE,
+        LogLevel::Error => LevelFilter::ERROR,
+        LogLevel::Warn => LevelFilter::WARN,
+        LogLevel::Info => LevelFilter::INFO,
+        LogLevel::Debug => LevelFilter::DEBUG,
+        LogLevel::Trace => LevelFilter::TRACE,
     }
 }
 
 /// Logs a verdict. Requests that pass without being judged are logged at debug level.
-pub fn verdict(uid: &str, request: &Request, verdict: &Verdict, took: Duration) {
+pub fn log_verdict(uid: &str, request: &Request, verdict: &Verdict, took: Duration) {
     macro_rules! line {
         ($level:expr) => {
             tracing::event!(
@@ -82,13 +82,13 @@ pub fn verdict(uid: &str, request: &Request, verdict: &Verdict, took: Duration) 
 }
 
 fn reasons(verdict: &Verdict) -> String {
-    let words = verdict.violations.iter().map(Violation::word);
-    words.collect::<Vec<_>>().join(",")
+    let names = verdict.violations.iter().map(Violation::reason_name);
+    names.collect::<Vec<_>>().join(",")
 }
 
 /// Logs the outcome of applying backup defaults to a database. An outcome without a patch or
 /// warnings is logged at debug level.
-pub fn injection(uid: &str, request: &Request, injection: &Injection, took: Duration) {
+pub fn log_injection(uid: &str, request: &Request, injection: &Injection, took: Duration) {
     let left = injection.left.as_ref();
     macro_rules! line {
         ($level:expr) => {

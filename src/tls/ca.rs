@@ -11,14 +11,14 @@ use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 use x509_parser::time::ASN1Time;
 
-use super::Unusable;
+use super::CertError;
 
 /// Certificates are backdated by this much to tolerate clock skew.
-const EARLIER: Duration = Duration::from_hours(1);
+const BACKDATE: Duration = Duration::from_hours(1);
 
 /// A certificate and its private key, in PEM.
 #[derive(Clone, PartialEq, Eq, Default)]
-pub struct Issued {
+pub struct IssuedCert {
     /// PEM certificate.
     pub certificate: String,
     /// PEM private key.
@@ -27,7 +27,7 @@ pub struct Issued {
 
 /// Validity period of a new certificate.
 #[derive(Debug, Clone, Copy)]
-pub struct Span {
+pub struct Validity {
     /// Time of issue.
     pub now: Timestamp,
     /// Expiry time.
@@ -39,19 +39,19 @@ pub struct Span {
 /// # Errors
 ///
 /// Fails if the validity period cannot be encoded in a certificate.
-pub fn authority(span: Span) -> Result<Issued, Unusable> {
-    let mut params = params(Vec::new(), span)?;
+pub fn generate_ca(validity: Validity) -> Result<IssuedCert, CertError> {
+    let mut params = params(Vec::new(), validity)?;
     // Each CA has a unique name, so that a chain is never built with the wrong one.
-    let name = format!("firebreak {}", span.now.as_second());
+    let name = format!("firebreak {}", validity.now.as_second());
     params.distinguished_name.push(DnType::CommonName, name);
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     params.key_usages = vec![
         KeyUsagePurpose::KeyCertSign,
         KeyUsagePurpose::DigitalSignature,
     ];
-    let key = KeyPair::generate().map_err(refused)?;
-    let certificate = params.self_signed(&key).map_err(refused)?;
-    Ok(Issued {
+    let key = KeyPair::generate().map_err(to_cert_error)?;
+    let certificate = params.self_signed(&key).map_err(to_cert_error)?;
+    Ok(IssuedCert {
         certificate: certificate.pem(),
         key: key.serialize_pem(),
     })
@@ -62,36 +62,43 @@ pub fn authority(span: Span) -> Result<Issued, Unusable> {
 /// # Errors
 ///
 /// Fails if the CA cannot sign or a name is invalid.
-pub fn sign(authority: &Issued, names: &[String], span: Span) -> Result<Issued, Unusable> {
-    let der = CertificateDer::from_pem_slice(authority.certificate.as_bytes())
-        .map_err(|_| Unusable::NoCertificate)?;
-    let key = KeyPair::from_pem(&authority.key).map_err(|_| Unusable::NoKey)?;
-    let issuer = Issuer::from_ca_cert_der(&der, key).map_err(refused)?;
-    let mut params = params(names.to_vec(), span)?;
+pub fn issue_serving_cert(
+    ca: &IssuedCert,
+    names: &[String],
+    validity: Validity,
+) -> Result<IssuedCert, CertError> {
+    let der = CertificateDer::from_pem_slice(ca.certificate.as_bytes())
+        .map_err(|_| CertError::NoCertificate)?;
+    let key = KeyPair::from_pem(&ca.key).map_err(|_| CertError::NoKey)?;
+    let issuer = Issuer::from_ca_cert_der(&der, key).map_err(to_cert_error)?;
+    let mut params = params(names.to_vec(), validity)?;
     let name = names.first().cloned().unwrap_or_default();
     params.distinguished_name.push(DnType::CommonName, name);
     params.use_authority_key_identifier_extension = true;
     params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
     params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
-    let key = KeyPair::generate().map_err(refused)?;
-    let certificate = params.signed_by(&key, &issuer).map_err(refused)?;
-    Ok(Issued {
+    let key = KeyPair::generate().map_err(to_cert_error)?;
+    let certificate = params.signed_by(&key, &issuer).map_err(to_cert_error)?;
+    Ok(IssuedCert {
         certificate: certificate.pem(),
         key: key.serialize_pem(),
     })
 }
 
-fn params(names: Vec<String>, span: Span) -> Result<CertificateParams, Unusable> {
-    let mut params = CertificateParams::new(names).map_err(refused)?;
+fn params(names: Vec<String>, validity: Validity) -> Result<CertificateParams, CertError> {
+    let mut params = CertificateParams::new(names).map_err(to_cert_error)?;
     params.distinguished_name = rcgen::DistinguishedName::new();
-    let instant = |at: Timestamp| ASN1Time::from_timestamp(at.as_second());
-    let refused = |_| Unusable::Refused("certificate validity period is out of range".to_owned());
-    params.not_before = instant(span.now - EARLIER).map_err(refused)?.to_datetime();
-    params.not_after = instant(span.until).map_err(refused)?.to_datetime();
+    let to_asn1 = |at: Timestamp| ASN1Time::from_timestamp(at.as_second());
+    let out_of_range =
+        |_| CertError::Refused("certificate validity period is out of range".to_owned());
+    params.not_before = to_asn1(validity.now - BACKDATE)
+        .map_err(out_of_range)?
+        .to_datetime();
+    params.not_after = to_asn1(validity.until).map_err(out_of_range)?.to_datetime();
     Ok(params)
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "passed to `map_err`")]
-fn refused(error: rcgen::Error) -> Unusable {
-    Unusable::Refused(error.to_string())
+fn to_cert_error(error: rcgen::Error) -> CertError {
+    CertError::Refused(error.to_string())
 }

@@ -19,23 +19,23 @@ use super::provider;
 /// # Errors
 ///
 /// Fails if TLS cannot be configured.
-pub fn outside(verifies: bool) -> anyhow::Result<ClientConfig> {
+pub fn public_client_config(verify: bool) -> anyhow::Result<ClientConfig> {
     let mut roots = RootCertStore::empty();
     roots.extend(webpki_roots::TLS_SERVER_ROOTS.iter().cloned());
     let builder = ClientConfig::builder_with_provider(provider())
         .with_safe_default_protocol_versions()
         .context("failed to select TLS protocol versions")?;
-    if verifies {
+    if verify {
         return Ok(builder.with_root_certificates(roots).with_no_client_auth());
     }
     let signatures = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider());
-    let anyone = Anyone {
+    let verifier = AcceptAnyCert {
         signatures: signatures
             .build()
             .context("failed to build TLS signature verifier")?,
     };
     let builder = builder.dangerous();
-    let builder = builder.with_custom_certificate_verifier(Arc::new(anyone));
+    let builder = builder.with_custom_certificate_verifier(Arc::new(verifier));
     Ok(builder.with_no_client_auth())
 }
 
@@ -44,7 +44,7 @@ pub fn outside(verifies: bool) -> anyhow::Result<ClientConfig> {
 /// # Errors
 ///
 /// Fails if `host` is invalid or the server is not trusted.
-pub async fn encrypt(
+pub async fn connect(
     config: ClientConfig,
     host: &str,
     stream: TcpStream,
@@ -56,11 +56,11 @@ pub async fn encrypt(
 
 /// Accepts any certificate, but still verifies that the server holds its private key.
 #[derive(Debug)]
-struct Anyone {
+struct AcceptAnyCert {
     signatures: Arc<WebPkiServerVerifier>,
 }
 
-impl ServerCertVerifier for Anyone {
+impl ServerCertVerifier for AcceptAnyCert {
     fn verify_server_cert(
         &self,
         _: &CertificateDer<'_>,
@@ -78,8 +78,8 @@ impl ServerCertVerifier for Anyone {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        let known = &self.signatures;
-        known.verify_tls12_signature(message, certificate, signature)
+        let verifier = &self.signatures;
+        verifier.verify_tls12_signature(message, certificate, signature)
     }
 
     fn verify_tls13_signature(
@@ -88,8 +88,8 @@ impl ServerCertVerifier for Anyone {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        let known = &self.signatures;
-        known.verify_tls13_signature(message, certificate, signature)
+        let verifier = &self.signatures;
+        verifier.verify_tls13_signature(message, certificate, signature)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {

@@ -10,52 +10,53 @@ use std::time::Duration;
 
 use tokio::time::MissedTickBehavior;
 
-use super::Unusable;
-use super::callers::Callers;
-use super::pair::Pair;
-use super::serving::Live;
+use super::CertError;
+use super::cert_pair::CertPair;
+use super::client_ca::ClientCa;
+use super::serving::ServingCert;
 use crate::k8s::Clock;
 
 /// Interval at which the files are polled.
-pub const EVERY: Duration = Duration::from_secs(3);
+pub const POLL_INTERVAL: Duration = Duration::from_secs(3);
 
 /// Serves the certificate and key in these files, and reloads them on change. Never returns.
-pub async fn follow_pair(
-    live: Arc<Live>,
+pub async fn reload_serving_cert(
+    serving_cert: Arc<ServingCert>,
     [certificate, key]: [PathBuf; 2],
     now: Clock,
-    every: Duration,
+    interval: Duration,
 ) {
     let paths = [certificate, key];
-    follow(&paths, every, |contents| {
-        let pair = contents.and_then(|[certificate, key]| Pair::read(certificate, key, now()));
-        let facts = pair.as_ref().ok().map(|pair| pair.facts.clone());
-        match (live.present(pair), facts) {
-            (Ok(()), Some(facts)) => {
-                tracing::info!(until = %facts.until, "loaded serving certificate");
+    poll_files(&paths, interval, |contents| {
+        let pair =
+            contents.and_then(|[certificate, key]| CertPair::from_pem(certificate, key, now()));
+        let info = pair.as_ref().ok().map(|pair| pair.facts.clone());
+        match (serving_cert.set_certificate(pair), info) {
+            (Ok(()), Some(info)) => {
+                tracing::info!(until = %info.until, "loaded serving certificate");
             }
             (Ok(()), None) => {}
-            (Err(error), _) => keep_on(&live, &paths[0], &error),
+            (Err(error), _) => log_load_failure(&serving_cert, &paths[0], &error),
         }
     })
     .await;
 }
 
 /// Verifies clients against the CA bundle in this file, and reloads it on change. Never returns.
-pub async fn follow_callers(live: Arc<Live>, path: PathBuf, every: Duration) {
+pub async fn reload_client_ca(serving_cert: Arc<ServingCert>, path: PathBuf, interval: Duration) {
     let paths = [path];
-    follow(&paths, every, |contents| {
-        let callers = contents.and_then(|[authorities]| Callers::read(authorities));
-        match live.ask(callers) {
+    poll_files(&paths, interval, |contents| {
+        let client_ca = contents.and_then(|[pem]| ClientCa::from_pem(pem));
+        match serving_cert.set_client_ca(client_ca) {
             Ok(()) => tracing::info!(file = %paths[0].display(), "loaded client CA bundle"),
-            Err(error) => keep_on(&live, &paths[0], &error),
+            Err(error) => log_load_failure(&serving_cert, &paths[0], &error),
         }
     })
     .await;
 }
 
-fn keep_on(live: &Live, path: &Path, error: &Unusable) {
-    let fallback = if live.facts().is_some() {
+fn log_load_failure(serving_cert: &ServingCert, path: &Path, error: &CertError) {
+    let fallback = if serving_cert.info().is_some() {
         "the previously loaded version stays in use"
     } else {
         "no previous version is in use"
@@ -69,31 +70,31 @@ fn keep_on(live: &Live, path: &Path, error: &Unusable) {
 }
 
 /// Calls `apply` with the contents of the files whenever they change.
-async fn follow<const N: usize>(
+async fn poll_files<const N: usize>(
     paths: &[PathBuf; N],
-    every: Duration,
-    mut apply: impl FnMut(Result<[&[u8]; N], Unusable>),
+    interval: Duration,
+    mut apply: impl FnMut(Result<[&[u8]; N], CertError>),
 ) {
-    let mut ticks = tokio::time::interval(every);
+    let mut ticks = tokio::time::interval(interval);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    let mut before = None;
+    let mut previous = None;
     loop {
         ticks.tick().await;
-        let now = read(paths);
-        if before.as_ref() == Some(&now) {
+        let current = read_files(paths);
+        if previous.as_ref() == Some(&current) {
             continue;
         }
-        apply(match &now {
-            Ok(contents) => Ok(std::array::from_fn(|at| {
-                contents.get(at).map_or(&[][..], Vec::as_slice)
+        apply(match &current {
+            Ok(contents) => Ok(std::array::from_fn(|index| {
+                contents.get(index).map_or(&[][..], Vec::as_slice)
             })),
-            Err(problem) => Err(Unusable::Refused(problem.clone())),
+            Err(error) => Err(CertError::Refused(error.clone())),
         });
-        before = Some(now);
+        previous = Some(current);
     }
 }
 
-fn read(paths: &[PathBuf]) -> Result<Vec<Vec<u8>>, String> {
+fn read_files(paths: &[PathBuf]) -> Result<Vec<Vec<u8>>, String> {
     let read = |path: &PathBuf| {
         std::fs::read(path).map_err(|error| format!("{}: {error}", path.display()))
     };

@@ -11,10 +11,10 @@ use hyper_util::rt::TokioExecutor;
 use crate::tls;
 
 /// Reading stops once the response body reaches this many bytes.
-const READ: usize = 1 << 20;
+const MAX_BODY_BYTES: usize = 1 << 20;
 
 /// An HTTP response.
-pub(crate) struct Page {
+pub(crate) struct HttpResponse {
     pub(crate) status: StatusCode,
     /// Body, truncated if it is long.
     pub(crate) body: Vec<u8>,
@@ -25,11 +25,11 @@ pub(crate) struct Page {
 pub(crate) async fn fetch(
     request: http::request::Builder,
     body: Vec<u8>,
-    authority: Option<&str>,
-) -> Result<Page, String> {
-    let tls = match authority {
-        Some(authority) => tls::client(authority),
-        None => tls::outside(true),
+    ca: Option<&str>,
+) -> Result<HttpResponse, String> {
+    let tls = match ca {
+        Some(ca) => tls::client_config_with_ca(ca),
+        None => tls::public_client_config(true),
     };
     let tls = tls.map_err(|error| error.to_string())?;
     let connector = HttpsConnectorBuilder::new()
@@ -43,32 +43,32 @@ pub(crate) async fn fetch(
         .header("user-agent", agent)
         .body(Full::from(body))
         .map_err(|error| error.to_string())?;
-    let answer = client.request(request).await;
-    let (parts, mut rest) = answer.map_err(|error| chain(&error))?.into_parts();
+    let response = client.request(request).await;
+    let (parts, mut incoming) = response.map_err(|error| error_chain(&error))?.into_parts();
     let mut body = Vec::new();
-    while let Some(frame) = rest.frame().await {
+    while let Some(frame) = incoming.frame().await {
         let frame = frame.map_err(|error| format!("failed to read response body: {error}"))?;
         body.extend_from_slice(frame.data_ref().map_or(&[], |data| &data[..]));
-        if body.len() >= READ {
+        if body.len() >= MAX_BODY_BYTES {
             break;
         }
     }
-    Ok(Page {
+    Ok(HttpResponse {
         status: parts.status,
         body,
     })
 }
 
 /// Formats an error with its chain of sources.
-pub(crate) fn chain(error: &dyn std::error::Error) -> String {
-    let mut told = error.to_string();
+pub(crate) fn error_chain(error: &dyn std::error::Error) -> String {
+    let mut message = error.to_string();
     let mut source = error.source();
     while let Some(cause) = source {
-        let cause_told = cause.to_string();
-        if !told.ends_with(&cause_told) {
-            told = format!("{told}: {cause_told}");
+        let cause_message = cause.to_string();
+        if !message.ends_with(&cause_message) {
+            message = format!("{message}: {cause_message}");
         }
         source = cause.source();
     }
-    told
+    message
 }

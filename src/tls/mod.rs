@@ -8,15 +8,15 @@
     reason = "the shell does I/O and reads the clock"
 )]
 
-pub mod facts;
-pub mod pair;
-pub mod callers;
+pub mod cert_info;
+pub mod cert_pair;
+pub mod client_ca;
 pub mod serving;
 pub mod files;
 pub mod self_signed;
 pub mod ca;
 pub mod rotation;
-pub mod bundle;
+pub mod ca_bundle;
 pub mod secret;
 mod client_tls;
 pub(crate) mod http_client;
@@ -28,13 +28,13 @@ use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::{ClientConfig, RootCertStore};
 
-pub use client_tls::{encrypt, outside};
-pub use self_signed::Throwaway;
-pub use serving::{Live, Protocol, Secured};
+pub use client_tls::{connect, public_client_config};
+pub use self_signed::EphemeralCa;
+pub use serving::{HttpVersion, ServingCert, TlsConnection};
 
 /// Error in loading or issuing a certificate, key or CA.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum Unusable {
+pub enum CertError {
     /// The PEM data contains no certificate.
     #[error("no certificate found in PEM data")]
     NoCertificate,
@@ -60,9 +60,9 @@ pub enum Unusable {
 /// # Errors
 ///
 /// Fails if `ca` contains no valid certificate.
-pub fn client(authority: &str) -> anyhow::Result<ClientConfig> {
+pub fn client_config_with_ca(ca: &str) -> anyhow::Result<ClientConfig> {
     let mut roots = RootCertStore::empty();
-    for certificate in certificates(authority.as_bytes()).context("invalid CA certificate")? {
+    for certificate in parse_certificates(ca.as_bytes()).context("invalid CA certificate")? {
         roots.add(certificate).context("invalid CA certificate")?;
     }
     let config = ClientConfig::builder_with_provider(provider())
@@ -72,13 +72,13 @@ pub fn client(authority: &str) -> anyhow::Result<ClientConfig> {
 }
 
 /// Parses the certificates in PEM data. Fails if there are none.
-fn certificates(pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, Unusable> {
-    let read: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
-    let read = read.map_err(|_| Unusable::Unreadable)?;
-    if read.is_empty() {
-        return Err(Unusable::NoCertificate);
+fn parse_certificates(pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, CertError> {
+    let parsed: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
+    let parsed = parsed.map_err(|_| CertError::Unreadable)?;
+    if parsed.is_empty() {
+        return Err(CertError::NoCertificate);
     }
-    Ok(read)
+    Ok(parsed)
 }
 
 fn provider() -> Arc<rustls::crypto::CryptoProvider> {

@@ -8,14 +8,14 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::ca::{Issued, Span, authority, sign};
-use super::facts::Facts;
-use super::pair::Pair;
-use super::{Unusable, certificates};
+use super::ca::{IssuedCert, Validity, generate_ca, issue_serving_cert};
+use super::cert_info::CertInfo;
+use super::cert_pair::CertPair;
+use super::{CertError, parse_certificates};
 
 /// Lifetimes of certificates and timing of their rotation.
 #[derive(Debug, Clone, Copy)]
-pub struct Terms {
+pub struct RotationConfig {
     /// Lifetime of a CA.
     pub authority: Duration,
     /// Lifetime of a serving certificate.
@@ -31,7 +31,7 @@ pub struct Terms {
 
 const DAY: Duration = Duration::from_hours(24);
 
-impl Default for Terms {
+impl Default for RotationConfig {
     fn default() -> Self {
         Self {
             authority: 3650 * DAY,
@@ -45,29 +45,29 @@ impl Default for Terms {
 
 /// Stored CAs and serving certificate. It contains private keys, so it does not implement `Debug`.
 #[derive(Clone, PartialEq, Eq, Default)]
-pub struct Kept {
+pub struct CertState {
     /// The signing CA.
-    pub authority: Issued,
+    pub authority: IssuedCert,
     /// Previous CAs that are still trusted.
     pub former: Vec<String>,
     /// The next CA, which signs once it is trusted everywhere.
-    pub next: Option<Issued>,
+    pub next: Option<IssuedCert>,
     /// Time since which `next` has been trusted everywhere.
     pub trusted: Option<Timestamp>,
     /// The serving certificate.
-    pub leaf: Issued,
+    pub leaf: IssuedCert,
 }
 
-impl Kept {
+impl CertState {
     /// Whether the serving certificate and key parse and match, ignoring expiry.
     #[must_use]
-    pub fn is_readable(&self) -> bool {
-        let Issued { certificate, key } = &self.leaf;
-        Pair::read(certificate.as_bytes(), key.as_bytes(), Timestamp::MIN).is_ok()
+    pub fn has_valid_pair(&self) -> bool {
+        let IssuedCert { certificate, key } = &self.leaf;
+        CertPair::from_pem(certificate.as_bytes(), key.as_bytes(), Timestamp::MIN).is_ok()
     }
 
     /// Returns all CAs that must be trusted, starting with the signing CA.
-    pub fn wanted(&self) -> impl Iterator<Item = &str> {
+    pub fn trusted_cas(&self) -> impl Iterator<Item = &str> {
         let next = self.next.as_ref().map(|next| next.certificate.as_str());
         let former = self.former.iter().map(String::as_str);
         let signing = std::iter::once(self.authority.certificate.as_str());
@@ -80,13 +80,13 @@ impl Kept {
 
 /// Inputs of a rotation step.
 #[derive(Clone, Copy)]
-pub struct Situation<'s> {
+pub struct RotationContext<'s> {
     /// Names that the serving certificate must have.
     pub names: &'s [String],
     /// Whether every webhook configuration trusts the given CA.
     pub trusts: &'s dyn Fn(&str) -> bool,
     /// Lifetimes and rotation timing.
-    pub terms: &'s Terms,
+    pub terms: &'s RotationConfig,
     /// Current time.
     pub now: Timestamp,
 }
@@ -96,52 +96,52 @@ pub struct Situation<'s> {
 /// # Errors
 ///
 /// Fails if a certificate cannot be issued.
-pub fn step(
-    kept: Option<&Kept>,
-    at: Situation<'_>,
-) -> Result<Option<(Kept, &'static str)>, Unusable> {
-    let Some(kept) = kept else {
-        return Ok(Some((at.fresh()?, "no certificate existed")));
+pub fn next_state(
+    state: Option<&CertState>,
+    context: RotationContext<'_>,
+) -> Result<Option<(CertState, &'static str)>, CertError> {
+    let Some(state) = state else {
+        return Ok(Some((context.bootstrap()?, "no certificate existed")));
     };
-    let Ok(leaf) = facts(&kept.leaf.certificate) else {
+    let Ok(leaf) = first_cert_info(&state.leaf.certificate) else {
         return Ok(Some((
-            at.fresh()?,
+            context.bootstrap()?,
             "the stored certificate could not be parsed",
         )));
     };
-    let over = leaf.until <= at.now;
-    if !kept.is_readable() {
+    let expired = leaf.until <= context.now;
+    if !state.has_valid_pair() {
         return Ok(Some((
-            at.fresh()?,
+            context.bootstrap()?,
             "the stored certificate and key were not a valid pair",
         )));
     }
-    if let Some(step) = at.introduce(kept, over)? {
-        return Ok(Some(step));
+    if let Some(change) = context.rotate_ca(state, expired)? {
+        return Ok(Some(change));
     }
-    if at.is_due(kept, &leaf) {
-        let leaf = at.leaf(&kept.authority, leaf.until)?;
-        let kept = Kept {
+    if context.needs_renewal(state, &leaf) {
+        let leaf = context.issue_leaf(&state.authority, leaf.until)?;
+        let state = CertState {
             leaf,
-            ..kept.clone()
+            ..state.clone()
         };
-        return Ok(Some((kept, "renewed the serving certificate")));
+        return Ok(Some((state, "renewed the serving certificate")));
     }
-    Ok(at.forget(kept, &leaf))
+    Ok(context.drop_previous_cas(state, &leaf))
 }
 
-impl Situation<'_> {
-    fn fresh(&self) -> Result<Kept, Unusable> {
-        let authority = self.authority()?;
-        Ok(Kept {
-            leaf: self.leaf(&authority, self.now)?,
-            authority,
-            ..Kept::default()
+impl RotationContext<'_> {
+    fn bootstrap(&self) -> Result<CertState, CertError> {
+        let ca = self.new_ca()?;
+        Ok(CertState {
+            leaf: self.issue_leaf(&ca, self.now)?,
+            authority: ca,
+            ..CertState::default()
         })
     }
 
-    fn authority(&self) -> Result<Issued, Unusable> {
-        authority(Span {
+    fn new_ca(&self) -> Result<IssuedCert, CertError> {
+        generate_ca(Validity {
             now: self.now,
             until: self.now + self.terms.authority,
         })
@@ -149,59 +149,67 @@ impl Situation<'_> {
 
     /// Issues a serving certificate that does not outlive its CA. Within that limit it is valid at
     /// least until `previous_expiry`, so that a clock that is behind cannot shorten the validity.
-    fn leaf(&self, authority: &Issued, before: Timestamp) -> Result<Issued, Unusable> {
-        let end = facts(&authority.certificate)?.until;
-        let until = end.min(before.max(self.now + self.terms.certificate));
+    fn issue_leaf(
+        &self,
+        ca: &IssuedCert,
+        previous_expiry: Timestamp,
+    ) -> Result<IssuedCert, CertError> {
+        let end = first_cert_info(&ca.certificate)?.until;
+        let until = end.min(previous_expiry.max(self.now + self.terms.certificate));
         let now = self.now;
-        sign(authority, self.names, Span { now, until })
+        issue_serving_cert(ca, self.names, Validity { now, until })
     }
 
     /// Advances CA rotation. A new CA signs only after it is trusted everywhere, so that an API
     /// server never sees a certificate that it does not trust.
-    fn introduce(&self, kept: &Kept, over: bool) -> Result<Option<(Kept, &'static str)>, Unusable> {
-        let Some(next) = &kept.next else {
-            let good = facts(&kept.authority.certificate).is_ok_and(|authority| {
+    fn rotate_ca(
+        &self,
+        state: &CertState,
+        expired: bool,
+    ) -> Result<Option<(CertState, &'static str)>, CertError> {
+        let Some(next) = &state.next else {
+            let ca_is_valid = first_cert_info(&state.authority.certificate).is_ok_and(|ca| {
                 let end = self.now + self.terms.certificate + self.terms.renewal;
-                authority.from <= self.now && authority.until >= end
+                ca.from <= self.now && ca.until >= end
             });
-            if good && !kept.authority.key.is_empty() {
+            if ca_is_valid && !state.authority.key.is_empty() {
                 return Ok(None);
             }
-            let kept = Kept {
-                next: Some(self.authority()?),
+            let state = CertState {
+                next: Some(self.new_ca()?),
                 trusted: None,
-                ..kept.clone()
+                ..state.clone()
             };
-            return Ok(Some((kept, "generated a new CA")));
+            return Ok(Some((state, "generated a new CA")));
         };
         let trusted = (self.trusts)(&next.certificate);
         let settled = |since| trusted && since <= self.now - self.terms.settling;
-        if over || kept.trusted.is_some_and(settled) {
-            return Ok(Some((self.promote(kept, next)?, "switched to the new CA")));
+        if expired || state.trusted.is_some_and(settled) {
+            return Ok(Some((self.promote(state, next)?, "switched to the new CA")));
         }
-        let since = trusted.then(|| kept.trusted.unwrap_or(self.now));
-        if since == kept.trusted {
+        let since = trusted.then(|| state.trusted.unwrap_or(self.now));
+        if since == state.trusted {
             return Ok(None);
         }
-        let why = if trusted {
+        let reason = if trusted {
             "all webhook configurations trust the new CA"
         } else {
             "a webhook configuration no longer trusts the new CA"
         };
         let trusted = since;
-        let kept = Kept {
+        let state = CertState {
             trusted,
-            ..kept.clone()
+            ..state.clone()
         };
-        Ok(Some((kept, why)))
+        Ok(Some((state, reason)))
     }
 
-    fn promote(&self, kept: &Kept, next: &Issued) -> Result<Kept, Unusable> {
-        let mut former = vec![kept.authority.certificate.clone()];
-        former.extend(kept.former.iter().cloned());
+    fn promote(&self, state: &CertState, next: &IssuedCert) -> Result<CertState, CertError> {
+        let mut former = vec![state.authority.certificate.clone()];
+        former.extend(state.former.iter().cloned());
         former.retain(|pem| !pem.is_empty());
-        Ok(Kept {
-            leaf: self.leaf(next, self.now)?,
+        Ok(CertState {
+            leaf: self.issue_leaf(next, self.now)?,
             authority: next.clone(),
             former,
             next: None,
@@ -209,38 +217,42 @@ impl Situation<'_> {
         })
     }
 
-    fn is_due(&self, kept: &Kept, leaf: &Facts) -> bool {
-        let Ok(authority) = facts(&kept.authority.certificate) else {
+    fn needs_renewal(&self, state: &CertState, leaf: &CertInfo) -> bool {
+        let Ok(ca) = first_cert_info(&state.authority.certificate) else {
             return false;
         };
-        if kept.authority.key.is_empty() || authority.until <= self.now {
+        if state.authority.key.is_empty() || ca.until <= self.now {
             return false;
         }
-        let named = |name: &String| leaf.names.contains(name);
+        let has_name = |name: &String| leaf.names.contains(name);
         // A certificate that expires with its CA must not be renewed repeatedly.
-        let ends = leaf.until <= self.now + self.terms.renewal && leaf.until < authority.until;
+        let expires_soon = leaf.until <= self.now + self.terms.renewal && leaf.until < ca.until;
         // Issued by a clock that was ahead, so clients do not accept it yet.
-        let early = leaf.from > self.now;
-        ends || early || !self.names.iter().all(named)
+        let not_yet_valid = leaf.from > self.now;
+        expires_soon || not_yet_valid || !self.names.iter().all(has_name)
     }
 
     /// Drops the previous CAs once the overlap period has passed.
-    fn forget(&self, kept: &Kept, leaf: &Facts) -> Option<(Kept, &'static str)> {
-        let over = leaf.from < self.now - self.terms.overlap;
-        if kept.former.is_empty() || !over {
+    fn drop_previous_cas(
+        &self,
+        state: &CertState,
+        leaf: &CertInfo,
+    ) -> Option<(CertState, &'static str)> {
+        let overlap_passed = leaf.from < self.now - self.terms.overlap;
+        if state.former.is_empty() || !overlap_passed {
             return None;
         }
         let former = Vec::new();
-        let kept = Kept {
+        let state = CertState {
             former,
-            ..kept.clone()
+            ..state.clone()
         };
-        Some((kept, "removed the previous CA"))
+        Some((state, "removed the previous CA"))
     }
 }
 
 /// Parses the first certificate in PEM data.
-fn facts(pem: &str) -> Result<Facts, Unusable> {
-    let chain = certificates(pem.as_bytes())?;
-    Facts::read(chain.first().ok_or(Unusable::NoCertificate)?)
+fn first_cert_info(pem: &str) -> Result<CertInfo, CertError> {
+    let chain = parse_certificates(pem.as_bytes())?;
+    CertInfo::from_der(chain.first().ok_or(CertError::NoCertificate)?)
 }

@@ -14,27 +14,27 @@ use kube::api::{ObjectMeta, PostParams};
 use kube::{Api, Client};
 use tokio::time::{Instant, sleep};
 
-use super::Unusable;
-use super::bundle::{Bundles, Entry, blocks};
-use super::ca::Issued;
-use super::pair::Pair;
-use super::rotation::{Kept, Situation, Terms, step};
-use super::serving::Live;
+use super::CertError;
+use super::ca::IssuedCert;
+use super::ca_bundle::{CaBundleInjector, WebhookBundle, pem_blocks};
+use super::cert_pair::CertPair;
+use super::rotation::{CertState, RotationConfig, RotationContext, next_state};
+use super::serving::ServingCert;
 use crate::k8s::Clock;
 
 /// Interval at which the Secret and the webhook configurations are polled.
-pub const EVERY: Duration = Duration::from_secs(10);
+pub const POLL_INTERVAL: Duration = Duration::from_secs(10);
 /// Poll interval while no certificate is loaded.
-const SOON: Duration = Duration::from_secs(1);
+const STARTUP_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Time for which a replica waits for the leader to create the Secret.
-const PATIENCE: Duration = Duration::from_mins(2);
+const LEADER_WAIT_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Annotation with the time since which the next CA has been trusted everywhere.
-const TRUSTED: &str = "firebreak.dev/next-authority-trusted-since";
+const TRUSTED_SINCE_ANNOTATION: &str = "firebreak.dev/next-authority-trusted-since";
 
 /// Client and object names for managing the self-signed certificate.
 #[derive(Clone)]
-pub struct Place {
+pub struct CertSecretConfig {
     /// Kubernetes API client.
     pub client: Client,
     /// Namespace of the Secret and the Service.
@@ -47,19 +47,24 @@ pub struct Place {
     pub webhooks: Vec<String>,
 }
 
-impl Place {
+impl CertSecretConfig {
     fn secrets(&self) -> Api<Secret> {
         Api::namespaced(self.client.clone(), &self.namespace)
     }
 
     /// Returns the `caBundle` injector for the webhook configurations.
-    fn bundles(&self) -> Bundles {
+    fn injector(&self) -> CaBundleInjector {
         let service = (self.namespace.as_str(), self.service.as_str());
-        Bundles::new(self.client.clone(), self.webhooks.clone(), service)
+        CaBundleInjector::for_service(
+            self.client.clone(),
+            self.webhooks.clone(),
+            service.0,
+            service.1,
+        )
     }
 
     /// Returns the DNS names of the Service.
-    fn names(&self) -> Vec<String> {
+    fn dns_names(&self) -> Vec<String> {
         let short = format!("{}.{}", self.service, self.namespace);
         ["svc", "svc.cluster.local"]
             .map(|domain| format!("{short}.{domain}"))
@@ -68,40 +73,45 @@ impl Place {
 }
 
 /// Serves the certificate in the Secret, and reloads it on change. Never returns.
-pub async fn follow(place: Place, live: Arc<Live>, now: Clock, every: Duration) {
-    let secrets = place.secrets();
-    let mut before = None;
-    let mut there = Instant::now();
+pub async fn reload_serving_cert(
+    config: CertSecretConfig,
+    serving_cert: Arc<ServingCert>,
+    now: Clock,
+    interval: Duration,
+) {
+    let secrets = config.secrets();
+    let mut previous = None;
+    let mut waiting_since = Instant::now();
     loop {
-        let found = secrets.get_opt(&place.secret).await;
-        let leaf = match found {
-            Ok(Some(secret)) => Ok(Some(read(&secret).leaf)),
+        let response = secrets.get_opt(&config.secret).await;
+        let leaf = match response {
+            Ok(Some(secret)) => Ok(Some(parse_secret(&secret).leaf)),
             Ok(None) => Ok(None),
             Err(error) => Err(error.to_string()),
         };
-        if before.as_ref() != Some(&leaf) {
-            present(&live, &leaf, &place.secret, &now);
+        if previous.as_ref() != Some(&leaf) {
+            load_serving_cert(&serving_cert, &leaf, &config.secret, &now);
         }
         if leaf != Ok(None) {
-            there = Instant::now();
-        } else if there.elapsed() > PATIENCE {
-            there = Instant::now();
-            make(&place, &now).await;
+            waiting_since = Instant::now();
+        } else if waiting_since.elapsed() > LEADER_WAIT_TIMEOUT {
+            waiting_since = Instant::now();
+            create_missing(&config, &now).await;
         }
-        before = Some(leaf);
-        sleep(if live.facts().is_some() {
-            every
+        previous = Some(leaf);
+        sleep(if serving_cert.info().is_some() {
+            interval
         } else {
-            every.min(SOON)
+            interval.min(STARTUP_POLL_INTERVAL)
         })
         .await;
     }
 }
 
 /// Runs one reconcile pass to create the missing Secret.
-async fn make(place: &Place, now: &Clock) {
-    let (terms, mut bundles) = (Terms::default(), place.bundles());
-    if let Err(error) = round(place, &mut bundles, (&terms, now), &mut None).await {
+async fn create_missing(config: &CertSecretConfig, now: &Clock) {
+    let (rotation, mut injector) = (RotationConfig::default(), config.injector());
+    if let Err(error) = reconcile(config, &mut injector, &rotation, now, &mut None).await {
         tracing::warn!(
             error,
             "failed to create certificate Secret after waiting for the leader to create it"
@@ -109,121 +119,142 @@ async fn make(place: &Place, now: &Clock) {
     }
 }
 
-fn present(live: &Live, leaf: &Result<Option<Issued>, String>, secret: &str, now: &Clock) {
+fn load_serving_cert(
+    serving_cert: &ServingCert,
+    leaf: &Result<Option<IssuedCert>, String>,
+    secret: &str,
+    now: &Clock,
+) {
     let pair = match leaf {
-        Ok(Some(leaf)) => Pair::read(leaf.certificate.as_bytes(), leaf.key.as_bytes(), now()),
-        Ok(None) => Err(Unusable::Refused(format!("Secret {secret:?} not found"))),
-        Err(error) => Err(Unusable::Refused(format!(
+        Ok(Some(leaf)) => {
+            CertPair::from_pem(leaf.certificate.as_bytes(), leaf.key.as_bytes(), now())
+        }
+        Ok(None) => Err(CertError::Refused(format!("Secret {secret:?} not found"))),
+        Err(error) => Err(CertError::Refused(format!(
             "failed to get Secret {secret:?}: {error}"
         ))),
     };
     let until = pair.as_ref().ok().map(|pair| pair.facts.until.to_string());
-    match live.present(pair) {
+    match serving_cert.set_certificate(pair) {
         Ok(()) => tracing::info!(until, "loaded serving certificate"),
         Err(error) => tracing::warn!(%error, "failed to load serving certificate from Secret"),
     }
 }
 
 /// Reconciles the Secret and the webhook configurations. Runs on the leader and never returns.
-pub async fn keep(place: Place, terms: Terms, now: Clock, every: Duration) {
-    let mut bundles = place.bundles();
-    let mut remembered = None;
+pub async fn reconcile_loop(
+    config: CertSecretConfig,
+    rotation: RotationConfig,
+    now: Clock,
+    interval: Duration,
+) {
+    let mut injector = config.injector();
+    let mut last_state = None;
     loop {
-        if let Err(error) = round(&place, &mut bundles, (&terms, &now), &mut remembered).await {
+        if let Err(error) =
+            reconcile(&config, &mut injector, &rotation, &now, &mut last_state).await
+        {
             tracing::warn!(error, "failed to reconcile certificate Secret and caBundle");
         }
-        sleep(every).await;
+        sleep(interval).await;
     }
 }
 
-async fn round(
-    place: &Place,
-    bundles: &mut Bundles,
-    (terms, now): (&Terms, &Clock),
-    remembered: &mut Option<Kept>,
+async fn reconcile(
+    config: &CertSecretConfig,
+    injector: &mut CaBundleInjector,
+    rotation: &RotationConfig,
+    now: &Clock,
+    last_state: &mut Option<CertState>,
 ) -> Result<(), String> {
-    let failed = |error: kube::Error| error.to_string();
-    let entries = bundles.read().await.map_err(failed)?;
-    let secret = place
+    let to_message = |error: kube::Error| error.to_string();
+    let entries = injector.read().await.map_err(to_message)?;
+    let secret = config
         .secrets()
-        .get_opt(&place.secret)
+        .get_opt(&config.secret)
         .await
-        .map_err(failed)?;
-    let found = secret.as_ref().map(read);
-    let found = found.filter(|kept| *kept != Kept::default());
+        .map_err(to_message)?;
+    let stored = secret.as_ref().map(parse_secret);
+    let stored = stored.filter(|state| *state != CertState::default());
     // Replicas still serve a certificate that was deleted or corrupted in the Secret, so restoring
     // it is better than issuing a new one.
-    let good = found.clone().filter(Kept::is_readable);
-    let known = good
-        .or_else(|| remembered.clone())
-        .or_else(|| found.clone());
-    let trusts = |authority: &str| entries.iter().all(|entry: &Entry| entry.trusts(authority));
-    let situation = Situation {
-        names: &place.names(),
+    let valid = stored.clone().filter(CertState::has_valid_pair);
+    let current = valid
+        .or_else(|| last_state.clone())
+        .or_else(|| stored.clone());
+    let trusts = |ca: &str| entries.iter().all(|entry: &WebhookBundle| entry.trusts(ca));
+    let context = RotationContext {
+        names: &config.dns_names(),
         trusts: &trusts,
-        terms,
+        terms: rotation,
         now: now(),
     };
-    let next = step(known.as_ref(), situation).map_err(|error| error.to_string())?;
-    let (kept, why) = match (next, known) {
-        (Some((kept, why)), _) => (kept, Some(why)),
-        (None, Some(kept)) => {
-            let spoilt = found.as_ref() != Some(&kept);
+    let next = next_state(current.as_ref(), context).map_err(|error| error.to_string())?;
+    let (state, why) = match (next, current) {
+        (Some((state, why)), _) => (state, Some(why)),
+        (None, Some(state)) => {
+            let was_altered = stored.as_ref() != Some(&state);
             (
-                kept,
-                spoilt.then_some("restored after it was deleted or corrupted"),
+                state,
+                was_altered.then_some("restored after it was deleted or corrupted"),
             )
         }
         (None, None) => return Ok(()),
     };
     if let Some(why) = why {
-        write(place, secret, &kept).await?;
-        tracing::info!(secret = place.secret, why, "wrote certificate Secret");
+        write_secret(config, secret, &state).await?;
+        tracing::info!(secret = config.secret, why, "wrote certificate Secret");
     }
-    let wanted: Vec<&str> = kept.wanted().collect();
-    bundles.write(&wanted, now()).await.map_err(failed)?;
-    *remembered = Some(kept);
+    let cas: Vec<&str> = state.trusted_cas().collect();
+    injector.inject(&cas, now()).await.map_err(to_message)?;
+    *last_state = Some(state);
     Ok(())
 }
 
 /// Creates the Secret, or replaces `existing` with a `resourceVersion` precondition.
-async fn write(place: &Place, before: Option<Secret>, kept: &Kept) -> Result<(), String> {
-    let (secrets, create) = (place.secrets(), before.is_none());
-    let mut secret = before.unwrap_or_else(|| Secret {
+async fn write_secret(
+    config: &CertSecretConfig,
+    existing: Option<Secret>,
+    state: &CertState,
+) -> Result<(), String> {
+    let (secrets, create) = (config.secrets(), existing.is_none());
+    let mut secret = existing.unwrap_or_else(|| Secret {
         metadata: ObjectMeta {
-            name: Some(place.secret.clone()),
+            name: Some(config.secret.clone()),
             ..ObjectMeta::default()
         },
         ..Secret::default()
     });
-    secret.data = Some(data(kept));
+    secret.data = Some(secret_data(state));
     let annotations = secret.metadata.annotations.get_or_insert_default();
-    match kept.trusted {
-        Some(since) => drop(annotations.insert(TRUSTED.to_owned(), since.to_string())),
-        None => drop(annotations.remove(TRUSTED)),
+    match state.trusted {
+        Some(since) => {
+            drop(annotations.insert(TRUSTED_SINCE_ANNOTATION.to_owned(), since.to_string()))
+        }
+        None => drop(annotations.remove(TRUSTED_SINCE_ANNOTATION)),
     }
-    let written = if create {
+    let result = if create {
         secrets.create(&PostParams::default(), &secret).await
     } else {
         secrets
-            .replace(&place.secret, &PostParams::default(), &secret)
+            .replace(&config.secret, &PostParams::default(), &secret)
             .await
     };
-    written.map(drop).map_err(|error| error.to_string())
+    result.map(drop).map_err(|error| error.to_string())
 }
 
-fn data(kept: &Kept) -> BTreeMap<String, ByteString> {
-    let mut authorities = vec![kept.authority.certificate.as_str()];
-    authorities.extend(kept.former.iter().map(String::as_str));
-    let authorities: Vec<&str> = authorities.into_iter().map(str::trim_end).collect();
-    let next = kept.next.clone().unwrap_or_default();
+fn secret_data(state: &CertState) -> BTreeMap<String, ByteString> {
+    let mut cas = vec![state.authority.certificate.as_str()];
+    cas.extend(state.former.iter().map(String::as_str));
+    let cas: Vec<&str> = cas.into_iter().map(str::trim_end).collect();
+    let next = state.next.clone().unwrap_or_default();
     let files = [
-        ("ca.crt", format!("{}\n", authorities.join("\n"))),
-        ("ca.key", kept.authority.key.clone()),
+        ("ca.crt", format!("{}\n", cas.join("\n"))),
+        ("ca.key", state.authority.key.clone()),
         ("next-ca.crt", next.certificate),
         ("next-ca.key", next.key),
-        ("tls.crt", kept.leaf.certificate.clone()),
-        ("tls.key", kept.leaf.key.clone()),
+        ("tls.crt", state.leaf.certificate.clone()),
+        ("tls.key", state.leaf.key.clone()),
     ];
     let files = files
         .into_iter()
@@ -233,30 +264,30 @@ fn data(kept: &Kept) -> BTreeMap<String, ByteString> {
         .collect()
 }
 
-fn read(secret: &Secret) -> Kept {
+fn parse_secret(secret: &Secret) -> CertState {
     let file = |name: &str| {
         let data = secret.data.as_ref().and_then(|data| data.get(name));
         data.map_or_else(String::new, |bytes| {
             String::from_utf8_lossy(&bytes.0).into_owned()
         })
     };
-    let authorities = file("ca.crt");
-    let mut authorities = blocks(&authorities).map(|pem| format!("{pem}\n"));
+    let cas = file("ca.crt");
+    let mut cas = pem_blocks(&cas).map(|pem| format!("{pem}\n"));
     let annotations = secret.metadata.annotations.as_ref();
-    let trusted = annotations.and_then(|annotations| annotations.get(TRUSTED));
-    let next = Issued {
+    let trusted = annotations.and_then(|annotations| annotations.get(TRUSTED_SINCE_ANNOTATION));
+    let next = IssuedCert {
         certificate: file("next-ca.crt"),
         key: file("next-ca.key"),
     };
-    Kept {
-        authority: Issued {
-            certificate: authorities.next().unwrap_or_default(),
+    CertState {
+        authority: IssuedCert {
+            certificate: cas.next().unwrap_or_default(),
             key: file("ca.key"),
         },
-        former: authorities.collect(),
+        former: cas.collect(),
         next: Some(next).filter(|next| !next.certificate.is_empty()),
         trusted: trusted.and_then(|since| since.parse().ok()),
-        leaf: Issued {
+        leaf: IssuedCert {
             certificate: file("tls.crt"),
             key: file("tls.key"),
         },

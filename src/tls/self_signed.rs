@@ -9,49 +9,50 @@ use rcgen::{
     KeyPair, KeyUsagePurpose,
 };
 
-use super::pair::Pair;
-use super::serving::Live;
+use super::cert_pair::CertPair;
+use super::serving::ServingCert;
 
 /// An ephemeral CA and a serving certificate signed by it. The keys exist only in memory.
-pub struct Throwaway {
+pub struct EphemeralCa {
     /// PEM certificate of the CA.
     pub authority: String,
     /// The serving certificate.
-    pub live: Arc<Live>,
+    pub live: Arc<ServingCert>,
 }
 
-impl Throwaway {
+impl EphemeralCa {
     /// Generates a CA and a certificate for these host names and IP addresses.
     ///
     /// # Errors
     ///
     /// Fails if a name is not valid in a certificate.
     pub fn new(names: &[&str]) -> anyhow::Result<Self> {
-        let authority = authority()?;
+        let ca = generate_ca()?;
         let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
         let mut leaf = CertificateParams::new(names).context("invalid certificate names")?;
         leaf.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
         let key = KeyPair::generate().context("failed to generate server key")?;
         let certificate = leaf
-            .signed_by(&key, &authority)
+            .signed_by(&key, &ca)
             .context("failed to sign serving certificate")?;
         let key = key.serialize_pem();
-        let pair = Pair::read(
+        let pair = CertPair::from_pem(
             certificate.pem().as_bytes(),
             key.as_bytes(),
             Timestamp::now(),
         );
-        let live = Live::new(false);
-        live.present(pair)
+        let serving_cert = ServingCert::new(false);
+        serving_cert
+            .set_certificate(pair)
             .context("failed to load serving certificate and key")?;
         Ok(Self {
-            authority: authority.pem(),
-            live: Arc::new(live),
+            authority: ca.pem(),
+            live: Arc::new(serving_cert),
         })
     }
 }
 
-fn authority() -> anyhow::Result<CertifiedIssuer<'static, KeyPair>> {
+fn generate_ca() -> anyhow::Result<CertifiedIssuer<'static, KeyPair>> {
     let mut params = CertificateParams::default();
     params
         .distinguished_name

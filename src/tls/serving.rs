@@ -14,17 +14,17 @@ use tokio::sync::watch;
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::server::TlsStream;
 
-use super::callers::Callers;
-use super::facts::Facts;
-use super::pair::Pair;
-use super::{Unusable, provider};
+use super::cert_info::CertInfo;
+use super::cert_pair::CertPair;
+use super::client_ca::ClientCa;
+use super::{CertError, provider};
 
 /// ALPN protocols, in order of preference.
-const PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];
+const ALPN_PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];
 
 /// HTTP version negotiated by ALPN.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Protocol {
+pub enum HttpVersion {
     /// HTTP/1.1.
     Http1,
     /// HTTP/2.
@@ -32,50 +32,54 @@ pub enum Protocol {
 }
 
 /// An established TLS connection.
-pub struct Secured {
+pub struct TlsConnection {
     /// Encrypted stream.
     pub stream: TlsStream<TcpStream>,
     /// Negotiated HTTP version.
-    pub protocol: Protocol,
+    pub protocol: HttpVersion,
     /// Names in the client certificate. Empty if client authentication is disabled.
     pub caller: Vec<String>,
 }
 
 /// The current serving certificate. It can be replaced without closing connections.
-pub struct Live {
-    parts: Mutex<Parts>,
-    served: ArcSwapOption<ServerConfig>,
+pub struct ServingCert {
+    state: Mutex<State>,
+    config: ArcSwapOption<ServerConfig>,
     changes: watch::Sender<u64>,
 }
 
-struct Parts {
-    pair: Option<Pair>,
-    asked: Asked,
+struct State {
+    pair: Option<CertPair>,
+    client_auth: ClientAuth,
     /// Errors from the latest load of the serving certificate and of the client CA.
-    troubles: [Option<String>; 2],
+    load_errors: [Option<String>; 2],
 }
 
 /// State of client authentication.
-enum Asked {
-    No,
+enum ClientAuth {
+    Disabled,
     /// Enabled, but the CA has not been loaded yet.
-    NotYet,
-    By(Callers),
+    Pending,
+    Required(ClientCa),
 }
 
-impl Live {
+impl ServingCert {
     /// Creates an instance without a certificate. With `require_client_cert`, handshakes also fail
     /// until the client CA is loaded.
     #[must_use]
-    pub fn new(asks: bool) -> Self {
-        let asked = if asks { Asked::NotYet } else { Asked::No };
+    pub fn new(require_client_cert: bool) -> Self {
+        let client_auth = if require_client_cert {
+            ClientAuth::Pending
+        } else {
+            ClientAuth::Disabled
+        };
         Self {
-            parts: Mutex::new(Parts {
+            state: Mutex::new(State {
                 pair: None,
-                asked,
-                troubles: [None, None],
+                client_auth,
+                load_errors: [None, None],
             }),
-            served: ArcSwapOption::empty(),
+            config: ArcSwapOption::empty(),
             changes: watch::Sender::new(0),
         }
     }
@@ -85,13 +89,13 @@ impl Live {
     /// # Errors
     ///
     /// Returns the error in `pair`.
-    pub fn present(&self, pair: Result<Pair, Unusable>) -> Result<(), Unusable> {
-        self.change(|parts| {
-            parts.troubles[0] = pair
+    pub fn set_certificate(&self, pair: Result<CertPair, CertError>) -> Result<(), CertError> {
+        self.update(|state| {
+            state.load_errors[0] = pair
                 .as_ref()
                 .err()
                 .map(|error| format!("certificate: {error}"));
-            parts.pair = Some(pair?);
+            state.pair = Some(pair?);
             Ok(())
         })
     }
@@ -101,23 +105,23 @@ impl Live {
     /// # Errors
     ///
     /// Returns the error in `client_ca`.
-    pub fn ask(&self, callers: Result<Callers, Unusable>) -> Result<(), Unusable> {
-        self.change(|parts| {
-            let trouble = |error: &Unusable| format!("clientCaFile: {error}");
-            parts.troubles[1] = callers.as_ref().err().map(trouble);
-            parts.asked = Asked::By(callers?);
+    pub fn set_client_ca(&self, client_ca: Result<ClientCa, CertError>) -> Result<(), CertError> {
+        self.update(|state| {
+            let describe = |error: &CertError| format!("clientCaFile: {error}");
+            state.load_errors[1] = client_ca.as_ref().err().map(describe);
+            state.client_auth = ClientAuth::Required(client_ca?);
             Ok(())
         })
     }
 
-    fn change(
+    fn update(
         &self,
-        change: impl FnOnce(&mut Parts) -> Result<(), Unusable>,
-    ) -> Result<(), Unusable> {
-        let mut parts = self.parts.lock().unwrap_or_else(PoisonError::into_inner);
-        let changed = change(&mut parts).and_then(|()| parts.served());
-        let outcome = changed.map(|served| self.served.store(served.map(Arc::new)));
-        drop(parts);
+        apply: impl FnOnce(&mut State) -> Result<(), CertError>,
+    ) -> Result<(), CertError> {
+        let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        let changed = apply(&mut state).and_then(|()| state.server_config());
+        let outcome = changed.map(|config| self.config.store(config.map(Arc::new)));
+        drop(state);
         self.changes.send_modify(|count| *count += 1);
         outcome
     }
@@ -130,29 +134,29 @@ impl Live {
 
     /// Returns the validity and names of the certificate that is being served.
     #[must_use]
-    pub fn facts(&self) -> Option<Facts> {
-        self.served.load().as_ref()?;
-        let parts = self.parts.lock().unwrap_or_else(PoisonError::into_inner);
-        parts.pair.as_ref().map(|pair| pair.facts.clone())
+    pub fn info(&self) -> Option<CertInfo> {
+        self.config.load().as_ref()?;
+        let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        state.pair.as_ref().map(|pair| pair.facts.clone())
     }
 
     /// Returns the reason why connections cannot be accepted, or `None` if they can.
     #[must_use]
-    pub fn missing(&self, now: Timestamp) -> Option<String> {
-        match self.facts() {
-            Some(facts) if facts.until > now => None,
-            Some(facts) => Some(format!("the certificate expired at {}", facts.until)),
+    pub fn unready_reason(&self, now: Timestamp) -> Option<String> {
+        match self.info() {
+            Some(info) if info.until > now => None,
+            Some(info) => Some(format!("the certificate expired at {}", info.until)),
             None => {
-                let parts = self.parts.lock().unwrap_or_else(PoisonError::into_inner);
-                let troubles: Vec<&str> = parts
-                    .troubles
+                let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+                let errors: Vec<&str> = state
+                    .load_errors
                     .iter()
                     .flatten()
                     .map(String::as_str)
                     .collect();
-                Some(match troubles.as_slice() {
+                Some(match errors.as_slice() {
                     [] => "no serving certificate loaded yet".to_owned(),
-                    troubles => troubles.join("; "),
+                    errors => errors.join("; "),
                 })
             }
         }
@@ -163,20 +167,20 @@ impl Live {
     /// # Errors
     ///
     /// Fails if no certificate is loaded yet or the handshake fails.
-    pub async fn secure(&self, stream: TcpStream) -> io::Result<Secured> {
-        let Some(config) = self.served.load_full() else {
+    pub async fn accept(&self, stream: TcpStream) -> io::Result<TlsConnection> {
+        let Some(config) = self.config.load_full() else {
             return Err(io::Error::other("no serving certificate loaded yet"));
         };
         let stream = TlsAcceptor::from(config).accept(stream).await?;
         let session = stream.get_ref().1;
         let protocol = match session.alpn_protocol() {
-            Some(b"h2") => Protocol::Http2,
-            Some(_) | None => Protocol::Http1,
+            Some(b"h2") => HttpVersion::Http2,
+            Some(_) | None => HttpVersion::Http1,
         };
-        let shown = session.peer_certificates().and_then(|chain| chain.first());
-        let facts = shown.and_then(|certificate| Facts::read(certificate).ok());
-        let caller = facts.map_or_else(Vec::new, |facts| facts.names);
-        Ok(Secured {
+        let client_cert = session.peer_certificates().and_then(|chain| chain.first());
+        let info = client_cert.and_then(|certificate| CertInfo::from_der(certificate).ok());
+        let caller = info.map_or_else(Vec::new, |info| info.names);
+        Ok(TlsConnection {
             stream,
             protocol,
             caller,
@@ -184,39 +188,39 @@ impl Live {
     }
 }
 
-impl Parts {
+impl State {
     /// Builds the server configuration. Returns `None` while the certificate or a required client
     /// CA is missing.
-    fn served(&self) -> Result<Option<ServerConfig>, Unusable> {
-        let verifier = match &self.asked {
-            Asked::No => Arc::new(NoClientAuth),
-            Asked::NotYet => return Ok(None),
-            Asked::By(callers) => Arc::clone(&callers.verifier),
+    fn server_config(&self) -> Result<Option<ServerConfig>, CertError> {
+        let verifier = match &self.client_auth {
+            ClientAuth::Disabled => Arc::new(NoClientAuth),
+            ClientAuth::Pending => return Ok(None),
+            ClientAuth::Required(client_ca) => Arc::clone(&client_ca.verifier),
         };
         let Some(pair) = &self.pair else {
             return Ok(None);
         };
         let config = ServerConfig::builder_with_provider(provider())
             .with_safe_default_protocol_versions()
-            .map_err(|error| Unusable::Refused(error.to_string()))?;
+            .map_err(|error| CertError::Refused(error.to_string()))?;
         let mut config = config
             .with_client_cert_verifier(verifier)
-            .with_cert_resolver(Arc::new(Only(Arc::clone(&pair.certified))));
-        config.alpn_protocols = PROTOCOLS.map(<[u8]>::to_vec).to_vec();
+            .with_cert_resolver(Arc::new(SingleCertResolver(Arc::clone(&pair.certified))));
+        config.alpn_protocols = ALPN_PROTOCOLS.map(<[u8]>::to_vec).to_vec();
         Ok(Some(config))
     }
 }
 
 /// Resolver that returns the same certificate for every server name.
-struct Only(Arc<CertifiedKey>);
+struct SingleCertResolver(Arc<CertifiedKey>);
 
-impl ResolvesServerCert for Only {
+impl ResolvesServerCert for SingleCertResolver {
     fn resolve(&self, _: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
         Some(Arc::clone(&self.0))
     }
 }
 
-impl fmt::Debug for Only {
+impl fmt::Debug for SingleCertResolver {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("SingleCertResolver").finish_non_exhaustive()
     }

@@ -6,41 +6,45 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// Number of open connections per IP address.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Crowd(Arc<Mutex<BTreeMap<IpAddr, usize>>>);
+pub(super) struct ConnectionCounts(Arc<Mutex<BTreeMap<IpAddr, usize>>>);
 
 /// Counts as one open connection until it is dropped.
 #[derive(Debug)]
-pub(super) struct Place {
-    crowd: Crowd,
-    of: IpAddr,
+pub(super) struct ConnectionPermit {
+    counts: ConnectionCounts,
+    address: IpAddr,
 }
 
-impl Crowd {
+impl ConnectionCounts {
     /// Registers a connection. Returns `None` if the address already has `max` connections.
-    pub(super) fn enter(&self, of: IpAddr, most: usize) -> Option<Place> {
-        let mut open = self.open();
-        let count = open.get(&of).copied().unwrap_or(0);
-        if count >= most {
+    pub(super) fn try_acquire(&self, address: IpAddr, max: usize) -> Option<ConnectionPermit> {
+        let mut open = self.lock();
+        let count = open.get(&address).copied().unwrap_or(0);
+        if count >= max {
             return None;
         }
-        open.insert(of, count + 1);
-        let crowd = self.clone();
-        Some(Place { crowd, of })
+        open.insert(address, count + 1);
+        let counts = self.clone();
+        Some(ConnectionPermit { counts, address })
     }
 
-    fn open(&self) -> MutexGuard<'_, BTreeMap<IpAddr, usize>> {
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<IpAddr, usize>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl Drop for Place {
+impl Drop for ConnectionPermit {
     fn drop(&mut self) {
-        let mut open = self.crowd.open();
-        let left = open.get(&self.of).copied().unwrap_or(0).saturating_sub(1);
-        if left == 0 {
-            open.remove(&self.of);
+        let mut open = self.counts.lock();
+        let remaining = open
+            .get(&self.address)
+            .copied()
+            .unwrap_or(0)
+            .saturating_sub(1);
+        if remaining == 0 {
+            open.remove(&self.address);
         } else {
-            open.insert(self.of, left);
+            open.insert(self.address, remaining);
         }
     }
 }
@@ -52,15 +56,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_has_so_many_at_a_time_whatever_others_have() {
+    fn limit_applies_to_each_address_separately() {
         let [one, other] = [1, 2].map(|it| IpAddr::from(Ipv4Addr::new(10, 0, 0, it)));
-        let crowd = Crowd::default();
-        let held = [crowd.enter(one, 2), crowd.enter(one, 2)];
-        assert!(held.iter().all(Option::is_some));
-        assert!(crowd.enter(one, 2).is_none());
-        assert!(crowd.enter(other, 2).is_some());
-        drop(held);
-        assert!(crowd.enter(one, 2).is_some());
-        assert!(crowd.open().is_empty());
+        let counts = ConnectionCounts::default();
+        let permits = [counts.try_acquire(one, 2), counts.try_acquire(one, 2)];
+        assert!(permits.iter().all(Option::is_some));
+        assert!(counts.try_acquire(one, 2).is_none());
+        assert!(counts.try_acquire(other, 2).is_some());
+        drop(permits);
+        assert!(counts.try_acquire(one, 2).is_some());
+        assert!(counts.lock().is_empty());
     }
 }

@@ -66,7 +66,7 @@ struct Occurrences {
 
 impl Denials {
     /// Returns the queue and the task that drains it. `instance` is the name of this replica.
-    pub fn of(client: Client, instance: &str) -> (Self, impl Future<Output = ()> + Send + use<>) {
+    pub fn new(client: Client, instance: &str) -> (Self, impl Future<Output = ()> + Send + use<>) {
         let (sender, receiver) = mpsc::channel(QUEUE_CAPACITY);
         let recorder = EventRecorder {
             client,
@@ -79,18 +79,18 @@ impl Denials {
     /// Returns the queue of this replica, and adds the task that drains it to `tasks`.
     pub fn start(client: Client, tasks: &mut Vec<Task>) -> Self {
         let instance = std::env::var("HOSTNAME").unwrap_or_else(|_| "firebreak".to_owned());
-        let (denials, task) = Self::of(client, &instance);
+        let (denials, task) = Self::new(client, &instance);
         tasks.push(Box::pin(task));
         denials
     }
 
     /// Queues an Event if the verdict is a denial and the request is not a dry run.
-    pub fn tell(&self, request: &Request, verdict: &Verdict, at: Timestamp) {
+    pub fn report(&self, request: &Request, verdict: &Verdict, at: Timestamp) {
         if verdict.decision != Decision::Deny || request.dry_run {
             return;
         }
-        let enforced: Vec<&Violation> = verdict.counting(Enforcement::Deny).collect();
-        let reason = |it: &&Violation| (it.policy.clone(), it.word().to_owned());
+        let enforced: Vec<&Violation> = verdict.enforced(Enforcement::Deny).collect();
+        let reason = |it: &&Violation| (it.policy.clone(), it.reason_name().to_owned());
         let mut reasons: Vec<(String, String)> = enforced.iter().map(reason).collect();
         reasons.sort();
         reasons.dedup();

@@ -16,28 +16,28 @@ use tokio::time::{sleep, timeout};
 
 use crate::judge::{Decision, Verdict};
 use crate::policy::spec::exemption::Exemption;
-use crate::policy::spec::values::Moment;
+use crate::policy::spec::values::Rfc3339Time;
 use crate::request::Request;
 use crate::telemetry::metrics::{Family, metrics};
 
 /// Maximum number of admitted requests that are queued for counting.
-const WAITING: usize = 1024;
+const QUEUE_CAPACITY: usize = 1024;
 /// Maximum number of attempts when a write conflicts.
-const TRIES: u32 = 8;
+const MAX_ATTEMPTS: u32 = 8;
 /// Maximum delay before a retry after a conflict.
-const PAUSE: Duration = Duration::from_millis(50);
+const MAX_RETRY_DELAY: Duration = Duration::from_millis(50);
 /// Timeout for updating one Exemption.
-const BUDGET: Duration = Duration::from_secs(10);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Interval at which failed writes are retried.
-const AGAIN: Duration = Duration::from_secs(5);
+const RETRY_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Handle for counting uses of Exemptions.
 #[derive(Debug, Clone)]
-pub struct Uses(mpsc::Sender<Used>);
+pub struct ExemptionUsage(mpsc::Sender<UsageEvent>);
 
 /// Exemptions that waived a violation of one request, and the time of the request.
 #[derive(Debug)]
-struct Used {
+struct UsageEvent {
     exemptions: BTreeSet<String>,
     at: Timestamp,
 }
@@ -49,11 +49,11 @@ struct Tally {
     last: Timestamp,
 }
 
-impl Uses {
+impl ExemptionUsage {
     /// Returns the counter and the future that writes the counts.
-    pub fn of(client: Client) -> (Self, impl Future<Output = ()> + Send + use<>) {
-        let (sender, used) = mpsc::channel(WAITING);
-        (Self(sender), work(used, Api::all(client)))
+    pub fn new(client: Client) -> (Self, impl Future<Output = ()> + Send + use<>) {
+        let (sender, receiver) = mpsc::channel(QUEUE_CAPACITY);
+        (Self(sender), run_writer(receiver, Api::all(client)))
     }
 
     /// Counts the Exemptions that waived violations of an admitted request. Ignores dry runs.
@@ -68,31 +68,31 @@ impl Uses {
         for exemption in &exemptions {
             metrics().count(Family::Exempted, &[exemption]);
         }
-        if self.0.try_send(Used { exemptions, at }).is_err() {
+        if self.0.try_send(UsageEvent { exemptions, at }).is_err() {
             tracing::warn!("failed to count Exemption use: queue is full");
         }
     }
 }
 
 /// Writes queued uses until all senders are dropped.
-async fn work(mut used: mpsc::Receiver<Used>, exemptions: Api<Exemption>) {
+async fn run_writer(mut receiver: mpsc::Receiver<UsageEvent>, exemptions: Api<Exemption>) {
     let mut pending = BTreeMap::new();
     loop {
-        let next = timeout(AGAIN, used.recv()).await;
+        let next = timeout(RETRY_INTERVAL, receiver.recv()).await;
         let ended = matches!(next, Ok(None));
-        let told = next.ok().flatten();
-        let more = std::iter::from_fn(|| used.try_recv().ok());
-        for next in told.into_iter().chain(more) {
+        let first = next.ok().flatten();
+        let more = std::iter::from_fn(|| receiver.try_recv().ok());
+        for next in first.into_iter().chain(more) {
             add(&mut pending, next);
         }
-        pending = left(&exemptions, pending).await;
+        pending = flush(&exemptions, pending).await;
         if ended {
             return;
         }
     }
 }
 
-fn add(pending: &mut BTreeMap<String, Tally>, Used { exemptions, at }: Used) {
+fn add(pending: &mut BTreeMap<String, Tally>, UsageEvent { exemptions, at }: UsageEvent) {
     for name in exemptions {
         let tally = pending.entry(name).or_insert(Tally { uses: 0, last: at });
         tally.uses = tally.uses.saturating_add(1);
@@ -101,50 +101,50 @@ fn add(pending: &mut BTreeMap<String, Tally>, Used { exemptions, at }: Used) {
 }
 
 /// Writes the pending counts, and returns those that failed.
-async fn left(
+async fn flush(
     exemptions: &Api<Exemption>,
     pending: BTreeMap<String, Tally>,
 ) -> BTreeMap<String, Tally> {
-    let mut left = BTreeMap::new();
+    let mut failed = BTreeMap::new();
     for (name, tally) in pending {
-        let written = timeout(BUDGET, write(exemptions, &name, tally)).await;
-        let written = written.unwrap_or_else(|_| Err("timed out".to_owned()));
-        if let Err(why) = written {
+        let result = timeout(WRITE_TIMEOUT, write(exemptions, &name, tally)).await;
+        let result = result.unwrap_or_else(|_| Err("timed out".to_owned()));
+        if let Err(why) = result {
             tracing::warn!(
                 exemption = name,
                 why,
                 "failed to update usage count of Exemption, will retry"
             );
-            left.insert(name, tally);
+            failed.insert(name, tally);
         }
     }
-    left
+    failed
 }
 
 async fn write(exemptions: &Api<Exemption>, name: &str, tally: Tally) -> Result<(), String> {
-    let named = ListParams::default().fields(&format!("metadata.name={name}"));
-    for _ in 0..TRIES {
-        let found = exemptions.list(&named).await;
+    let by_name = ListParams::default().fields(&format!("metadata.name={name}"));
+    for _ in 0..MAX_ATTEMPTS {
+        let found = exemptions.list(&by_name).await;
         let found = found.map_err(|error| error.to_string())?;
         let Some(exemption) = found.items.into_iter().next() else {
             return Ok(());
         };
-        let patch = Patch::Merge(counted(&exemption, tally));
-        let how = PatchParams::default();
-        match exemptions.patch_status(name, &how, &patch).await {
+        let patch = Patch::Merge(status_patch(&exemption, tally));
+        let params = PatchParams::default();
+        match exemptions.patch_status(name, &params, &patch).await {
             Ok(_) => return Ok(()),
             Err(Error::Api(status)) if status.code == 404 => return Ok(()),
             Err(Error::Api(status)) if status.code == 409 => {
-                sleep(PAUSE.mul_f64(fastrand::f64())).await;
+                sleep(MAX_RETRY_DELAY.mul_f64(fastrand::f64())).await;
             }
             Err(error) => return Err(error.to_string()),
         }
     }
-    Err(format!("update conflicted {TRIES} times in a row"))
+    Err(format!("update conflicted {MAX_ATTEMPTS} times in a row"))
 }
 
 /// Returns the status patch that adds `tally`, with a `resourceVersion` precondition.
-fn counted(exemption: &Exemption, tally: Tally) -> serde_json::Value {
+fn status_patch(exemption: &Exemption, tally: Tally) -> serde_json::Value {
     let before = exemption.status.clone().unwrap_or_default();
     let uses = before.uses.unwrap_or_default().saturating_add(tally.uses);
     let last = before
@@ -152,6 +152,6 @@ fn counted(exemption: &Exemption, tally: Tally) -> serde_json::Value {
         .map_or(tally.last, |it| it.0.max(tally.last));
     json!({
         "metadata": {"resourceVersion": exemption.resource_version()},
-        "status": {"uses": uses, "lastUsed": Moment(last)},
+        "status": {"uses": uses, "lastUsed": Rfc3339Time(last)},
     })
 }

@@ -15,31 +15,31 @@ use tokio::time::Instant;
 
 use super::backup::Injector;
 use super::denials::Denials;
-use super::exemption_usage::Uses;
-use super::middleware::{CUT_BODY, LARGEST_BODY, Until};
-use super::recognition::Controllers;
-use super::record::{Basis, Judged, Recorder};
-use super::reservations::{Admitted, Ledgers};
+use super::exemption_usage::ExemptionUsage;
+use super::middleware::{Deadline, MAX_BODY_BYTES, TRUNCATED_BODY_BYTES};
+use super::recognition::ControllerRecognizer;
+use super::record::{JudgeInputs, Recorder, VerdictInputs};
+use super::reservations::{JudgedRequest, Ledgers};
 use super::review;
-use super::review::NotAReview;
+use super::review::ReviewError;
 use super::run::Fence;
-use crate::backup::{Injection, Left, Why};
+use crate::backup::{BackupSkip, BackupSkipReason, Injection};
 use crate::judge::{Verdict, judge};
 use crate::k8s::Clock;
-use crate::k8s::view::Outlook;
+use crate::k8s::view::ViewSource;
 use crate::request::Request;
 use crate::telemetry::metrics::{Family, metrics};
-use crate::telemetry::traces::Context;
+use crate::telemetry::traces::SpanContext;
 use crate::telemetry::{logging, metrics, traces};
 
 /// State of the validating webhook.
-pub struct Guard {
+pub struct ValidatingWebhook {
     /// Source of the cached cluster state and policies.
-    pub outlook: Arc<dyn Outlook>,
+    pub outlook: Arc<dyn ViewSource>,
     /// Ledgers of reservations. If `None`, nothing is reserved.
     pub ledgers: Option<Ledgers>,
     /// Counts uses of Exemptions, if set.
-    pub uses: Option<Uses>,
+    pub uses: Option<ExemptionUsage>,
     /// Verifies objects that claim to belong to a run, if set.
     pub fence: Option<Fence>,
     /// Records reviews and their verdicts, if set.
@@ -50,12 +50,12 @@ pub struct Guard {
     pub now: Clock,
 }
 
-impl Guard {
+impl ValidatingWebhook {
     /// Creates a webhook that only judges, with all optional parts disabled.
     #[must_use]
-    pub fn new(outlook: Arc<dyn Outlook>, now: Clock) -> Self {
+    pub fn new(views: Arc<dyn ViewSource>, now: Clock) -> Self {
         Self {
-            outlook,
+            outlook: views,
             ledgers: None,
             uses: None,
             fence: None,
@@ -70,35 +70,41 @@ impl Guard {
     async fn verdict(
         &self,
         request: &Request,
-        controllers: Option<&Controllers>,
-        until: Instant,
-    ) -> (Verdict, Basis) {
-        let (verdict, basis) = match self.of_others(request).await {
-            Some((verdict, who)) => {
-                let (now, judged) = ((self.now)(), Err(who));
-                (verdict, Basis { now, judged })
+        controllers: Option<&ControllerRecognizer>,
+        deadline: Instant,
+    ) -> (Verdict, VerdictInputs) {
+        let (verdict, inputs) = match self.special_verdict(request).await {
+            Some((verdict, validator)) => {
+                let (now, judge_inputs) = ((self.now)(), Err(validator));
+                (
+                    verdict,
+                    VerdictInputs {
+                        now,
+                        judged: judge_inputs,
+                    },
+                )
             }
-            None => self.judged(request, controllers, until).await,
+            None => self.judge_and_reserve(request, controllers, deadline).await,
         };
         if let Some(uses) = &self.uses {
-            uses.count(request, &verdict, basis.now);
+            uses.count(request, &verdict, inputs.now);
         }
         if let Some(denials) = &self.denials {
-            denials.tell(request, &verdict, basis.now);
+            denials.report(request, &verdict, inputs.now);
         }
-        (verdict, basis)
+        (verdict, inputs)
     }
 
     /// Runs the validators that take precedence over `judge`. Returns the verdict of the one that
     /// applies, and a description of it for recordings.
-    async fn of_others(&self, request: &Request) -> Option<(Verdict, &'static str)> {
+    async fn special_verdict(&self, request: &Request) -> Option<(Verdict, &'static str)> {
         if let Some(verdict) = super::backup::verdict(request, || self.outlook.beside()) {
             return Some((
                 verdict,
                 "the request was validated against the schemas of databases",
             ));
         }
-        if let Some(verdict) = super::run::verdict(request, (&*self.outlook, &self.now)).await {
+        if let Some(verdict) = super::run::verdict(request, &*self.outlook, &self.now).await {
             return Some((
                 verdict,
                 "the request was validated against experiments and their runs",
@@ -108,202 +114,211 @@ impl Guard {
         Some((fenced, "the object claims to belong to a run"))
     }
 
-    async fn judged(
+    async fn judge_and_reserve(
         &self,
         request: &Request,
-        controllers: Option<&Controllers>,
-        until: Instant,
-    ) -> (Verdict, Basis) {
+        controllers: Option<&ControllerRecognizer>,
+        deadline: Instant,
+    ) -> (Verdict, VerdictInputs) {
         let now = (self.now)();
         let mut view = self.outlook.view(now);
-        let began = Instant::now();
+        let started = Instant::now();
         let verdict = match controllers {
             Some(controllers) => controllers.judge(&mut view, request, now).await,
             None => judge(&view.inventory, &view.policies, request, now),
         };
-        metrics().observe(Family::Decisions, &[], began.elapsed());
+        metrics().observe(Family::Decisions, &[], started.elapsed());
         let (verdict, others) = match &self.ledgers {
             None => (verdict, Vec::new()),
             Some(ledgers) => {
-                let admitted = Admitted {
+                let admitted = JudgedRequest {
                     instead: None,
                     view: &view,
                     request,
                     verdict: &verdict,
                     now,
                 };
-                let left = until.saturating_duration_since(Instant::now());
-                ledgers.admit_beside(admitted, left).await
+                let remaining = deadline.saturating_duration_since(Instant::now());
+                ledgers.admit_within(admitted, remaining).await
             }
         };
-        let judged = Ok(Judged { view, others });
-        (verdict, Basis { now, judged })
+        let judge_inputs = Ok(JudgeInputs { view, others });
+        (
+            verdict,
+            VerdictInputs {
+                now,
+                judged: judge_inputs,
+            },
+        )
     }
 }
 
 /// Trace context from the `traceparent` header, if tracing is enabled.
-struct Asker(Option<Context>);
+struct TraceParent(Option<SpanContext>);
 
-impl<S: Sync> FromRequestParts<S> for Asker {
+impl<S: Sync> FromRequestParts<S> for TraceParent {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
-        if !traces::are_sent() {
+        if !traces::is_enabled() {
             return Ok(Self(None));
         }
         let header = parts.headers.get("traceparent");
         let header = header.and_then(|it| it.to_str().ok());
-        Ok(Self(header.and_then(Context::read)))
+        Ok(Self(header.and_then(SpanContext::parse)))
     }
 }
 
 /// The recognizer that [`with_controllers`] adds. Without it, controllers are recognized as in `check`.
-type Recognizer = Option<Extension<Arc<Controllers>>>;
+type Recognizer = Option<Extension<Arc<ControllerRecognizer>>>;
 
 /// Makes these routes recognize controllers with SubjectAccessReviews.
-pub(crate) fn with_controllers(routes: Router, controllers: Controllers) -> Router {
+pub(crate) fn with_controllers(routes: Router, controllers: ControllerRecognizer) -> Router {
     routes.layer(Extension(Arc::new(controllers)))
 }
 
 /// State of the mutating webhook, which adds backup defaults to databases.
-pub struct Giver {
+pub struct MutatingWebhook {
     /// Source of the cached cluster state.
-    pub outlook: Arc<dyn Outlook>,
+    pub outlook: Arc<dyn ViewSource>,
     /// Computes the JSON Patch.
     pub injector: Arc<Injector>,
 }
 
 /// Returns the router for `POST /mutate`.
-pub fn giving(giver: Arc<Giver>) -> Router {
+pub fn mutate_router(webhook: Arc<MutatingWebhook>) -> Router {
     Router::new()
         .route("/mutate", post(mutate))
-        .layer(DefaultBodyLimit::max(CUT_BODY))
-        .with_state(giver)
+        .layer(DefaultBodyLimit::max(TRUNCATED_BODY_BYTES))
+        .with_state(webhook)
 }
 
 async fn mutate(
-    State(giver): State<Arc<Giver>>,
-    Asker(asker): Asker,
+    State(webhook): State<Arc<MutatingWebhook>>,
+    TraceParent(trace_parent): TraceParent,
     controllers: Recognizer,
     body: Result<Bytes, BytesRejection>,
 ) -> Response {
     let body = match body {
         Ok(body) => body,
-        Err(rejection) => return refused(rejection.status(), &rejection.body_text()),
+        Err(rejection) => return error_response(rejection.status(), &rejection.body_text()),
     };
-    let problem = match read(&body) {
-        Ok((uid, request)) => return given(&giver, controllers, (asker, uid), &request).await,
+    let problem = match parse_review(&body) {
+        Ok((uid, request)) => {
+            return inject_defaults(&webhook, controllers, trace_parent, uid, &request).await;
+        }
         Err(problem) => problem,
     };
     // Allow the request: the operator may accept a database that firebreak cannot parse.
     metrics().count(Family::Refused, &["mutate"]);
     match review::uid(&body) {
-        Some(uid) => reply(&review::untouched(uid, &problem)),
-        None => unanswered(&problem),
+        Some(uid) => reply(&review::allow_unparsed(uid, &problem)),
+        None => invalid_review(&problem),
     }
 }
 
-async fn given(
-    giver: &Giver,
+async fn inject_defaults(
+    webhook: &MutatingWebhook,
     controllers: Recognizer,
-    (asker, uid): (Option<Context>, String),
+    trace_parent: Option<SpanContext>,
+    uid: String,
     request: &Request,
 ) -> Response {
-    let began = Instant::now();
-    let beside = giver.outlook.beside();
-    let mut injection = giver.injector.injection(request, &beside).await;
+    let started = Instant::now();
+    let backups = webhook.outlook.beside();
+    let mut injection = webhook.injector.injection(request, &backups).await;
     if let Some(controllers) = controllers.filter(|_| injection.left.is_none())
         && controllers.is_operator(request).await
     {
         let message = format!("{} is the operator of this database", request.user.name);
         injection = Injection {
-            left: Some(Left {
-                why: Why::Operator,
+            left: Some(BackupSkip {
+                why: BackupSkipReason::Operator,
                 message,
             }),
             ..Injection::default()
         };
     }
-    let took = began.elapsed();
-    logging::injection(&uid, request, &injection, took);
-    metrics::injection(request, &injection, took);
-    traces::injection((asker, &uid, request), &injection, took);
-    match review::injected(uid, &injection) {
-        Ok(answer) => reply(&answer),
-        Err(error) => refused(StatusCode::INTERNAL_SERVER_ERROR, &error.to_string()),
+    let elapsed = started.elapsed();
+    logging::log_injection(&uid, request, &injection, elapsed);
+    metrics::record_injection(request, &injection, elapsed);
+    traces::trace_injection((trace_parent, &uid, request), &injection, elapsed);
+    match review::injection_response(uid, &injection) {
+        Ok(response) => reply(&response),
+        Err(error) => error_response(StatusCode::INTERNAL_SERVER_ERROR, &error.to_string()),
     }
 }
 
 /// Returns the router for `POST /validate`.
-pub fn router(guard: Arc<Guard>) -> Router {
+pub fn validate_router(webhook: Arc<ValidatingWebhook>) -> Router {
     Router::new()
         .route("/validate", post(validate))
-        .layer(DefaultBodyLimit::max(CUT_BODY))
-        .with_state(guard)
+        .layer(DefaultBodyLimit::max(TRUNCATED_BODY_BYTES))
+        .with_state(webhook)
 }
 
 async fn validate(
-    State(guard): State<Arc<Guard>>,
-    Asker(asker): Asker,
-    Until(until): Until,
+    State(webhook): State<Arc<ValidatingWebhook>>,
+    TraceParent(trace_parent): TraceParent,
+    Deadline(deadline): Deadline,
     controllers: Recognizer,
     body: Result<Bytes, BytesRejection>,
 ) -> Response {
     let body = match body {
         Ok(body) => body,
-        Err(rejection) => return refused(rejection.status(), &rejection.body_text()),
+        Err(rejection) => return error_response(rejection.status(), &rejection.body_text()),
     };
-    match read(&body) {
+    match parse_review(&body) {
         // Judging takes microseconds of CPU, less than a handoff to a blocking thread would.
         Ok((uid, request)) => {
-            let began = Instant::now();
+            let started = Instant::now();
             let controllers = controllers.as_ref().map(|it| &*it.0);
-            let (verdict, basis) = guard.verdict(&request, controllers, until).await;
-            let took = began.elapsed();
-            logging::verdict(&uid, &request, &verdict, took);
-            metrics::verdict(&request, &verdict, took);
-            traces::verdict((asker, &uid, &request), &verdict, took);
-            let reply = reply(&review::answer(uid, &verdict));
-            if let Some(recorder) = &guard.recorder {
-                recorder.record(body.into(), verdict, basis);
+            let (verdict, inputs) = webhook.verdict(&request, controllers, deadline).await;
+            let elapsed = started.elapsed();
+            logging::log_verdict(&uid, &request, &verdict, elapsed);
+            metrics::record_verdict(&request, &verdict, elapsed);
+            traces::trace_verdict((trace_parent, &uid, &request), &verdict, elapsed);
+            let reply = reply(&review::verdict_response(uid, &verdict));
+            if let Some(recorder) = &webhook.recorder {
+                recorder.record(body.into(), verdict, inputs);
             }
             reply
         }
         Err(problem) => {
             metrics().count(Family::Refused, &["validate"]);
             match review::uid(&body) {
-                Some(uid) => reply(&review::unread(uid, &problem)),
-                None => unanswered(&problem),
+                Some(uid) => reply(&review::deny_unparsed(uid, &problem)),
+                None => invalid_review(&problem),
             }
         }
     }
 }
 
 /// Parses a review, rejecting a body that exceeds the size limit.
-fn read(body: &[u8]) -> Result<(String, Request), NotAReview> {
-    if body.len() > LARGEST_BODY {
-        return Err(NotAReview::Long(LARGEST_BODY));
+fn parse_review(body: &[u8]) -> Result<(String, Request), ReviewError> {
+    if body.len() > MAX_BODY_BYTES {
+        return Err(ReviewError::Long(MAX_BODY_BYTES));
     }
     review::read(body)
 }
 
-fn reply(answer: &review::Answer) -> Response {
-    match serde_json::to_vec(answer) {
+fn reply(response: &review::ReviewResponse) -> Response {
+    match serde_json::to_vec(response) {
         Ok(body) => ([(header::CONTENT_TYPE, "application/json")], body).into_response(),
-        Err(error) => refused(StatusCode::INTERNAL_SERVER_ERROR, &error.to_string()),
+        Err(error) => error_response(StatusCode::INTERNAL_SERVER_ERROR, &error.to_string()),
     }
 }
 
 /// Returns the HTTP error for a body that has no UID to respond to.
-fn unanswered(problem: &NotAReview) -> Response {
-    let status = if matches!(problem, NotAReview::Long(_)) {
+fn invalid_review(problem: &ReviewError) -> Response {
+    let status = if matches!(problem, ReviewError::Long(_)) {
         StatusCode::PAYLOAD_TOO_LARGE
     } else {
         StatusCode::BAD_REQUEST
     };
-    refused(status, &problem.to_string())
+    error_response(status, &problem.to_string())
 }
 
-fn refused(status: StatusCode, sentence: &str) -> Response {
-    (status, format!("{sentence}\n")).into_response()
+fn error_response(status: StatusCode, message: &str) -> Response {
+    (status, format!("{message}\n")).into_response()
 }

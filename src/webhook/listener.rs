@@ -19,22 +19,22 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
-use super::connection_limit::Crowd;
-use crate::tls::{Live, Protocol};
+use super::connection_limit::ConnectionCounts;
+use crate::tls::{HttpVersion, ServingCert};
 
 /// Names in the client certificate.
 #[derive(Debug, Clone)]
-pub(super) struct Caller(pub(super) Arc<[String]>);
+pub(super) struct ClientNames(pub(super) Arc<[String]>);
 
-impl Caller {
-    pub(super) fn of(names: &[String]) -> Self {
+impl ClientNames {
+    pub(super) fn new(names: &[String]) -> Self {
         Self(names.into())
     }
 }
 
 /// Lifecycle phase of a listener.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Phase {
+pub enum ListenerPhase {
     /// Serves requests.
     Serving,
     /// Serves requests, but asks clients to close their connections.
@@ -45,7 +45,7 @@ pub enum Phase {
 
 /// Limits and timeouts of connections.
 #[derive(Debug, Clone, Copy)]
-pub struct Bounds {
+pub struct ConnectionLimits {
     /// Maximum number of open connections.
     pub connections: usize,
     /// Maximum number of open connections per IP address. All API servers may share one address.
@@ -60,7 +60,7 @@ pub struct Bounds {
     pub streams: u32,
 }
 
-impl Default for Bounds {
+impl Default for ConnectionLimits {
     fn default() -> Self {
         Self {
             connections: 1000,
@@ -74,14 +74,14 @@ impl Default for Bounds {
 }
 
 /// Maximum size of the request headers, in bytes.
-const LARGEST_HEADER: u16 = 16 * 1024;
+const MAX_HEADER_BYTES: u16 = 16 * 1024;
 
 /// HTTP/2 flow-control window of a stream, in bytes. The connection window has this much for every
 /// stream, or queued requests would block the bodies of the others.
-const UNREAD: u32 = 64 * 1024;
+const STREAM_WINDOW: u32 = 64 * 1024;
 
 /// Interval of HTTP/2 keep-alive pings.
-const KEEP_ALIVE: Duration = Duration::from_secs(30);
+const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(30);
 /// Timeout of an HTTP/2 keep-alive ping.
 const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -92,18 +92,18 @@ const LINGER: Duration = Duration::from_secs(1);
 /// A socket that is bound but not served yet.
 pub struct Listener {
     socket: TcpListener,
-    tls: Option<Arc<Live>>,
-    bounds: Bounds,
+    tls: Option<Arc<ServingCert>>,
+    limits: ConnectionLimits,
 }
 
 /// State shared by all connections.
 #[derive(Clone)]
-struct Given {
-    tls: Option<Arc<Live>>,
-    bounds: Bounds,
+struct ConnectionContext {
+    tls: Option<Arc<ServingCert>>,
+    limits: ConnectionLimits,
     router: Router,
-    phase: watch::Receiver<Phase>,
-    crowd: Crowd,
+    phase: watch::Receiver<ListenerPhase>,
+    counts: ConnectionCounts,
 }
 
 impl Listener {
@@ -111,7 +111,11 @@ impl Listener {
     ///
     /// # Errors
     /// Fails if the address cannot be bound.
-    pub fn bind(address: &str, tls: Option<Arc<Live>>, bounds: Bounds) -> anyhow::Result<Self> {
+    pub fn bind(
+        address: &str,
+        tls: Option<Arc<ServingCert>>,
+        limits: ConnectionLimits,
+    ) -> anyhow::Result<Self> {
         let socket =
             TcpListener::bind(address).with_context(|| format!("failed to listen on {address}"))?;
         socket
@@ -120,7 +124,7 @@ impl Listener {
         Ok(Self {
             socket,
             tls,
-            bounds,
+            limits,
         })
     }
 
@@ -142,27 +146,27 @@ impl Listener {
     pub async fn serve(
         self,
         router: Router,
-        phase: watch::Receiver<Phase>,
-        patience: Duration,
+        phase: watch::Receiver<ListenerPhase>,
+        drain_timeout: Duration,
     ) -> anyhow::Result<()> {
         let socket = tokio::net::TcpListener::from_std(self.socket)
             .context("failed to register the listening socket")?;
-        let given = Given {
+        let context = ConnectionContext {
             tls: self.tls,
-            bounds: self.bounds,
+            limits: self.limits,
             router,
             phase,
-            crowd: Crowd::default(),
+            counts: ConnectionCounts::default(),
         };
         let mut open = JoinSet::new();
-        accept_until_closing(&socket, &given, &mut open).await;
+        accept_until_closing(&socket, &context, &mut open).await;
         // Clients in the kernel's accept queue have sent a request, or are about to.
         while let Some(Ok(accepted)) = socket.accept().now_or_never() {
-            begin(accepted, &given, &mut open);
+            spawn_connection(accepted.0, accepted.1, &context, &mut open);
         }
         drop(socket);
         let all = async { while open.join_next().await.is_some() {} };
-        if timeout(patience, all).await.is_err() {
+        if timeout(drain_timeout, all).await.is_err() {
             tracing::warn!(
                 connections = open.len(),
                 "timed out draining connections; closing them"
@@ -174,14 +178,14 @@ impl Listener {
 
 async fn accept_until_closing(
     socket: &tokio::net::TcpListener,
-    given: &Given,
+    context: &ConnectionContext,
     open: &mut JoinSet<()>,
 ) {
-    let mut phase = given.phase.clone();
+    let mut phase = context.phase.clone();
     loop {
         tokio::select! {
-            accepted = socket.accept(), if open.len() < given.bounds.connections => match accepted {
-                Ok(accepted) => begin(accepted, given, open),
+            accepted = socket.accept(), if open.len() < context.limits.connections => match accepted {
+                Ok(accepted) => spawn_connection(accepted.0, accepted.1, context, open),
                 Err(error) => {
                     // Most likely out of file descriptors, so wait for open connections to end.
                     tracing::warn!(%error, "failed to accept connection");
@@ -189,75 +193,89 @@ async fn accept_until_closing(
                 }
             },
             Some(_) = open.join_next() => {}
-            () = closing(&mut phase) => return,
+            () = wait_for_closing(&mut phase) => return,
         }
     }
 }
 
 /// Waits until the phase is `Closing` or its sender is dropped.
-async fn closing(phase: &mut watch::Receiver<Phase>) {
-    let _ = phase.wait_for(|phase| *phase == Phase::Closing).await;
+async fn wait_for_closing(phase: &mut watch::Receiver<ListenerPhase>) {
+    let _ = phase
+        .wait_for(|phase| *phase == ListenerPhase::Closing)
+        .await;
 }
 
 /// Spawns a task to serve a connection, unless its address has reached the limit.
-fn begin((stream, from): (TcpStream, SocketAddr), given: &Given, open: &mut JoinSet<()>) {
-    let Some(place) = given.crowd.enter(from.ip(), given.bounds.of_one) else {
+fn spawn_connection(
+    stream: TcpStream,
+    from: SocketAddr,
+    context: &ConnectionContext,
+    open: &mut JoinSet<()>,
+) {
+    let Some(permit) = context.counts.try_acquire(from.ip(), context.limits.of_one) else {
         tracing::debug!(%from, "rejected connection: too many connections from this address");
         return;
     };
-    let given = given.clone();
+    let context = context.clone();
     open.spawn(async move {
-        let _held = place;
-        connection(stream, given).await;
+        let _permit = permit;
+        handle_connection(stream, context).await;
     });
 }
 
-async fn connection(stream: TcpStream, given: Given) {
+async fn handle_connection(stream: TcpStream, context: ConnectionContext) {
     // A failure only delays responses slightly.
     let _ = stream.set_nodelay(true);
-    let Some(live) = &given.tls else {
-        return run(stream, Protocol::Http1, given.router.clone(), &given).await;
+    let Some(cert) = &context.tls else {
+        return serve_http(stream, HttpVersion::Http1, context.router.clone(), &context).await;
     };
-    match timeout(given.bounds.handshake, live.secure(stream)).await {
+    match timeout(context.limits.handshake, cert.accept(stream)).await {
         Ok(Ok(secured)) => {
             let router = match secured.caller.as_slice() {
-                [] => given.router.clone(),
-                names => given.router.clone().layer(Extension(Caller::of(names))),
+                [] => context.router.clone(),
+                names => context
+                    .router
+                    .clone()
+                    .layer(Extension(ClientNames::new(names))),
             };
-            run(secured.stream, secured.protocol, router, &given).await;
+            serve_http(secured.stream, secured.protocol, router, &context).await;
         }
         Ok(Err(error)) => tracing::debug!(%error, "TLS handshake of connection failed"),
         Err(_) => tracing::debug!("TLS handshake of connection timed out"),
     }
 }
 
-async fn run<S>(stream: S, protocol: Protocol, router: Router, given: &Given)
-where
+async fn serve_http<S>(
+    stream: S,
+    protocol: HttpVersion,
+    router: Router,
+    context: &ConnectionContext,
+) where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
-    let builder = builder(protocol, &given.bounds);
+    let builder = builder(protocol, &context.limits);
     let (requests, open) = watch::channel(0_usize);
-    let router = router.layer(from_fn_with_state(Arc::new(requests), counted));
+    let router = router.layer(from_fn_with_state(Arc::new(requests), count_in_flight));
     let service = TowerToHyperService::new(router);
     let connection = builder.serve_connection(TokioIo::new(stream), service);
     tokio::pin!(connection);
-    let mut phase = given.phase.clone();
-    let asked = async {
-        closing(&mut phase).await;
-        if protocol == Protocol::Http1 {
+    let mut phase = context.phase.clone();
+    let shutdown = async {
+        wait_for_closing(&mut phase).await;
+        if protocol == HttpVersion::Http1 {
             tokio::time::sleep(LINGER).await;
         }
     };
     let ended = tokio::select! {
         ended = &mut connection => ended,
-        () = asked => {
+        () = shutdown => {
             connection.as_mut().graceful_shutdown();
             connection.await
         }
-        () = idle(open, given.bounds.idle) => {
+        () = wait_for_idle(open, context.limits.idle) => {
             connection.as_mut().graceful_shutdown();
             // Drop the connection if the client ignores the graceful shutdown.
-            timeout(given.bounds.handshake, connection).await.unwrap_or(Ok(()))
+            timeout(context.limits.handshake, connection).await.unwrap_or(Ok(()))
         }
     };
     if let Err(error) = ended {
@@ -266,34 +284,38 @@ where
 }
 
 /// Number of requests in flight on a connection.
-type Requests = Arc<watch::Sender<usize>>;
+type InFlightCount = Arc<watch::Sender<usize>>;
 
 /// Counts as one request in flight until it is dropped.
-struct UnderWay(Requests);
+struct InFlightGuard(InFlightCount);
 
-impl UnderWay {
-    fn new(requests: Requests) -> Self {
+impl InFlightGuard {
+    fn new(requests: InFlightCount) -> Self {
         requests.send_modify(|open| *open += 1);
         Self(requests)
     }
 }
 
-impl Drop for UnderWay {
+impl Drop for InFlightGuard {
     fn drop(&mut self) {
         self.0.send_modify(|open| *open -= 1);
     }
 }
 
-async fn counted(State(requests): State<Requests>, request: Request, next: Next) -> Response {
-    let _under_way = UnderWay::new(requests);
+async fn count_in_flight(
+    State(requests): State<InFlightCount>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let _in_flight = InFlightGuard::new(requests);
     next.run(request).await
 }
 
 /// Waits until the connection has had no request for `idle_timeout`.
-async fn idle(mut open: watch::Receiver<usize>, longest: Duration) {
+async fn wait_for_idle(mut open: watch::Receiver<usize>, idle_timeout: Duration) {
     loop {
         let _ = open.wait_for(|open| *open == 0).await;
-        match timeout(longest, open.changed()).await {
+        match timeout(idle_timeout, open.changed()).await {
             Ok(Ok(())) => {}
             // The sender was dropped with the connection.
             Ok(Err(_)) => std::future::pending().await,
@@ -302,25 +324,25 @@ async fn idle(mut open: watch::Receiver<usize>, longest: Duration) {
     }
 }
 
-fn builder(protocol: Protocol, bounds: &Bounds) -> Builder<TokioExecutor> {
+fn builder(protocol: HttpVersion, limits: &ConnectionLimits) -> Builder<TokioExecutor> {
     let mut builder = Builder::new(TokioExecutor::new());
     builder
         .http1()
         .timer(TokioTimer::new())
-        .header_read_timeout(bounds.header)
-        .max_buf_size(LARGEST_HEADER.into());
+        .header_read_timeout(limits.header)
+        .max_buf_size(MAX_HEADER_BYTES.into());
     builder
         .http2()
         .timer(TokioTimer::new())
-        .max_concurrent_streams(bounds.streams)
-        .initial_stream_window_size(UNREAD)
-        .initial_connection_window_size(UNREAD.saturating_mul(bounds.streams))
-        .max_header_list_size(LARGEST_HEADER.into())
-        .keep_alive_interval(KEEP_ALIVE)
+        .max_concurrent_streams(limits.streams)
+        .initial_stream_window_size(STREAM_WINDOW)
+        .initial_connection_window_size(STREAM_WINDOW.saturating_mul(limits.streams))
+        .max_header_list_size(MAX_HEADER_BYTES.into())
+        .keep_alive_interval(KEEP_ALIVE_INTERVAL)
         .keep_alive_timeout(KEEP_ALIVE_TIMEOUT);
     match protocol {
-        Protocol::Http1 => builder.http1_only(),
-        Protocol::Http2 => builder.http2_only(),
+        HttpVersion::Http1 => builder.http1_only(),
+        HttpVersion::Http2 => builder.http2_only(),
     }
 }
 
@@ -335,24 +357,25 @@ mod tests {
 
     use super::*;
 
-    fn given(phase: watch::Receiver<Phase>) -> Given {
-        Given {
+    fn test_context(phase: watch::Receiver<ListenerPhase>) -> ConnectionContext {
+        ConnectionContext {
             tls: None,
-            bounds: Bounds::default(),
+            limits: ConnectionLimits::default(),
             router: Router::new(),
             phase,
-            crowd: Crowd::default(),
+            counts: ConnectionCounts::default(),
         }
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_connection_on_which_nothing_is_asked_is_closed() {
-        let (_serving, phase) = watch::channel(Phase::Serving);
-        let given = given(phase);
-        let (near, far) = tokio::io::duplex(1 << 16);
-        let served =
-            tokio::spawn(async move { run(far, Protocol::Http2, Router::new(), &given).await });
-        let client = handshake(TokioExecutor::new(), TokioIo::new(near));
+    async fn idle_connection_is_closed() {
+        let (_serving, phase) = watch::channel(ListenerPhase::Serving);
+        let context = test_context(phase);
+        let (client_io, server_io) = tokio::io::duplex(1 << 16);
+        let served = tokio::spawn(async move {
+            serve_http(server_io, HttpVersion::Http2, Router::new(), &context).await
+        });
+        let client = handshake(TokioExecutor::new(), TokioIo::new(client_io));
         let (_sender, connection): (SendRequest<Body>, _) = client.await.unwrap();
         tokio::spawn(connection);
         let served = timeout(Duration::from_mins(10), served).await;
@@ -360,20 +383,22 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_body_that_nobody_reads_yet_keeps_no_other_from_being_read() {
+    async fn unread_body_does_not_block_other_streams() {
         let unread = |request: Request<Body>| async move {
             pending::<()>().await;
             drop(request);
         };
         let read = |body: Bytes| async move { body.len().to_string() };
-        let (_serving, phase) = watch::channel(Phase::Serving);
-        let given = given(phase);
+        let (_serving, phase) = watch::channel(ListenerPhase::Serving);
+        let context = test_context(phase);
         let router = Router::new()
             .route("/unread", post(unread))
             .route("/read", post(read));
-        let (near, far) = tokio::io::duplex(1 << 16);
-        tokio::spawn(async move { run(far, Protocol::Http2, router, &given).await });
-        let client = handshake(TokioExecutor::new(), TokioIo::new(near));
+        let (client_io, server_io) = tokio::io::duplex(1 << 16);
+        tokio::spawn(
+            async move { serve_http(server_io, HttpVersion::Http2, router, &context).await },
+        );
+        let client = handshake(TokioExecutor::new(), TokioIo::new(client_io));
         let (mut sender, connection) = client.await.unwrap();
         tokio::spawn(connection);
         let request = |path: &str, length: usize| {
@@ -381,9 +406,9 @@ mod tests {
             request.body(Body::from(vec![b' '; length])).unwrap()
         };
         let waiting = sender.send_request(request("/unread", 2 << 20));
-        let answer = sender.send_request(request("/read", 1 << 20));
-        let answer = timeout(Duration::from_secs(5), answer).await;
-        assert_eq!(answer.unwrap().unwrap().status(), StatusCode::OK);
+        let response = sender.send_request(request("/read", 1 << 20));
+        let response = timeout(Duration::from_secs(5), response).await;
+        assert_eq!(response.unwrap().unwrap().status(), StatusCode::OK);
         drop(waiting);
     }
 }

@@ -17,54 +17,54 @@ use http_body_util::BodyExt as _;
 use tokio::sync::{Semaphore, watch};
 use tokio::time::{Instant, timeout};
 
-use super::listener::{Caller, Phase};
+use super::listener::{ClientNames, ListenerPhase};
 use crate::calendar::{format_duration, parse_duration};
 use crate::telemetry::metrics::{Family, metrics};
 
 /// Maximum size of a request body, in bytes. An update holds two objects of up to 1.5 MiB each in
 /// etcd, which can be larger as JSON, plus the rest of the review.
-pub const LARGEST_BODY: usize = 8 * 1024 * 1024;
+pub const MAX_BODY_BYTES: usize = 8 * 1024 * 1024;
 
 /// Size to which a longer body is truncated. The extra byte shows that it exceeded the limit.
-pub(super) const CUT_BODY: usize = LARGEST_BODY + 1;
+pub(super) const TRUNCATED_BODY_BYTES: usize = MAX_BODY_BYTES + 1;
 
 /// Maximum number of requests in flight, including their buffered bodies.
-const PLACES: usize = 256;
+const MAX_IN_FLIGHT: usize = 256;
 
 /// Memory budget for bodies, as a number of maximum-size bodies. A parsed body takes several times
 /// its size.
-const LARGE: usize = 4;
+const MAX_BUFFERED_BODIES: usize = 4;
 /// Bytes per memory permit.
-const UNIT: usize = 1 << 10;
+const BYTES_PER_PERMIT: usize = 1 << 10;
 /// Permits for a maximum-size body.
-const LARGEST: usize = CUT_BODY / UNIT + 1;
+const MAX_BODY_PERMITS: usize = TRUNCATED_BODY_BYTES / BYTES_PER_PERMIT + 1;
 /// Maximum number of permits of a small body. Small bodies have their own budget, the size of one
 /// maximum-size body, because a request that waits for many permits blocks all requests behind it.
-const SMALL: u32 = 256;
+const SMALL_BODY_PERMITS: u32 = 256;
 
 /// Timeout for reading a body. The API server has the body ready, and other requests wait for the
 /// memory that is reserved for it.
-const BODY: Duration = Duration::from_secs(5);
+const BODY_READ_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Webhook timeout to assume if the API server specifies none. `MAX_WEBHOOK_TIMEOUT` caps a
 /// specified one.
-const USUAL: Duration = Duration::from_secs(10);
-const LONGEST: Duration = Duration::from_secs(30);
+const DEFAULT_WEBHOOK_TIMEOUT: Duration = Duration::from_secs(10);
+const MAX_WEBHOOK_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// State of the middleware.
-pub struct Front {
+pub struct Middleware {
     names: Vec<String>,
-    places: Arc<Semaphore>,
+    in_flight: Arc<Semaphore>,
     /// Memory permits for small and for large bodies.
-    room: [Arc<Semaphore>; 2],
-    phase: watch::Receiver<Phase>,
+    body_memory: [Arc<Semaphore>; 2],
+    phase: watch::Receiver<ListenerPhase>,
     /// Counts of requests that got no response from a handler.
-    pub refusals: Refusals,
+    pub refusals: RejectionCounts,
 }
 
 /// Counts of requests that got no response from a handler, by cause.
 #[derive(Debug, Default)]
-pub struct Refusals {
+pub struct RejectionCounts {
     /// The client certificate has no allowed name.
     pub name: AtomicU64,
     /// Too many requests were in flight.
@@ -75,48 +75,64 @@ pub struct Refusals {
     pub panics: AtomicU64,
 }
 
-impl Front {
+impl Middleware {
     /// Creates middleware that accepts clients with one of these certificate names, or all clients
     /// if `names` is empty.
     #[must_use]
-    pub fn new(names: Vec<String>, phase: watch::Receiver<Phase>) -> Self {
-        Self::with_places(names, phase, PLACES)
+    pub fn new(names: Vec<String>, phase: watch::Receiver<ListenerPhase>) -> Self {
+        Self::with_max_in_flight(names, phase, MAX_IN_FLIGHT)
     }
 
     /// Like [`Self::new`], with a custom limit of requests in flight.
     #[must_use]
-    pub fn with_places(names: Vec<String>, phase: watch::Receiver<Phase>, places: usize) -> Self {
+    pub fn with_max_in_flight(
+        names: Vec<String>,
+        phase: watch::Receiver<ListenerPhase>,
+        max_in_flight: usize,
+    ) -> Self {
         Self {
             names,
-            places: Arc::new(Semaphore::new(places)),
-            room: [LARGEST, (LARGE - 1) * LARGEST].map(|units| Arc::new(Semaphore::new(units))),
+            in_flight: Arc::new(Semaphore::new(max_in_flight)),
+            body_memory: [
+                MAX_BODY_PERMITS,
+                (MAX_BUFFERED_BODIES - 1) * MAX_BODY_PERMITS,
+            ]
+            .map(|permits| Arc::new(Semaphore::new(permits))),
             phase,
-            refusals: Refusals::default(),
+            refusals: RejectionCounts::default(),
         }
     }
 
     /// Returns the memory budget for a body that needs this many permits.
-    fn room(&self, units: u32) -> Arc<Semaphore> {
-        let [small, large] = &self.room;
-        Arc::clone(if units <= SMALL { small } else { large })
+    fn body_memory(&self, permits: u32) -> Arc<Semaphore> {
+        let [small, large] = &self.body_memory;
+        Arc::clone(if permits <= SMALL_BODY_PERMITS {
+            small
+        } else {
+            large
+        })
     }
 
-    fn knows(&self, caller: Option<&Caller>) -> bool {
-        let known = |name: &String| self.names.contains(name);
-        self.names.is_empty() || caller.is_some_and(|caller| caller.0.iter().any(known))
+    fn is_allowed(&self, caller: Option<&ClientNames>) -> bool {
+        let is_listed = |name: &String| self.names.contains(name);
+        self.names.is_empty() || caller.is_some_and(|caller| caller.0.iter().any(is_listed))
     }
 }
 
 /// Wraps a router in the middleware.
-pub fn before(front: Arc<Front>, router: Router) -> Router {
-    router.layer(from_fn_with_state(front, pass))
+pub fn with_middleware(middleware: Arc<Middleware>, router: Router) -> Router {
+    router.layer(from_fn_with_state(middleware, handle))
 }
 
-async fn pass(State(front): State<Arc<Front>>, request: Request, next: Next) -> Response {
+async fn handle(
+    State(middleware): State<Arc<Middleware>>,
+    request: Request,
+    next: Next,
+) -> Response {
     let version = request.version();
-    let mut response = admit(&front, request, next).await;
+    let mut response = admit(&middleware, request, next).await;
     // HTTP/2 uses a GOAWAY frame instead, which is sent when the listener closes.
-    if version < Version::HTTP_2 && *front.phase.borrow() > Phase::Serving {
+    if version < Version::HTTP_2 && *middleware.phase.borrow() > ListenerPhase::Serving {
         let close = HeaderValue::from_static("close");
         response.headers_mut().insert(header::CONNECTION, close);
     }
@@ -125,151 +141,162 @@ async fn pass(State(front): State<Arc<Front>>, request: Request, next: Next) -> 
 
 /// Deadline for the steps of a handler. It leaves time to respond that a step timed out.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Until(pub(super) Instant);
+pub(super) struct Deadline(pub(super) Instant);
 
-impl Until {
+impl Deadline {
     /// Returns the deadline for a webhook timeout that starts now.
-    fn within(given: Duration) -> Self {
-        Self(Instant::now() + partly(given))
+    fn from_timeout(caller_timeout: Duration) -> Self {
+        Self(Instant::now() + inner_budget(caller_timeout))
     }
 }
 
-impl<S: Sync> FromRequestParts<S> for Until {
+impl<S: Sync> FromRequestParts<S> for Deadline {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
-        let told = parts.extensions.get::<Self>().copied();
-        Ok(told.unwrap_or_else(|| Self::within(given(parts.uri.query()))))
+        let deadline = parts.extensions.get::<Self>().copied();
+        Ok(deadline.unwrap_or_else(|| Self::from_timeout(webhook_timeout(parts.uri.query()))))
     }
 }
 
-async fn admit(front: &Front, mut request: Request, next: Next) -> Response {
+async fn admit(middleware: &Middleware, mut request: Request, next: Next) -> Response {
     // The caller's timeout is already running, so a slow body leaves less time for the response.
-    let given = given(request.uri().query());
-    request.extensions_mut().insert(Until::within(given));
-    let refusals = &front.refusals;
-    if !front.knows(request.extensions().get::<Caller>()) {
-        unanswered(&refusals.name, "Name");
-        return refused(
+    let caller_timeout = webhook_timeout(request.uri().query());
+    request
+        .extensions_mut()
+        .insert(Deadline::from_timeout(caller_timeout));
+    let rejections = &middleware.refusals;
+    if !middleware.is_allowed(request.extensions().get::<ClientNames>()) {
+        count_rejection(&rejections.name, "Name");
+        return error_response(
             StatusCode::FORBIDDEN,
             "the client certificate matches no name in clientNames",
         );
     }
-    let Ok(place) = Arc::clone(&front.places).try_acquire_owned() else {
-        unanswered(&refusals.busy, "Busy");
-        let busy = refused(
+    let Ok(permit) = Arc::clone(&middleware.in_flight).try_acquire_owned() else {
+        count_rejection(&rejections.busy, "Busy");
+        let busy = error_response(
             StatusCode::TOO_MANY_REQUESTS,
             "too many requests in flight, try again",
         );
         return ([(header::RETRY_AFTER, "1")], busy).into_response();
     };
-    let usable = usable(given);
-    let units = units(&request);
-    let room = front.room(units);
-    let answer = async {
+    let budget = response_budget(caller_timeout);
+    let permits = body_permits(&request);
+    let memory = middleware.body_memory(permits);
+    let response = async {
         // The semaphore is never closed.
-        let room = room.acquire_many_owned(units).await.ok();
-        let request = whole(request, refusals).await?;
+        let memory = memory.acquire_many_owned(permits).await.ok();
+        let request = buffer_with_timeout(request, rejections).await?;
         // Use a separate task, so that a panic fails only this request, and work that has started
         // is finished even after a timeout.
-        let answer = tokio::spawn(async move {
-            let _held = (place, room);
+        let response = tokio::spawn(async move {
+            let _permits = (permit, memory);
             next.run(request).await
         });
-        answer.await.map_err(|_| {
-            unanswered(&refusals.panics, "Failed");
-            refused(
+        response.await.map_err(|_| {
+            count_rejection(&rejections.panics, "Failed");
+            error_response(
                 StatusCode::INTERNAL_SERVER_ERROR,
                 "internal error while handling the request",
             )
         })
     };
-    let Ok(answer) = timeout(usable, answer).await else {
-        unanswered(&refusals.late, "Late");
-        return late(given);
+    let Ok(response) = timeout(budget, response).await else {
+        count_rejection(&rejections.late, "Late");
+        return timeout_response(caller_timeout);
     };
-    answer.unwrap_or_else(|refusal| refusal)
+    response.unwrap_or_else(|rejection| rejection)
 }
 
 /// Counts a request that gets no response from a handler. If the webhook fails open, the request is
 /// admitted and this is the only trace of it.
-fn unanswered(count: &AtomicU64, reason: &str) {
+fn count_rejection(count: &AtomicU64, reason: &str) {
     count.fetch_add(1, Ordering::Relaxed);
     metrics().count(Family::Unanswered, &[reason]);
 }
 
 /// Returns the memory permits that a body needs. A body of unknown length counts as the maximum
 /// size.
-fn units(request: &Request) -> u32 {
+fn body_permits(request: &Request) -> u32 {
     let announced = request.body().size_hint().upper();
     let announced = announced.and_then(|bytes| usize::try_from(bytes).ok());
-    let bytes = announced.unwrap_or(CUT_BODY).min(CUT_BODY);
-    u32::try_from(bytes / UNIT + 1).unwrap_or(u32::MAX)
+    let bytes = announced
+        .unwrap_or(TRUNCATED_BODY_BYTES)
+        .min(TRUNCATED_BODY_BYTES);
+    u32::try_from(bytes / BYTES_PER_PERMIT + 1).unwrap_or(u32::MAX)
 }
 
 /// Buffers the request body, within `BODY_READ_TIMEOUT`.
-async fn whole(request: Request, refusals: &Refusals) -> Result<Request, Response> {
-    let read = timeout(BODY, read(request)).await;
+async fn buffer_with_timeout(
+    request: Request,
+    rejections: &RejectionCounts,
+) -> Result<Request, Response> {
+    let read = timeout(BODY_READ_TIMEOUT, buffer_body(request)).await;
     read.map_err(|_| {
-        unanswered(&refusals.late, "Late");
-        let sentence = format!(
+        count_rejection(&rejections.late, "Late");
+        let message = format!(
             "timed out reading the request body after {}",
-            format_duration(BODY)
+            format_duration(BODY_READ_TIMEOUT)
         );
-        refused(StatusCode::INTERNAL_SERVER_ERROR, &sentence)
+        error_response(StatusCode::INTERNAL_SERVER_ERROR, &message)
     })?
 }
 
 /// Buffers the request body. An oversized body is truncated, which retains enough to detect that
 /// and to find the UID. The rest is still drained, because a client that is still writing does not
 /// read the response.
-async fn read(request: Request) -> Result<Request, Response> {
+async fn buffer_body(request: Request) -> Result<Request, Response> {
     let (parts, mut body) = request.into_parts();
     let announced = usize::try_from(body.size_hint().lower()).unwrap_or(usize::MAX);
-    let mut kept = Vec::with_capacity(announced.min(CUT_BODY));
+    let mut buffer = Vec::with_capacity(announced.min(TRUNCATED_BODY_BYTES));
     while let Some(frame) = body.frame().await {
-        let frame = frame.map_err(|error| refused(StatusCode::BAD_REQUEST, &error.to_string()))?;
+        let frame =
+            frame.map_err(|error| error_response(StatusCode::BAD_REQUEST, &error.to_string()))?;
         if let Some(data) = frame.data_ref() {
-            let room = CUT_BODY.saturating_sub(kept.len());
-            kept.extend_from_slice(data.get(..room).unwrap_or(data));
+            let capacity = TRUNCATED_BODY_BYTES.saturating_sub(buffer.len());
+            buffer.extend_from_slice(data.get(..capacity).unwrap_or(data));
         }
     }
-    Ok(Request::from_parts(parts, Body::from(kept)))
+    Ok(Request::from_parts(parts, Body::from(buffer)))
 }
 
 /// Returns the time that the steps of a handler may take, leaving time to respond that one timed
 /// out.
-fn partly(given: Duration) -> Duration {
-    usable(usable(given))
+fn inner_budget(caller_timeout: Duration) -> Duration {
+    response_budget(response_budget(caller_timeout))
 }
 
 /// Returns the webhook timeout from the `timeout` query parameter.
-fn given(query: Option<&str>) -> Duration {
+fn webhook_timeout(query: Option<&str>) -> Duration {
     let mut pairs = query.unwrap_or_default().split('&');
-    let said = pairs.find_map(|pair| pair.strip_prefix("timeout="));
-    let said = said.and_then(|text| parse_duration(text).ok());
-    said.filter(|said| !said.is_zero())
-        .map_or(USUAL, |said| said.min(LONGEST))
+    let requested = pairs.find_map(|pair| pair.strip_prefix("timeout="));
+    let requested = requested.and_then(|text| parse_duration(text).ok());
+    requested
+        .filter(|requested| !requested.is_zero())
+        .map_or(DEFAULT_WEBHOOK_TIMEOUT, |requested| {
+            requested.min(MAX_WEBHOOK_TIMEOUT)
+        })
 }
 
 /// Returns the part of the webhook timeout that is left after allowing for the response to travel.
-fn usable(given: Duration) -> Duration {
-    let travel = (given / 20).clamp(Duration::from_millis(20), Duration::from_millis(500));
-    given.saturating_sub(travel)
+fn response_budget(caller_timeout: Duration) -> Duration {
+    let travel = (caller_timeout / 20).clamp(Duration::from_millis(20), Duration::from_millis(500));
+    caller_timeout.saturating_sub(travel)
 }
 
 /// Returns the response for a timeout. It is a 500, because the API server shows the body of a 500
 /// but not of a 504.
-fn late(given: Duration) -> Response {
-    let sentence = format!(
+fn timeout_response(caller_timeout: Duration) -> Response {
+    let message = format!(
         "no verdict within the webhook timeout of {}",
-        format_duration(given)
+        format_duration(caller_timeout)
     );
-    refused(StatusCode::INTERNAL_SERVER_ERROR, &sentence)
+    error_response(StatusCode::INTERNAL_SERVER_ERROR, &message)
 }
 
-fn refused(status: StatusCode, sentence: &str) -> Response {
-    (status, format!("firebreak: {sentence}\n")).into_response()
+fn error_response(status: StatusCode, message: &str) -> Response {
+    (status, format!("firebreak: {message}\n")).into_response()
 }
 
 #[cfg(test)]
@@ -283,55 +310,68 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn a_body_that_does_not_come_gives_its_room_to_others() {
-        let (_serving, phase) = watch::channel(Phase::Serving);
-        let front = Arc::new(Front::new(Vec::new(), phase));
+    async fn stalled_body_times_out_and_releases_its_memory() {
+        let (_serving, phase) = watch::channel(ListenerPhase::Serving);
+        let middleware = Arc::new(Middleware::new(Vec::new(), phase));
         let routes = Router::new().route("/", post(async || "answered"));
         let body = Body::from_stream(pending::<Result<Bytes, Infallible>>());
         let request = http::Request::post("/?timeout=30s").body(body).unwrap();
-        let began = Instant::now();
-        let answer = before(Arc::clone(&front), routes).oneshot(request).await;
-        assert_eq!(answer.unwrap().status(), StatusCode::INTERNAL_SERVER_ERROR);
-        assert!(
-            began.elapsed() < Duration::from_secs(6),
-            "{:?}",
-            began.elapsed()
+        let started = Instant::now();
+        let response = with_middleware(Arc::clone(&middleware), routes)
+            .oneshot(request)
+            .await;
+        assert_eq!(
+            response.unwrap().status(),
+            StatusCode::INTERNAL_SERVER_ERROR
         );
-        assert_eq!(front.refusals.late.load(Ordering::Relaxed), 1);
+        assert!(
+            started.elapsed() < Duration::from_secs(6),
+            "{:?}",
+            started.elapsed()
+        );
+        assert_eq!(middleware.refusals.late.load(Ordering::Relaxed), 1);
     }
 
     #[tokio::test(start_paused = true)]
-    async fn large_bodies_that_wait_for_room_hold_up_no_small_one() {
-        let (_serving, phase) = watch::channel(Phase::Serving);
-        let front = Arc::new(Front::new(Vec::new(), phase));
-        let routes = before(front, Router::new().route("/", post(async || "answered")));
-        let ask = |body: Body| {
+    async fn queued_large_bodies_do_not_block_small_ones() {
+        let (_serving, phase) = watch::channel(ListenerPhase::Serving);
+        let middleware = Arc::new(Middleware::new(Vec::new(), phase));
+        let routes = with_middleware(
+            middleware,
+            Router::new().route("/", post(async || "answered")),
+        );
+        let send = |body: Body| {
             let request = http::Request::post("/?timeout=30s").body(body).unwrap();
             tokio::spawn(routes.clone().oneshot(request))
         };
-        for _ in 0..=LARGE {
-            ask(Body::from_stream(pending::<Result<Bytes, Infallible>>()));
+        for _ in 0..=MAX_BUFFERED_BODIES {
+            send(Body::from_stream(pending::<Result<Bytes, Infallible>>()));
         }
-        let began = Instant::now();
-        let answer = ask(Body::from("small")).await.unwrap().unwrap();
-        assert_eq!(answer.status(), StatusCode::OK);
+        let started = Instant::now();
+        let response = send(Body::from("small")).await.unwrap().unwrap();
+        assert_eq!(response.status(), StatusCode::OK);
         assert!(
-            began.elapsed() < Duration::from_secs(1),
+            started.elapsed() < Duration::from_secs(1),
             "{:?}",
-            began.elapsed()
+            started.elapsed()
         );
     }
 
     #[test]
-    fn what_the_api_server_says_it_waits_is_what_is_given() {
-        let seconds = |query: &str| given(Some(query)).as_secs();
+    fn webhook_timeout_is_read_from_the_query() {
+        let seconds = |query: &str| webhook_timeout(Some(query)).as_secs();
         assert_eq!(seconds("timeout=5s"), 5);
         assert_eq!(seconds("dryRun=All&timeout=1m"), 30);
         assert_eq!(seconds("timeout=soon"), 10);
-        assert_eq!(given(None), USUAL);
-        assert_eq!(usable(Duration::from_secs(5)), Duration::from_millis(4750));
-        assert_eq!(usable(Duration::from_millis(10)), Duration::ZERO);
-        let second = partly(Duration::from_secs(1));
-        assert!(second > Duration::from_millis(900) && second < usable(Duration::from_secs(1)));
+        assert_eq!(webhook_timeout(None), DEFAULT_WEBHOOK_TIMEOUT);
+        assert_eq!(
+            response_budget(Duration::from_secs(5)),
+            Duration::from_millis(4750)
+        );
+        assert_eq!(response_budget(Duration::from_millis(10)), Duration::ZERO);
+        let second = inner_budget(Duration::from_secs(1));
+        assert!(
+            second > Duration::from_millis(900) && second < response_budget(Duration::from_secs(1))
+        );
     }
 }

@@ -11,13 +11,13 @@ use granit_parser::{
 };
 use serde_json::Value;
 
-use super::node::{Node, Open, Size};
+use super::node::{Node, OpenCollection, Size};
 use super::position::Position;
-use super::scalar::{self, Type};
-use super::{DEEPEST, SyntaxError, explained};
+use super::scalar::{self, ScalarType};
+use super::{MAX_DEPTH, SyntaxError, explain};
 
 /// Maximum amount of data that anchors and aliases may copy in one document.
-const COPIES: Size = Size {
+const MAX_ALIAS_EXPANSION: Size = Size {
     nodes: 100_000,
     bytes: 8 << 20,
 };
@@ -55,10 +55,10 @@ fn without_comments(text: &str) -> String {
 
 struct Composer {
     first_line: usize,
-    open: Vec<Open>,
+    open: Vec<OpenCollection>,
     anchors: BTreeMap<usize, Node>,
-    copies: Size,
-    done: Vec<Node>,
+    copy_budget: Size,
+    documents: Vec<Node>,
 }
 
 impl Composer {
@@ -67,23 +67,22 @@ impl Composer {
             first_line,
             open: Vec::new(),
             anchors: BTreeMap::new(),
-            copies: COPIES,
-            done: Vec::new(),
+            copy_budget: MAX_ALIAS_EXPANSION,
+            documents: Vec::new(),
         }
     }
 
     fn run(mut self, text: &str) -> Result<Vec<Node>, SyntaxError> {
         let mut parser = Parser::new_from_str(text);
         while let Some(next) = parser.next_event() {
-            let (event, span) = next.map_err(|error| self.malformed(&error))?;
+            let (event, span) = next.map_err(|error| self.syntax_error(&error))?;
             self.on_event(event, span)?;
         }
-        Ok(self.done)
+        Ok(self.documents)
     }
 
-    fn malformed(&self, error: &ScanError) -> SyntaxError {
-        self.position(*error.marker())
-            .error(explained(error.info()))
+    fn syntax_error(&self, error: &ScanError) -> SyntaxError {
+        self.position(*error.marker()).error(explain(error.info()))
     }
 
     fn position(&self, marker: Marker) -> Position {
@@ -97,22 +96,26 @@ impl Composer {
     }
 
     fn on_event(&mut self, event: Event<'_>, span: Span) -> Result<(), SyntaxError> {
-        let here = self.position(span.start);
+        let position = self.position(span.start);
         match event {
             Event::Scalar(text, style, anchor, tag) => {
                 let notation = Notation { style, anchor, tag };
-                self.scalar(&text, &notation, here)
+                self.scalar(&text, &notation, position)
             }
-            Event::SequenceStart(_, anchor, _) => self.open(Open::list(here, anchor), here),
-            Event::MappingStart(_, anchor, _) => self.open(Open::map(here, anchor), here),
+            Event::SequenceStart(_, anchor, _) => {
+                self.open(OpenCollection::list(position, anchor), position)
+            }
+            Event::MappingStart(_, anchor, _) => {
+                self.open(OpenCollection::map(position, anchor), position)
+            }
             Event::SequenceEnd | Event::MappingEnd => match self.open.pop() {
-                Some(open) => self.place(open.anchor, open.close()),
+                Some(open) => self.add_node(open.anchor, open.close()),
                 None => Ok(()),
             },
-            Event::Alias(anchor) => self.alias(anchor, here),
+            Event::Alias(anchor) => self.alias(anchor, position),
             Event::DocumentStart(..) => {
                 self.anchors.clear();
-                self.copies = COPIES;
+                self.copy_budget = MAX_ALIAS_EXPANSION;
                 Ok(())
             }
             Event::Nothing
@@ -123,15 +126,15 @@ impl Composer {
         }
     }
 
-    fn open(&mut self, open: Open, here: Position) -> Result<(), SyntaxError> {
-        self.refuse_depth(1, here)?;
+    fn open(&mut self, open: OpenCollection, position: Position) -> Result<(), SyntaxError> {
+        self.check_depth(1, position)?;
         self.open.push(open);
         Ok(())
     }
 
-    fn refuse_depth(&self, more: usize, here: Position) -> Result<(), SyntaxError> {
-        if self.open.len().saturating_add(more) > DEEPEST {
-            return Err(here.error(format!("nested more than {DEEPEST} levels deep")));
+    fn check_depth(&self, extra_depth: usize, position: Position) -> Result<(), SyntaxError> {
+        if self.open.len().saturating_add(extra_depth) > MAX_DEPTH {
+            return Err(position.error(format!("nested more than {MAX_DEPTH} levels deep")));
         }
         Ok(())
     }
@@ -140,56 +143,61 @@ impl Composer {
         &mut self,
         text: &str,
         notation: &Notation<'_>,
-        here: Position,
+        position: Position,
     ) -> Result<(), SyntaxError> {
-        if notation.is_merge(text) && self.open.last_mut().is_some_and(Open::take_merge_key) {
+        if notation.is_merge(text)
+            && self
+                .open
+                .last_mut()
+                .is_some_and(OpenCollection::take_merge_key)
+        {
             return Ok(());
         }
         let value = notation
             .resolve(text)
-            .map_err(|error| here.error(error.0))?;
-        self.place(
+            .map_err(|error| position.error(error.0))?;
+        self.add_node(
             notation.anchor,
-            Node::scalar(value, Size::of_text(text), here),
+            Node::scalar(value, Size::of_text(text), position),
         )
     }
 
-    fn alias(&mut self, anchor: usize, here: Position) -> Result<(), SyntaxError> {
+    fn alias(&mut self, anchor: usize, position: Position) -> Result<(), SyntaxError> {
         let Some(target) = self.anchors.get(&anchor) else {
-            return Err(here.error("alias refers to a value that contains the alias"));
+            return Err(position.error("alias refers to a value that contains the alias"));
         };
         let (size, height) = (target.size, target.height);
-        self.refuse_depth(height, here)?;
-        self.charge(size, here)?;
+        self.check_depth(height, position)?;
+        self.charge(size, position)?;
         let Some(mut copy) = self.anchors.get(&anchor).cloned() else {
             return Ok(());
         };
-        copy.positions = copy.positions.moved_to(here);
-        self.place(0, copy)
+        copy.positions = copy.positions.moved_to(position);
+        self.add_node(0, copy)
     }
 
     /// Deducts the cost of a copy from the budget before the copy is made.
-    fn charge(&mut self, cost: Size, here: Position) -> Result<(), SyntaxError> {
-        self.copies = self.copies.less(cost).ok_or_else(|| {
-            here.error(format!(
+    fn charge(&mut self, cost: Size, position: Position) -> Result<(), SyntaxError> {
+        self.copy_budget = self.copy_budget.checked_sub(cost).ok_or_else(|| {
+            position.error(format!(
                 "aliases copy more than {} values or {} MiB of text in this document",
-                COPIES.nodes,
-                COPIES.bytes >> 20
+                MAX_ALIAS_EXPANSION.nodes,
+                MAX_ALIAS_EXPANSION.bytes >> 20
             ))
         })?;
         Ok(())
     }
 
     /// Adds a finished value to the enclosing collection, or to the finished documents.
-    fn place(&mut self, anchor: usize, node: Node) -> Result<(), SyntaxError> {
+    fn add_node(&mut self, anchor: usize, node: Node) -> Result<(), SyntaxError> {
         if anchor != 0 {
             self.charge(node.size, node.positions.start())?;
             self.anchors.insert(anchor, node.clone());
         }
         if let Some(open) = self.open.last_mut() {
-            return open.take(node);
+            return open.push(node);
         }
-        self.done.push(node);
+        self.documents.push(node);
         Ok(())
     }
 }
@@ -207,14 +215,14 @@ impl Notation<'_> {
     /// tag `!!merge` or the non-specific tag `!`.
     fn is_merge(&self, text: &str) -> bool {
         let tagged = |tag: &Tag| {
-            let says_nothing = tag.original_handle.is_empty() && tag.suffix == "!";
-            says_nothing || tag.suffix_in_namespace(YAML_TAGS).as_deref() == Some("merge")
+            let non_specific = tag.original_handle.is_empty() && tag.suffix == "!";
+            non_specific || tag.suffix_in_namespace(YAML_TAGS).as_deref() == Some("merge")
         };
         let plain = self.style == ScalarStyle::Plain;
         text == "<<" && self.tag.as_deref().map_or(plain, tagged)
     }
 
-    fn resolve(&self, text: &str) -> Result<Value, scalar::NoValue> {
+    fn resolve(&self, text: &str) -> Result<Value, scalar::ScalarError> {
         let Some(tag) = &self.tag else {
             return match self.style {
                 ScalarStyle::Plain => scalar::plain(text),
@@ -225,10 +233,10 @@ impl Notation<'_> {
             };
         };
         match tag.suffix_in_namespace(YAML_TAGS).as_deref() {
-            Some("binary") => Err(scalar::NoValue(
+            Some("binary") => Err(scalar::ScalarError(
                 "unsupported tag !!binary, expected a plain string".to_owned(),
             )),
-            Some(name) => scalar::tagged(Type::of_tag(name), text),
+            Some(name) => scalar::tagged(ScalarType::of_tag(name), text),
             None => Ok(Value::from(text)),
         }
     }

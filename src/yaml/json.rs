@@ -14,17 +14,17 @@ use serde_json::{Map, Value};
 use super::node::{Node, Size};
 use super::position::{Position, Positions};
 use super::scalar;
-use super::{SyntaxError, explained};
+use super::{SyntaxError, explain};
 
 /// Parses consecutive JSON values in `text`, which starts at line `first_line` of its file.
-pub(super) fn read(text: &str, first_line: usize) -> Result<Vec<Node>, Refused> {
-    let tape = Tape::new(text, first_line);
-    let mut json = serde_json::Deserializer::from_reader(&tape);
+pub(super) fn read(text: &str, first_line: usize) -> Result<Vec<Node>, JsonError> {
+    let input = TrackingReader::new(text, first_line);
+    let mut json = serde_json::Deserializer::from_reader(&input);
     let mut values = Vec::new();
     while json.end().is_err() {
-        let (value, positions) = At(&tape)
+        let (value, positions) = ValueSeed(&input)
             .deserialize(&mut json)
-            .map_err(|error| Refused::new(&error, first_line, tape.blamed.get()))?;
+            .map_err(|error| JsonError::new(&error, first_line, input.error_position.get()))?;
         values.push(Node {
             value,
             positions,
@@ -36,14 +36,14 @@ pub(super) fn read(text: &str, first_line: usize) -> Result<Vec<Node>, Refused> 
 }
 
 /// Input that is not JSON, or JSON that is not allowed in a manifest.
-pub(super) struct Refused {
+pub(super) struct JsonError {
     /// Whether the input is not JSON, in which case it may be YAML.
-    pub(super) is_no_json: bool,
+    pub(super) is_not_json: bool,
     pub(super) error: SyntaxError,
 }
 
-impl Refused {
-    fn new(error: &serde_json::Error, first_line: usize, blamed: Option<Position>) -> Self {
+impl JsonError {
+    fn new(error: &serde_json::Error, first_line: usize, error_position: Option<Position>) -> Self {
         let stopped = Position {
             line: first_line.saturating_add(error.line()).saturating_sub(1),
             column: error.column().max(1),
@@ -55,52 +55,52 @@ impl Refused {
             .rsplit_once(" at line ")
             .map_or(full.as_str(), |(message, _)| message);
         Self {
-            is_no_json: !error.is_data(),
-            error: blamed.unwrap_or(stopped).error(explained(message)),
+            is_not_json: !error.is_data(),
+            error: error_position.unwrap_or(stopped).error(explain(message)),
         }
     }
 }
 
 /// Reads a string byte by byte and tracks the position.
-struct Tape<'t> {
+struct TrackingReader<'t> {
     rest: Cell<&'t [u8]>,
     /// Position of the last byte read.
-    here: Cell<Position>,
-    broken: Cell<bool>,
+    position: Cell<Position>,
+    after_newline: Cell<bool>,
     /// Position of the error, if it is not that of the last byte read.
-    blamed: Cell<Option<Position>>,
+    error_position: Cell<Option<Position>>,
 }
 
-impl<'t> Tape<'t> {
+impl<'t> TrackingReader<'t> {
     fn new(text: &'t str, first_line: usize) -> Self {
-        let here = Position {
+        let position = Position {
             line: first_line,
             column: 0,
         };
         Self {
             rest: Cell::new(text.as_bytes()),
-            here: Cell::new(here),
-            broken: Cell::new(false),
-            blamed: Cell::new(None),
+            position: Cell::new(position),
+            after_newline: Cell::new(false),
+            error_position: Cell::new(None),
         }
     }
 
-    fn pass(&self, byte: u8) {
+    fn advance(&self, byte: u8) {
         // UTF-8 continuation bytes do not advance the column.
-        const CONTINUES: std::ops::RangeInclusive<u8> = 0x80..=0xbf;
-        let mut here = self.here.get();
-        if self.broken.replace(byte == b'\n') {
-            here.line = here.line.saturating_add(1);
-            here.column = 0;
+        const CONTINUATION_BYTES: std::ops::RangeInclusive<u8> = 0x80..=0xbf;
+        let mut position = self.position.get();
+        if self.after_newline.replace(byte == b'\n') {
+            position.line = position.line.saturating_add(1);
+            position.column = 0;
         }
-        if !CONTINUES.contains(&byte) {
-            here.column = here.column.saturating_add(1);
+        if !CONTINUATION_BYTES.contains(&byte) {
+            position.column = position.column.saturating_add(1);
         }
-        self.here.set(here);
+        self.position.set(position);
     }
 }
 
-impl io::Read for &Tape<'_> {
+impl io::Read for &TrackingReader<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let (Some(slot), Some((&byte, rest))) = (buffer.first_mut(), self.rest.get().split_first())
         else {
@@ -108,38 +108,41 @@ impl io::Read for &Tape<'_> {
         };
         *slot = byte;
         self.rest.set(rest);
-        self.pass(byte);
+        self.advance(byte);
         Ok(1)
     }
 }
 
 /// Deserializes the value that starts at the reader's current position.
 #[derive(Clone, Copy)]
-struct At<'t>(&'t Tape<'t>);
+struct ValueSeed<'t>(&'t TrackingReader<'t>);
 
-impl<'de> DeserializeSeed<'de> for At<'_> {
+impl<'de> DeserializeSeed<'de> for ValueSeed<'_> {
     type Value = (Value, Positions);
 
     fn deserialize<D: Deserializer<'de>>(self, json: D) -> Result<Self::Value, D::Error> {
-        let here = self.0.here.get();
-        let reader = Reader { tape: self.0, here };
+        let position = self.0.position.get();
+        let reader = ValueVisitor {
+            input: self.0,
+            position,
+        };
         json.deserialize_any(reader)
     }
 }
 
 /// Visitor for one value.
-struct Reader<'t> {
-    tape: &'t Tape<'t>,
-    here: Position,
+struct ValueVisitor<'t> {
+    input: &'t TrackingReader<'t>,
+    position: Position,
 }
 
-impl Reader<'_> {
+impl ValueVisitor<'_> {
     fn scalar(&self, value: Value) -> (Value, Positions) {
-        (value, Positions::of_scalar(self.here))
+        (value, Positions::of_scalar(self.position))
     }
 }
 
-impl<'de> Visitor<'de> for Reader<'_> {
+impl<'de> Visitor<'de> for ValueVisitor<'_> {
     type Value = (Value, Positions);
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -150,16 +153,16 @@ impl<'de> Visitor<'de> for Reader<'_> {
         Ok(self.scalar(Value::Null))
     }
 
-    fn visit_bool<E>(self, truth: bool) -> Result<Self::Value, E> {
-        Ok(self.scalar(Value::Bool(truth)))
+    fn visit_bool<E>(self, boolean: bool) -> Result<Self::Value, E> {
+        Ok(self.scalar(Value::Bool(boolean)))
     }
 
-    fn visit_i64<E>(self, whole: i64) -> Result<Self::Value, E> {
-        Ok(self.scalar(Value::from(whole)))
+    fn visit_i64<E>(self, integer: i64) -> Result<Self::Value, E> {
+        Ok(self.scalar(Value::from(integer)))
     }
 
-    fn visit_u64<E>(self, whole: u64) -> Result<Self::Value, E> {
-        Ok(self.scalar(Value::from(whole)))
+    fn visit_u64<E>(self, integer: u64) -> Result<Self::Value, E> {
+        Ok(self.scalar(Value::from(integer)))
     }
 
     fn visit_f64<E: serde::de::Error>(self, float: f64) -> Result<Self::Value, E> {
@@ -173,34 +176,37 @@ impl<'de> Visitor<'de> for Reader<'_> {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Self::Value, A::Error> {
         let (mut items, mut positions) = (Vec::new(), Vec::new());
-        while let Some((value, position)) = list.next_element_seed(At(self.tape))? {
+        while let Some((value, position)) = list.next_element_seed(ValueSeed(self.input))? {
             items.push(value);
             positions.push(position);
         }
         Ok((
             Value::Array(items),
-            Positions::of_list(self.here, positions),
+            Positions::of_list(self.position, positions),
         ))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
         let (mut entries, mut positions) = (Map::new(), Vec::new());
-        while let Some((key, at)) = map.next_key_seed(At(self.tape))? {
+        while let Some((key, key_position)) = map.next_key_seed(ValueSeed(self.input))? {
             let Value::String(key) = key else {
                 return Err(A::Error::custom("invalid key, expected a string"));
             };
             if entries.contains_key(&key) {
-                self.tape.blamed.set(Some(at.start()));
-                let twice = format!("duplicate key {key:?}");
-                return Err(A::Error::custom(twice));
+                self.input.error_position.set(Some(key_position.start()));
+                let message = format!("duplicate key {key:?}");
+                return Err(A::Error::custom(message));
             }
-            let (value, below) = map.next_value_seed(At(self.tape))?;
-            positions.push((key.as_str().into(), below.moved_to(at.start())));
+            let (value, value_positions) = map.next_value_seed(ValueSeed(self.input))?;
+            positions.push((
+                key.as_str().into(),
+                value_positions.moved_to(key_position.start()),
+            ));
             entries.insert(key, value);
         }
         Ok((
             Value::Object(entries),
-            Positions::of_map(self.here, positions),
+            Positions::of_map(self.position, positions),
         ))
     }
 }
@@ -210,7 +216,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_stand_where_they_were_written() {
+    fn values_have_their_source_positions() {
         let text =
             "{\"spec\": {\n  \"mode\" : \"all\",\n\t\"ü\": 1, \"list\": [1,\n {\"x\": 2}]}}\n[1]";
         let values = read(text, 10).ok().unwrap();

@@ -18,10 +18,10 @@ pub use position::{Position, Positions};
 use split::Chunk;
 
 /// Maximum nesting depth of lists and maps in a document.
-pub const DEEPEST: usize = 128;
+pub const MAX_DEPTH: usize = 128;
 
 /// Maximum size of a document in bytes. The API server rejects larger requests.
-pub const LARGEST: usize = 3 << 20;
+pub const MAX_DOCUMENT_BYTES: usize = 3 << 20;
 
 /// One document of a file.
 #[derive(Debug, Clone)]
@@ -132,9 +132,9 @@ const EXPLANATIONS: [(&str, &str); 18] = [
 ];
 
 /// Rewrites a parser message so that it says what was expected.
-fn explained(message: &str) -> String {
-    let known = EXPLANATIONS.iter().find(|(found, _)| *found == message);
-    match known {
+fn explain(message: &str) -> String {
+    let entry = EXPLANATIONS.iter().find(|(found, _)| *found == message);
+    match entry {
         Some((_, explanation)) => (*explanation).to_owned(),
         None if message.contains("expected") => message.to_owned(),
         None => format!("{message}, expected YAML or JSON"),
@@ -147,30 +147,30 @@ fn explained(message: &str) -> String {
 /// Documents larger than `max_bytes` are rejected. [`MAX_DOCUMENT_BYTES`] is the limit of a
 /// cluster.
 #[must_use]
-pub fn read(text: &str, largest: usize) -> Vec<Result<Document, SyntaxError>> {
+pub fn read(text: &str, max_bytes: usize) -> Vec<Result<Document, SyntaxError>> {
     let mut documents = Vec::new();
     for chunk in split::chunks(text) {
-        match read_chunk(&chunk, largest) {
+        match read_chunk(&chunk, max_bytes) {
             Ok(nodes) => {
                 let present = nodes.into_iter().filter(|node| !node.value.is_null());
                 documents.extend(present.map(|node| Ok(Document::from(node))));
             }
-            Err(error) => documents.push(Err(chunk.placeholder().unwrap_or(error))),
+            Err(error) => documents.push(Err(chunk.placeholder_error().unwrap_or(error))),
         }
     }
     documents
 }
 
-fn read_chunk(chunk: &Chunk<'_>, largest: usize) -> Result<Vec<Node>, SyntaxError> {
-    if chunk.text.len() > largest {
+fn read_chunk(chunk: &Chunk<'_>, max_bytes: usize) -> Result<Vec<Node>, SyntaxError> {
+    if chunk.text.len() > max_bytes {
         let message = format!(
-            "document is {} bytes, expected at most {largest}",
+            "document is {} bytes, expected at most {max_bytes}",
             chunk.text.len()
         );
         return Err(chunk.start().error(message));
     }
     let yaml = || {
-        chunk.refuse_control_characters()?;
+        chunk.reject_control_characters()?;
         compose::compose(chunk.text, chunk.first_line)
     };
     if !chunk.text.trim_start().starts_with(['{', '[']) {
@@ -180,7 +180,7 @@ fn read_chunk(chunk: &Chunk<'_>, largest: usize) -> Result<Vec<Node>, SyntaxErro
         Ok(values) => Ok(values),
         // YAML flow style starts like JSON. If the input is neither, report the JSON error, since
         // JSON was more likely intended.
-        Err(refused) if refused.is_no_json => yaml().map_err(|_| refused.error),
-        Err(refused) => Err(refused.error),
+        Err(failure) if failure.is_not_json => yaml().map_err(|_| failure.error),
+        Err(failure) => Err(failure.error),
     }
 }

@@ -30,7 +30,7 @@ impl Size {
     }
 
     /// Subtracts `cost`, or returns `None` if it exceeds this size.
-    pub(super) fn less(self, cost: Self) -> Option<Self> {
+    pub(super) fn checked_sub(self, cost: Self) -> Option<Self> {
         Some(Self {
             nodes: self.nodes.checked_sub(cost.nodes)?,
             bytes: self.bytes.checked_sub(cost.bytes)?,
@@ -49,8 +49,8 @@ pub(super) struct Node {
 }
 
 impl Node {
-    pub(super) fn scalar(value: Value, size: Size, here: Position) -> Self {
-        let positions = Positions::of_scalar(here);
+    pub(super) fn scalar(value: Value, size: Size, position: Position) -> Self {
+        let positions = Positions::of_scalar(position);
         Self {
             value,
             positions,
@@ -62,8 +62,8 @@ impl Node {
 
 /// A list or a map that has not been closed yet.
 #[derive(Debug)]
-pub(super) struct Open {
-    here: Position,
+pub(super) struct OpenCollection {
+    start: Position,
     /// Anchor ID, or 0 for none.
     pub(super) anchor: usize,
     size: Size,
@@ -93,28 +93,28 @@ enum Key {
     Named(String, Position),
 }
 
-impl Open {
-    pub(super) fn list(here: Position, anchor: usize) -> Self {
+impl OpenCollection {
+    pub(super) fn list(position: Position, anchor: usize) -> Self {
         let shape = Shape::List {
             items: Vec::new(),
             positions: Vec::new(),
         };
-        Self::new(here, anchor, shape)
+        Self::new(position, anchor, shape)
     }
 
-    pub(super) fn map(here: Position, anchor: usize) -> Self {
+    pub(super) fn map(position: Position, anchor: usize) -> Self {
         let shape = Shape::Map {
             entries: Map::new(),
             positions: Vec::new(),
             merged: BTreeSet::new(),
             key: None,
         };
-        Self::new(here, anchor, shape)
+        Self::new(position, anchor, shape)
     }
 
-    fn new(here: Position, anchor: usize, shape: Shape) -> Self {
+    fn new(position: Position, anchor: usize, shape: Shape) -> Self {
         Self {
-            here,
+            start: position,
             anchor,
             size: Size { nodes: 1, bytes: 0 },
             height: 0,
@@ -134,7 +134,7 @@ impl Open {
     }
 
     /// Adds the next item, key or value.
-    pub(super) fn take(&mut self, node: Node) -> Result<(), SyntaxError> {
+    pub(super) fn push(&mut self, node: Node) -> Result<(), SyntaxError> {
         self.size.add(node.size);
         self.height = self.height.max(node.height.saturating_add(1));
         match &mut self.shape {
@@ -145,18 +145,18 @@ impl Open {
             }
             Shape::Map { key, .. } => match key.take() {
                 None => {
-                    let here = node.positions.start();
-                    let name = scalar::key(node.value).map_err(|error| here.error(error.0))?;
-                    *key = Some(Key::Named(name, here));
+                    let position = node.positions.start();
+                    let name = scalar::key(node.value).map_err(|error| position.error(error.0))?;
+                    *key = Some(Key::Named(name, position));
                     Ok(())
                 }
-                Some(Key::Named(name, here)) => self.insert(name, here, node),
+                Some(Key::Named(name, position)) => self.insert(name, position, node),
                 Some(Key::Merge) => self.merge(node),
             },
         }
     }
 
-    fn insert(&mut self, name: String, here: Position, node: Node) -> Result<(), SyntaxError> {
+    fn insert(&mut self, name: String, position: Position, node: Node) -> Result<(), SyntaxError> {
         let Shape::Map {
             entries,
             positions,
@@ -167,36 +167,36 @@ impl Open {
             return Ok(());
         };
         if entries.contains_key(&name) && !merged.remove(&name) {
-            return Err(here.error(format!("duplicate key {name:?}")));
+            return Err(position.error(format!("duplicate key {name:?}")));
         }
-        positions.push((name.as_str().into(), node.positions.moved_to(here)));
+        positions.push((name.as_str().into(), node.positions.moved_to(position)));
         entries.insert(name, node.value);
         Ok(())
     }
 
     /// Merges a map, or a list of maps in which earlier ones take precedence.
     fn merge(&mut self, node: Node) -> Result<(), SyntaxError> {
-        let here = node.positions.start();
-        let refused = || here.error("invalid value for <<, expected a map or a list of maps");
+        let position = node.positions.start();
+        let invalid = || position.error("invalid value for <<, expected a map or a list of maps");
         match node.value {
             Value::Object(entries) => self.merge_map(entries, &node.positions),
             Value::Array(items) => {
                 for (item, positions) in items.into_iter().zip(node.positions.items()).rev() {
                     let Value::Object(entries) = item else {
-                        return Err(refused());
+                        return Err(invalid());
                     };
                     self.merge_map(entries, positions);
                 }
             }
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {
-                return Err(refused());
+                return Err(invalid());
             }
         }
         Ok(())
     }
 
     /// Merges one map. As in kubectl, it overrides earlier keys and is overridden by later ones.
-    fn merge_map(&mut self, from: Map<String, Value>, at: &Positions) {
+    fn merge_map(&mut self, from: Map<String, Value>, from_positions: &Positions) {
         if let Shape::Map {
             entries,
             positions,
@@ -206,7 +206,7 @@ impl Open {
         {
             merged.extend(from.keys().cloned());
             entries.extend(from);
-            positions.extend(at.members().iter().cloned());
+            positions.extend(from_positions.members().iter().cloned());
         }
     }
 
@@ -215,13 +215,13 @@ impl Open {
         let (value, positions) = match self.shape {
             Shape::List { items, positions } => (
                 Value::Array(items),
-                Positions::of_list(self.here, positions),
+                Positions::of_list(self.start, positions),
             ),
             Shape::Map {
                 entries, positions, ..
             } => (
                 Value::Object(entries),
-                Positions::of_map(self.here, positions),
+                Positions::of_map(self.start, positions),
             ),
         };
         Node {

@@ -23,61 +23,61 @@ impl fmt::Display for Position {
 /// A map member is located at its key, and a list item at its first character.
 #[derive(Debug, Clone)]
 pub struct Positions {
-    here: Position,
-    below: Below,
+    start: Position,
+    children: Children,
 }
 
 /// Positions of the children of a value, in source order.
 #[derive(Debug, Clone)]
-enum Below {
-    Nothing,
+enum Children {
+    Leaf,
     Items(Arc<Vec<Positions>>),
     Members(Arc<Vec<(Box<str>, Positions)>>),
 }
 
 impl Positions {
-    pub(super) fn of_scalar(here: Position) -> Self {
-        let below = Below::Nothing;
-        Self { here, below }
+    pub(super) fn of_scalar(start: Position) -> Self {
+        let children = Children::Leaf;
+        Self { start, children }
     }
 
-    pub(super) fn of_list(here: Position, items: Vec<Positions>) -> Self {
-        let below = Below::Items(Arc::new(items));
-        Self { here, below }
+    pub(super) fn of_list(start: Position, items: Vec<Positions>) -> Self {
+        let children = Children::Items(Arc::new(items));
+        Self { start, children }
     }
 
-    pub(super) fn of_map(here: Position, members: Vec<(Box<str>, Positions)>) -> Self {
-        let below = Below::Members(Arc::new(members));
-        Self { here, below }
+    pub(super) fn of_map(start: Position, members: Vec<(Box<str>, Positions)>) -> Self {
+        let children = Children::Members(Arc::new(members));
+        Self { start, children }
     }
 
     /// Relocates the value to its key or to an alias. Its children keep their positions.
-    pub(super) fn moved_to(mut self, here: Position) -> Self {
-        self.here = here;
+    pub(super) fn moved_to(mut self, start: Position) -> Self {
+        self.start = start;
         self
     }
 
     /// Returns the members of a map in source order. Empty for other values.
     pub(super) fn members(&self) -> &[(Box<str>, Positions)] {
-        match &self.below {
-            Below::Members(members) => members,
-            Below::Nothing | Below::Items(_) => &[],
+        match &self.children {
+            Children::Members(members) => members,
+            Children::Leaf | Children::Items(_) => &[],
         }
     }
 
     /// Returns the items of a list. Empty for other values.
     #[must_use]
     pub fn items(&self) -> &[Positions] {
-        match &self.below {
-            Below::Items(items) => items,
-            Below::Nothing | Below::Members(_) => &[],
+        match &self.children {
+            Children::Items(items) => items,
+            Children::Leaf | Children::Members(_) => &[],
         }
     }
 
     /// Returns the position at which the value starts.
     #[must_use]
     pub fn start(&self) -> Position {
-        self.here
+        self.start
     }
 
     /// Returns the position of the field at `path`, in the format of
@@ -87,7 +87,7 @@ impl Positions {
     /// has a line to point at.
     #[must_use]
     pub fn locate(&self, path: &str) -> Position {
-        self.walk(path).0.here
+        self.walk(path).0.start
     }
 
     /// Returns the positions of the field at `path` and its children, if the field exists.
@@ -112,7 +112,7 @@ impl Positions {
             return Some((self.items().get(index)?, after));
         }
         let mut members = self.members().iter().rev();
-        members.find_map(|(key, below)| Some((below, after_key(path, key)?)))
+        members.find_map(|(key, children)| Some((children, after_key(path, key)?)))
     }
 }
 
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn a_path_leads_to_its_field() {
+    fn path_locates_its_field() {
         let lines = [
             ("", 2),
             ("labels", 3),
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_field_stands_where_its_nearest_ancestor_does() {
+    fn missing_field_is_located_at_its_nearest_ancestor() {
         let lines = [
             ("spec.mode", 2),
             ("labels.application", 3),

@@ -15,7 +15,7 @@ const NULL: [&str; 5] = ["", "~", "null", "Null", "NULL"];
 
 /// Scalar type named by an explicit tag.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Type {
+pub(super) enum ScalarType {
     Text,
     Integer,
     Float,
@@ -23,7 +23,7 @@ pub(super) enum Type {
     Null,
 }
 
-impl Type {
+impl ScalarType {
     /// Returns the type for the tag `!!name`. Tags that kubectl does not recognise mean string.
     pub(super) fn of_tag(name: &str) -> Self {
         match name {
@@ -38,14 +38,14 @@ impl Type {
 
 /// Error for a scalar that cannot be converted to JSON.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct NoValue(pub(super) String);
+pub(super) struct ScalarError(pub(super) String);
 
 /// Resolves a plain scalar.
-pub(super) fn plain(text: &str) -> Result<Value, NoValue> {
+pub(super) fn plain(text: &str) -> Result<Value, ScalarError> {
     let first = text.bytes().next().unwrap_or(b'~');
     match first {
         b'y' | b'Y' | b'n' | b'N' | b't' | b'T' | b'f' | b'F' | b'o' | b'O' | b'~' => {
-            Ok(word(text))
+            Ok(keyword(text))
         }
         b'0'..=b'9' | b'+' | b'-' | b'.' => numeric(text),
         _ => Ok(Value::from(text)),
@@ -53,19 +53,19 @@ pub(super) fn plain(text: &str) -> Result<Value, NoValue> {
 }
 
 /// Resolves a scalar with an explicit tag.
-pub(super) fn tagged(wanted: Type, text: &str) -> Result<Value, NoValue> {
-    let (accepts, expected): (fn(&Value) -> bool, &str) = match wanted {
-        Type::Text => return Ok(Value::from(text)),
-        Type::Integer => (|it| it.is_i64() || it.is_u64(), "an integer"),
-        Type::Float => (Value::is_number, "a number"),
-        Type::Boolean => (Value::is_boolean, "true or false"),
-        Type::Null => (Value::is_null, "null"),
+pub(super) fn tagged(scalar_type: ScalarType, text: &str) -> Result<Value, ScalarError> {
+    let (accepts, expected): (fn(&Value) -> bool, &str) = match scalar_type {
+        ScalarType::Text => return Ok(Value::from(text)),
+        ScalarType::Integer => (|it| it.is_i64() || it.is_u64(), "an integer"),
+        ScalarType::Float => (Value::is_number, "a number"),
+        ScalarType::Boolean => (Value::is_boolean, "true or false"),
+        ScalarType::Null => (Value::is_null, "null"),
     };
     let value = plain(text)?;
     if accepts(&value) {
         return Ok(value);
     }
-    Err(NoValue(format!(
+    Err(ScalarError(format!(
         "{text:?} does not match its tag, expected {expected}"
     )))
 }
@@ -73,26 +73,26 @@ pub(super) fn tagged(wanted: Type, text: &str) -> Result<Value, NoValue> {
 /// Converts a float as kubectl does: integral values lose their fraction and exponent.
 pub(super) fn number(float: f64) -> Option<Value> {
     // From this magnitude on, Go's JSON encoder writes an exponent and the number stays a float.
-    const LONGEST: f64 = 1e21;
+    const EXPONENT_THRESHOLD: f64 = 1e21;
     if float.fract() == 0.0
-        && float.abs() < LONGEST
-        && let Ok(whole) = format!("{float:.0}").parse::<i64>()
+        && float.abs() < EXPONENT_THRESHOLD
+        && let Ok(int) = format!("{float:.0}").parse::<i64>()
     {
-        return Some(Value::from(whole));
+        return Some(Value::from(int));
     }
     Number::from_f64(float).map(Value::Number)
 }
 
 /// Converts a scalar to a map key, which must be a string in JSON.
-pub(super) fn key(value: Value) -> Result<String, NoValue> {
+pub(super) fn key(value: Value) -> Result<String, ScalarError> {
     let unsupported = |value: &dyn std::fmt::Display| {
-        NoValue(format!(
+        ScalarError(format!(
             "{value} as a key, expected a string, a number or a boolean"
         ))
     };
     match value {
         Value::String(text) => Ok(text),
-        Value::Bool(truth) => Ok(truth.to_string()),
+        Value::Bool(boolean) => Ok(boolean.to_string()),
         Value::Number(number) if number.is_i64() => Ok(number.to_string()),
         Value::Number(number) => match number.as_f64() {
             // Outside this range kubectl writes the key with an exponent, in single precision.
@@ -105,7 +105,7 @@ pub(super) fn key(value: Value) -> Result<String, NoValue> {
     }
 }
 
-fn word(text: &str) -> Value {
+fn keyword(text: &str) -> Value {
     if TRUE.contains(&text) {
         Value::Bool(true)
     } else if FALSE.contains(&text) {
@@ -117,9 +117,9 @@ fn word(text: &str) -> Value {
     }
 }
 
-fn numeric(text: &str) -> Result<Value, NoValue> {
-    if is_no_number(text) {
-        return Err(NoValue(format!("{text}, expected a finite number")));
+fn numeric(text: &str) -> Result<Value, ScalarError> {
+    if is_non_finite(text) {
+        return Err(ScalarError(format!("{text}, expected a finite number")));
     }
     // Underscores may separate digits, except in a number that starts with a decimal point.
     let plain = if text.starts_with('.') {
@@ -132,7 +132,7 @@ fn numeric(text: &str) -> Result<Value, NoValue> {
         .unwrap_or_else(|| Value::from(text)))
 }
 
-fn is_no_number(text: &str) -> bool {
+fn is_non_finite(text: &str) -> bool {
     let unsigned = text.strip_prefix(['+', '-']);
     let infinite = [".inf", ".Inf", ".INF"].contains(&unsigned.unwrap_or(text));
     infinite || [".nan", ".NaN", ".NAN"].contains(&text)
@@ -150,12 +150,12 @@ fn integer(text: &str) -> Option<Value> {
         return Some(Value::from(magnitude));
     }
     let magnitude = i128::from(magnitude);
-    let whole = if text.starts_with('-') {
+    let int = if text.starts_with('-') {
         -magnitude
     } else {
         magnitude
     };
-    i64::try_from(whole).ok().map(Value::from)
+    i64::try_from(int).ok().map(Value::from)
 }
 
 fn base(digits: &str) -> (&str, u32) {
@@ -186,7 +186,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn plain_scalars_mean_what_kubectl_makes_of_them() {
+    fn plain_scalars_resolve_as_in_kubectl() {
         let cases = [
             ("yes", json!(true)),
             ("On", json!(true)),
@@ -239,25 +239,25 @@ mod tests {
     }
 
     #[test]
-    fn what_json_cannot_hold_is_refused() {
+    fn non_finite_numbers_are_rejected() {
         for text in [".nan", ".inf", "-.INF", "+.Inf"] {
             assert!(plain(text).is_err(), "{text}");
         }
     }
 
     #[test]
-    fn a_tag_decides_or_refuses() {
-        assert_eq!(tagged(Type::Text, "5"), Ok(json!("5")));
-        assert_eq!(tagged(Type::Integer, "5"), Ok(json!(5)));
-        assert_eq!(tagged(Type::Float, "5"), Ok(json!(5)));
-        assert_eq!(tagged(Type::Boolean, "yes"), Ok(json!(true)));
-        assert_eq!(tagged(Type::Null, "~"), Ok(json!(null)));
-        for wanted in [Type::Float, Type::Boolean, Type::Null] {
-            assert!(tagged(wanted, "many").is_err(), "{wanted:?}");
+    fn tag_sets_the_type_and_rejects_mismatches() {
+        assert_eq!(tagged(ScalarType::Text, "5"), Ok(json!("5")));
+        assert_eq!(tagged(ScalarType::Integer, "5"), Ok(json!(5)));
+        assert_eq!(tagged(ScalarType::Float, "5"), Ok(json!(5)));
+        assert_eq!(tagged(ScalarType::Boolean, "yes"), Ok(json!(true)));
+        assert_eq!(tagged(ScalarType::Null, "~"), Ok(json!(null)));
+        for scalar_type in [ScalarType::Float, ScalarType::Boolean, ScalarType::Null] {
+            assert!(tagged(scalar_type, "many").is_err(), "{scalar_type:?}");
         }
-        let refused = tagged(Type::Integer, "many").unwrap_err().0;
+        let message = tagged(ScalarType::Integer, "many").unwrap_err().0;
         assert_eq!(
-            refused,
+            message,
             "\"many\" does not match its tag, expected an integer"
         );
     }

@@ -12,14 +12,14 @@ pub(super) struct Chunk<'t> {
 
 /// Classification of a line for splitting.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Line {
+enum LineKind {
     /// `---`, optionally with a comment. Ends one document, and the next starts on the following
     /// line.
     Separator,
     /// `--- text`. A document starts on this line.
     Opening,
     /// A blank line or a comment, which does not make a document non-empty.
-    Idle,
+    Blank,
     /// `%YAML 1.1`. Belongs to the next document.
     Directive,
     Content,
@@ -27,26 +27,26 @@ enum Line {
 
 /// Line breaks that kubectl recognises in addition to line feed. They also end a comment, so what
 /// follows them is content.
-const BREAKS: [char; 4] = ['\r', '\u{85}', '\u{2028}', '\u{2029}'];
+const EXTRA_LINE_BREAKS: [char; 4] = ['\r', '\u{85}', '\u{2028}', '\u{2029}'];
 
 /// Whether `text` is blank or only a comment.
-fn is_idle(text: &str) -> bool {
+fn is_blank_or_comment(text: &str) -> bool {
     let text = text.trim();
-    text.is_empty() || (text.starts_with('#') && !text.contains(BREAKS))
+    text.is_empty() || (text.starts_with('#') && !text.contains(EXTRA_LINE_BREAKS))
 }
 
-impl Line {
+impl LineKind {
     fn of(line: &str) -> Self {
         if let Some(rest) = line.strip_prefix("---") {
-            if is_idle(rest) {
+            if is_blank_or_comment(rest) {
                 return Self::Separator;
             }
             if rest.starts_with([' ', '\t']) {
                 return Self::Opening;
             }
         }
-        if is_idle(line) {
-            Self::Idle
+        if is_blank_or_comment(line) {
+            Self::Blank
         } else if line.starts_with('%') {
             Self::Directive
         } else {
@@ -57,7 +57,7 @@ impl Line {
 
 /// Splits `text` into documents, dropping byte order marks and empty documents.
 pub(super) fn chunks(text: &str) -> Vec<Chunk<'_>> {
-    let mut cutter = Cutter {
+    let mut splitter = Splitter {
         text,
         from: 0,
         first_line: 1,
@@ -67,16 +67,22 @@ pub(super) fn chunks(text: &str) -> Vec<Chunk<'_>> {
     };
     let mut at = 0;
     for (index, line) in text.split_inclusive('\n').enumerate() {
-        let marked = line.strip_prefix('\u{feff}').filter(|_| at == cutter.from);
+        let without_bom = line
+            .strip_prefix('\u{feff}')
+            .filter(|_| at == splitter.from);
         let next = at + line.len();
-        cutter.pass(Line::of(marked.unwrap_or(line)), at..next, index + 1);
+        splitter.push_line(
+            LineKind::of(without_bom.unwrap_or(line)),
+            at..next,
+            index + 1,
+        );
         at = next;
     }
-    cutter.cut(at);
-    cutter.chunks
+    splitter.cut(at);
+    splitter.chunks
 }
 
-struct Cutter<'t> {
+struct Splitter<'t> {
     text: &'t str,
     /// Byte offset at which the current document starts.
     from: usize,
@@ -87,25 +93,25 @@ struct Cutter<'t> {
     chunks: Vec<Chunk<'t>>,
 }
 
-impl Cutter<'_> {
-    fn pass(&mut self, line: Line, bytes: std::ops::Range<usize>, number: usize) {
-        let begins = match line {
+impl Splitter<'_> {
+    fn push_line(&mut self, line: LineKind, bytes: std::ops::Range<usize>, number: usize) {
+        let next_start = match line {
             // After directives, the separator starts their document instead of ending it.
-            Line::Separator | Line::Opening if self.directives && !self.content => None,
-            Line::Separator => Some((bytes.end, number + 1)),
-            Line::Opening => Some((bytes.start, number)),
-            Line::Idle | Line::Directive | Line::Content => None,
+            LineKind::Separator | LineKind::Opening if self.directives && !self.content => None,
+            LineKind::Separator => Some((bytes.end, number + 1)),
+            LineKind::Opening => Some((bytes.start, number)),
+            LineKind::Blank | LineKind::Directive | LineKind::Content => None,
         };
-        if let Some((from, first_line)) = begins {
+        if let Some((from, first_line)) = next_start {
             self.cut(bytes.start);
             (self.from, self.first_line) = (from, first_line);
             (self.directives, self.content) = (false, false);
         }
         match line {
-            Line::Opening | Line::Content => self.content = true,
-            Line::Separator => self.content |= self.directives,
-            Line::Directive if !self.content => self.directives = true,
-            Line::Directive | Line::Idle => {}
+            LineKind::Opening | LineKind::Content => self.content = true,
+            LineKind::Separator => self.content |= self.directives,
+            LineKind::Directive if !self.content => self.directives = true,
+            LineKind::Directive | LineKind::Blank => {}
         }
     }
 
@@ -140,12 +146,12 @@ impl Chunk<'_> {
 
     /// Rejects characters that YAML forbids, and those that are line breaks for kubectl but not for
     /// this parser, which would make the two read different manifests.
-    pub(super) fn refuse_control_characters(&self) -> Result<(), SyntaxError> {
-        let refused = |char: char| {
+    pub(super) fn reject_control_characters(&self) -> Result<(), SyntaxError> {
+        let is_forbidden = |char: char| {
             matches!(char, '\u{85}' | '\u{2028}' | '\u{2029}' | '\u{feff}')
                 || char.is_control() && !matches!(char, '\t' | '\n' | '\r')
         };
-        let Some(at) = self.text.find(refused) else {
+        let Some(at) = self.text.find(is_forbidden) else {
             return Ok(());
         };
         let (before, after) = self.text.split_at(at);
@@ -159,14 +165,15 @@ impl Chunk<'_> {
 
     /// Returns an error for the first template placeholder at the start of a value or line, which
     /// is the likely cause of a parse failure.
-    pub(super) fn placeholder(&self) -> Option<SyntaxError> {
+    pub(super) fn placeholder_error(&self) -> Option<SyntaxError> {
         self.text.lines().enumerate().find_map(|(index, line)| {
             let at = line.find("{{")?;
             let (before, found) = line.split_at(at);
-            let begins = before.trim().is_empty() || before.trim_end().ends_with([':', '-', '[']);
+            let starts_value =
+                before.trim().is_empty() || before.trim_end().ends_with([':', '-', '[']);
             let position = self.position(index, before);
             let found: String = found.trim_end().chars().take(60).collect();
-            begins.then(|| {
+            starts_value.then(|| {
                 position.error(format!(
                     "template placeholder {found:?}, expected a value: render the chart with \
                      `helm template` first"
@@ -187,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn separators_cut() {
+    fn separators_split_documents() {
         let text = "\u{feff}# a\n---\na: 1\n--- # b\n\n---\r\nb: 2\r\n---x: 3\n--- {c: 4}\n";
         assert_eq!(
             cut(text),

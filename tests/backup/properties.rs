@@ -9,14 +9,15 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use firebreak::backup::{
-    self, Around, DatabaseKind, Defaults, Injection, Known, Schema, Secret, additions,
+    self, ClusterLookup, DatabaseKind, Defaults, Injection, InjectionContext, Schema, SecretState,
+    additions,
 };
 use firebreak::object::Object;
 use firebreak::request::{Operation, Request, User};
 use firebreak::yaml;
 use serde_json::{Map, Value, json};
 
-use crate::backup::spec::{World, answered, object, operators, schema, told};
+use crate::backup::spec::{World, inject_checked, object, operators, render, schema};
 use crate::judge::spec::sections;
 
 /// Returns the number of random databases per kind: a tenth of `FIREBREAK_CASES`, 10,000 by
@@ -73,7 +74,7 @@ spec:
     PerconaXtraDBCluster: {allowParallel: false}
 "#;
 
-const AROUND: &str = r#"
+const CLUSTER_OBJECTS: &str = r#"
 apiVersion: v1
 kind: Secret
 metadata: {name: keys}
@@ -94,18 +95,18 @@ fn root() -> PathBuf {
 }
 
 fn upstream() -> Option<PathBuf> {
-    let folder = root().join("../shared/upstream");
-    folder.is_dir().then_some(folder)
+    let dir = root().join("../shared/upstream");
+    dir.is_dir().then_some(dir)
 }
 
 fn objects(text: &str) -> Vec<Object> {
-    let documents = yaml::read(text, yaml::LARGEST).into_iter();
+    let documents = yaml::read(text, yaml::MAX_DOCUMENT_BYTES).into_iter();
     let values = documents.filter_map(|document| Some(document.ok()?.value));
     values.filter_map(|value| Object::new(value).ok()).collect()
 }
 
-fn files(folder: &Path) -> Vec<(String, Vec<Object>)> {
-    let mut paths: Vec<PathBuf> = fs::read_dir(folder)
+fn files(dir: &Path) -> Vec<(String, Vec<Object>)> {
+    let mut paths: Vec<PathBuf> = fs::read_dir(dir)
         .unwrap()
         .map(|it| it.unwrap().path())
         .collect();
@@ -123,7 +124,7 @@ fn defaults() -> Defaults {
 
 fn world() -> World {
     World {
-        objects: objects(AROUND),
+        objects: objects(CLUSTER_OBJECTS),
         unreached: false,
     }
 }
@@ -141,12 +142,12 @@ fn creation(mut object: Object) -> Request {
 
 /// Finds the CRDs of `kind` in `files`. Returns the file name, version and schema of each served
 /// version.
-fn definitions(files: &[(String, Vec<Object>)], kind: &str) -> Vec<(String, String, Value)> {
+fn crd_versions(files: &[(String, Vec<Object>)], kind: &str) -> Vec<(String, String, Value)> {
     let mut found = Vec::new();
     for (file, all) in files {
         let named = |it: &&Object| it.value().pointer("/spec/names/kind") == Some(&json!(kind));
-        for definition in all.iter().filter(named) {
-            for version in definition.value()["spec"]["versions"].as_array().unwrap() {
+        for crd in all.iter().filter(named) {
+            for version in crd.value()["spec"]["versions"].as_array().unwrap() {
                 let schema = &version["schema"]["openAPIV3Schema"];
                 if version["served"] == json!(true) && schema.is_object() {
                     let version = version["name"].as_str().unwrap().to_owned();
@@ -162,20 +163,20 @@ fn definitions(files: &[(String, Vec<Object>)], kind: &str) -> Vec<(String, Stri
 fn pruned(schema: &Value, value: &Value) -> Value {
     match value {
         Value::Object(map) => {
-            let keeps = schema["x-kubernetes-preserve-unknown-fields"] == json!(true);
-            let mut kept = Map::new();
+            let preserves_unknown = schema["x-kubernetes-preserve-unknown-fields"] == json!(true);
+            let mut retained = Map::new();
             for (key, inner) in map {
                 let named = schema["properties"].get(key);
                 let any = schema
                     .get("additionalProperties")
                     .filter(|it| it.is_object());
                 match named.or(any) {
-                    Some(schema) => drop(kept.insert(key.clone(), pruned(schema, inner))),
-                    None if keeps => drop(kept.insert(key.clone(), inner.clone())),
+                    Some(schema) => drop(retained.insert(key.clone(), pruned(schema, inner))),
+                    None if preserves_unknown => drop(retained.insert(key.clone(), inner.clone())),
                     None => {}
                 }
             }
-            Value::Object(kept)
+            Value::Object(retained)
         }
         Value::Array(items) => items
             .iter()
@@ -186,15 +187,15 @@ fn pruned(schema: &Value, value: &Value) -> Value {
 }
 
 #[test]
-fn every_sample_database_keeps_what_it_is_given_and_is_given_it_once() {
+fn injection_into_samples_is_idempotent_and_survives_pruning() {
     let Some(upstream) = upstream() else {
         println!("skipped: ../shared/upstream is not here");
         return;
     };
     println!("operator | definition | samples | injected | companions | left");
-    for (folder, kind, _) in OPERATORS {
-        let all = files(&upstream.join(folder).join("crds"));
-        let mut samples = files(&upstream.join(folder).join("samples"));
+    for (dir, kind, _) in OPERATORS {
+        let all = files(&upstream.join(dir).join("crds"));
+        let mut samples = files(&upstream.join(dir).join("samples"));
         if kind == "Cluster" {
             samples.extend(files(&upstream.join("plugin-barman-cloud/samples")));
         }
@@ -206,62 +207,62 @@ fn every_sample_database_keeps_what_it_is_given_and_is_given_it_once() {
             .collect();
         assert!(!samples.is_empty(), "{kind}: no samples found");
         let mut by_file: BTreeMap<String, Vec<(String, Value)>> = BTreeMap::new();
-        for (file, version, schema) in definitions(&all, kind) {
+        for (file, version, schema) in crd_versions(&all, kind) {
             by_file.entry(file).or_default().push((version, schema));
         }
         // Skip the CRD that defines the same kind in another operator's API group.
         by_file.retain(|file, _| !file.starts_with("upstream."));
         for (file, versions) in by_file {
-            let told = Told::of(&samples, &all, &versions);
-            println!("{kind} | {file} | {told}");
+            let stats = SampleStats::collect(&samples, &all, &versions);
+            println!("{kind} | {file} | {stats}");
         }
     }
 }
 
 /// Injection results for the samples under one CRD.
 #[derive(Default)]
-struct Told {
+struct SampleStats {
     samples: usize,
     injected: usize,
-    beside: usize,
+    companions: usize,
     left: BTreeMap<&'static str, usize>,
 }
 
-impl std::fmt::Display for Told {
+impl std::fmt::Display for SampleStats {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let Self {
             samples,
             injected,
-            beside,
+            companions,
             left,
         } = self;
-        write!(f, "{samples} | {injected} | {beside} | {left:?}")
+        write!(f, "{samples} | {injected} | {companions} | {left:?}")
     }
 }
 
-impl Told {
-    fn of(
+impl SampleStats {
+    fn collect(
         samples: &[&Object],
         all: &[(String, Vec<Object>)],
         versions: &[(String, Value)],
     ) -> Self {
         let (defaults, operators, world) = (defaults(), operators(), world());
-        let mut told = Self::default();
+        let mut stats = Self::default();
         for sample in samples {
-            told.samples += 1;
+            stats.samples += 1;
             let version = &sample.reference().version;
             let schema = versions.iter().find(|(name, _)| name == version);
             let schema = schema.map_or(Value::Null, |(_, schema)| schema.clone());
             let wrapped = Some(schema.clone())
                 .filter(Value::is_object)
                 .map(Schema::new);
-            let known = Known {
+            let context = InjectionContext {
                 schema: wrapped.as_ref(),
                 around: &world,
                 operators: &operators,
             };
             let request = creation((*sample).clone());
-            let injection = answered(&request, &defaults, &known);
+            let injection = inject_checked(&request, &defaults, &context);
             let mut after = injection.applied(request.object.as_ref().unwrap()).unwrap();
             let stored = pruned(&schema, &after);
             for (pointer, value) in
@@ -274,31 +275,32 @@ impl Told {
                 );
             }
             after["metadata"]["namespace"] = json!("shop");
-            let beside = backup::companions(&object(after), &defaults, &known).unwrap_or_default();
-            let beside = beside.objects;
-            for companion in &beside {
+            let companions =
+                backup::companions(&object(after), &defaults, &context).unwrap_or_default();
+            let companions = companions.objects;
+            for companion in &companions {
                 let kind = companion["kind"].as_str().unwrap();
-                let (_, _, schema) = definitions(all, kind).remove(0);
+                let (_, _, schema) = crd_versions(all, kind).remove(0);
                 let spec = &schema["properties"]["spec"];
                 assert_eq!(pruned(spec, &companion["spec"]), companion["spec"]);
             }
-            told.beside += beside.len();
+            stats.companions += companions.len();
             match &injection.left {
-                None => told.injected += 1,
-                Some(it) => *told.left.entry(it.why.name()).or_default() += 1,
+                None => stats.injected += 1,
+                Some(it) => *stats.left.entry(it.why.name()).or_default() += 1,
             }
         }
-        told
+        stats
     }
 }
 
 /// Generator of random databases.
-struct Maker {
+struct Generator {
     random: fastrand::Rng,
-    left: usize,
+    budget: usize,
 }
 
-const TEXTS: [&str; 14] = [
+const STRINGS: [&str; 14] = [
     "",
     "a",
     "store",
@@ -316,7 +318,7 @@ const TEXTS: [&str; 14] = [
 ];
 
 /// Fields that affect injection, and so are generated more often.
-const SEEN: [&str; 22] = [
+const RELEVANT_FIELDS: [&str; 22] = [
     "spec",
     "backup",
     "backups",
@@ -341,9 +343,9 @@ const SEEN: [&str; 22] = [
     "replication",
 ];
 
-impl Maker {
+impl Generator {
     fn fill(&mut self, database: &mut Value, shape: &Value) {
-        self.left = 60;
+        self.budget = 60;
         database["spec"] = self.value(&shape["properties"]["spec"], 7);
         database["metadata"] = json!({"name": "db1"});
         if self.random.u8(..4) == 0 {
@@ -351,12 +353,12 @@ impl Maker {
         }
     }
 
-    fn text(&mut self) -> Value {
-        json!(TEXTS[self.random.usize(..TEXTS.len())])
+    fn string(&mut self) -> Value {
+        json!(STRINGS[self.random.usize(..STRINGS.len())])
     }
 
     fn value(&mut self, schema: &Value, depth: usize) -> Value {
-        self.left = self.left.saturating_sub(1);
+        self.budget = self.budget.saturating_sub(1);
         if self.random.u8(..40) == 0 {
             let odd = [
                 json!(null),
@@ -381,21 +383,21 @@ impl Maker {
             Some("boolean") => json!(self.random.bool()),
             Some("integer" | "number") => json!(self.random.i32(0..5)),
             _ => match schema["enum"].as_array() {
-                Some(words) => words[self.random.usize(..words.len())].clone(),
-                None => self.text(),
+                Some(variants) => variants[self.random.usize(..variants.len())].clone(),
+                None => self.string(),
             },
         }
     }
 
     fn map(&mut self, schema: &Value, depth: usize) -> Value {
         let mut map = Map::new();
-        if depth == 0 || self.left == 0 {
+        if depth == 0 || self.budget == 0 {
             return json!({});
         }
         let required = schema["required"].as_array();
         for (key, inner) in schema["properties"].as_object().into_iter().flatten() {
             let is_required = required.is_some_and(|all| all.contains(&json!(key)));
-            let odds = if SEEN.contains(&key.as_str()) || is_required {
+            let odds = if RELEVANT_FIELDS.contains(&key.as_str()) || is_required {
                 2
             } else {
                 12
@@ -409,7 +411,7 @@ impl Maker {
             .filter(|it| it.is_object());
         if let Some(any) = any {
             for _ in 0..self.random.usize(..3) {
-                let key = self.text();
+                let key = self.string();
                 map.insert(key.as_str().unwrap().to_owned(), self.value(any, depth - 1));
             }
         }
@@ -418,31 +420,31 @@ impl Maker {
 }
 
 /// A `World` that answers only the lookups enabled in `available`.
-struct Hushed<'w> {
+struct PartialWorld<'w> {
     world: &'w World,
-    tells: [bool; 4],
+    available: [bool; 4],
 }
 
-impl Around for Hushed<'_> {
+impl ClusterLookup for PartialWorld<'_> {
     fn namespace(&self, name: &str) -> Option<Object> {
-        self.world.namespace(name).filter(|_| self.tells[0])
+        self.world.namespace(name).filter(|_| self.available[0])
     }
 
     fn objects(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
         let all = self.world.objects(group, kind, namespace);
-        all.filter(|_| self.tells[1])
+        all.filter(|_| self.available[1])
     }
 
-    fn secret(&self, namespace: &str, name: &str) -> Secret {
-        if self.tells[2] {
+    fn secret(&self, namespace: &str, name: &str) -> SecretState {
+        if self.available[2] {
             self.world.secret(namespace, name)
         } else {
-            Secret::Untold
+            SecretState::Untold
         }
     }
 
     fn is_reachable(&self, defaults: &str) -> bool {
-        self.tells[3] && self.world.is_reachable(defaults)
+        self.available[3] && self.world.is_reachable(defaults)
     }
 }
 
@@ -456,39 +458,53 @@ fn added(injection: &Injection) -> BTreeMap<String, Value> {
 
 /// Asserts that failed lookups never cause more to be added, and that nothing is added without a
 /// schema.
-fn knows_less(request: &Request, defaults: &Defaults, known: &Known<'_>, world: &World) {
-    let most = added(&backup::inject(request, defaults, known));
+fn assert_failed_lookups_add_no_more(
+    request: &Request,
+    defaults: &Defaults,
+    context: &InjectionContext<'_>,
+    world: &World,
+) {
+    let full = added(&backup::inject(request, defaults, context));
     for bits in 0..16_u8 {
-        let around = Hushed {
+        let lookup = PartialWorld {
             world,
-            tells: [1, 2, 4, 8].map(|bit| bits & bit != 0),
+            available: [1, 2, 4, 8].map(|bit| bits & bit != 0),
         };
-        let hushed = Known {
-            around: &around,
-            ..*known
+        let partial = InjectionContext {
+            around: &lookup,
+            ..*context
         };
-        let some = added(&answered(request, defaults, &hushed));
+        let subset = added(&inject_checked(request, defaults, &partial));
         assert!(
-            some.iter().all(|(at, value)| most.get(at) == Some(value)),
-            "{bits:b}: {some:#?} is not a subset of {most:#?}"
+            subset.iter().all(|(at, value)| full.get(at) == Some(value)),
+            "{bits:b}: {subset:#?} is not a subset of {full:#?}"
         );
-        assert!(bits == 15 || some.len() <= most.len());
-        let blind = Known {
+        assert!(bits == 15 || subset.len() <= full.len());
+        let schemaless = InjectionContext {
             schema: None,
-            ..hushed
+            ..partial
         };
-        assert!(answered(request, defaults, &blind).patch.is_empty());
+        assert!(
+            inject_checked(request, defaults, &schemaless)
+                .patch
+                .is_empty()
+        );
     }
 }
 
 /// Asserts that an update adds either the same as a create, or nothing.
-fn changes_alike(request: &Request, defaults: &Defaults, known: &Known<'_>, created: &Injection) {
+fn assert_update_matches_create(
+    request: &Request,
+    defaults: &Defaults,
+    context: &InjectionContext<'_>,
+    created: &Injection,
+) {
     let changed = Request {
         operation: Operation::Update,
         old_object: request.object.clone(),
         ..request.clone()
     };
-    let changed = added(&answered(&changed, defaults, known));
+    let changed = added(&inject_checked(&changed, defaults, context));
     assert!(
         changed.is_empty() || changed == added(created),
         "update adds {changed:#?}"
@@ -497,22 +513,23 @@ fn changes_alike(request: &Request, defaults: &Defaults, known: &Known<'_>, crea
 
 /// Returns the version and JSON schema of a kind, from the newest upstream CRD or else from its
 /// spec file.
-fn shape(folder: &str, kind: &str, page: &str) -> (String, Value) {
+fn load_schema(dir: &str, kind: &str, spec_file: &str) -> (String, Value) {
     let api = kind_of(kind).versions;
-    let upstream = upstream().map(|it| files(&it.join(folder).join("crds")));
+    let upstream = upstream().map(|it| files(&it.join(dir).join("crds")));
     let all = upstream
-        .map(|all| definitions(&all, kind))
+        .map(|all| crd_versions(&all, kind))
         .unwrap_or_default();
-    let known = all
+    let supported = all
         .into_iter()
         .filter(|(_, version, _)| api.contains(&version.as_str()));
-    let known: Vec<_> = known
+    let supported: Vec<_> = supported
         .filter(|(file, _, _)| !file.starts_with("upstream."))
         .collect();
-    if let Some((_, version, schema)) = known.into_iter().last() {
+    if let Some((_, version, schema)) = supported.into_iter().last() {
         return (version, schema);
     }
-    let text = fs::read_to_string(root().join(format!("tests/spec/backup/{page}.md"))).unwrap();
+    let text =
+        fs::read_to_string(root().join(format!("tests/spec/backup/{spec_file}.md"))).unwrap();
     let blocks = sections(&text).into_iter().flat_map(|it| it.blocks);
     let block = blocks
         .into_iter()
@@ -523,39 +540,39 @@ fn shape(folder: &str, kind: &str, page: &str) -> (String, Value) {
 
 /// Checks on random databases of one kind that injection only adds fields, is idempotent, and
 /// restores fields that an update drops. Returns the number of databases that were patched.
-fn holds_for(folder: &str, kind: &str, page: &str) -> usize {
+fn check_random_databases(dir: &str, kind: &str, spec_file: &str) -> usize {
     let (defaults, operators, world) = (defaults(), operators(), world());
-    let (version, shape) = shape(folder, kind, page);
+    let (version, json_schema) = load_schema(dir, kind, spec_file);
     let group = kind_of(kind).group;
-    let wrapped = Schema::new(shape.clone());
-    let known = Known {
+    let wrapped = Schema::new(json_schema.clone());
+    let context = InjectionContext {
         schema: Some(&wrapped),
         around: &world,
         operators: &operators,
     };
-    let mut maker = Maker {
+    let mut generator = Generator {
         random: fastrand::Rng::with_seed(7),
-        left: 0,
+        budget: 0,
     };
     let mut injected = 0;
     for case in 0..cases() {
         let mut value = json!({});
         value["apiVersion"] = json!(format!("{group}/{version}"));
         value["kind"] = json!(kind);
-        maker.fill(&mut value, &shape);
+        generator.fill(&mut value, &json_schema);
         let request = creation(object(value));
-        let injection = answered(&request, &defaults, &known);
+        let injection = inject_checked(&request, &defaults, &context);
         if case % 10 == 0 {
-            changes_alike(&request, &defaults, &known, &injection);
+            assert_update_matches_create(&request, &defaults, &context, &injection);
         }
         if case % 100 == 0 {
-            knows_less(&request, &defaults, &known, &world);
+            assert_failed_lookups_add_no_more(&request, &defaults, &context, &world);
         }
         assert_eq!(
             injection.patch.is_empty(),
             injection.left.is_some(),
             "{}",
-            told(&injection)
+            render(&injection)
         );
         if injection.patch.is_empty() {
             continue;
@@ -568,21 +585,21 @@ fn holds_for(folder: &str, kind: &str, page: &str) -> usize {
             old_object: Some(after.clone()),
             ..request
         };
-        let kept = answered(&replaced, &Defaults::default(), &known);
+        let restored = inject_checked(&replaced, &Defaults::default(), &context);
         assert_eq!(
-            kept.applied(&before).as_ref(),
+            restored.applied(&before).as_ref(),
             Some(after.value()),
             "{}",
-            told(&kept)
+            render(&restored)
         );
     }
     injected
 }
 
 #[test]
-fn random_databases_are_only_added_to_once_and_keep_it() {
-    for (folder, kind, page) in OPERATORS {
-        let injected = holds_for(folder, kind, page);
+fn injection_is_additive_idempotent_and_restored_on_update() {
+    for (dir, kind, spec_file) in OPERATORS {
+        let injected = check_random_databases(dir, kind, spec_file);
         println!("{kind}: injected backups into {injected} of {}", cases());
         assert!(
             injected > 0 || kind == "MariaDB",

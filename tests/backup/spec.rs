@@ -18,13 +18,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use firebreak::backup::{
-    self, Around, Defaults, Injection, Known, LONGEST_WARNING, Schema, Secret, additions,
+    self, ClusterLookup, Defaults, Injection, InjectionContext, MAX_WARNING_LEN, Schema,
+    SecretState, additions,
 };
 use firebreak::object::Object;
 use firebreak::request::{Operation, Request};
 use serde_json::{Map, Value, json};
 
-use crate::judge::spec::{Block, Section, account, hold, objects, option, sections};
+use crate::judge::spec::{Block, Section, account, assert_spec_files, objects, option, sections};
 
 /// Cluster objects that injection can look up in a test.
 #[derive(Debug, Clone, Default)]
@@ -33,7 +34,7 @@ pub(crate) struct World {
     pub(crate) unreached: bool,
 }
 
-impl Around for World {
+impl ClusterLookup for World {
     fn namespace(&self, name: &str) -> Option<Object> {
         let found = self
             .objects
@@ -54,17 +55,17 @@ impl Around for World {
         Some(found.cloned().collect())
     }
 
-    fn secret(&self, namespace: &str, name: &str) -> Secret {
+    fn secret(&self, namespace: &str, name: &str) -> SecretState {
         let mut secrets = self.objects.iter().filter(|it| it.is("", "Secret"));
         let found = secrets.find(|it| {
             let it = it.reference();
             it.name == name && (it.namespace.is_empty() || it.namespace == namespace)
         });
         let Some(found) = found else {
-            return Secret::Absent;
+            return SecretState::Absent;
         };
         let keys = found.value()["data"].as_object();
-        Secret::Present(
+        SecretState::Present(
             keys.into_iter()
                 .flat_map(Map::keys)
                 .cloned()
@@ -87,7 +88,7 @@ pub(crate) fn operators() -> Vec<String> {
 }
 
 #[derive(Debug, Clone, Default)]
-struct Given {
+struct Fixture {
     level: usize,
     world: World,
     defaults: Vec<Object>,
@@ -125,10 +126,10 @@ pub(crate) fn schema(text: &str) -> Option<Value> {
                 *at = json!({"type": "object"});
             }
         }
-        let (kind, words) = kind.split_once('=').unwrap_or((kind, ""));
+        let (kind, variants) = kind.split_once('=').unwrap_or((kind, ""));
         at["type"] = json!(kind.trim());
-        if !words.is_empty() {
-            at["enum"] = words.split_whitespace().collect();
+        if !variants.is_empty() {
+            at["enum"] = variants.split_whitespace().collect();
         }
     }
     Some(root)
@@ -155,7 +156,7 @@ fn request(section: &Section, text: &str) -> Option<Request> {
 }
 
 /// Renders the additions and messages in the format of `text expected`.
-pub(crate) fn told(injection: &Injection) -> String {
+pub(crate) fn render(injection: &Injection) -> String {
     let mut text = String::new();
     for (path, value) in additions(&injection.patch) {
         writeln!(text, "add {path}").unwrap();
@@ -166,7 +167,7 @@ pub(crate) fn told(injection: &Injection) -> String {
     }
     for warning in &injection.warnings {
         assert!(
-            warning.len() <= LONGEST_WARNING && !warning.contains('\n'),
+            warning.len() <= MAX_WARNING_LEN && !warning.contains('\n'),
             "{warning}"
         );
         writeln!(text, "warning: {warning}").unwrap();
@@ -178,37 +179,41 @@ pub(crate) fn told(injection: &Injection) -> String {
 }
 
 /// Runs injection, and asserts that it is deterministic, idempotent and only adds missing fields.
-pub(crate) fn answered(request: &Request, defaults: &Defaults, known: &Known<'_>) -> Injection {
-    let injection = backup::inject(request, defaults, known);
+pub(crate) fn inject_checked(
+    request: &Request,
+    defaults: &Defaults,
+    context: &InjectionContext<'_>,
+) -> Injection {
+    let injection = backup::inject(request, defaults, context);
     assert_eq!(
         injection,
-        backup::inject(request, defaults, known),
+        backup::inject(request, defaults, context),
         "injection is not deterministic"
     );
     let object = request.object.as_ref().unwrap();
     let after = injection.applied(object).expect("patch should apply");
-    only_adds(object.value(), &after, "");
+    assert_only_adds(object.value(), &after, "");
     let mut again = request.clone();
     again.object = Some(self::object(after));
-    let again = backup::inject(&again, defaults, known);
+    let again = backup::inject(&again, defaults, context);
     assert!(
         again.patch.is_empty(),
         "injection is not idempotent: {}",
-        told(&again)
+        render(&again)
     );
     injection
 }
 
 /// Asserts that every value in `before` is unchanged in `after`, except firebreak's annotation.
-fn only_adds(before: &Value, after: &Value, path: &str) {
+fn assert_only_adds(before: &Value, after: &Value, path: &str) {
     match (before, after) {
         (Value::Null, _) => {}
         (Value::Object(before), Value::Object(after)) => {
             for (key, value) in before.iter().filter(|(key, _)| *key != backup::ANNOTATION) {
-                let kept = after
+                let retained = after
                     .get(key)
                     .unwrap_or_else(|| panic!("{path}/{key} was removed"));
-                only_adds(value, kept, &format!("{path}/{key}"));
+                assert_only_adds(value, retained, &format!("{path}/{key}"));
             }
         }
         (before, after) => assert_eq!(before, after, "{path}"),
@@ -219,33 +224,36 @@ fn lines(each: impl Iterator<Item = String>) -> String {
     each.flat_map(|line| [line, "\n".to_owned()]).collect()
 }
 
-fn got(given: &Given, request: Option<&Request>) -> String {
-    let defaults = match Defaults::compile(&given.defaults) {
+fn run_case(fixture: &Fixture, request: Option<&Request>) -> String {
+    let defaults = match Defaults::compile(&fixture.defaults) {
         Ok(defaults) => defaults,
         Err(problems) => {
-            let refused = problems.iter().map(|problem| format!("refused: {problem}"));
-            return lines(refused);
+            let errors = problems.iter().map(|problem| format!("refused: {problem}"));
+            return lines(errors);
         }
     };
     let Some(request) = request else {
-        let notes = defaults.all().iter().flat_map(backup::One::notes);
+        let notes = defaults
+            .all()
+            .iter()
+            .flat_map(backup::CompiledDefaults::caveats);
         return lines(notes.map(|note| format!("note: {note}")));
     };
     let operators = operators();
-    let known = Known {
-        schema: given.schema.as_ref(),
-        around: &given.world,
+    let context = InjectionContext {
+        schema: fixture.schema.as_ref(),
+        around: &fixture.world,
         operators: &operators,
     };
-    let injection = answered(request, &defaults, &known);
-    let mut text = told(&injection);
+    let injection = inject_checked(request, &defaults, &context);
+    let mut text = render(&injection);
     let mut after = injection.applied(request.object.as_ref().unwrap()).unwrap();
     after["metadata"]["namespace"] = json!(request.target.namespace);
     let after = object(after);
-    match backup::companions(&after, &defaults, &known) {
+    match backup::companions(&after, &defaults, &context) {
         Ok(companions) => {
             for warning in &companions.warnings {
-                assert!(warning.len() <= LONGEST_WARNING, "{warning}");
+                assert!(warning.len() <= MAX_WARNING_LEN, "{warning}");
                 writeln!(text, "companion warning: {warning}").unwrap();
             }
             for companion in companions.objects {
@@ -263,8 +271,8 @@ fn got(given: &Given, request: Option<&Request>) -> String {
         }
         Err(_) => {}
     }
-    if let Some(why) = backup::unprotected(&after, &given.world) {
-        writeln!(text, "unprotected: {why}").unwrap();
+    if let Some(reason) = backup::unprotected_reason(&after, &fixture.world) {
+        writeln!(text, "unprotected: {reason}").unwrap();
     }
     text
 }
@@ -274,25 +282,25 @@ fn got(given: &Given, request: Option<&Request>) -> String {
 fn check(path: &Path, shipped: &[Object]) -> (usize, Vec<String>, String) {
     let text = fs::read_to_string(path).unwrap();
     let (mut tests, mut failures, mut updated) = (0, Vec::new(), text.clone());
-    let mut stack = vec![Given {
+    let mut stack = vec![Fixture {
         defaults: shipped.to_vec(),
-        ..Given::default()
+        ..Fixture::default()
     }];
     let mut replacements = Vec::new();
     for section in sections(&text) {
-        stack.retain(|given| given.level < section.level.max(1));
-        let mut given = stack.last().cloned().unwrap_or_default();
-        given.level = section.level;
+        stack.retain(|fixture| fixture.level < section.level.max(1));
+        let mut fixture = stack.last().cloned().unwrap_or_default();
+        fixture.level = section.level;
         for block in &section.blocks {
             let inner = &text[block.range.clone()];
             match block.info.as_str() {
-                "yaml world" => given.world.objects.extend(objects(inner, &section.name)),
-                "yaml defaults" => given.defaults = objects(inner, &section.name),
+                "yaml world" => fixture.world.objects.extend(objects(inner, &section.name)),
+                "yaml defaults" => fixture.defaults = objects(inner, &section.name),
                 "yaml defaults unreached" => {
-                    given.defaults = objects(inner, &section.name);
-                    given.world.unreached = true;
+                    fixture.defaults = objects(inner, &section.name);
+                    fixture.world.unreached = true;
                 }
-                "text schema" => given.schema = schema(inner).map(Schema::new),
+                "text schema" => fixture.schema = schema(inner).map(Schema::new),
                 _ => {}
             }
         }
@@ -302,40 +310,40 @@ fn check(path: &Path, shipped: &[Object]) -> (usize, Vec<String>, String) {
             .filter(|block| block.info == "text expected");
         if let Some(expected) = expected {
             tests += 1;
-            let got = got(&given, request(&section, &text).as_ref());
-            let wanted = &text[expected.range.clone()];
-            if wanted != got {
+            let actual = run_case(&fixture, request(&section, &text).as_ref());
+            let expected_text = &text[expected.range.clone()];
+            if expected_text != actual {
                 failures.push(format!(
-                    "# {}\nexpected:\n{wanted}got:\n{got}",
+                    "# {}\nexpected:\n{expected_text}got:\n{actual}",
                     section.name
                 ));
-                replacements.push((expected.range.clone(), got));
+                replacements.push((expected.range.clone(), actual));
             }
         }
-        stack.push(given);
+        stack.push(fixture);
     }
-    for (range, got) in replacements.into_iter().rev() {
-        updated.replace_range(range, &got);
+    for (range, actual) in replacements.into_iter().rev() {
+        updated.replace_range(range, &actual);
     }
     (tests, failures, updated)
 }
 
 #[test]
-fn the_specification_of_backups_holds() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/spec/backup");
-    let entries = fs::read_dir(folder).unwrap();
+fn backup_spec_passes() {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/spec/backup");
+    let entries = fs::read_dir(dir).unwrap();
     let mut paths: Vec<PathBuf> = entries.map(|it| it.unwrap().path()).collect();
     paths.sort();
-    hold(&paths, |path| check(path, &[]));
+    assert_spec_files(&paths, |path| check(path, &[]));
 }
 
 #[test]
-fn the_defaults_we_ship_say_what_their_page_promises() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("policies");
-    let pages = ["backup-defaults", "backup-defaults-all"].map(|name| folder.join(name));
-    let pages = pages.map(|page| page.with_extension("md"));
-    hold(&pages, |page| {
-        let shipped = fs::read_to_string(page.with_extension("yaml")).unwrap();
-        check(page, &objects(&shipped, "the defaults"))
+fn shipped_defaults_match_their_documentation() {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("policies");
+    let docs = ["backup-defaults", "backup-defaults-all"].map(|name| dir.join(name));
+    let docs = docs.map(|doc| doc.with_extension("md"));
+    assert_spec_files(&docs, |doc| {
+        let shipped = fs::read_to_string(doc.with_extension("yaml")).unwrap();
+        check(doc, &objects(&shipped, "the defaults"))
     });
 }

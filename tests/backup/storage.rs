@@ -1,12 +1,12 @@
 //! Storage reachability probes, against a real S3 server on loopback.
 
 use firebreak::backup::spec::S3Spec;
-use firebreak::controller::backup::{Keys, Unreachable, probe};
-use firebreak::tls::Throwaway;
+use firebreak::controller::backup::{BucketError, S3Credentials, probe};
+use firebreak::tls::EphemeralCa;
 
-use crate::support::s3::{ID, SECRET, Store};
+use crate::support::s3::{ID, S3Server, SECRET};
 
-fn spec(store: &Store) -> S3Spec {
+fn spec(store: &S3Server) -> S3Spec {
     S3Spec {
         bucket: "backups".to_owned(),
         endpoint_url: Some(store.url.clone()),
@@ -15,8 +15,8 @@ fn spec(store: &Store) -> S3Spec {
     }
 }
 
-async fn asked(spec: &S3Spec, secret: &str) -> Result<(), Unreachable> {
-    let keys = Keys {
+async fn run_probe(spec: &S3Spec, secret: &str) -> Result<(), BucketError> {
+    let keys = S3Credentials {
         id: ID.to_owned(),
         secret: secret.to_owned(),
     };
@@ -25,52 +25,52 @@ async fn asked(spec: &S3Spec, secret: &str) -> Result<(), Unreachable> {
 
 /// Returns the reason and message of a failed probe, and asserts that the message leaks no
 /// credentials.
-async fn refused(spec: &S3Spec, secret: &str) -> (&'static str, String) {
-    let why = asked(spec, secret).await.unwrap_err();
-    assert!(!why.message.contains(secret), "{}", why.message);
-    assert!(!why.message.contains("Signature="), "{}", why.message);
-    (why.reason, why.message)
+async fn probe_error(spec: &S3Spec, secret: &str) -> (&'static str, String) {
+    let error = run_probe(spec, secret).await.unwrap_err();
+    assert!(!error.message.contains(secret), "{}", error.message);
+    assert!(!error.message.contains("Signature="), "{}", error.message);
+    (error.reason, error.message)
 }
 
 #[tokio::test]
-async fn a_bucket_that_takes_and_deletes_an_object_is_reachable() {
-    let store = Store::start("good", None);
-    assert_eq!(asked(&spec(&store), SECRET).await, Ok(()));
+async fn bucket_that_allows_put_and_delete_is_reachable() {
+    let store = S3Server::start("good", None);
+    assert_eq!(run_probe(&spec(&store), SECRET).await, Ok(()));
     assert!(!store.holds_something());
 }
 
 #[tokio::test]
-async fn what_is_in_the_way_is_told_in_a_word() {
-    let store = Store::start("bad", None);
-    let (reason, message) = refused(&spec(&store), "another").await;
+async fn failed_probe_reports_a_reason() {
+    let store = S3Server::start("bad", None);
+    let (reason, message) = probe_error(&spec(&store), "another").await;
     assert_eq!(reason, "WriteRefused", "{message}");
     assert!(message.contains("SignatureDoesNotMatch"), "{message}");
-    let stranger = Keys {
+    let unknown_keys = S3Credentials {
         id: "nobody".to_owned(),
         secret: SECRET.to_owned(),
     };
-    let why = probe(&spec(&store), stranger, "minio-backup").await;
-    let why = why.unwrap_err();
-    assert_eq!(why.reason, "WriteRefused", "{}", why.message);
-    assert!(why.message.contains("NotSignedUp"), "{}", why.message);
-    let nobody = S3Spec {
+    let error = probe(&spec(&store), unknown_keys, "minio-backup").await;
+    let error = error.unwrap_err();
+    assert_eq!(error.reason, "WriteRefused", "{}", error.message);
+    assert!(error.message.contains("NotSignedUp"), "{}", error.message);
+    let closed_port = S3Spec {
         endpoint_url: Some("http://127.0.0.1:1".to_owned()),
         ..spec(&store)
     };
-    assert_eq!(refused(&nobody, SECRET).await.0, "NoAnswer");
+    assert_eq!(probe_error(&closed_port, SECRET).await.0, "NoAnswer");
     assert!(!store.holds_something());
 }
 
 #[tokio::test]
-async fn a_certificate_that_no_authority_signed_is_trusted_only_where_that_is_said() {
-    let certificate = Throwaway::new(&["127.0.0.1"]).unwrap();
-    let store = Store::start("tls", Some(&certificate));
-    let (reason, message) = refused(&spec(&store), SECRET).await;
+async fn self_signed_certificate_is_rejected_unless_verify_tls_is_false() {
+    let certificate = EphemeralCa::new(&["127.0.0.1"]).unwrap();
+    let store = S3Server::start("tls", Some(&certificate));
+    let (reason, message) = probe_error(&spec(&store), SECRET).await;
     assert_eq!(reason, "NoAnswer");
     assert!(message.contains("certificate"), "{message}");
     let unverified = S3Spec {
         verify_tls: Some(false),
         ..spec(&store)
     };
-    assert_eq!(asked(&unverified, SECRET).await, Ok(()));
+    assert_eq!(run_probe(&unverified, SECRET).await, Ok(()));
 }

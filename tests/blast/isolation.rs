@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use fastrand::Rng;
 use firebreak::blast::measure;
-use firebreak::fault::{self, Surroundings};
+use firebreak::fault::{self, ReferencedObjects};
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::object::Object;
 use serde_json::{Value, json};
@@ -38,7 +38,7 @@ const fn pod(namespace: &'static str, app: &'static str, index: usize) -> Pod {
 
 /// A selector over pods.
 #[derive(Debug, Clone, Copy)]
-enum Select {
+enum PodSelector {
     All,
     App(&'static str),
     Index(usize),
@@ -46,7 +46,7 @@ enum Select {
 
 /// Namespaces that a peer selects.
 #[derive(Debug, Clone, Copy)]
-enum Place {
+enum NamespaceScope {
     Own,
     Any,
     Named(&'static str),
@@ -55,8 +55,8 @@ enum Place {
 /// A peer that a rule allows.
 #[derive(Debug, Clone, Copy)]
 struct Peer {
-    namespace: Place,
-    pods: Select,
+    namespace: NamespaceScope,
+    pods: PodSelector,
 }
 
 /// An ingress or egress rule. `port`, if set, is whether the rule names the database's port.
@@ -68,12 +68,12 @@ struct Rule {
 
 #[derive(Debug, Clone)]
 struct Policy {
-    pods: Select,
+    pods: PodSelector,
     ingress: Option<Vec<Rule>>,
     egress: Option<Vec<Rule>>,
 }
 
-impl Select {
+impl PodSelector {
     fn random(rng: &mut Rng) -> Self {
         match rng.u8(..4) {
             0 => Self::All,
@@ -83,7 +83,7 @@ impl Select {
         }
     }
 
-    fn fits(self, pod: &Pod) -> bool {
+    fn matches(self, pod: &Pod) -> bool {
         match self {
             Self::All => true,
             Self::App(app) => pod.app == app,
@@ -106,31 +106,31 @@ impl Select {
 impl Peer {
     fn random(rng: &mut Rng) -> Self {
         let namespace = match rng.u8(..4) {
-            0 | 1 => Place::Own,
-            2 => Place::Any,
-            _ => Place::Named(if rng.bool() { "web" } else { "db" }),
+            0 | 1 => NamespaceScope::Own,
+            2 => NamespaceScope::Any,
+            _ => NamespaceScope::Named(if rng.bool() { "web" } else { "db" }),
         };
         Self {
             namespace,
-            pods: Select::random(rng),
+            pods: PodSelector::random(rng),
         }
     }
 
     fn admits(self, pod: &Pod) -> bool {
-        let there = match self.namespace {
-            Place::Own => pod.namespace == "db",
-            Place::Any => true,
-            Place::Named(name) => name == pod.namespace,
+        let in_namespace = match self.namespace {
+            NamespaceScope::Own => pod.namespace == "db",
+            NamespaceScope::Any => true,
+            NamespaceScope::Named(name) => name == pod.namespace,
         };
-        there && self.pods.fits(pod)
+        in_namespace && self.pods.matches(pod)
     }
 
     fn json(self) -> Value {
         let mut peer = json!({"podSelector": self.pods.json()});
         match self.namespace {
-            Place::Own => {}
-            Place::Any => peer["namespaceSelector"] = json!({}),
-            Place::Named(name) => {
+            NamespaceScope::Own => {}
+            NamespaceScope::Any => peer["namespaceSelector"] = json!({}),
+            NamespaceScope::Named(name) => {
                 let labels = json!({"kubernetes.io/metadata.name": name});
                 peer["namespaceSelector"] = json!({"matchLabels": labels});
             }
@@ -147,15 +147,15 @@ impl Rule {
     }
 
     fn admits(&self, pod: &Pod) -> bool {
-        let anybody = self.peers.is_empty();
-        self.port != Some(false) && (anybody || self.peers.iter().any(|peer| peer.admits(pod)))
+        let any_peer = self.peers.is_empty();
+        self.port != Some(false) && (any_peer || self.peers.iter().any(|peer| peer.admits(pod)))
     }
 
     fn json(&self, peers: &str) -> Value {
         let listed: Vec<Value> = self.peers.iter().map(|peer| peer.json()).collect();
         let mut rule = json!({ peers: listed });
-        if let Some(right) = self.port {
-            rule["ports"] = json!([{"port": if right { 27017 } else { 1 }}]);
+        if let Some(is_db_port) = self.port {
+            rule["ports"] = json!([{"port": if is_db_port { 27017 } else { 1 }}]);
         }
         rule
     }
@@ -170,7 +170,7 @@ impl Policy {
         let (ingress, egress) = (rules(), rules());
         let types = rng.u8(..3);
         Self {
-            pods: Select::random(rng),
+            pods: PodSelector::random(rng),
             ingress: ingress.filter(|_| types != 1),
             egress: egress.filter(|_| types != 2),
         }
@@ -197,7 +197,7 @@ impl Policy {
     }
 
     fn selects(&self, pod: &Pod) -> bool {
-        pod.namespace == "db" && self.pods.fits(pod)
+        pod.namespace == "db" && self.pods.matches(pod)
     }
 }
 
@@ -207,7 +207,7 @@ fn object(value: Value) -> Object {
 
 /// Whether the policies allow traffic between `own` and `other`, in the direction that `rules`
 /// selects.
-fn lets(
+fn allows(
     policies: &[Policy],
     rules: fn(&Policy) -> Option<&Vec<Rule>>,
     own: &Pod,
@@ -219,39 +219,43 @@ fn lets(
     governing.is_empty() || governing.iter().any(admits)
 }
 
-fn comes_in(policies: &[Policy], own: &Pod, other: &Pod) -> bool {
-    lets(policies, |policy| policy.ingress.as_ref(), own, other)
+fn allows_ingress(policies: &[Policy], own: &Pod, other: &Pod) -> bool {
+    allows(policies, |policy| policy.ingress.as_ref(), own, other)
 }
 
-fn passes(policies: &[Policy], from: &Pod, to: &Pod) -> bool {
-    let goes_out = lets(policies, |policy| policy.egress.as_ref(), from, to);
-    goes_out && comes_in(policies, to, from)
+fn allows_traffic(policies: &[Policy], from: &Pod, to: &Pod) -> bool {
+    let egress_allowed = allows(policies, |policy| policy.egress.as_ref(), from, to);
+    egress_allowed && allows_ingress(policies, to, from)
 }
 
-fn is_reached(policies: &[Policy], member: &Pod) -> bool {
+fn is_reachable(policies: &[Policy], member: &Pod) -> bool {
     let mut outside = PODS.iter().skip(MEMBERS);
-    outside.any(|pod| comes_in(policies, member, pod))
+    outside.any(|pod| allows_ingress(policies, member, pod))
 }
 
 /// Returns the members that `policy` isolates, and the members that are lost with them.
-fn cut_off(before: &[Policy], policy: &Policy) -> BTreeSet<String> {
+fn isolated_members(before: &[Policy], policy: &Policy) -> BTreeSet<String> {
     let mut after = before.to_vec();
     after.push(policy.clone());
-    let is_new = |passes: &dyn Fn(&[Policy]) -> bool| passes(before) && !passes(&after);
+    let is_newly_blocked = |passes: &dyn Fn(&[Policy]) -> bool| passes(before) && !passes(&after);
     let mut lost = BTreeSet::new();
     let members = PODS.iter().take(MEMBERS);
     for own in members.clone().filter(|pod| policy.selects(pod)) {
-        let apart = |other: &&Pod| {
+        let is_partitioned = |other: &&Pod| {
             other.index != own.index
-                && (is_new(&|all| passes(all, own, other))
-                    || is_new(&|all| passes(all, other, own)))
+                && (is_newly_blocked(&|all| allows_traffic(all, own, other))
+                    || is_newly_blocked(&|all| allows_traffic(all, other, own)))
         };
-        let ends: Vec<usize> = members.clone().filter(apart).map(|pod| pod.index).collect();
-        if ends.is_empty() && !is_new(&|all| is_reached(all, own)) {
+        let ends: Vec<usize> = members
+            .clone()
+            .filter(is_partitioned)
+            .map(|pod| pod.index)
+            .collect();
+        if ends.is_empty() && !is_newly_blocked(&|all| is_reachable(all, own)) {
             continue;
         }
         lost.insert(own.index);
-        if is_reached(&after, own) {
+        if is_reachable(&after, own) {
             lost.extend(ends);
         }
     }
@@ -294,31 +298,31 @@ fn world(policies: &[Policy]) -> Inventory {
 }
 
 #[test]
-fn a_network_policy_cuts_off_whom_brute_force_finds() {
+fn network_policy_isolation_matches_brute_force() {
     let cases = crate::blast::worst_case::cases() / 20;
     let mut rng = Rng::with_seed(5);
-    let mut cutting = 0;
+    let mut isolating = 0;
     for _ in 0..cases {
         let before: Vec<Policy> = (0..rng.usize(..3))
             .map(|_| Policy::random(&mut rng))
             .collect();
         let policy = Policy::random(&mut rng);
         let inventory = world(&before);
-        let read = fault::read(&policy.object("new"), Surroundings::NONE).unwrap();
+        let read = fault::read(&policy.object("new"), ReferencedObjects::NONE).unwrap();
         let found: BTreeSet<String> = read.map_or_else(BTreeSet::new, |experiment| {
             let blast = measure(&experiment, &inventory);
             let pods = blast.faults[0].candidates.iter();
             pods.map(|id| inventory.pod(*id).name.to_string()).collect()
         });
-        let expected = cut_off(&before, &policy);
+        let expected = isolated_members(&before, &policy);
         assert_eq!(
             found, expected,
             "{policy:#?}\nexisting policies: {before:#?}"
         );
-        cutting += u64::from(!expected.is_empty());
+        isolating += u64::from(!expected.is_empty());
     }
     assert!(
-        (cases / 10..cases - cases / 10).contains(&cutting),
-        "{cutting}"
+        (cases / 10..cases - cases / 10).contains(&isolating),
+        "{isolating}"
     );
 }

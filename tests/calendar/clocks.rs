@@ -34,7 +34,7 @@ const ZONES: [&str; 20] = [
 
 /// A schedule and its meaning: expression, minutes, hours, whether the hour is a wildcard, day of
 /// month, and day of week. `None` matches any day.
-type Plain = (
+type ScheduleCase = (
     &'static str,
     &'static [i8],
     &'static [i8],
@@ -43,7 +43,7 @@ type Plain = (
     Option<i8>,
 );
 
-const PLAIN: &[Plain] = &[
+const SCHEDULES: &[ScheduleCase] = &[
     ("30 2 * * *", &[30], &[2], false, None, None),
     ("0 0 * * *", &[0], &[0], false, None, None),
     (
@@ -60,10 +60,10 @@ const PLAIN: &[Plain] = &[
     ("10,40 * * * *", &[10, 40], &[], true, None, None),
 ];
 
-fn fits(&(_, minutes, hours, free, day, weekday): &Plain, at: DateTime) -> bool {
+fn matches_time(&(_, minutes, hours, any_hour, day, weekday): &ScheduleCase, at: DateTime) -> bool {
     let weekdays = at.date().weekday().to_sunday_zero_offset();
     minutes.contains(&at.minute())
-        && (free || hours.contains(&at.hour()))
+        && (any_hour || hours.contains(&at.hour()))
         && day.is_none_or(|day| day == at.day())
         && weekday.is_none_or(|weekday| weekday == weekdays)
 }
@@ -71,7 +71,7 @@ fn fits(&(_, minutes, hours, free, day, weekday): &Plain, at: DateTime) -> bool 
 const MINUTE: SignedDuration = SignedDuration::from_mins(1);
 
 /// Returns the wall time of each minute between two timestamps, starting one minute early.
-fn shown(zone: &TimeZone, (from, until): (Timestamp, Timestamp)) -> Vec<(Timestamp, DateTime)> {
+fn wall_times(zone: &TimeZone, from: Timestamp, until: Timestamp) -> Vec<(Timestamp, DateTime)> {
     let minutes = successors(Some(from - MINUTE), |at| Some(*at + MINUTE));
     let minutes = minutes.take_while(|at| *at < until);
     minutes.map(|at| (at, zone.to_datetime(at))).collect()
@@ -79,26 +79,26 @@ fn shown(zone: &TimeZone, (from, until): (Timestamp, Timestamp)) -> Vec<(Timesta
 
 /// Returns the ticks in all but the first of these minutes. A fixed time does not fire again in a
 /// repeated minute, and fixed times in skipped minutes fire once, right after the gap.
-fn minute_by_minute(plain: &Plain, shown: &[(Timestamp, DateTime)]) -> Vec<Timestamp> {
+fn expected_ticks(case: &ScheduleCase, times: &[(Timestamp, DateTime)]) -> Vec<Timestamp> {
     let mut ticks = Vec::new();
-    let mut furthest = shown[0].1;
-    for &(at, now) in &shown[1..] {
-        let mut due = fits(plain, now) && (plain.3 || now > furthest);
-        let mut leapt = furthest.checked_add(MINUTE).unwrap();
-        while leapt < now {
-            due |= !plain.3 && fits(plain, leapt);
-            leapt = leapt.checked_add(MINUTE).unwrap();
+    let mut latest = times[0].1;
+    for &(at, now) in &times[1..] {
+        let mut due = matches_time(case, now) && (case.3 || now > latest);
+        let mut skipped = latest.checked_add(MINUTE).unwrap();
+        while skipped < now {
+            due |= !case.3 && matches_time(case, skipped);
+            skipped = skipped.checked_add(MINUTE).unwrap();
         }
         if due {
             ticks.push(at);
         }
-        furthest = furthest.max(now);
+        latest = latest.max(now);
     }
     ticks
 }
 
 /// Returns a few days around each clock change in ten years, and some intervals without a change.
-fn stretches(zone: &TimeZone) -> Vec<(Timestamp, Timestamp)> {
+fn intervals(zone: &TimeZone) -> Vec<(Timestamp, Timestamp)> {
     let (first, days) = ("2026-01-01T00:00:00Z".parse::<Timestamp>().unwrap(), 3_652);
     let midnight = |day: i64| first + SignedDuration::from_hours(24 * day);
     let offset = |day: i64| zone.to_offset(midnight(day));
@@ -109,27 +109,27 @@ fn stretches(zone: &TimeZone) -> Vec<(Timestamp, Timestamp)> {
 }
 
 #[test]
-fn ticks_are_those_that_a_walk_minute_by_minute_finds_in_twenty_zones_and_ten_years() {
+fn ticks_match_a_minute_scan_in_twenty_zones_over_ten_years() {
     let mut changes = 0;
     for name in ZONES {
         let zone = zone(name).unwrap();
-        for (from, until) in stretches(&zone) {
+        for (from, until) in intervals(&zone) {
             changes += 1;
-            let shown = shown(&zone, (from, until));
-            for plain in PLAIN {
-                let schedule = Schedule::parse(plain.0, Dialect::Ours, &zone).unwrap();
-                let expected = minute_by_minute(plain, &shown);
+            let times = wall_times(&zone, from, until);
+            for case in SCHEDULES {
+                let schedule = Schedule::parse(case.0, Dialect::Ours, &zone).unwrap();
+                let expected = expected_ticks(case, &times);
                 let mut found = Vec::new();
                 let mut at = from - SignedDuration::from_secs(1);
                 while let Some(next) = schedule.next_after(at).filter(|next| *next < until) {
                     found.push(next);
                     at = next;
                 }
-                assert_eq!(found, expected, "{} in {name} from {from}", plain.0);
+                assert_eq!(found, expected, "{} in {name} from {from}", case.0);
                 for (tick, after) in expected.iter().zip(expected.iter().skip(1)) {
                     let before =
                         schedule.previous_before_or_at(*after - SignedDuration::from_secs(1));
-                    assert_eq!(before, Some(*tick), "{} in {name} before {after}", plain.0);
+                    assert_eq!(before, Some(*tick), "{} in {name} before {after}", case.0);
                 }
             }
         }

@@ -9,7 +9,7 @@ use serde::Deserialize;
 
 /// A recorded result.
 #[derive(Debug, Deserialize)]
-struct Answer {
+struct RecordedCase {
     expr: String,
     parser: String,
     zone: Option<String>,
@@ -18,7 +18,7 @@ struct Answer {
     error: Option<String>,
 }
 
-impl Answer {
+impl RecordedCase {
     fn dialect(&self) -> Dialect {
         match self.parser.as_str() {
             "standard" => Dialect::Standard,
@@ -36,7 +36,7 @@ impl Answer {
     }
 }
 
-fn answers() -> Vec<Answer> {
+fn recorded_cases() -> Vec<RecordedCase> {
     let lines = include_str!("../data/cron/cases.jsonl").lines();
     lines
         .map(|line| serde_json::from_str(line).unwrap())
@@ -44,88 +44,84 @@ fn answers() -> Vec<Answer> {
 }
 
 /// Returns the cases that are not errors, each with its schedule, start time and recorded ticks.
-fn ticking() -> impl Iterator<Item = (Answer, Schedule, Timestamp, Vec<Timestamp>)> {
-    answers()
+fn valid_cases() -> impl Iterator<Item = (RecordedCase, Schedule, Timestamp, Vec<Timestamp>)> {
+    recorded_cases()
         .into_iter()
-        .filter(|answer| answer.error.is_none())
-        .map(|mut answer| {
-            let schedule = answer
+        .filter(|case| case.error.is_none())
+        .map(|mut case| {
+            let schedule = case
                 .schedule()
-                .unwrap_or_else(|error| panic!("{answer:?}: {error}"));
-            let (from, next) = (answer.from.unwrap(), answer.next.take().unwrap());
-            (answer, schedule, from, next)
+                .unwrap_or_else(|error| panic!("{case:?}: {error}"));
+            let (from, next) = (case.from.unwrap(), case.next.take().unwrap());
+            (case, schedule, from, next)
         })
 }
 
 #[test]
-fn every_recorded_answer_is_ours() {
-    let mut wrong = Vec::new();
-    for (answer, schedule, from, expected) in ticking() {
+fn ticks_match_recorded_results() {
+    let mut mismatches = Vec::new();
+    for (case, schedule, from, expected) in valid_cases() {
         let ticks = std::iter::successors(Some(from), |tick| schedule.next_after(*tick));
         let ticks: Vec<_> = ticks.skip(1).take(5).collect();
         if ticks != expected {
-            wrong.push(format!(
-                "{answer:?}\n  expected {expected:?}\n  got {ticks:?}"
+            mismatches.push(format!(
+                "{case:?}\n  expected {expected:?}\n  got {ticks:?}"
             ));
         }
     }
     assert!(
-        wrong.is_empty(),
+        mismatches.is_empty(),
         "{} mismatches:\n{}",
-        wrong.len(),
-        wrong.join("\n")
+        mismatches.len(),
+        mismatches.join("\n")
     );
-    assert_eq!(ticking().count(), 2_728);
+    assert_eq!(valid_cases().count(), 2_728);
 }
 
 #[test]
-fn every_recorded_error_is_an_error_that_quotes_the_schedule() {
-    let refused: Vec<_> = answers()
+fn recorded_errors_are_rejected_and_quote_the_schedule() {
+    let invalid: Vec<_> = recorded_cases()
         .into_iter()
-        .filter(|answer| answer.error.is_some())
+        .filter(|case| case.error.is_some())
         .collect();
-    assert_eq!(refused.len(), 99);
-    for answer in refused {
-        let error = answer.schedule().expect_err(&answer.expr).to_string();
-        assert!(error.contains(&format!("{:?}", answer.expr)), "{error}");
+    assert_eq!(invalid.len(), 99);
+    for case in invalid {
+        let error = case.schedule().expect_err(&case.expr).to_string();
+        assert!(error.contains(&format!("{:?}", case.expr)), "{error}");
     }
 }
 
 #[test]
-fn looking_back_from_a_recorded_tick_finds_it() {
-    for (answer, schedule, from, ticks) in ticking() {
+fn previous_tick_lookup_finds_recorded_ticks() {
+    for (case, schedule, from, ticks) in valid_cases() {
         let schedule = schedule.anchored(from);
         for tick in ticks {
             let just_after = tick + SignedDuration::from_millis(1);
-            for asked in [tick, just_after] {
-                assert_eq!(
-                    schedule.previous_before_or_at(asked),
-                    Some(tick),
-                    "{answer:?}"
-                );
+            for time in [tick, just_after] {
+                assert_eq!(schedule.previous_before_or_at(time), Some(tick), "{case:?}");
             }
         }
     }
 }
 
 #[test]
-fn no_two_recorded_ticks_are_nearer_than_the_shortest_gap() {
-    for (answer, schedule, from, ticks) in ticking() {
+fn recorded_ticks_are_never_closer_than_the_shortest_gap() {
+    for (case, schedule, from, ticks) in valid_cases() {
         let gap = schedule.shortest_gap(from);
         for pair in ticks.windows(2) {
             let between = pair[1].duration_since(pair[0]).unsigned_abs();
             assert!(
                 gap.is_some_and(|gap| gap <= between),
-                "{answer:?}: {gap:?} {between:?}"
+                "{case:?}: {gap:?} {between:?}"
             );
         }
     }
 }
 
 #[test]
-fn the_shortest_gap_is_what_counting_a_year_finds() {
+fn shortest_gap_matches_a_one_year_scan() {
     let mut counts = 0;
-    for (answer, schedule, from, _) in ticking().step_by(3) {
+    for (case, schedule, from, _) in valid_cases().step_by(3) {
         let gap = schedule
             .shortest_gap(from)
             .filter(|gap| gap.as_secs() > 3_600);
@@ -135,8 +131,8 @@ fn the_shortest_gap_is_what_counting_a_year_finds() {
         };
         // robfig/cron misses midnight when the clock changes by half an hour. `shortest_gap` does
         // not rely on that.
-        let misses = answer.zone.as_deref() == Some("Australia/Lord_Howe") && gap < counted;
-        assert!(gap == counted || misses, "{answer:?}: {gap:?} {counted:?}");
+        let misses = case.zone.as_deref() == Some("Australia/Lord_Howe") && gap < counted;
+        assert!(gap == counted || misses, "{case:?}: {gap:?} {counted:?}");
         counts += 1;
     }
     assert!(

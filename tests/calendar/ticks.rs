@@ -18,7 +18,7 @@ fn gap(text: &str, zone_name: &str) -> Option<u64> {
 }
 
 #[test]
-fn chaos_mesh_schedules_have_the_gaps_their_cron_has() {
+fn chaos_mesh_schedules_have_the_expected_shortest_gap() {
     for (text, seconds) in [
         ("* * * * *", 60),
         ("*/5 * * * * *", 5),
@@ -48,7 +48,7 @@ fn chaos_mesh_schedules_have_the_gaps_their_cron_has() {
 }
 
 #[test]
-fn a_tick_too_many_after_a_missing_midnight_counts() {
+fn shortest_gap_includes_extra_tick_after_missing_midnight() {
     // The search skips the missing midnight of 2027-04-30 without checking the day again.
     let schedule = Schedule::parse(
         "0 5 29 4 *",
@@ -75,7 +75,7 @@ fn chaos_mesh_schedules_that_never_run_have_no_gap() {
 }
 
 #[test]
-fn what_chaos_mesh_refuses_is_refused() {
+fn schedules_that_chaos_mesh_rejects_are_rejected() {
     for text in [
         "* * * *",
         "* * * * * * *",
@@ -112,7 +112,7 @@ fn what_chaos_mesh_refuses_is_refused() {
 }
 
 #[test]
-fn oddities_chaos_mesh_accepts_are_accepted() {
+fn unusual_schedules_that_chaos_mesh_accepts_are_accepted() {
     for text in [
         "TZ=UTC @daily",
         "TZ= @daily",
@@ -135,7 +135,7 @@ fn oddities_chaos_mesh_accepts_are_accepted() {
 }
 
 #[test]
-fn two_restricted_day_fields_are_each_enough() {
+fn either_day_field_matches_if_both_are_restricted() {
     let days = |text| {
         let schedule = Schedule::parse(text, Dialect::ChaosMesh, &TimeZone::UTC).unwrap();
         let ticks = std::iter::successors(Some(now()), |tick| schedule.next_after(*tick));
@@ -155,18 +155,18 @@ fn two_restricted_day_fields_are_each_enough() {
 }
 
 #[test]
-fn an_anchored_beat_counts_from_its_anchor() {
-    let beat = Schedule::parse("@every 90s", Dialect::ChaosMesh, &TimeZone::UTC).unwrap();
-    assert_eq!(beat.previous_before_or_at(now()), None);
+fn anchored_interval_counts_from_its_anchor() {
+    let interval = Schedule::parse("@every 90s", Dialect::ChaosMesh, &TimeZone::UTC).unwrap();
+    assert_eq!(interval.previous_before_or_at(now()), None);
     let at = |second| now() + SignedDuration::from_secs(second);
-    assert_eq!(beat.next_after(at(5)), Some(at(95)));
-    let beat = beat.anchored(now());
-    let next = |second| beat.next_after(at(second));
+    assert_eq!(interval.next_after(at(5)), Some(at(95)));
+    let interval = interval.anchored(now());
+    let next = |second| interval.next_after(at(second));
     assert_eq!(
         [next(-500), next(0), next(89), next(90)].map(Option::unwrap),
         [90, 90, 90, 180].map(at)
     );
-    let previous = |second| beat.previous_before_or_at(at(second));
+    let previous = |second| interval.previous_before_or_at(at(second));
     assert_eq!(
         [previous(89), previous(90), previous(200)],
         [None, Some(at(90)), Some(at(180))]
@@ -175,7 +175,7 @@ fn an_anchored_beat_counts_from_its_anchor() {
 
 /// Returns the ticks of a schedule in firebreak's dialect between two timestamps, as wall times
 /// with offsets.
-fn ours(text: &str, zone_name: &str, [from, until]: [&str; 2]) -> Vec<String> {
+fn native_ticks(text: &str, zone_name: &str, [from, until]: [&str; 2]) -> Vec<String> {
     let zone = zone(zone_name).unwrap();
     let schedule = Schedule::parse(text, Dialect::Ours, &zone).unwrap();
     let [from, until]: [Timestamp; 2] = [from.parse().unwrap(), until.parse().unwrap()];
@@ -204,12 +204,12 @@ fn ours(text: &str, zone_name: &str, [from, until]: [&str; 2]) -> Vec<String> {
 }
 
 #[test]
-fn our_own_fixed_times_happen_once_where_the_clock_goes_forward() {
-    let week_end = ["2026-03-28T00:00:00Z", "2026-03-30T12:00:00Z"];
+fn native_fixed_time_fires_once_when_the_clock_goes_forward() {
+    let weekend = ["2026-03-28T00:00:00Z", "2026-03-30T12:00:00Z"];
     let ticks = ["28 02:30 +01:00", "29 03:00 +02:00", "30 02:30 +02:00"];
-    assert_eq!(ours("30 2 * * *", "Europe/Prague", week_end), ticks);
+    assert_eq!(native_ticks("30 2 * * *", "Europe/Prague", weekend), ticks);
     assert_eq!(
-        ours("0,30 2 29 * *", "Europe/Prague", week_end),
+        native_ticks("0,30 2 29 * *", "Europe/Prague", weekend),
         ["29 03:00 +02:00"]
     );
     let night = ["2026-03-29T00:00:00Z", "2026-03-29T02:00:00Z"];
@@ -219,9 +219,9 @@ fn our_own_fixed_times_happen_once_where_the_clock_goes_forward() {
         "29 03:30 +02:00",
         "29 04:00 +02:00",
     ];
-    assert_eq!(ours("*/30 * * * *", "Europe/Prague", night), ticks);
+    assert_eq!(native_ticks("*/30 * * * *", "Europe/Prague", night), ticks);
     assert_eq!(
-        ours(
+        native_ticks(
             "0 0 30 4 *",
             "Africa/Cairo",
             ["2027-04-29T00:00:00Z", "2027-05-01T00:00:00Z"]
@@ -231,24 +231,24 @@ fn our_own_fixed_times_happen_once_where_the_clock_goes_forward() {
 }
 
 #[test]
-fn our_own_fixed_times_happen_once_where_the_clock_goes_back() {
-    let week_end = ["2026-10-24T12:00:00Z", "2026-10-26T12:00:00Z"];
+fn native_fixed_time_fires_once_when_the_clock_goes_back() {
+    let weekend = ["2026-10-24T12:00:00Z", "2026-10-26T12:00:00Z"];
     let ticks = ["25 02:30 +02:00", "26 02:30 +01:00"];
-    assert_eq!(ours("30 2 * * *", "Europe/Prague", week_end), ticks);
+    assert_eq!(native_ticks("30 2 * * *", "Europe/Prague", weekend), ticks);
     let night = ["2026-10-25T00:00:00Z", "2026-10-25T02:10:00Z"];
     let once = ["25 02:30 +02:00", "25 03:00 +01:00"];
-    assert_eq!(ours("0,30 2-3 * * *", "Europe/Prague", night), once);
+    assert_eq!(native_ticks("0,30 2-3 * * *", "Europe/Prague", night), once);
     let twice = [
         "25 02:30 +02:00",
         "25 02:00 +01:00",
         "25 02:30 +01:00",
         "25 03:00 +01:00",
     ];
-    assert_eq!(ours("*/30 * * * *", "Europe/Prague", night), twice);
+    assert_eq!(native_ticks("*/30 * * * *", "Europe/Prague", night), twice);
 }
 
 #[test]
-fn our_own_schedules_leave_the_zone_to_its_field() {
+fn native_dialect_rejects_zone_prefixes_and_cron_extensions() {
     for text in [
         "TZ=UTC 0 0 * * *",
         "CRON_TZ=UTC @daily",
@@ -270,7 +270,7 @@ fn our_own_schedules_leave_the_zone_to_its_field() {
 }
 
 #[test]
-fn a_schedule_is_possible_exactly_when_some_date_fits_it() {
+fn schedule_is_possible_exactly_if_some_date_matches() {
     for (text, possible) in [
         ("0 0 29 2 *", true),
         ("0 0 30 2 *", false),
@@ -299,17 +299,19 @@ fn a_schedule_is_possible_exactly_when_some_date_fits_it() {
 }
 
 #[test]
-fn the_ends_of_time_are_survived() {
+fn extreme_timestamps_are_handled() {
     for text in ["* * * * *", "0 0 29 2 *", "30 2 * * 0", "@every 2562047h"] {
         for name in ["UTC", "Europe/Prague", "Pacific/Apia", "America/Sao_Paulo"] {
             for dialect in [Dialect::ChaosMesh, Dialect::Ours] {
-                survives(&Schedule::parse(text, dialect, &zone(name).unwrap()).unwrap());
+                assert_handles_extremes(
+                    &Schedule::parse(text, dialect, &zone(name).unwrap()).unwrap(),
+                );
             }
         }
     }
 }
 
-fn survives(schedule: &Schedule) {
+fn assert_handles_extremes(schedule: &Schedule) {
     let year_one = "0001-01-01T00:00:00Z".parse().unwrap();
     for at in [
         Timestamp::MIN,
@@ -331,7 +333,7 @@ fn survives(schedule: &Schedule) {
 }
 
 #[test]
-fn a_day_that_a_zone_left_out_stops_nobody() {
+fn next_tick_is_found_across_a_skipped_day() {
     let before: Timestamp = "2011-12-29T20:00:00Z".parse().unwrap();
     let schedule = Schedule::parse(
         "0 0 31 12 *",
@@ -346,20 +348,20 @@ fn a_day_that_a_zone_left_out_stops_nobody() {
 }
 
 #[test]
-fn a_beat_is_not_taken_to_repeat_by_the_day_or_the_week() {
-    let beat = Schedule::parse("@every 5h", Dialect::Ours, &TimeZone::UTC).unwrap();
-    assert_eq!(beat.period(now()), SignedDuration::from_hours(24 * 366));
+fn interval_schedule_has_no_daily_or_weekly_period() {
+    let interval = Schedule::parse("@every 5h", Dialect::Ours, &TimeZone::UTC).unwrap();
+    assert_eq!(interval.period(now()), SignedDuration::from_hours(24 * 366));
 }
 
 #[test]
-fn the_last_moment_before_1970_has_its_midnight_ahead() {
+fn next_midnight_just_before_1970_is_the_epoch() {
     let daily = Schedule::parse("@daily", Dialect::Ours, &TimeZone::UTC).unwrap();
-    let moment = "1969-12-31T23:59:59.5Z".parse().unwrap();
-    assert_eq!(daily.next_after(moment), Some(Timestamp::UNIX_EPOCH));
+    let time = "1969-12-31T23:59:59.5Z".parse().unwrap();
+    assert_eq!(daily.next_after(time), Some(Timestamp::UNIX_EPOCH));
 }
 
 #[test]
-fn a_leap_day_eight_years_ahead_is_out_of_sight() {
+fn leap_day_eight_years_ahead_is_beyond_the_search_limit() {
     let rome = zone("Europe/Rome").unwrap();
     let from: Timestamp = "2096-03-01T00:00:00Z".parse().unwrap();
     for dialect in [Dialect::Ours, Dialect::Standard] {

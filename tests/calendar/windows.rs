@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use firebreak::calendar::{
-    Blackout, Closure, Dialect, Opening, Period, Schedule, WindowError, Windows, zone,
+    AllowedHours, Blackout, BlackoutPeriod, ClosedReason, Dialect, Schedule, WindowError, Windows,
+    zone,
 };
 use jiff::Timestamp;
 use jiff::civil::Weekday;
@@ -28,7 +29,7 @@ fn hours(hours: u64) -> Duration {
     Duration::from_hours(hours)
 }
 
-fn blackout(name: &str, period: Period) -> Blackout {
+fn blackout(name: &str, period: BlackoutPeriod) -> Blackout {
     Blackout {
         name: name.to_owned(),
         period,
@@ -39,16 +40,16 @@ fn blackout(name: &str, period: Period) -> Blackout {
 fn recurring(name: &str, schedule: &str, duration: Duration) -> Blackout {
     blackout(
         name,
-        Period::recurring(schedule, &prague(), duration).unwrap(),
+        BlackoutPeriod::recurring(schedule, &prague(), duration).unwrap(),
     )
 }
 
 fn once(name: &str, from: &str, to: &str) -> Blackout {
-    blackout(name, Period::once(at(from), at(to)).unwrap())
+    blackout(name, BlackoutPeriod::once(at(from), at(to)).unwrap())
 }
 
-fn opening(days: &[Weekday], from: &str, to: &str) -> Windows {
-    let allow = vec![Opening::new(days, from, to).unwrap()];
+fn with_hours(days: &[Weekday], from: &str, to: &str) -> Windows {
+    let allow = vec![AllowedHours::new(days, from, to).unwrap()];
     Windows {
         zone: prague(),
         allow,
@@ -56,7 +57,7 @@ fn opening(days: &[Weekday], from: &str, to: &str) -> Windows {
     }
 }
 
-fn closing(blackouts: Vec<Blackout>) -> Windows {
+fn with_blackouts(blackouts: Vec<Blackout>) -> Windows {
     Windows {
         zone: prague(),
         allow: vec![],
@@ -72,7 +73,7 @@ fn production() -> Windows {
     ];
     Windows {
         blackouts,
-        ..opening(&WORKDAYS, "09:00", "16:00")
+        ..with_hours(&WORKDAYS, "09:00", "16:00")
     }
 }
 
@@ -104,7 +105,7 @@ fn pair(by: &str, when: &str) -> String {
 }
 
 #[test]
-fn outside_the_hours_allowed_chaos_waits_for_the_next_opening() {
+fn window_is_closed_until_the_next_allowed_hours() {
     let windows = production();
     let outside = "outside the hours allowed";
     for (now, until) in [
@@ -121,7 +122,7 @@ fn outside_the_hours_allowed_chaos_waits_for_the_next_opening() {
 
 #[test]
 fn a_blackout_lasts_from_its_tick_for_its_duration() {
-    let windows = closing(vec![recurring("month-end", "0 0 28 * *", hours(96))]);
+    let windows = with_blackouts(vec![recurring("month-end", "0 0 28 * *", hours(96))]);
     for now in ["2026-11-27T22:59:59Z", "2026-12-01T23:00:00Z"] {
         assert_eq!(closed(&windows, now), OPEN, "{now}");
     }
@@ -139,7 +140,7 @@ fn a_blackout_lasts_from_its_tick_for_its_duration() {
 }
 
 #[test]
-fn the_end_of_a_closure_is_when_everything_is_open_again() {
+fn closure_ends_when_all_windows_are_open_again() {
     // The freeze ends on a Monday at 01:00 and month-end on a Friday, both outside the allowed
     // hours.
     assert_eq!(
@@ -150,7 +151,7 @@ fn the_end_of_a_closure_is_when_everything_is_open_again() {
         closed(&production(), "2026-10-29T10:00:00Z"),
         pair("blackout month-end", "2026-11-02T08:00:00Z")
     );
-    let always = closing(vec![recurring("always", "0 0 * * *", hours(25))]);
+    let always = with_blackouts(vec![recurring("always", "0 0 * * *", hours(25))]);
     assert_eq!(
         closed(&always, "2026-11-23T10:00:00Z"),
         pair("blackout always", "")
@@ -158,7 +159,7 @@ fn the_end_of_a_closure_is_when_everything_is_open_again() {
 }
 
 #[test]
-fn an_experiment_may_not_run_on_past_what_is_open() {
+fn experiment_may_not_outlast_the_allowed_hours() {
     let windows = production();
     let now = "2026-11-23T10:00:00Z";
     assert_eq!(closes(&windows, now, hours(5)), OPEN);
@@ -177,7 +178,7 @@ fn an_experiment_may_not_run_on_past_what_is_open() {
 
 #[test]
 fn an_experiment_may_not_run_into_a_blackout() {
-    let windows = closing(vec![
+    let windows = with_blackouts(vec![
         recurring("nightly", "0 2 * * *", hours(1)),
         once("demo", "2026-11-23T12:00:00Z", "2026-11-23T13:00:00Z"),
     ]);
@@ -196,8 +197,8 @@ fn an_experiment_may_not_run_into_a_blackout() {
 }
 
 #[test]
-fn hours_may_run_on_into_the_next_day() {
-    let nights = opening(&[Weekday::Friday], "22:00", "06:00");
+fn allowed_hours_may_cross_midnight() {
+    let nights = with_hours(&[Weekday::Friday], "22:00", "06:00");
     for (now, open) in [
         ("2026-11-20T20:59:59Z", false),
         ("2026-11-20T21:00:00Z", true),
@@ -207,24 +208,24 @@ fn hours_may_run_on_into_the_next_day() {
     ] {
         assert_eq!(closed(&nights, now) == OPEN, open, "{now}");
     }
-    let noon_to_noon = opening(&[Weekday::Friday], "12:00", "12:00");
+    let noon_to_noon = with_hours(&[Weekday::Friday], "12:00", "12:00");
     assert_eq!(closed(&noon_to_noon, "2026-11-21T10:59:59Z"), OPEN);
     assert_ne!(closed(&noon_to_noon, "2026-11-21T11:00:00Z"), OPEN);
 }
 
 #[test]
-fn openings_that_touch_are_one() {
-    let days = opening(&[Weekday::Monday, Weekday::Tuesday], "00:00", "24:00");
+fn adjacent_allowed_hours_are_merged() {
+    let days = with_hours(&[Weekday::Monday, Weekday::Tuesday], "00:00", "24:00");
     let end = pair("outside the hours allowed", "2026-11-24T23:00:00Z");
     assert_eq!(closes(&days, "2026-11-22T23:00:00Z", hours(48)), OPEN);
     assert_eq!(closes(&days, "2026-11-22T23:00:00Z", hours(49)), end);
-    let always = opening(&[], "00:00", "24:00");
+    let always = with_hours(&[], "00:00", "24:00");
     assert_eq!(closes(&always, "2026-11-22T23:00:00Z", Duration::MAX), OPEN);
 }
 
 #[test]
-fn nothing_configured_closes_nothing() {
-    let windows = closing(vec![]);
+fn empty_windows_are_always_open() {
+    let windows = with_blackouts(vec![]);
     assert_eq!(closed(&windows, "2026-11-22T23:00:00Z"), OPEN);
     assert_eq!(
         closes(&windows, "2026-11-22T23:00:00Z", Duration::MAX),
@@ -233,9 +234,9 @@ fn nothing_configured_closes_nothing() {
 }
 
 #[test]
-fn a_blackout_keeps_its_length_where_the_clock_changes() {
+fn blackout_duration_is_unaffected_by_clock_changes() {
     // The night of 29 March 2026 has no 02:30, and that of 25 October has two.
-    let windows = closing(vec![recurring("nightly", "30 2 * * *", hours(2))]);
+    let windows = with_blackouts(vec![recurring("nightly", "30 2 * * *", hours(2))]);
     let night = |until| pair("blackout nightly", until);
     assert_eq!(closed(&windows, "2026-03-29T00:59:59Z"), OPEN);
     assert_eq!(
@@ -251,7 +252,7 @@ fn a_blackout_keeps_its_length_where_the_clock_changes() {
 }
 
 #[test]
-fn hours_that_touch_a_changing_clock_open_no_longer_than_they_say() {
+fn clock_change_never_extends_allowed_hours() {
     for (from, to, span) in [
         (
             "02:30",
@@ -294,7 +295,7 @@ fn hours_that_touch_a_changing_clock_open_no_longer_than_they_say() {
 
 /// Returns the open interval on the Sunday that starts at `midnight`.
 fn open_span(from: &str, to: &str, midnight: &str) -> Option<(Timestamp, Timestamp)> {
-    let windows = opening(&[Weekday::Sunday], from, to);
+    let windows = with_hours(&[Weekday::Sunday], from, to);
     let opens = windows.closed(at(midnight))?.until?;
     let closes = windows.closes_within(opens, Duration::MAX)?.at;
     let same_day = opens.duration_since(at(midnight)).as_hours() < 25;
@@ -302,63 +303,63 @@ fn open_span(from: &str, to: &str, midnight: &str) -> Option<(Timestamp, Timesta
 }
 
 #[test]
-fn what_makes_no_window_is_refused_in_a_sentence() {
-    let refused = |schedule| {
-        Period::recurring(schedule, &prague(), hours(1))
+fn invalid_windows_are_rejected_with_a_message() {
+    let error_for = |schedule| {
+        BlackoutPeriod::recurring(schedule, &prague(), hours(1))
             .expect_err(schedule)
             .to_string()
     };
-    for (schedule, words) in [
+    for (schedule, expected) in [
         ("0 0 30 2 *", "never matches a date"),
         ("@every 1h", "has no fixed start time"),
         ("TZ=UTC 0 0 * * *", "timeZone"),
         ("0 0 0 * * *", "has 6 fields"),
         ("0 25 * * *", "hour \"25\" is out of range"),
     ] {
-        let error = refused(schedule);
-        assert!(error.contains(words), "{error}");
+        let error = error_for(schedule);
+        assert!(error.contains(expected), "{error}");
         assert!(error.contains(schedule), "{error}");
     }
     assert_eq!(
-        Period::recurring("0 0 * * *", &prague(), Duration::ZERO),
+        BlackoutPeriod::recurring("0 0 * * *", &prague(), Duration::ZERO),
         Err(WindowError::NoTime)
     );
     let now = at("2026-11-23T10:00:00Z");
     assert!(matches!(
-        Period::once(now, now),
+        BlackoutPeriod::once(now, now),
         Err(WindowError::Backward { .. })
     ));
     for time in [
         "", "9:00", "24:00", "23:60", "09:00:00", "0900", "-1:00", "+9:00", "ab:cd",
     ] {
         assert_eq!(
-            Opening::new(&[], time, "24:00"),
+            AllowedHours::new(&[], time, "24:00"),
             Err(WindowError::From(time.to_owned()))
         );
     }
     assert_eq!(
-        Opening::new(&[], "00:00", "24:01"),
+        AllowedHours::new(&[], "00:00", "24:01"),
         Err(WindowError::To("24:01".to_owned()))
     );
 }
 
 #[test]
-fn a_blackout_that_began_nobody_knows_when_is_always_on() {
+fn unanchored_interval_blackout_is_always_active() {
     let schedule = Schedule::parse("@every 6h", Dialect::Standard, &prague()).unwrap();
-    let unknown = Period::Recurring {
+    let unanchored = BlackoutPeriod::Recurring {
         schedule: schedule.clone(),
         duration: hours(1),
     };
-    let windows = closing(vec![blackout("backups", unknown)]);
+    let windows = with_blackouts(vec![blackout("backups", unanchored)]);
     assert_eq!(
         closed(&windows, "2026-11-23T10:00:00Z"),
         pair("blackout backups", "")
     );
-    let known = schedule.anchored(at("2026-11-23T00:00:00Z"));
-    let windows = closing(vec![blackout(
+    let anchored = schedule.anchored(at("2026-11-23T00:00:00Z"));
+    let windows = with_blackouts(vec![blackout(
         "backups",
-        Period::Recurring {
-            schedule: known,
+        BlackoutPeriod::Recurring {
+            schedule: anchored,
             duration: hours(1),
         },
     )]);
@@ -370,12 +371,12 @@ fn a_blackout_that_began_nobody_knows_when_is_always_on() {
 }
 
 #[test]
-fn the_blackouts_of_an_instant_are_told() {
+fn blackouts_at_lists_active_blackouts() {
     let halting = Blackout {
         halt_running: true,
         ..once("demo", "2026-11-28T00:00:00Z", "2026-11-29T00:00:00Z")
     };
-    let windows = closing(vec![
+    let windows = with_blackouts(vec![
         halting,
         recurring("month-end", "0 0 28 * *", hours(96)),
     ]);
@@ -389,6 +390,6 @@ fn the_blackouts_of_an_instant_are_told() {
     assert_eq!(names("2026-11-29T00:00:00Z"), ["month-end"]);
     assert_eq!(
         windows.closed(at("2026-11-28T12:00:00Z")).unwrap().by,
-        Closure::Blackout("month-end".into())
+        ClosedReason::Blackout("month-end".into())
     );
 }

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use firebreak::calendar::parse_go_duration;
-use firebreak::cel::{Answer, Budget, Declared, Environment, Scope, Value, to_json};
+use firebreak::cel::{CostBudget, Declaration, Environment, EvalResult, Scope, Value, to_json};
 use serde_json::{Value as Json, json};
 
 const STEPS: u64 = 1_000_000;
 
 /// Returns the variables that the results were recorded with.
-fn variables() -> [Declared; 4] {
-    ["object", "oldObject", "request", "namespaceObject"].map(|name| Declared {
+fn variables() -> [Declaration; 4] {
+    ["object", "oldObject", "request", "namespaceObject"].map(|name| Declaration {
         name,
         kind: "dyn",
         says: "",
@@ -21,25 +21,25 @@ fn variables() -> [Declared; 4] {
 }
 
 /// Values of the variables.
-struct Given([Json; 4]);
+struct Bindings([Json; 4]);
 
-impl<'a> Scope<'a> for &'a Given {
-    fn variable(&self, slot: usize, _: &mut Budget) -> Answer<'a> {
-        Ok(Value::of(&self.0[slot]))
+impl<'a> Scope<'a> for &'a Bindings {
+    fn variable(&self, slot: usize, _: &mut CostBudget) -> EvalResult<'a> {
+        Ok(Value::from_json(&self.0[slot]))
     }
 }
 
-fn folder() -> PathBuf {
+fn data_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/cel-kubernetes")
 }
 
-fn text(name: &str) -> String {
-    std::fs::read_to_string(folder().join(name)).unwrap()
+fn read_data(name: &str) -> String {
+    std::fs::read_to_string(data_dir().join(name)).unwrap()
 }
 
-fn given() -> Given {
-    Given([
-        serde_json::from_str(&text("object.json")).unwrap(),
+fn bindings() -> Bindings {
+    Bindings([
+        serde_json::from_str(&read_data("object.json")).unwrap(),
         Json::Null,
         json!({"operation": "CREATE", "userInfo": {"username": "jo", "groups": ["sre"]}}),
         json!({"metadata": {"name": "db", "labels": {"team": "a"}}}),
@@ -48,38 +48,39 @@ fn given() -> Given {
 
 /// Evaluates an expression. Returns the type and value, or an error that names the phase that
 /// failed.
-fn answer(
+fn evaluate(
     environment: &Environment,
-    given: &Given,
+    vars: &Bindings,
     expression: &str,
 ) -> Result<(String, Json), String> {
     let program = environment
         .compile(expression)
-        .map_err(|refusal| format!("compile error: {}", refusal.message))?;
-    let mut budget = Budget::new(STEPS);
+        .map_err(|error| format!("compile error: {}", error.message))?;
+    let mut budget = CostBudget::new(STEPS);
     let value = program
-        .evaluate(&given, &mut budget)
+        .evaluate(&vars, &mut budget)
         .map_err(|failure| format!("error: {failure}"))?;
     let json = to_json(&value, &mut budget).map_err(|failure| format!("error: {failure}"))?;
     Ok((value.type_name().to_owned(), json))
 }
 
 /// Whether a value equals the recorded one.
-fn same(expected: &Json, value: &Json, kind: &str) -> bool {
+fn matches_recorded(expected: &Json, value: &Json, kind: &str) -> bool {
     match (expected, value) {
         (Json::String(text), _) if text.starts_with('<') && text.ends_with('>') => {
             !matches!(kind, "string")
         }
         (Json::Number(a), Json::Number(b)) => a.as_f64() == b.as_f64(),
         (Json::Array(a), Json::Array(b)) => {
-            a.len() == b.len() && a.iter().zip(b).all(|(a, b)| same(a, b, ""))
+            a.len() == b.len() && a.iter().zip(b).all(|(a, b)| matches_recorded(a, b, ""))
         }
         (Json::Object(a), Json::Object(b)) if a.contains_key("empty") => {
             a.get("empty") == b.get("empty")
         }
         (Json::Object(a), Json::Object(b)) => {
             let of = |(key, value): (&String, &Json)| {
-                b.get(key).is_some_and(|other| same(value, other, ""))
+                b.get(key)
+                    .is_some_and(|other| matches_recorded(value, other, ""))
             };
             a.len() == b.len() && a.iter().all(of)
         }
@@ -94,14 +95,17 @@ fn same(expected: &Json, value: &Json, kind: &str) -> bool {
 }
 
 /// Describes how firebreak's result differs from the recorded one; `None` if they agree.
-fn difference(case: &Json, ours: &Result<(String, Json), String>) -> Option<String> {
-    match (case["kind"].as_str().unwrap(), ours) {
+fn difference(case: &Json, actual: &Result<(String, Json), String>) -> Option<String> {
+    match (case["kind"].as_str().unwrap(), actual) {
         ("value", Ok((kind, value))) => {
             let expected = &case["value"];
-            let alike = case["type"] == json!(kind) && same(expected, value, kind);
-            (!alike).then(|| format!("Kubernetes: {expected}, firebreak: {value} ({kind})"))
+            let matches = case["type"] == json!(kind) && matches_recorded(expected, value, kind);
+            (!matches).then(|| format!("Kubernetes: {expected}, firebreak: {value} ({kind})"))
         }
-        ("value", Err(why)) => Some(format!("Kubernetes: {}, firebreak: {why}", case["value"])),
+        ("value", Err(reason)) => Some(format!(
+            "Kubernetes: {}, firebreak: {reason}",
+            case["value"]
+        )),
         ("compileError", Ok((_, value))) => {
             Some(format!("Kubernetes: compile error, firebreak: {value}"))
         }
@@ -112,37 +116,40 @@ fn difference(case: &Json, ours: &Result<(String, Json), String>) -> Option<Stri
     }
 }
 
-fn known() -> BTreeMap<String, String> {
-    let rows = text("known.md");
+fn known_differences() -> BTreeMap<String, String> {
+    let rows = read_data("known.md");
     let rows = rows.lines().filter_map(|row| {
         let row = row.strip_prefix("| `")?.strip_suffix(" |")?;
         row.rsplit_once("` | ")
     });
-    rows.map(|(expression, why)| (expression.replace("\\|", "|"), why.to_owned()))
+    rows.map(|(expression, reason)| (expression.replace("\\|", "|"), reason.to_owned()))
         .collect()
 }
 
 #[test]
-fn expressions_give_what_kubernetes_gives() {
+fn expressions_match_kubernetes() {
     let environment = Environment::new(&[], &variables());
-    let given = given();
-    let known = known();
+    let vars = bindings();
+    let differences = known_differences();
     let mut unknown = Vec::new();
     let mut agreed = Vec::new();
     let (mut cases, mut early) = (0, 0);
-    let recorded = text("cases.jsonl") + &text("random.jsonl");
+    let recorded = read_data("cases.jsonl") + &read_data("random.jsonl");
     for line in recorded.lines() {
         let case: Json = serde_json::from_str(line).unwrap();
         let expression = case["expr"].as_str().unwrap();
-        let ours = answer(&environment, &given, expression);
+        let actual = evaluate(&environment, &vars, expression);
         cases += 1;
         early += usize::from(
             case["kind"] == "compileError"
-                && ours
+                && actual
                     .as_ref()
-                    .is_err_and(|why| why.starts_with("compile error")),
+                    .is_err_and(|reason| reason.starts_with("compile error")),
         );
-        match (difference(&case, &ours), known.contains_key(expression)) {
+        match (
+            difference(&case, &actual),
+            differences.contains_key(expression),
+        ) {
             (None, true) => agreed.push(expression.to_owned()),
             (Some(difference), false) => unknown.push(format!("{expression}\n      {difference}")),
             _ => {}
@@ -150,7 +157,7 @@ fn expressions_give_what_kubernetes_gives() {
     }
     println!(
         "{} of {cases} expressions match Kubernetes; {early} of its compile errors are caught at compile time",
-        cases - unknown.len() - known.len()
+        cases - unknown.len() - differences.len()
     );
     assert!(
         agreed.is_empty(),
@@ -165,7 +172,7 @@ fn expressions_give_what_kubernetes_gives() {
 }
 
 /// Fragments from which random URLs are built.
-const PIECES: &[&str] = &[
+const URL_FRAGMENTS: &[&str] = &[
     "http",
     "://",
     ":",
@@ -200,8 +207,8 @@ const PIECES: &[&str] = &[
 
 /// `isURL` only accepts or rejects, while `format.uri()` separately produces Go's error messages.
 #[test]
-fn the_two_readings_of_a_url_agree() {
-    let text = Declared {
+fn is_url_agrees_with_format_uri() {
+    let text = Declaration {
         name: "text",
         kind: "string",
         says: "",
@@ -212,10 +219,11 @@ fn the_two_readings_of_a_url_agree() {
     let program = program.unwrap();
     let mut random = fastrand::Rng::with_seed(11);
     for _ in 0..20_000 {
-        let pieces = (0..random.usize(0..9)).map(|_| PIECES[random.usize(..PIECES.len())]);
-        let text: String = pieces.collect();
-        let given = Given([json!(text), Json::Null, Json::Null, Json::Null]);
-        let value = program.evaluate(&&given, &mut Budget::new(STEPS));
+        let fragments =
+            (0..random.usize(0..9)).map(|_| URL_FRAGMENTS[random.usize(..URL_FRAGMENTS.len())]);
+        let text: String = fragments.collect();
+        let vars = Bindings([json!(text), Json::Null, Json::Null, Json::Null]);
+        let value = program.evaluate(&&vars, &mut CostBudget::new(STEPS));
         assert!(
             matches!(value, Ok(Value::Bool(true))),
             "{text:?}: {value:?}"

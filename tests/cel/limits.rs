@@ -1,23 +1,25 @@
 //! No expression can exceed its limits on stack, steps or memory.
 
-use firebreak::cel::{Answer, Budget, Declared, Environment, Failure, LONGEST, Scope, Value};
+use firebreak::cel::{
+    CostBudget, Declaration, Environment, EvalError, EvalResult, MAX_EXPRESSION_BYTES, Scope, Value,
+};
 use serde_json::{Value as Json, json};
 
 const STEPS: u64 = 1_000_000;
 
 /// Stack size of the server's threads. The main thread has more.
-const STACK: usize = 2 << 20;
+const STACK_SIZE: usize = 2 << 20;
 
-struct Given(Json);
+struct Bindings(Json);
 
-impl<'a> Scope<'a> for &'a Given {
-    fn variable(&self, _: usize, _: &mut Budget) -> Answer<'a> {
-        Ok(Value::of(&self.0))
+impl<'a> Scope<'a> for &'a Bindings {
+    fn variable(&self, _: usize, _: &mut CostBudget) -> EvalResult<'a> {
+        Ok(Value::from_json(&self.0))
     }
 }
 
 fn environment() -> Environment {
-    let object = Declared {
+    let object = Declaration {
         name: "a",
         kind: "dyn",
         says: "",
@@ -28,24 +30,26 @@ fn environment() -> Environment {
 
 /// Evaluates an expression on a thread with the server's stack size. Returns the formatted value or
 /// error.
-fn outcome(expression: String, object: Json) -> Result<String, String> {
+fn evaluate(expression: String, object: Json) -> Result<String, String> {
     let run = move || {
-        let given = Given(object);
+        let bindings = Bindings(object);
         let program = environment().compile(&expression);
-        let program = program.map_err(|refusal| refusal.message)?;
-        let mut budget = Budget::new(STEPS);
-        let value = program.evaluate(&&given, &mut budget);
-        program.blame(&&given, &mut Budget::new(STEPS));
+        let program = program.map_err(|error| error.message)?;
+        let mut budget = CostBudget::new(STEPS);
+        let value = program.evaluate(&&bindings, &mut budget);
+        program.blame(&&bindings, &mut CostBudget::new(STEPS));
         value
             .map(|value| format!("{value:?}"))
             .map_err(|failure| failure.to_string())
     };
-    let thread = std::thread::Builder::new().stack_size(STACK).spawn(run);
+    let thread = std::thread::Builder::new()
+        .stack_size(STACK_SIZE)
+        .spawn(run);
     thread.unwrap().join().expect("evaluation should not panic")
 }
 
 /// Prefix, middle and suffix. The prefix and suffix are repeated to nest or chain an expression.
-const MONSTERS: &[(&str, &str, &str)] = &[
+const NESTING_PATTERNS: &[(&str, &str, &str)] = &[
     ("(", "a", ")"),
     ("[", "1", "]"),
     ("{1: ", "a", "}"),
@@ -84,63 +88,63 @@ const MONSTERS: &[(&str, &str, &str)] = &[
 ];
 
 #[test]
-fn nothing_is_nested_so_deep_that_it_takes_the_stack() {
+fn deep_nesting_does_not_overflow_the_stack() {
     let sizes = [
         1, 2, 31, 63, 64, 65, 126, 127, 128, 129, 500, 2_000, 5_000, 16_000,
     ];
-    for (open, middle, close) in MONSTERS {
+    for (open, middle, close) in NESTING_PATTERNS {
         for size in sizes {
             let text = [&open.repeat(size), *middle, &close.repeat(size)].concat();
-            let end = (0..=LONGEST.min(text.len())).rev();
+            let end = (0..=MAX_EXPRESSION_BYTES.min(text.len())).rev();
             let end = end
                 .into_iter()
                 .find(|at| text.is_char_boundary(*at))
                 .unwrap();
-            let _ = outcome(text[..end].to_owned(), json!({}));
-            let _ = outcome([*middle, &open.repeat(size.min(4_000))].concat(), json!({}));
+            let _ = evaluate(text[..end].to_owned(), json!({}));
+            let _ = evaluate([*middle, &open.repeat(size.min(4_000))].concat(), json!({}));
         }
     }
 }
 
 #[test]
-fn what_is_nested_no_deeper_than_it_may_be_has_a_value() {
-    let chain = |size: usize| outcome(format!("1{}", "+1".repeat(size)), json!({}));
+fn nesting_is_accepted_up_to_the_limit() {
+    let chain = |size: usize| evaluate(format!("1{}", "+1".repeat(size)), json!({}));
     assert_eq!(chain(127), Ok("Int(128)".to_owned()));
     assert_eq!(
         chain(128),
         Err("expression exceeds the maximum nesting depth of 128".to_owned())
     );
-    let nested = |size: usize| outcome("[".repeat(size) + "1" + &"]".repeat(size), json!({}));
+    let nested = |size: usize| evaluate("[".repeat(size) + "1" + &"]".repeat(size), json!({}));
     assert!(nested(60).is_ok());
     assert_eq!(
         nested(70),
         Err("brackets exceed the maximum nesting depth of 64".to_owned())
     );
-    let folds = |size: usize| {
+    let comprehensions = |size: usize| {
         let text = "[1].map(x, ".repeat(size) + "x" + &")".repeat(size);
-        outcome(text, json!({}))
+        evaluate(text, json!({}))
     };
-    assert!(folds(25).is_ok(), "{:?}", folds(25));
+    assert!(comprehensions(25).is_ok(), "{:?}", comprehensions(25));
 }
 
 #[test]
-fn no_type_holds_another_twice() {
+fn inferred_types_do_not_grow_exponentially() {
     let maps = format!("[1]{}", ".map(x, {x: x})".repeat(3));
     let kind = environment().compile(&maps).unwrap().output().to_string();
     assert_eq!(kind, "list(map(dyn, map(dyn, map(int, int))))");
 }
 
 #[test]
-fn an_object_that_is_nested_deep_is_compared_and_written() {
+fn deeply_nested_object_can_be_compared() {
     let deep = (0..120).fold(json!(1), |inner, _| json!({"a": [inner]}));
     assert_eq!(
-        outcome("a == a".to_owned(), deep),
+        evaluate("a == a".to_owned(), deep),
         Ok("Bool(true)".to_owned())
     );
 }
 
 /// Expressions that would take too much time or memory.
-const BOMBS: &[&str] = &[
+const EXPENSIVE_EXPRESSIONS: &[&str] = &[
     "lists.range(1000000000).size() > 0",
     "lists.range(2000).all(x, lists.range(2000).all(y, x + y >= 0))",
     "a.all(b, a.all(c, a.all(d, a.all(e, a.all(f, a.all(g, true))))))",
@@ -159,38 +163,38 @@ const BOMBS: &[&str] = &[
 ];
 
 #[test]
-fn what_would_take_too_long_is_stopped_and_never_true() {
+fn expensive_expressions_exceed_the_cost_limit() {
     let object = json!(["0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11"]);
-    for bomb in BOMBS {
+    for bomb in EXPENSIVE_EXPRESSIONS {
         // `|| true` does not absorb the cost error.
         let hidden = format!("({bomb}) || true");
         for expression in [*bomb, &hidden] {
-            let found = outcome(expression.to_owned(), object.clone());
-            assert_eq!(found, Err(Failure::Exhausted.to_string()), "{expression}");
+            let found = evaluate(expression.to_owned(), object.clone());
+            assert_eq!(found, Err(EvalError::Exhausted.to_string()), "{expression}");
         }
     }
 }
 
 #[test]
-fn the_same_expression_always_costs_the_same() {
-    let given = Given(json!({"b": [3, 1, 2], "c": {"x": 1, "y": 2}}));
+fn cost_is_deterministic() {
+    let bindings = Bindings(json!({"b": [3, 1, 2], "c": {"x": 1, "y": 2}}));
     let environment = environment();
     let cost = |expression: &str| {
         let program = environment.compile(expression).unwrap();
-        let mut budget = Budget::new(STEPS);
-        let value = program.evaluate(&&given, &mut budget);
+        let mut budget = CostBudget::new(STEPS);
+        let value = program.evaluate(&&bindings, &mut budget);
         value.unwrap();
-        STEPS - budget.left()
+        STEPS - budget.remaining()
     };
     assert_eq!(cost("true"), 1);
     assert_eq!(cost("a.b.map(x, x)"), cost("a.b.map(y, y)"));
     assert!(cost("a.b.map(x, x)") > cost("a.b"));
-    let seen: Vec<u64> = (0..3).map(|_| cost("a.c.all(k, v, v > 0)")).collect();
-    assert!(seen.windows(2).all(|pair| pair[0] == pair[1]), "{seen:?}");
+    let costs: Vec<u64> = (0..3).map(|_| cost("a.c.all(k, v, v > 0)")).collect();
+    assert!(costs.windows(2).all(|pair| pair[0] == pair[1]), "{costs:?}");
 }
 
 /// Valid and invalid tokens for random expressions.
-const WORDS: &[&str] = &[
+const TOKENS: &[&str] = &[
     "a",
     "b",
     "x",
@@ -254,18 +258,18 @@ const WORDS: &[&str] = &[
 ];
 
 #[test]
-fn words_in_any_order_have_a_value_or_none() {
+fn random_token_sequences_do_not_panic() {
     let mut random = fastrand::Rng::with_seed(5);
     let environment = environment();
-    let given = Given(json!({"b": [1, "x", {"c-d": null}], "c": 1.5}));
+    let bindings = Bindings(json!({"b": [1, "x", {"c-d": null}], "c": 1.5}));
     let mut compiled = 0;
     for _ in 0..4_000 {
-        let words = (0..random.usize(1..12)).map(|_| WORDS[random.usize(..WORDS.len())]);
-        let text: String = words.collect();
+        let tokens = (0..random.usize(1..12)).map(|_| TOKENS[random.usize(..TOKENS.len())]);
+        let text: String = tokens.collect();
         if let Ok(program) = environment.compile(&text) {
             compiled += 1;
-            let _ = program.evaluate(&&given, &mut Budget::new(10_000));
-            let _ = program.blame(&&given, &mut Budget::new(10_000));
+            let _ = program.evaluate(&&bindings, &mut CostBudget::new(10_000));
+            let _ = program.blame(&&bindings, &mut CostBudget::new(10_000));
         }
     }
     assert!(compiled > 100, "only {compiled} token sequences compiled");

@@ -6,11 +6,11 @@ use std::collections::BTreeSet;
 use firebreak::blast::measure;
 use firebreak::cel::Type;
 use firebreak::fault;
-use firebreak::inventory::{Inventory, Origin, live};
+use firebreak::inventory::{Inventory, Origin, find_live};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
-use firebreak::policy::rules::{Facts, SHAPES, VARIABLES, ask, environment};
-use firebreak::request::{Request, ResourceRef, User, Wording};
+use firebreak::policy::rules::{RuleInputs, SHAPES, VARIABLES, environment, evaluate_expression};
+use firebreak::request::{Request, RequestDetails, ResourceRef, User};
 use serde_json::{Value, json};
 
 use crate::judge::policies::example_cluster;
@@ -26,7 +26,7 @@ fn declared() -> impl Iterator<Item = (&'static str, &'static str, &'static str)
 }
 
 #[test]
-fn every_example_is_a_rule_that_names_what_it_shows() {
+fn every_example_is_a_bool_expression_that_uses_its_field() {
     let environment = environment();
     for (shape, name, example) in declared() {
         let program = environment.compile(example);
@@ -37,23 +37,23 @@ fn every_example_is_a_rule_that_names_what_it_shows() {
 }
 
 #[test]
-fn everything_declared_says_what_it_is_and_is_declared_once() {
-    let mut seen = BTreeSet::new();
+fn declarations_are_unique_and_documented() {
+    let mut names = BTreeSet::new();
     for (shape, name, _) in declared() {
         assert!(
-            seen.insert((shape, name)),
+            names.insert((shape, name)),
             "{shape}.{name} is declared twice"
         );
     }
-    let says = SHAPES.iter().map(|shape| (shape.name, shape.says));
+    let description = SHAPES.iter().map(|shape| (shape.name, shape.says));
     let fields = SHAPES
         .iter()
         .flat_map(|shape| shape.fields)
         .chain(VARIABLES);
-    for (name, says) in says.chain(fields.map(|it| (it.name, it.says))) {
+    for (name, description) in description.chain(fields.map(|it| (it.name, it.says))) {
         assert!(
-            says.ends_with('.') && !says.starts_with(' '),
-            "{name}: {says:?}"
+            description.ends_with('.') && !description.starts_with(' '),
+            "{name}: {description:?}"
         );
     }
 }
@@ -84,7 +84,7 @@ fn world() -> Inventory {
         "world",
     ));
     let inventory = Inventory::from_objects(&all, Origin::Recorded);
-    let live = live(&all, &inventory);
+    let live = find_live(&all, &inventory);
     inventory.with_live(live)
 }
 
@@ -133,24 +133,26 @@ fn request(object: &Object) -> Request {
         resource: "podchaos".to_owned(),
     };
     Request {
-        wording: Wording {
+        wording: RequestDetails {
             resource: Some(resource.clone()),
             request_resource: Some(resource),
             options: json!({"kind": "CreateOptions"}),
-            ..Wording::default()
+            ..RequestDetails::default()
         },
         ..Request::create(object.clone(), user)
     }
 }
 
 /// Evaluates an expression for an object in this inventory.
-fn asked(expression: &str, object: &Object, world: &Inventory) -> Result<Value, String> {
-    let experiment = fault::read(object, world.surroundings()).unwrap().unwrap();
+fn evaluate(expression: &str, object: &Object, world: &Inventory) -> Result<Value, String> {
+    let experiment = fault::read(object, world.referenced_objects())
+        .unwrap()
+        .unwrap();
     let blast = measure(&experiment, world);
     let request = request(object);
     let now = NOW.parse().unwrap();
-    let facts = Facts::new((&request, world, now), Ok(&experiment), Ok(&blast));
-    ask(expression, &facts)
+    let facts = RuleInputs::for_request(&request, world, now, Ok(&experiment), Ok(&blast));
+    evaluate_expression(expression, &facts)
 }
 
 #[test]
@@ -158,7 +160,7 @@ fn every_example_can_be_evaluated() {
     let world = world();
     for object in experiments() {
         for (shape, name, example) in declared() {
-            match asked(example, &object, &world) {
+            match evaluate(example, &object, &world) {
                 Ok(Value::Bool(_)) => {}
                 // These fields are null if unknown, and their examples compare them anyway.
                 Err(error)
@@ -173,26 +175,26 @@ fn every_example_can_be_evaluated() {
 }
 
 #[test]
-fn a_record_has_what_is_declared_and_of_that_type() {
+fn variables_match_their_declared_types() {
     // A record's view produces its actual fields, and its shape declares the allowed ones.
     let world = world();
     for object in experiments() {
         for variable in ["request", "namespaceObject", "experiment", "blast"] {
-            let value = asked(variable, &object, &world).unwrap();
+            let value = evaluate(variable, &object, &world).unwrap();
             let shape = VARIABLES
                 .iter()
                 .find(|it| it.name == variable)
                 .unwrap()
                 .kind;
-            fits(variable, shape, &value);
+            assert_type(variable, shape, &value);
         }
     }
 }
 
 /// Asserts that `value` has the declared type `kind`.
-fn fits(path: &str, kind: &str, value: &Value) {
-    let inner = |word: &str| {
-        let rest = kind.strip_prefix(word)?.strip_prefix('(')?;
+fn assert_type(path: &str, kind: &str, value: &Value) {
+    let inner = |constructor: &str| {
+        let rest = kind.strip_prefix(constructor)?.strip_prefix('(')?;
         rest.strip_suffix(')').map(str::to_owned)
     };
     if let Some(item) = inner("list") {
@@ -201,7 +203,7 @@ fn fits(path: &str, kind: &str, value: &Value) {
             .unwrap_or_else(|| panic!("{path}: {value}"));
         return items
             .iter()
-            .for_each(|it| fits(&format!("{path}[]"), &item, it));
+            .for_each(|it| assert_type(&format!("{path}[]"), &item, it));
     }
     if let Some(entries) = inner("map") {
         let (_, kind) = entries.split_once(", ").unwrap();
@@ -210,9 +212,9 @@ fn fits(path: &str, kind: &str, value: &Value) {
             .unwrap_or_else(|| panic!("{path}: {value}"));
         return map
             .iter()
-            .for_each(|(key, it)| fits(&format!("{path}.{key}"), kind, it));
+            .for_each(|(key, it)| assert_type(&format!("{path}.{key}"), kind, it));
     }
-    let fine = match kind {
+    let is_valid = match kind {
         "dyn" => true,
         "bool" => value.is_boolean(),
         "int" => value.is_i64(),
@@ -224,12 +226,12 @@ fn fits(path: &str, kind: &str, value: &Value) {
             for (name, value) in value.as_object().into_iter().flatten() {
                 let field = shape.fields.iter().find(|it| it.name == *name);
                 let field = field.unwrap_or_else(|| panic!("{path}.{name} is not declared"));
-                fits(&format!("{path}.{name}"), field.kind, value);
+                assert_type(&format!("{path}.{name}"), field.kind, value);
             }
             value.is_object() || value.is_null()
         }
     };
-    assert!(fine, "{path} is not of type {kind}: {value}");
+    assert!(is_valid, "{path} is not of type {kind}: {value}");
 }
 
 fn policy(spec: &Value) -> Object {
@@ -238,21 +240,23 @@ fn policy(spec: &Value) -> Object {
     Object::new(value).unwrap()
 }
 
-fn refused(spec: &Value) -> String {
+fn compile_errors(spec: &Value) -> String {
     let errors = PolicySet::compile(&[policy(spec)]).unwrap_err();
-    let texts: Vec<String> = errors.iter().map(ToString::to_string).collect();
-    texts.join("\n")
+    let messages: Vec<String> = errors.iter().map(ToString::to_string).collect();
+    messages.join("\n")
 }
 
 #[test]
-fn an_expression_has_a_longest_length_and_a_deepest_nesting() {
+fn expression_length_and_nesting_are_limited() {
     let rule = |expression: String| json!({"rules": [{"name": "a", "expression": expression}]});
     let long = |padding: usize| format!("true{}", " ".repeat(padding));
     PolicySet::compile(&[policy(&rule(long(16 * 1024 - 4)))]).unwrap();
-    assert!(refused(&rule(long(16 * 1024 - 3))).contains("spec.rules[0].expression: rule \"a\""));
+    assert!(
+        compile_errors(&rule(long(16 * 1024 - 3))).contains("spec.rules[0].expression: rule \"a\"")
+    );
     let deep = |depth: usize| format!("{}true", "!".repeat(depth));
-    refused(&rule(deep(10_000)));
-    refused(&rule(format!(
+    compile_errors(&rule(deep(10_000)));
+    compile_errors(&rule(format!(
         "{}true{}",
         "(".repeat(5000),
         ")".repeat(5000)
@@ -260,7 +264,7 @@ fn an_expression_has_a_longest_length_and_a_deepest_nesting() {
 }
 
 #[test]
-fn variables_are_nested_together_as_deep_as_an_expression() {
+fn nesting_limit_includes_referenced_variables() {
     let chain = |length: usize| {
         let step = |index: usize| {
             let before = index.checked_sub(1);
@@ -274,31 +278,31 @@ fn variables_are_nested_together_as_deep_as_an_expression() {
         json!({"variables": variables, "rules": [{"name": "a", "expression": rule}]})
     };
     PolicySet::compile(&[policy(&chain(20))]).unwrap();
-    let told = refused(&chain(64));
+    let message = compile_errors(&chain(64));
     assert!(
-        told.contains("levels deep, including the variables it reads"),
-        "{told}"
+        message.contains("levels deep, including the variables it reads"),
+        "{message}"
     );
 }
 
 #[test]
-fn a_policy_has_at_most_64_of_each() {
+fn policy_lists_are_limited_to_64_entries() {
     let many = |length: usize| {
         let each = (0..length).map(|it| json!({"name": format!("a{it}"), "expression": "true"}));
         json!(each.collect::<Vec<_>>())
     };
     for list in ["variables", "rules", "matchConditions"] {
         PolicySet::compile(&[policy(&json!({list: many(64)}))]).unwrap();
-        let told = refused(&json!({list: many(65)}));
+        let message = compile_errors(&json!({list: many(65)}));
         assert!(
-            told.ends_with(&format!("spec.{list}: 65 entries, expected at most 64")),
-            "{told}"
+            message.ends_with(&format!("spec.{list}: 65 entries, expected at most 64")),
+            "{message}"
         );
     }
 }
 
 #[test]
-fn conditions_nodes_and_both_ends_of_a_cut_are_told_as_they_are() {
+fn rules_see_conditions_nodes_and_both_sides_of_a_partition() {
     let all = objects(
         r#"
 - apiVersion: v1
@@ -320,28 +324,43 @@ fn conditions_nodes_and_both_ends_of_a_cut_are_told_as_they_are() {
         "world",
     );
     let world = Inventory::from_objects(&all, Origin::Recorded);
-    let conditions = asked("namespaceObject.status.conditions", &all[2], &world).unwrap();
+    let conditions = evaluate("namespaceObject.status.conditions", &all[2], &world).unwrap();
     assert_eq!(conditions, all[0].value()["status"]["conditions"]);
-    let ends = asked("experiment.targets.map(it, it.namespaces)", &all[2], &world);
+    let ends = evaluate("experiment.targets.map(it, it.namespaces)", &all[2], &world);
     assert_eq!(ends, Ok(json!([["a"], ["b"]])));
     let labels = json!({"topology.kubernetes.io/zone": "a"});
     let nodes = json!([{"name": "worker1", "zone": "a", "labels": labels}]);
-    assert_eq!(asked("blast.nodes", &experiments()[2], &world), Ok(nodes));
+    assert_eq!(
+        evaluate("blast.nodes", &experiments()[2], &world),
+        Ok(nodes)
+    );
 }
 
 #[test]
-fn what_there_is_not_is_null_and_what_is_unknown_or_too_costly_is_an_error() {
+fn absent_is_null_and_unavailable_or_too_costly_is_an_error() {
     let node = Object::new(json!({"apiVersion": "v1", "kind": "Node"})).unwrap();
     let (request, world) = (request(&node), world());
     let case = (&request, &world, NOW.parse().unwrap());
-    let why = "not a chaos object";
-    let facts = Facts::new(case, Err(why.to_owned()), Err(why.to_owned()));
-    assert_eq!(ask("namespaceObject", &facts), Ok(Value::Null));
-    let error = ask("experiment.dormant", &facts).unwrap_err();
+    let reason = "not a chaos object";
+    let facts = RuleInputs::for_request(
+        case.0,
+        case.1,
+        case.2,
+        Err(reason.to_owned()),
+        Err(reason.to_owned()),
+    );
+    assert_eq!(
+        evaluate_expression("namespaceObject", &facts),
+        Ok(Value::Null)
+    );
+    let error = evaluate_expression("experiment.dormant", &facts).unwrap_err();
     assert!(
         error.starts_with("experiment is unavailable: not a chaos object"),
         "{error}"
     );
     let slow = "lists.range(2000).all(a, lists.range(2000).all(b, a + b >= 0))";
-    assert_eq!(ask(slow, &facts).unwrap_err(), "cost limit exceeded");
+    assert_eq!(
+        evaluate_expression(slow, &facts).unwrap_err(),
+        "cost limit exceeded"
+    );
 }

@@ -7,8 +7,8 @@ use std::process::Stdio;
 use firebreak::{backup, yaml};
 use serde_json::{Value, json};
 
-use crate::support::command::{Ended, Folder, program};
-use crate::support::shop::assert_ends;
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::shop::assert_output;
 use crate::support::source::root;
 
 const CLUSTER: &str = "\
@@ -21,9 +21,9 @@ spec:
 ";
 
 /// Creates a directory with this database, the example CRDs and the shipped BackupDefaults.
-fn folder(database: &str) -> Folder {
+fn database_dir(database: &str) -> TempDir {
     let read = |path: &str| fs::read_to_string(root().join(path)).unwrap();
-    Folder::with(&[
+    TempDir::with(&[
         ("database.yaml", database),
         (
             "definitions.yaml",
@@ -38,7 +38,7 @@ fn folder(database: &str) -> Folder {
     ])
 }
 
-const DIFF: [&str; 7] = [
+const DIFF_ARGS: [&str; 7] = [
     "check",
     "database.yaml",
     "definitions.yaml",
@@ -48,14 +48,14 @@ const DIFF: [&str; 7] = [
     "-odiff",
 ];
 
-fn examples(arguments: &[&str]) -> Ended {
-    let mut command = program(arguments);
+fn run_in_repo(arguments: &[&str]) -> CommandOutput {
+    let mut command = firebreak_command(arguments);
     command.current_dir(root()).output().unwrap().into()
 }
 
 #[test]
-fn a_diff_shows_what_is_added_and_why_nothing_is() {
-    let ended = examples(&[
+fn diff_shows_additions_and_skip_reasons() {
+    let ended = run_in_repo(&[
         "check",
         "examples/databases",
         "--policy",
@@ -77,7 +77,7 @@ fn a_diff_shows_what_is_added_and_why_nothing_is() {
         "PerconaServerMySQL databases/scratch is unchanged: the database has opted out of backup defaults\n",
         "PerconaXtraDBCluster databases/archive is unchanged: there is nothing to add\n",
     ];
-    assert_ends(&ended, 0, &expected);
+    assert_output(&ended, 0, &expected);
     let removed = ended
         .out
         .lines()
@@ -86,7 +86,7 @@ fn a_diff_shows_what_is_added_and_why_nothing_is() {
 }
 
 #[test]
-fn a_denial_ends_a_diff_as_it_ends_a_check() {
+fn diff_exits_1_on_denial() {
     let chaos = "examples/pake/pod-kill-api-50.yaml";
     let policy = [
         "--policy",
@@ -96,13 +96,13 @@ fn a_denial_ends_a_diff_as_it_ends_a_check() {
         "--world",
         "examples/world",
     ];
-    let ended = examples(&[&["check", chaos, "examples/databases"], &policy[..]].concat());
-    assert_ends(&ended, 1, &["is denied\n", "+  backup:\n"]);
+    let ended = run_in_repo(&[&["check", chaos, "examples/databases"], &policy[..]].concat());
+    assert_output(&ended, 1, &["is denied\n", "+  backup:\n"]);
 }
 
 #[test]
-fn without_a_definition_nothing_is_added_and_what_is_missing_is_said() {
-    let folder = folder(CLUSTER);
+fn missing_crd_is_reported_and_nothing_is_added() {
+    let folder = database_dir(CLUSTER);
     let ended = folder.run(&[
         "check",
         "database.yaml",
@@ -111,18 +111,18 @@ fn without_a_definition_nothing_is_added_and_what_is_missing_is_said() {
         "-o",
         "diff",
     ]);
-    let said = "is unchanged: the CRD schema of PerconaXtraDBCluster is unavailable; no backups are added; \
+    let expected = "is unchanged: the CRD schema of PerconaXtraDBCluster is unavailable; no backups are added; \
      the schema of PerconaXtraDBCluster is unknown: include the CRD from pxc.percona.com in \
      the inputs\n";
-    assert_ends(&ended, 0, &[said]);
-    assert!(!ended.out.contains("+++"), "{}", ended.told());
+    assert_output(&ended, 0, &[expected]);
+    assert!(!ended.out.contains("+++"), "{}", ended.describe());
 }
 
 #[test]
-fn what_the_manifests_tell_of_a_secret_counts() {
-    let folder = folder(CLUSTER);
-    assert_ends(
-        &folder.run(&DIFF),
+fn secret_in_manifests_is_checked_for_required_keys() {
+    let folder = database_dir(CLUSTER);
+    assert_output(
+        &folder.run(&DIFF_ARGS),
         0,
         &[
             "+  backup:\n",
@@ -133,28 +133,34 @@ fn what_the_manifests_tell_of_a_secret_counts() {
                   stringData: {AWS_ACCESS_KEY_ID: hunter2}\n";
     folder.add("policies/c.yaml", secret);
     folder.add("around.yaml", secret);
-    let ended = folder.run(&DIFF);
-    assert_ends(
+    let ended = folder.run(&DIFF_ARGS);
+    assert_output(
         &ended,
         0,
         &[
             "Secret shop/percona-backup-minio-credentials has no key AWS_SECRET_ACCESS_KEY; no backups are added\n",
         ],
     );
-    assert!(!ended.told().contains("hunter2"), "{}", ended.told());
+    assert!(
+        !ended.describe().contains("hunter2"),
+        "{}",
+        ended.describe()
+    );
 }
 
 #[test]
-fn a_database_without_backups_is_a_notice_and_denies_nothing() {
-    let folder = folder(CLUSTER);
+fn database_without_backups_is_reported_but_not_denied() {
+    let folder = database_dir(CLUSTER);
     let ended = folder.run(&["check", "database.yaml"]);
-    let said = "database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing; \
+    let notice = "database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing; \
      no BackupDefaults apply to this database\n";
-    assert_ends(&ended, 0, &[said]);
-    let ended = folder.run(&DIFF[..6]);
-    let said = "has no backups: spec.backup is missing; BackupDefaults default would add them\n";
-    assert_ends(&ended, 0, &[said]);
-    let report = folder.run(&[&DIFF[..6], &["-o", "json"]].concat()).json();
+    assert_output(&ended, 0, &[notice]);
+    let ended = folder.run(&DIFF_ARGS[..6]);
+    let notice = "has no backups: spec.backup is missing; BackupDefaults default would add them\n";
+    assert_output(&ended, 0, &[notice]);
+    let report = folder
+        .run(&[&DIFF_ARGS[..6], &["-o", "json"]].concat())
+        .json();
     let expected = json!([{
         "source": {"file": "database.yaml", "line": 1},
         "object": {"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
@@ -165,31 +171,33 @@ fn a_database_without_backups_is_a_notice_and_denies_nothing() {
 }
 
 #[test]
-fn whoever_wants_no_backups_is_promised_none() {
-    let folder = folder(&format!("{CLUSTER}  backup: {{schedule: []}}\n"));
-    let ended = folder.run(&DIFF[..6]);
-    let said = "PerconaXtraDBCluster shop/orders has no backups: spec.backup.schedule has no entry; the \
+fn empty_schedule_list_is_reported_as_still_unprotected() {
+    let folder = database_dir(&format!("{CLUSTER}  backup: {{schedule: []}}\n"));
+    let ended = folder.run(&DIFF_ARGS[..6]);
+    let expected = "PerconaXtraDBCluster shop/orders has no backups: spec.backup.schedule has no entry; the \
      added settings would not take any backups\n";
-    assert_ends(&ended, 0, &[said]);
-    let report = folder.run(&[&DIFF[..6], &["-o", "json"]].concat()).json();
+    assert_output(&ended, 0, &[expected]);
+    let report = folder
+        .run(&[&DIFF_ARGS[..6], &["-o", "json"]].concat())
+        .json();
     assert_eq!(report["unprotected"][0]["defaults"], Value::Null);
-    let said = "PerconaXtraDBCluster shop/orders still has no backups with BackupDefaults default: \
+    let expected = "PerconaXtraDBCluster shop/orders still has no backups with BackupDefaults default: \
      spec.backup.schedule has no entry\n";
-    assert_ends(&folder.run(&DIFF), 0, &[said, "+    image: "]);
+    assert_output(&folder.run(&DIFF_ARGS), 0, &[expected, "+    image: "]);
 }
 
 #[test]
-fn defaults_that_cannot_be_used_end_with_what_is_wrong() {
-    let folder = folder(CLUSTER);
+fn invalid_backup_defaults_exit_2_and_name_the_field() {
+    let folder = database_dir(CLUSTER);
     let broken = fs::read_to_string(root().join("policies/backup-defaults.yaml")).unwrap();
     folder.add("policies/a.yaml", &broken.replace("0 2 * * *", "@every 6h"));
-    let ended = folder.run(&DIFF);
-    assert_eq!(ended.code, Some(2), "{}", ended.told());
-    let said = "invalid BackupDefaults:\n  BackupDefaults default: spec.schedules[0].schedule: \"@every 6h\"";
-    assert!(ended.err.contains(said), "{}", ended.told());
+    let ended = folder.run(&DIFF_ARGS);
+    assert_eq!(ended.code, Some(2), "{}", ended.describe());
+    let expected = "invalid BackupDefaults:\n  BackupDefaults default: spec.schedules[0].schedule: \"@every 6h\"";
+    assert!(ended.err.contains(expected), "{}", ended.describe());
 }
 
-const OFFER: [&str; 7] = [
+const PLAN_BACKUP_ARGS: [&str; 7] = [
     "plan",
     "--backup",
     "database.yaml",
@@ -200,9 +208,9 @@ const OFFER: [&str; 7] = [
 ];
 
 #[test]
-fn an_offer_reads_like_this() {
+fn backup_plan_text_output() {
     let clusters = CLUSTER.replace("1.19.0", "1.17.0");
-    let ended = folder(&clusters).run(&OFFER);
+    let ended = database_dir(&clusters).run(&PLAN_BACKUP_ARGS);
     let expected = "\
 database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing
   BackupDefaults default would add the following; its operator will not restart it
@@ -217,18 +225,21 @@ database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is
       backup:
         allowParallel: false
 ";
-    assert_ends(
+    assert_output(
         &ended,
         0,
         &[expected, "\n1 read: 1 can have backups added\n"],
     );
     let command = "\nkubectl patch perconaxtradbclusters.pxc.percona.com orders --namespace shop --type merge --patch '{\"metadata\"";
-    assert_ends(&ended, 0, &[command]);
-    assert_eq!(ended.out, folder(&clusters).run(&OFFER).out);
+    assert_output(&ended, 0, &[command]);
+    assert_eq!(
+        ended.out,
+        database_dir(&clusters).run(&PLAN_BACKUP_ARGS).out
+    );
 }
 
 /// Applies a JSON merge patch.
-fn merge(into: &mut Value, patch: &Value) {
+fn apply_merge_patch(into: &mut Value, patch: &Value) {
     let Some(patch) = patch.as_object() else {
         *into = patch.clone();
         return;
@@ -237,12 +248,12 @@ fn merge(into: &mut Value, patch: &Value) {
         *into = json!({});
     }
     for (key, value) in patch {
-        merge(&mut into[key], value);
+        apply_merge_patch(&mut into[key], value);
     }
 }
 
 #[test]
-fn an_offer_that_is_taken_leaves_nothing_to_offer() {
+fn applied_backup_plan_leaves_nothing_to_propose() {
     let databases = [
         "percona-xtradb",
         "percona-mysql",
@@ -257,23 +268,28 @@ fn an_offer_that_is_taken_leaves_nothing_to_offer() {
         let path = root().join(format!("examples/databases/{name}.yaml"));
         let text = fs::read_to_string(path).unwrap();
         let json = ["--format", "json"];
-        let report = folder(&text).run(&[&OFFER[..], &json].concat()).json();
+        let report = database_dir(&text)
+            .run(&[&PLAN_BACKUP_ARGS[..], &json].concat())
+            .json();
         let offered = &report["results"][0];
-        let mut database = yaml::read(&text, yaml::LARGEST).remove(0).unwrap().value;
+        let mut database = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES)
+            .remove(0)
+            .unwrap()
+            .value;
         let command = offered["commands"][0].as_str().unwrap();
         if let Some((_, patch)) = command.split_once("--patch '") {
             let patch: Value = serde_json::from_str(patch.strip_suffix('\'').unwrap()).unwrap();
             assert_eq!(patch, offered["patch"], "{name}");
-            merge(&mut database, &patch);
+            apply_merge_patch(&mut database, &patch);
         }
-        let beside = offered["companions"].as_array().unwrap();
-        let all: Vec<String> = beside
+        let companions = offered["companions"].as_array().unwrap();
+        let all: Vec<String> = companions
             .iter()
             .chain([&database])
             .map(|it| format!("---\n{it}\n"))
             .collect();
-        let report = folder(&all.concat())
-            .run(&[&OFFER[..], &json].concat())
+        let report = database_dir(&all.concat())
+            .run(&[&PLAN_BACKUP_ARGS[..], &json].concat())
             .json();
         assert_eq!(report["summary"]["complete"], 1, "{name}: {report:#}");
         assert_eq!(report["results"][0]["unprotected"], Value::Null, "{name}");
@@ -281,8 +297,8 @@ fn an_offer_that_is_taken_leaves_nothing_to_offer() {
 }
 
 #[test]
-fn an_offer_says_what_restarts_and_what_is_for_new_databases_alone() {
-    let ended = examples(&[
+fn backup_plan_reports_restarts_and_create_only_kinds() {
+    let ended = run_in_repo(&[
         "plan",
         "--backup",
         "examples/databases",
@@ -290,27 +306,27 @@ fn an_offer_says_what_restarts_and_what_is_for_new_databases_alone() {
         "policies",
     ]);
     let restarts = "its operator will RESTART it, so choose a suitable time\n";
-    let new = "PostgresCluster databases/billing has no backups: spec.backups.pgbackrest.repos has no \
+    let create_only = "PostgresCluster databases/billing has no backups: spec.backups.pgbackrest.repos has no \
      entry\n  no changes proposed: backups can only be injected when a database of this kind is \
      created\n";
-    assert_ends(
+    assert_output(
         &ended,
         0,
         &[
             restarts,
-            new,
+            create_only,
             "\nkubectl create --filename - <<'EOF'\napiVersion: k8s.mariadb.com/v1alpha1\n",
         ],
     );
     let counts = "11 read: 8 can have backups added, 1 already backed up, 2 left unchanged\n";
-    assert_ends(&ended, 0, &[counts]);
+    assert_output(&ended, 0, &[counts]);
 }
 
 #[test]
-fn without_paths_the_databases_of_the_world_are_meant() {
-    let folder = folder(CLUSTER);
+fn backup_plan_without_paths_uses_databases_of_the_world() {
+    let folder = database_dir(CLUSTER);
     let ended = folder.run(&["plan", "--backup", "--world", "."]);
-    assert_ends(
+    assert_output(
         &ended,
         0,
         &[
@@ -323,16 +339,16 @@ fn without_paths_the_databases_of_the_world_are_meant() {
 }
 
 #[test]
-fn a_shell_reads_the_command_as_it_is_meant() {
-    let odd = CLUSTER.replace("spec:\n", "spec:\n  \"it's $(x)\": 1\n");
-    let folder = folder(&odd);
+fn proposed_kubectl_command_is_shell_quoted() {
+    let with_metacharacters = CLUSTER.replace("spec:\n", "spec:\n  \"it's $(x)\": 1\n");
+    let folder = database_dir(&with_metacharacters);
     let report = folder
-        .run(&[&OFFER[..], &["--format", "json"]].concat())
+        .run(&[&PLAN_BACKUP_ARGS[..], &["--format", "json"]].concat())
         .json();
     let command = report["results"][0]["commands"][0].as_str().unwrap();
     let script = format!("kubectl() {{ for last; do :; done; printf %s \"$last\"; }}\n{command}\n");
     let output = folder
-        .other("sh")
+        .command("sh")
         .args(["-c", &script])
         .stderr(Stdio::inherit())
         .output()
@@ -342,15 +358,15 @@ fn a_shell_reads_the_command_as_it_is_meant() {
 }
 
 #[test]
-fn the_demo_shows_one_database_leaving_with_its_backups() {
-    let ended = examples(&["demo"]);
-    let said = "examples/databases/percona-xtradb.yaml:4: PerconaXtraDBCluster databases/orders gets backups from BackupDefaults default\n";
-    assert_ends(
+fn demo_shows_backup_injection() {
+    let ended = run_in_repo(&["demo"]);
+    let expected = "examples/databases/percona-xtradb.yaml:4: PerconaXtraDBCluster databases/orders gets backups from BackupDefaults default\n";
+    assert_output(
         &ended,
         0,
         &[
             "response of /mutate over HTTPS",
-            said,
+            expected,
             "+  backup:\n",
             "+    image: ",
         ],
@@ -358,7 +374,7 @@ fn the_demo_shows_one_database_leaving_with_its_backups() {
 }
 
 #[test]
-fn the_resource_of_each_kind_is_the_name_of_its_definition() {
+fn resource_of_each_kind_matches_its_crd_name() {
     let upstream = root().join("../shared/upstream");
     if !upstream.is_dir() {
         println!("skipped: ../shared/upstream is not here");

@@ -3,16 +3,16 @@
 use std::fmt::Write as _;
 use std::process::Stdio;
 
-use crate::support::command::{Ended, Folder, program};
-use crate::support::shop::{LEDGER, POLICY, assert_ends, failure, half, shop};
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::shop::{LEDGER, POLICY, assert_output, kill_half, pod_failure, shop};
 
 #[test]
-fn a_denial_reads_like_this() {
+fn denial_text_output() {
     let chart = format!(
         "{LEDGER}---\n{POLICY}---\n# Source: shop/templates/chaos.yaml\n{}",
-        half()
+        kill_half()
     );
-    let ended = Folder::with(&[("chart.yaml", &chart)]).run(&["check", "chart.yaml"]);
+    let ended = TempDir::with(&[("chart.yaml", &chart)]).run(&["check", "chart.yaml"]);
     let expected = "\
 chart.yaml:25: PodChaos payments/kill-half is denied
   it can hit 6 of 10 pods of StatefulSet payments/ledger for 5m (mode fixed-percent, value \"60\")
@@ -38,7 +38,7 @@ not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
 }
 
 #[test]
-fn every_kind_that_is_read_is_told() {
+fn kinds_lists_every_supported_kind() {
     let shop = shop();
     let ended = shop.run(&["kinds"]);
     for (group, kind) in firebreak::fault::kinds() {
@@ -47,10 +47,10 @@ fn every_kind_that_is_read_is_told() {
             (kind, "") => (kind, "(core)".to_owned()),
             (kind, group) => (kind, group.to_owned()),
         };
-        assert_ends(&ended, 0, &[&format!("  {kind:<26}{group}\n")]);
+        assert_output(&ended, 0, &[&format!("  {kind:<26}{group}\n")]);
     }
     for family in firebreak::inventory::families() {
-        assert_ends(
+        assert_output(
             &ended,
             0,
             &[&format!("  {:<26}{} ", family.kind, family.group)],
@@ -64,7 +64,7 @@ fn every_kind_that_is_read_is_told() {
 }
 
 #[test]
-fn a_plan_reads_like_this() {
+fn plan_text_output() {
     let ended = shop().run(&["plan", "half.yaml", "--world", "world"]);
     let expected = "\
 half.yaml:1: PodChaos payments/kill-half
@@ -81,18 +81,22 @@ payments/ledger-5
 }
 
 #[test]
-fn a_plan_names_what_is_in_no_namespace_without_one() {
+fn plan_omits_namespace_of_cluster_scoped_objects() {
     let file = "examples/one-drill/chaosblade.yaml";
-    let mut plan = program(&["plan", file, "--world", "examples/world"]);
+    let mut plan = firebreak_command(&["plan", file, "--world", "examples/world"]);
     let ended = plan
         .current_dir(crate::support::source::root())
         .output()
         .unwrap();
-    assert_ends(&Ended::from(ended), 0, &[": ChaosBlade one-drill\n"]);
+    assert_output(
+        &CommandOutput::from(ended),
+        0,
+        &[": ChaosBlade one-drill\n"],
+    );
 }
 
 #[test]
-fn the_exit_code_is_0_when_all_is_allowed_and_1_when_something_is_denied() {
+fn exit_code_is_0_if_allowed_and_1_if_denied() {
     let shop = shop();
     let check = |file| {
         if file == "." {
@@ -101,28 +105,28 @@ fn the_exit_code_is_0_when_all_is_allowed_and_1_when_something_is_denied() {
             shop.run(&["check", file, "world"])
         }
     };
-    assert_ends(
+    assert_output(
         &check("one.yaml"),
         0,
         &["0 denied, 0 with warnings, 1 allowed"],
     );
-    assert_ends(
+    assert_output(
         &check("half.yaml"),
         1,
         &["1 denied, 0 with warnings, 0 allowed"],
     );
-    assert_ends(&check("."), 1, &["1 denied, 0 with warnings, 1 allowed"]);
-    assert_ends(
+    assert_output(&check("."), 1, &["1 denied, 0 with warnings, 1 allowed"]);
+    assert_output(
         &shop.run(&["plan", "half.yaml", "world"]),
         0,
         &["hits 6 of 10"],
     );
-    assert_ends(&shop.run(&["--version"]), 0, &["firebreak 0."]);
-    assert_ends(&shop.run(&["crds"]), 0, &["kind: CustomResourceDefinition"]);
+    assert_output(&shop.run(&["--version"]), 0, &["firebreak 0."]);
+    assert_output(&shop.run(&["crds"]), 0, &["kind: CustomResourceDefinition"]);
 }
 
 #[test]
-fn wrong_usage_ends_with_2() {
+fn usage_error_exits_2() {
     let shop = shop();
     let cases: [(&[&str], &str); 9] = [
         (&[], "Usage: firebreak <COMMAND>"),
@@ -148,12 +152,12 @@ fn wrong_usage_ends_with_2() {
         ),
     ];
     for (arguments, expected) in cases {
-        assert_ends(&shop.run(arguments), 2, &[expected]);
+        assert_output(&shop.run(arguments), 2, &[expected]);
     }
 }
 
 #[test]
-fn what_cannot_be_read_ends_with_2_and_says_where() {
+fn unreadable_input_exits_2_with_its_location() {
     let shop = shop();
     shop.add(
         "bad.yaml",
@@ -205,12 +209,12 @@ fn what_cannot_be_read_ends_with_2_and_says_where() {
         ),
     ];
     for (arguments, expected) in cases {
-        assert_ends(&shop.run(arguments), 2, &[expected]);
+        assert_output(&shop.run(arguments), 2, &[expected]);
     }
 }
 
 #[test]
-fn a_syntax_error_says_what_was_expected() {
+fn syntax_error_names_the_expected_token() {
     let shop = shop();
     for text in [
         "a: [1, 2",
@@ -220,13 +224,13 @@ fn a_syntax_error_says_what_was_expected() {
         "{\"a\": 1,, }",
         "a: *b",
     ] {
-        let ended = shop.feed(&["check", "-"], text);
-        assert_ends(&ended, 2, &["-:1:", "expected"]);
+        let ended = shop.run_with_stdin(&["check", "-"], text);
+        assert_output(&ended, 2, &["-:1:", "expected"]);
     }
 }
 
 #[test]
-fn what_can_be_read_is_judged_beside_what_cannot() {
+fn readable_inputs_are_judged_despite_unreadable_ones() {
     let shop = shop();
     shop.add("bad.yaml", "a: [\n");
     let ended = shop.run(&[
@@ -242,11 +246,11 @@ fn what_can_be_read_is_judged_beside_what_cannot() {
         "one.yaml:1: PodChaos payments/kill-one is allowed",
         "4 read: 1 denied, 0 with warnings, 1 allowed, 2 not judged, 2 unreadable",
     ];
-    assert_ends(&ended, 2, &expected);
+    assert_output(&ended, 2, &expected);
 }
 
 #[test]
-fn output_is_colourful_on_a_terminal_only() {
+fn output_is_colored_only_on_a_terminal() {
     let shop = shop();
     let arguments = ["check", "half.yaml", "world"];
     assert!(
@@ -254,11 +258,11 @@ fn output_is_colourful_on_a_terminal_only() {
         "output to a pipe must not be colored"
     );
     let forced = |variables: &[(&str, &str)]| {
-        let mut command = program(&["check", "examples/pake/cpu-100.yaml"]);
+        let mut command = firebreak_command(&["check", "examples/pake/cpu-100.yaml"]);
         command
             .current_dir(crate::support::source::root())
             .envs(variables.iter().copied());
-        Ended::from(command.output().unwrap())
+        CommandOutput::from(command.output().unwrap())
             .out
             .contains('\u{1b}')
     };
@@ -266,7 +270,7 @@ fn output_is_colourful_on_a_terminal_only() {
     assert!(!forced(&[("NO_COLOR", "1")]));
     let command = format!("{} check half.yaml world", env!("CARGO_BIN_EXE_firebreak"));
     let script = |variables: &[(&str, &str)]| {
-        let mut script = shop.other("script");
+        let mut script = shop.command("script");
         script
             .args(["-qec", &command, "/dev/null"])
             .env("TERM", "xterm");
@@ -275,17 +279,17 @@ fn output_is_colourful_on_a_terminal_only() {
             .envs(variables.iter().copied());
         script.stdin(Stdio::null()).output().ok()
     };
-    let (Some(plain), Some(coloured)) = (script(&[("NO_COLOR", "1")]), script(&[])) else {
+    let (Some(plain), Some(colored)) = (script(&[("NO_COLOR", "1")]), script(&[])) else {
         println!("skipped: no `script` to make a terminal with");
         return;
     };
-    let red = |output| Ended::from(output).out.contains("\u{1b}[31m");
-    assert!(red(coloured), "output to a terminal must be colored");
+    let red = |output| CommandOutput::from(output).out.contains("\u{1b}[31m");
+    assert!(red(colored), "output to a terminal must be colored");
     assert!(!red(plain), "NO_COLOR must disable color on a terminal");
 }
 
 #[test]
-fn a_reader_that_goes_away_is_no_panic() {
+fn broken_pipe_exits_2_without_panic() {
     for arguments in [
         &["check", "examples", "--world", "examples/world"][..],
         &[
@@ -299,14 +303,14 @@ fn a_reader_that_goes_away_is_no_panic() {
         &["plan", "examples", "--world", "examples/world"],
         &["crds"],
     ] {
-        let mut child = program(arguments)
+        let mut child = firebreak_command(arguments)
             .current_dir(crate::support::source::root())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
             .spawn()
             .unwrap();
         drop(child.stdout.take());
-        let ended: Ended = child.wait_with_output().unwrap().into();
+        let ended: CommandOutput = child.wait_with_output().unwrap().into();
         assert_eq!(
             (ended.code, ended.err.as_str()),
             (Some(2), ""),
@@ -322,14 +326,14 @@ fn ten_thousand_manifests_are_judged_in_one_call() {
         let _ = write!(
             text,
             "---\n{}",
-            failure(&format!("one-{number}"), "mode: one")
+            pod_failure(&format!("one-{number}"), "mode: one")
         );
         let _ = write!(
             text,
             "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: c-{number}}}\n"
         );
     }
-    let folder = Folder::with(&[("policy.yaml", POLICY), ("all.yaml", &text)]);
+    let folder = TempDir::with(&[("policy.yaml", POLICY), ("all.yaml", &text)]);
     let ended = folder.run(&[
         "check",
         "all.yaml",
@@ -348,49 +352,49 @@ fn ten_thousand_manifests_are_judged_in_one_call() {
 }
 
 #[test]
-fn an_expression_is_tried_by_hand() {
+fn rules_eval_evaluates_an_expression() {
     let shop = shop();
     shop.add(
         "one.yaml",
-        &crate::support::shop::failure("one", "mode: one"),
+        &crate::support::shop::pod_failure("one", "mode: one"),
     );
     let world =
         "apiVersion: v1\nkind: Namespace\nmetadata: {name: payments, labels: {team: ledger}}\n";
     shop.add("world.yaml", world);
-    let eval = |expression: &str, more: &[&str]| {
+    let eval = |expression: &str, extra_args: &[&str]| {
         let mut arguments = vec!["rules", "eval", expression, "--object", "one.yaml"];
-        arguments.extend(more);
+        arguments.extend(extra_args);
         shop.run(&arguments)
     };
     let now = ["--now", "2026-11-21T10:00:00Z"];
-    let known = [
+    let valid = [
         ("object.spec.mode", "\"one\"\n"),
         ("experiment.duration", "\"300s\"\n"),
         ("now", "\"2026-11-21T10:00:00Z\"\n"),
         ("oldObject", "null\n"),
     ];
-    for (expression, expected) in known {
-        assert_ends(&eval(expression, &now), 0, &[expected]);
+    for (expression, expected) in valid {
+        assert_output(&eval(expression, &now), 0, &[expected]);
     }
     let world = ["--world", "world.yaml", "--user", "sre", "--group", "dba"];
-    assert_ends(
+    assert_output(
         &eval("namespaceObject.metadata.labels.team", &world),
         0,
         &["\"ledger\""],
     );
-    assert_ends(
+    assert_output(
         &eval("request.userInfo", &world),
         0,
         &["\"sre\"", "\"dba\""],
     );
-    assert_ends(&eval("blast.hits", &world), 0, &["0"]);
+    assert_output(&eval("blast.hits", &world), 0, &["0"]);
     let old = ["--old", "one.yaml"];
-    assert_ends(
+    assert_output(
         &eval("oldObject == object && request.operation == 'UPDATE'", &old),
         0,
         &["true"],
     );
-    let unknown = [
+    let invalid = [
         (
             "blast.hits",
             "blast is unavailable: no cluster state was given",
@@ -402,7 +406,7 @@ fn an_expression_is_tried_by_hand() {
         ("object.spec.none", "no such key `none`"),
         ("blst", "undeclared variable `blst`; did you mean `blast`?"),
     ];
-    for (expression, expected) in unknown {
-        assert_ends(&eval(expression, &[]), 2, &[expected]);
+    for (expression, expected) in invalid {
+        assert_output(&eval(expression, &[]), 2, &[expected]);
     }
 }

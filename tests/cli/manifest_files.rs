@@ -4,29 +4,29 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use firebreak::cli::inputs::manifest::{Manifest, Reader, Reading};
+use firebreak::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 
 use crate::readers::yaml::POD_CHAOS;
 
-fn read(inputs: &[&Path], stdin: &str) -> Reading {
+fn read(inputs: &[&Path], stdin: &str) -> ManifestSet {
     let inputs: Vec<String> = inputs
         .iter()
         .map(|path| path.display().to_string())
         .collect();
-    Reader::default().read(&inputs, &mut stdin.as_bytes())
+    ManifestReader::default().read(&inputs, &mut stdin.as_bytes())
 }
 
-fn names(reading: &Reading) -> Vec<String> {
+fn names(reading: &ManifestSet) -> Vec<String> {
     let name = |manifest: &Manifest| manifest.object.reference().name.clone();
     reading.manifests.iter().map(name).collect()
 }
 
-fn failures(reading: &Reading) -> Vec<String> {
+fn failures(reading: &ManifestSet) -> Vec<String> {
     reading.failures.iter().map(ToString::to_string).collect()
 }
 
 /// Creates an empty directory with this name.
-fn directory(name: &str) -> PathBuf {
+fn empty_dir(name: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR"))
         .join("manifests")
         .join(name);
@@ -37,12 +37,12 @@ fn directory(name: &str) -> PathBuf {
     path
 }
 
-fn object(name: &str) -> String {
+fn config_map(name: &str) -> String {
     format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\n")
 }
 
 #[test]
-fn lists_are_taken_apart() {
+fn lists_are_expanded_into_items() {
     let text = "\
 apiVersion: v1
 kind: List
@@ -101,10 +101,10 @@ items: 5
 }
 
 #[test]
-fn the_default_namespace_fills_what_is_absent() {
-    let reader = Reader {
+fn default_namespace_applies_if_none_is_set() {
+    let reader = ManifestReader {
         namespace: "staging",
-        ..Reader::default()
+        ..ManifestReader::default()
     };
     let reading = reader.read(&["-".to_owned()], &mut POD_CHAOS.as_bytes());
     let object = &reading.manifests[0].object;
@@ -113,10 +113,10 @@ fn the_default_namespace_fills_what_is_absent() {
 }
 
 #[test]
-fn names_that_are_no_text_for_kubectl_are_refused() {
+fn names_that_kubectl_reads_as_non_strings_are_rejected() {
     let text = format!(
         "{}---\nkind: X\napiVersion: v1\nmetadata: {{namespace: 007}}",
-        object("n")
+        config_map("n")
     );
     assert_eq!(
         failures(&read(&[Path::new("-")], &text)),
@@ -128,19 +128,19 @@ fn names_that_are_no_text_for_kubectl_are_refused() {
 }
 
 #[test]
-fn a_directory_is_read_through_in_order() {
-    let root = directory("in-order");
+fn directory_is_read_recursively_in_order() {
+    let root = empty_dir("in-order");
     fs::create_dir_all(root.join("b/.hidden")).unwrap();
     fs::write(
         root.join("c.json"),
         "{\"apiVersion\": \"v1\", \"kind\": \"X\"}",
     )
     .unwrap();
-    fs::write(root.join("b/two.yml"), object("two")).unwrap();
-    fs::write(root.join("b/.hidden/no.yaml"), object("no")).unwrap();
-    fs::write(root.join(".no.yaml"), object("no")).unwrap();
+    fs::write(root.join("b/two.yml"), config_map("two")).unwrap();
+    fs::write(root.join("b/.hidden/no.yaml"), config_map("no")).unwrap();
+    fs::write(root.join(".no.yaml"), config_map("no")).unwrap();
     fs::write(root.join("README.md"), "no").unwrap();
-    let two = format!("{}---\n{}", object("one"), object("other"));
+    let two = format!("{}---\n{}", config_map("one"), config_map("other"));
     fs::write(root.join("a.yaml"), two).unwrap();
     fs::write(root.join("empty.yaml"), "# nothing\n").unwrap();
     fs::write(root.join("values.yaml"), "\nreplicas: 3\n").unwrap();
@@ -169,40 +169,40 @@ fn a_directory_is_read_through_in_order() {
 }
 
 #[test]
-fn a_directory_without_manifests_does_not_pass_for_checked() {
-    let root = directory("without-manifests");
-    fs::write(root.join("chaos.yaml.tpl"), object("one")).unwrap();
+fn directory_without_manifests_is_an_error() {
+    let root = empty_dir("without-manifests");
+    fs::write(root.join("chaos.yaml.tpl"), config_map("one")).unwrap();
     fs::create_dir_all(root.join("below")).unwrap();
-    let said = failures(&read(&[&root], ""));
-    assert_eq!(said.len(), 1, "{said:?}");
+    let errors = failures(&read(&[&root], ""));
+    assert_eq!(errors.len(), 1, "{errors:?}");
     let expected =
         "without-manifests: directory contains no manifests, expected a .yaml, .yml or .json file";
-    assert!(said[0].ends_with(expected), "{said:?}");
+    assert!(errors[0].ends_with(expected), "{errors:?}");
 }
 
 #[test]
-fn a_policy_without_a_kind_is_not_left_aside() {
-    let root = directory("without-a-kind");
+fn policy_without_kind_is_an_error_not_skipped() {
+    let root = empty_dir("without-a-kind");
     let policy =
         "apiVersion: firebreak.dev/v1alpha1\nKind: BlastRadiusPolicy\nmetadata: {name: a}\n";
     fs::write(root.join("policy.yaml"), policy).unwrap();
     let reading = read(&[&root], "");
     assert!(reading.skipped.is_empty());
-    let said = failures(&reading);
-    assert_eq!(said.len(), 1, "{said:?}");
+    let errors = failures(&reading);
+    assert_eq!(errors.len(), 1, "{errors:?}");
     assert!(
-        said[0].ends_with("kind: missing, expected a Kubernetes object"),
-        "{said:?}"
+        errors[0].ends_with("kind: missing, expected a Kubernetes object"),
+        "{errors:?}"
     );
 }
 
 #[cfg(unix)]
 #[test]
-fn links_are_followed_once() {
+fn symlinks_are_followed_once() {
     use std::os::unix::fs::symlink;
-    let root = directory("links");
+    let root = empty_dir("links");
     fs::create_dir_all(root.join("a")).unwrap();
-    fs::write(root.join("a/one.yaml"), object("one")).unwrap();
+    fs::write(root.join("a/one.yaml"), config_map("one")).unwrap();
     symlink(&root, root.join("a/loop")).unwrap();
     symlink(root.join("a"), root.join("b")).unwrap();
     symlink(root.join("a/one.yaml"), root.join("linked.yaml")).unwrap();
@@ -213,13 +213,13 @@ fn links_are_followed_once() {
 }
 
 #[test]
-fn in_what_was_named_everything_has_to_be_an_object() {
-    let root = directory("named");
+fn explicitly_named_files_must_contain_only_objects() {
+    let root = empty_dir("named");
     let values = root.join("values.yaml");
     let mixed = root.join("mixed.txt");
     let empty = root.join("empty.yaml");
     fs::write(&values, "replicas: 3\n").unwrap();
-    fs::write(&mixed, format!("{}---\nspec: 1\n", object("one"))).unwrap();
+    fs::write(&mixed, format!("{}---\nspec: 1\n", config_map("one"))).unwrap();
     fs::write(&empty, "---\n# nothing\n").unwrap();
     let missing = root.join("missing.yaml");
     let reading = read(&[&values, &mixed, &empty, &missing], "");
@@ -236,7 +236,7 @@ fn in_what_was_named_everything_has_to_be_an_object() {
 }
 
 #[test]
-fn every_foreign_sample_is_read_or_refused_for_a_reason() {
+fn upstream_samples_parse_or_fail_for_known_reasons() {
     let upstream = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
     if !upstream.exists() {
         println!("skipped: ../shared/upstream is not here");

@@ -12,54 +12,55 @@ use serde_json::Value;
 
 use crate::inventory::facts::example_world;
 use crate::server::watch::fake::cluster_of;
-use crate::support::command::{Ended, Folder, program};
-use crate::support::shop::{POLICY, assert_ends, shop};
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::shop::{POLICY, assert_output, shop};
 use crate::support::source::{root, source};
 
 const FIREBREAK: &str = env!("CARGO_BIN_EXE_firebreak");
 
 fn documents(path: &str) -> Vec<Value> {
-    let documents = yaml::read(&source(path).text, yaml::LARGEST).into_iter();
+    let documents = yaml::read(&source(path).text, yaml::MAX_DOCUMENT_BYTES).into_iter();
     documents.map(|document| document.unwrap().value).collect()
 }
 
-fn text(value: &Value) -> &str {
+fn string(value: &Value) -> &str {
     value
         .as_str()
         .unwrap_or_else(|| panic!("{value} is not a string"))
 }
 
-fn texts(value: &Value) -> Vec<&str> {
-    value.as_array().unwrap().iter().map(text).collect()
+fn strings(value: &Value) -> Vec<&str> {
+    value.as_array().unwrap().iter().map(string).collect()
 }
 
 /// Whether the CLI accepts these arguments. It parses the arguments that precede `--help` first.
-fn is_understood(arguments: &[&str]) -> bool {
-    let mut asked = program(&[arguments, &["--help"]].concat());
-    asked.output().unwrap().status.success()
+fn is_accepted(arguments: &[&str]) -> bool {
+    let mut command = firebreak_command(&[arguments, &["--help"]].concat());
+    command.output().unwrap().status.success()
 }
 
 /// Returns the arguments of each firebreak command in `text`, up to the first shell operator or
 /// comment.
 fn commands(text: &str) -> Vec<Vec<&str>> {
-    let own = text.lines().filter_map(|line| {
+    let invocations = text.lines().filter_map(|line| {
         let line = line.trim().trim_start_matches("- ");
         line.trim_start_matches("kubectl ")
             .strip_prefix("firebreak ")
     });
-    let ends = |word: &&str| !["#", ">", "|", "||", "&&"].contains(word);
-    own.map(|line| line.split_whitespace().take_while(ends).collect())
+    let is_argument = |argument: &&str| !["#", ">", "|", "||", "&&"].contains(argument);
+    invocations
+        .map(|line| line.split_whitespace().take_while(is_argument).collect())
         .collect()
 }
 
 #[test]
-fn every_command_is_one_that_the_program_understands() {
-    assert!(!is_understood(&["check", "a.yaml", "--bogus"]));
-    assert!(!is_understood(&["check", "a.yaml", "--format", "xml"]));
+fn documented_pipeline_commands_are_accepted() {
+    assert!(!is_accepted(&["check", "a.yaml", "--bogus"]));
+    assert!(!is_accepted(&["check", "a.yaml", "--format", "xml"]));
     let mut found = 0;
     for path in ["docs/pipelines.md", "examples/ci/gitlab-ci.yml"] {
         for command in commands(&source(path).text) {
-            assert!(is_understood(&command), "{path}: {command:?}");
+            assert!(is_accepted(&command), "{path}: {command:?}");
             found += 1;
         }
     }
@@ -68,9 +69,9 @@ fn every_command_is_one_that_the_program_understands() {
 
 /// Runs the hook as pre-commit would.
 #[test]
-fn the_hook_judges_the_whole_repository() {
+fn pre_commit_hook_checks_the_whole_repository() {
     let hooks = documents(".pre-commit-hooks.yaml").remove(0);
-    let known = [
+    let expected_keys = [
         "args",
         "description",
         "entry",
@@ -82,51 +83,55 @@ fn the_hook_judges_the_whole_repository() {
     ];
     for hook in hooks.as_array().unwrap() {
         let keys = hook.as_object().unwrap().keys();
-        assert_eq!(keys.collect::<Vec<_>>(), known);
+        assert_eq!(keys.collect::<Vec<_>>(), expected_keys);
         assert_eq!(hook["language"], "rust");
-        let mut entry = text(&hook["entry"]).split(' ');
+        let mut entry = string(&hook["entry"]).split(' ');
         assert_eq!(entry.next(), Some("firebreak"));
-        let arguments: Vec<&str> = entry.chain(texts(&hook["args"])).collect();
-        assert_ends(&shop().run(&arguments), 1, &["kill-half is denied"]);
+        let arguments: Vec<&str> = entry.chain(strings(&hook["args"])).collect();
+        assert_output(&shop().run(&arguments), 1, &["kill-half is denied"]);
     }
     let page = source("docs/pipelines.md").text;
-    let (_, shown) = page
+    let (_, example) = page
         .split_once("id: firebreak-check\n")
         .expect("page shows how to use the hook");
-    let arguments = shown.trim().lines().next().unwrap();
+    let arguments = example.trim().lines().next().unwrap();
     let arguments = arguments
         .trim_start_matches("args: [")
         .trim_end_matches(']');
     let arguments: Vec<&str> = arguments.split(", ").collect();
     assert!(
-        is_understood(&[&["check"], &arguments[..]].concat()),
+        is_accepted(&[&["check"], &arguments[..]].concat()),
         "{arguments:?}"
     );
 }
 
 /// Creates a repository with one denied and one allowed experiment, and the example cluster. `bin`
 /// holds the firebreak binary and a fake `cargo` that installs it without building.
-fn runner() -> Folder {
+fn ci_workspace() -> TempDir {
     let denied = source("examples/pake/pod-kill-api-50.yaml").text;
     let allowed = source("examples/allowed/api-pod-kill.yaml").text;
     let cargo = format!(
         "#!/usr/bin/env bash\n[ \"${{*:1:5}}\" = 'install --locked --path . --root' ] || exit 9\n\
          mkdir -p \"$6/bin\" && ln -s '{FIREBREAK}' \"$6/bin/firebreak\"\n"
     );
-    let folder = Folder::with(&[
+    let folder = TempDir::with(&[
         ("chaos/half.yaml", &denied),
         ("chaos/one.yaml", &allowed),
         ("bin/cargo", &cargo),
     ]);
-    let here = |name: &str| folder.path().join(name);
-    fs::set_permissions(here("bin/cargo"), fs::Permissions::from_mode(0o755)).unwrap();
-    symlink(FIREBREAK, here("bin/firebreak")).unwrap();
-    symlink(root().join("examples/world"), here("cluster")).unwrap();
+    let path_of = |name: &str| folder.path().join(name);
+    fs::set_permissions(path_of("bin/cargo"), fs::Permissions::from_mode(0o755)).unwrap();
+    symlink(FIREBREAK, path_of("bin/firebreak")).unwrap();
+    symlink(root().join("examples/world"), path_of("cluster")).unwrap();
     folder
 }
 
 /// Runs a script as CI runners do.
-fn bash(folder: &Folder, script: &str, variables: &BTreeMap<String, String>) -> Ended {
+fn run_script(
+    folder: &TempDir,
+    script: &str,
+    variables: &BTreeMap<String, String>,
+) -> CommandOutput {
     let path = std::env::var("PATH").unwrap();
     let path = format!("{}:{path}", folder.path().join("bin").display());
     let mut command = Command::new("bash");
@@ -137,7 +142,7 @@ fn bash(folder: &Folder, script: &str, variables: &BTreeMap<String, String>) -> 
 }
 
 /// Runs the steps of the action until one fails.
-fn act(folder: &Folder, inputs: &[(&str, &str)]) -> Ended {
+fn run_action(folder: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
     let action = documents("action.yml").remove(0);
     let given: BTreeMap<&str, &str> = inputs.iter().copied().collect();
     let expression = Regex::new(r"\$\{\{ (\w+)\.(\w+) \}\}").unwrap();
@@ -166,7 +171,7 @@ fn act(folder: &Folder, inputs: &[(&str, &str)]) -> Ended {
             .map(|(name, it)| {
                 (
                     name.clone(),
-                    expression.replace_all(text(it), value).into_owned(),
+                    expression.replace_all(string(it), value).into_owned(),
                 )
             })
             .collect();
@@ -174,7 +179,7 @@ fn act(folder: &Folder, inputs: &[(&str, &str)]) -> Ended {
         variables.insert("RUNNER_TEMP".to_owned(), temporary);
         let server = "https://github.com".to_owned();
         variables.insert("GITHUB_SERVER_URL".to_owned(), server);
-        let step = bash(folder, text(&step["run"]), &variables);
+        let step = run_script(folder, string(&step["run"]), &variables);
         let failed = step.code != Some(0);
         ended = Some(step);
         if failed {
@@ -185,24 +190,24 @@ fn act(folder: &Folder, inputs: &[(&str, &str)]) -> Ended {
 }
 
 #[test]
-fn the_action_annotates_what_is_denied() {
-    let folder = runner();
+fn action_annotates_denied_objects() {
+    let folder = ci_workspace();
     let paths = ("paths", "chaos/half.yaml\nchaos/one.yaml\n");
-    let ended = act(
+    let ended = run_action(
         &folder,
         &[paths, ("world", "cluster"), ("binary", FIREBREAK)],
     );
     let expected = ["::error file=chaos/half.yaml,line=", "2 read: 1 denied"];
-    assert_ends(&ended, 1, &expected);
+    assert_output(&ended, 1, &expected);
     assert!(
         !folder.path().join("temporary").exists(),
         "the action must not build firebreak if `binary` is set"
     );
-    let allowed = act(
+    let allowed = run_action(
         &folder,
         &[("paths", "chaos/one.yaml"), ("world", "cluster")],
     );
-    assert_ends(&allowed, 0, &["1 read: 0 denied"]);
+    assert_output(&allowed, 0, &["1 read: 0 denied"]);
     assert!(
         folder
             .path()
@@ -212,8 +217,8 @@ fn the_action_annotates_what_is_denied() {
 }
 
 #[test]
-fn the_action_writes_a_report_for_the_next_step() {
-    let folder = runner();
+fn action_writes_a_report_file() {
+    let folder = ci_workspace();
     folder.add("strict.yaml", &POLICY.replace("25", "1"));
     let inputs = [
         ("paths", "chaos/one.yaml"),
@@ -223,8 +228,8 @@ fn the_action_writes_a_report_for_the_next_step() {
         ("output", "firebreak.sarif"),
         ("binary", FIREBREAK),
     ];
-    let ended = act(&folder, &inputs);
-    assert_eq!(ended.told(), "Some(1)\n");
+    let ended = run_action(&folder, &inputs);
+    assert_eq!(ended.describe(), "Some(1)\n");
     let report = fs::read_to_string(folder.path().join("firebreak.sarif")).unwrap();
     let version = env!("CARGO_PKG_VERSION");
     let link = format!("/sre/firebreak/blob/v{version}/docs/checks.md#maxshareexceeded");
@@ -232,52 +237,55 @@ fn the_action_writes_a_report_for_the_next_step() {
 }
 
 #[test]
-fn each_input_of_the_action_is_used_and_each_that_is_used_is_there() {
-    let written = source("action.yml").text;
+fn action_declares_exactly_the_inputs_it_uses() {
+    let manifest = source("action.yml").text;
     let used = Regex::new(r"inputs\.(\w+)").unwrap();
     let used: BTreeSet<String> = used
-        .captures_iter(&written)
+        .captures_iter(&manifest)
         .map(|it| it[1].to_owned())
         .collect();
     let action = documents("action.yml").remove(0);
     let declared = action["inputs"].as_object().unwrap().keys().cloned();
     assert_eq!(used, declared.collect());
     let page = source("docs/pipelines.md").text;
-    let (_, shown) = page
+    let (_, example) = page
         .split_once("    with:\n")
         .expect("page shows how to use the action");
-    let shown = shown.lines().map_while(|it| it.strip_prefix("      "));
-    for line in shown {
+    let example = example.lines().map_while(|it| it.strip_prefix("      "));
+    for line in example {
         let (name, _) = line.split_once(": ").expect("line is `input: value`");
         assert!(used.contains(name), "{name} is not an input of the action");
     }
 }
 
 #[test]
-fn the_job_for_gitlab_writes_its_reports_and_fails_for_a_denial() {
-    let folder = runner();
+fn gitlab_job_writes_reports_and_fails_on_denial() {
+    let folder = ci_workspace();
     let job = &documents("examples/ci/gitlab-ci.yml")[0]["chaos"];
-    let script = texts(&job["script"]).join("\n");
-    let ended = bash(&folder, &script, &BTreeMap::new());
-    assert_ends(&ended, 1, &["pod-kill-api-50 is denied"]);
+    let script = strings(&job["script"]).join("\n");
+    let ended = run_script(&folder, &script, &BTreeMap::new());
+    assert_output(&ended, 1, &["pod-kill-api-50 is denied"]);
     let reports = job["artifacts"]["reports"].as_object().unwrap();
     for (kind, file) in reports {
-        let report = fs::read_to_string(folder.path().join(text(file))).unwrap();
+        let report = fs::read_to_string(folder.path().join(string(file))).unwrap();
         assert!(report.contains("pod-kill-api-50"), "{kind}: {report}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_hook_of_argo_cd_judges_what_it_is_given_on_the_cluster() {
+async fn argo_cd_hook_checks_its_manifests_against_the_cluster() {
     let documents = documents("examples/ci/argo-cd-hook.yml");
     for document in &documents {
-        let notes = &document["metadata"]["annotations"];
-        assert_eq!(notes["argocd.argoproj.io/hook"], "PreSync", "{document}");
+        let annotations = &document["metadata"]["annotations"];
+        assert_eq!(
+            annotations["argocd.argoproj.io/hook"], "PreSync",
+            "{document}"
+        );
     }
     let of_kind = |kind: &'static str| documents.iter().filter(move |it| it["kind"] == *kind);
     let pod = &of_kind("Job").next().unwrap()["spec"]["template"]["spec"];
     let container = &pod["containers"][0];
-    let folder = Folder::with(&[]);
+    let folder = TempDir::with(&[]);
     for mount in container["volumeMounts"].as_array().unwrap() {
         let mut volumes = pod["volumes"].as_array().unwrap().iter();
         let volume = volumes
@@ -290,17 +298,17 @@ async fn the_hook_of_argo_cd_judges_what_it_is_given_on_the_cluster() {
             .unwrap()
         {
             folder.add(
-                &format!(".{}/{name}", text(&mount["mountPath"])),
-                text(data),
+                &format!(".{}/{name}", string(&mount["mountPath"])),
+                string(data),
             );
         }
     }
     // Point the kubeconfig at a fake API server.
     let config = cluster_of(&example_world()).listen().await;
     folder.add("access/kubeconfig", &config);
-    let arguments = texts(&container["args"]).into_iter();
+    let arguments = strings(&container["args"]).into_iter();
     let arguments: Vec<&str> = arguments.map(|it| it.trim_start_matches('/')).collect();
-    assert_ends(
+    assert_output(
         &folder.run(&arguments),
         0,
         &["PodChaos chaos-testing/api-pod-kill is allowed"],

@@ -7,11 +7,11 @@ use std::os::unix::fs::symlink;
 use firebreak::object::Object;
 use serde_json::json;
 
-use crate::docs::report::documented;
+use crate::docs::report::assert_documented;
 use crate::inventory::facts::example_world;
 use crate::server::watch::fake::cluster_of;
-use crate::support::command::{Ended, Folder, program};
-use crate::support::shop::{LEDGER, POLICY, assert_ends, half, one};
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::shop::{LEDGER, POLICY, assert_output, kill_half, kill_one};
 use crate::support::source::root;
 
 const PAGE: &str = "docs/reviews.md";
@@ -22,33 +22,33 @@ fn policy(limits: &str) -> String {
 }
 
 /// Creates a directory with two policy versions, two experiments and their world.
-fn versions(before: &str, after: &str) -> Folder {
-    Folder::with(&[
+fn versions(before: &str, after: &str) -> TempDir {
+    TempDir::with(&[
         ("old/policy.yaml", before),
         ("new/policy.yaml", after),
         ("world/ledger.yaml", LEDGER),
-        ("chaos/half.yaml", &half()),
-        ("chaos/one.yaml", &one()),
+        ("chaos/half.yaml", &kill_half()),
+        ("chaos/one.yaml", &kill_one()),
     ])
 }
 
-fn review(folder: &Folder, more: &[&str]) -> Ended {
-    let usual = ["review", "--from", "old", "--to", "new", "chaos", "world"];
-    folder.run(&[&usual[..], more].concat())
+fn review(folder: &TempDir, extra_args: &[&str]) -> CommandOutput {
+    let base_args = ["review", "--from", "old", "--to", "new", "chaos", "world"];
+    folder.run(&[&base_args[..], extra_args].concat())
 }
 
 #[test]
-fn a_path_that_neither_version_has_is_refused() {
+fn policy_path_missing_from_both_versions_is_rejected() {
     let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 2"));
     folder.add("new/more/values.yaml", "replicas: 3\n");
-    let below = |path| review(&folder, &["--policy", "policy.yaml", "--policy", path]);
-    let said = "--policy \"polices\" not found in old or new";
-    assert_ends(&below("polices"), 2, &[said]);
-    assert_ends(&below("more"), 0, &["2 compared"]);
+    let review_with_policy = |path| review(&folder, &["--policy", "policy.yaml", "--policy", path]);
+    let expected = "--policy \"polices\" not found in old or new";
+    assert_output(&review_with_policy("polices"), 2, &[expected]);
+    assert_output(&review_with_policy("more"), 0, &["2 compared"]);
 }
 
 #[test]
-fn a_review_reads_like_this() {
+fn review_text_output() {
     let before = policy("maxSharePercent: 25, maxPods: 8");
     let after = policy("maxPods: 0, minHealthy: 1, maxDuration: 2m");
     let ended = review(&versions(&before, &after), &[]);
@@ -90,7 +90,7 @@ old to new: 2 compared: 1 newly denied, 0 newly allowed, 1 with different reason
 }
 
 #[test]
-fn the_exit_code_says_whether_what_was_asked_for_has_happened() {
+fn fail_on_determines_the_exit_code() {
     let (strict, loose) = (policy("maxPods: 1"), policy("maxPods: 9"));
     let cases = [
         (&strict, &loose, "any", 1),
@@ -103,12 +103,12 @@ fn the_exit_code_says_whether_what_was_asked_for_has_happened() {
     ];
     for (before, after, on, code) in cases {
         let ended = review(&versions(before, after), &["--fail-on", on]);
-        assert_ends(&ended, code, &["2 compared"]);
+        assert_output(&ended, code, &["2 compared"]);
     }
 }
 
 #[test]
-fn a_comment_on_a_pull_request_reads_like_this() {
+fn review_markdown_output() {
     let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
     let ended = review(&folder, &["--format", "markdown"]);
     let expected = "\
@@ -140,7 +140,7 @@ fn a_comment_on_a_pull_request_reads_like_this() {
 }
 
 /// Commits all files in the directory.
-fn commit(folder: &Folder) {
+fn commit(folder: &TempDir) {
     let calls: [&[&str]; 3] = [
         &["init", "--quiet"],
         &["add", "--all"],
@@ -156,56 +156,60 @@ fn commit(folder: &Folder) {
         ],
     ];
     for arguments in calls {
-        let output = folder.other("git").args(arguments).output().unwrap();
-        assert!(output.status.success(), "{}", Ended::from(output).told());
+        let output = folder.command("git").args(arguments).output().unwrap();
+        assert!(
+            output.status.success(),
+            "{}",
+            CommandOutput::from(output).describe()
+        );
     }
 }
 
 #[test]
-fn revisions_are_compared_with_each_other_and_with_what_lies_there() {
-    let folder = Folder::with(&[
+fn git_revisions_compare_with_each_other_and_the_work_tree() {
+    let folder = TempDir::with(&[
         ("policies/policy.yaml", &policy("maxPods: 1")),
         (
             "chart/templates/a.yaml",
             "{{ if .Values.x }}\na: [\n{{ end }}\n",
         ),
-        ("chaos/half.yaml", &half()),
+        ("chaos/half.yaml", &kill_half()),
         ("world.yaml", LEDGER),
     ]);
     commit(&folder);
     folder.add("policies/policy.yaml", &policy("maxPods: 9"));
     commit(&folder);
     let run = |arguments: &[&str]| {
-        let usual = ["review", "chaos", "world.yaml", "--from", "HEAD~1"];
-        folder.run(&[&usual[..], arguments].concat())
+        let base_args = ["review", "chaos", "world.yaml", "--from", "HEAD~1"];
+        folder.run(&[&base_args[..], arguments].concat())
     };
     let allowed = [
         "payments/kill-half is newly allowed",
         "limit maxPods changed from 1 to 9",
     ];
-    assert_ends(&run(&["--to", "HEAD"]), 1, &allowed);
-    assert_ends(&run(&[]), 1, &allowed);
+    assert_output(&run(&["--to", "HEAD"]), 1, &allowed);
+    assert_output(&run(&[]), 1, &allowed);
     folder.add("policies/policy.yaml", &policy("maxPods: 1"));
-    assert_ends(
+    assert_output(
         &run(&["--policy", "policies"]),
         0,
         &["HEAD~1 to .: 1 compared", "1 unchanged"],
     );
     fs::remove_file(folder.path().join("policies/policy.yaml")).unwrap();
     // A cluster without a policy allows everything.
-    assert_ends(
+    assert_output(
         &run(&[]),
         1,
         &["is newly allowed", "BlastRadiusPolicy production is gone"],
     );
-    assert_ends(
+    assert_output(
         &run(&["--to", "HEAD~7"]),
         2,
         &[
             "\"HEAD~7\" is not a file, a directory or a known git revision, expected a revision such as",
         ],
     );
-    assert_ends(
+    assert_output(
         &run(&["--to", "chaos", "--policy", "no"]),
         2,
         &["no BlastRadiusPolicy in HEAD~1 or chaos"],
@@ -213,11 +217,11 @@ fn revisions_are_compared_with_each_other_and_with_what_lies_there() {
 }
 
 #[test]
-fn a_revision_has_the_policies_that_a_folder_with_the_same_files_has() {
-    let folder = Folder::with(&[
+fn git_revision_yields_the_same_policies_as_its_checkout() {
+    let folder = TempDir::with(&[
         ("shared/policy.yaml", &policy("maxPods: 1")),
         (".hidden/policy.yaml", &policy("maxPods: 1")),
-        ("teams/a/chaos/half.yaml", &half()),
+        ("teams/a/chaos/half.yaml", &kill_half()),
         ("teams/a/world.yaml", LEDGER),
     ]);
     let team = folder.path().join("teams/a");
@@ -225,7 +229,7 @@ fn a_revision_has_the_policies_that_a_folder_with_the_same_files_has() {
     symlink("../teams", folder.path().join("shared/around")).unwrap();
     symlink("nowhere", folder.path().join("shared/gone")).unwrap();
     commit(&folder);
-    let usual = [
+    let base_args = [
         "review",
         "chaos",
         "world.yaml",
@@ -240,31 +244,31 @@ fn a_revision_has_the_policies_that_a_folder_with_the_same_files_has() {
         "../../shared",
         "../../.hidden",
     ] {
-        let mut command = program(&[&usual[..], &[path]].concat());
-        let ended: Ended = command.current_dir(&team).output().unwrap().into();
-        assert_ends(&ended, 0, &["HEAD to .: 1 compared", "1 unchanged"]);
+        let mut command = firebreak_command(&[&base_args[..], &[path]].concat());
+        let ended: CommandOutput = command.current_dir(&team).output().unwrap().into();
+        assert_output(&ended, 0, &["HEAD to .: 1 compared", "1 unchanged"]);
     }
 }
 
 #[test]
-fn nothing_is_compared_with_what_cannot_be_read() {
-    let fine = policy("maxPods: 1");
+fn unreadable_input_fails_the_review() {
+    let valid = policy("maxPods: 1");
     let broken = [
         (
             policy("maxPods: many"),
             "new/policy.yaml:4:17: BlastRadiusPolicy production: spec.limits.maxPods",
         ),
         (
-            format!("{fine}---\n{}", policy("maxPods: 2")),
+            format!("{valid}---\n{}", policy("maxPods: 2")),
             "metadata.name: duplicate name \"production\"",
         ),
-        (format!("{fine}  x: [\n"), "new/policy.yaml:"),
+        (format!("{valid}  x: [\n"), "new/policy.yaml:"),
     ];
     for (text, expected) in broken {
         for sides in [["old", "new"], ["new", "old"]] {
-            let folder = versions(&fine, &text);
+            let folder = versions(&valid, &text);
             let ended = folder.run(&["review", "--from", sides[0], "--to", sides[1], "chaos"]);
-            assert_ends(
+            assert_output(
                 &ended,
                 2,
                 &[
@@ -276,35 +280,35 @@ fn nothing_is_compared_with_what_cannot_be_read() {
             assert_eq!(ended.out, "");
         }
     }
-    let folder = versions(&fine, &fine);
+    let folder = versions(&valid, &valid);
     folder.add("chaos/wrong.yaml", "kind: PodChaos\na: [\n");
-    assert_ends(
+    assert_output(
         &review(&folder, &[]),
         2,
         &["chaos/wrong.yaml:", "2 unchanged", "1 unreadable"],
     );
-    let alone = folder.run(&["review", "--from", "old", "--to", "new"]);
-    assert_ends(
-        &alone,
+    let without_objects = folder.run(&["review", "--from", "old", "--to", "new"]);
+    assert_output(
+        &without_objects,
         2,
         &["no objects to compare the policies on, expected PATHS, --world or --context"],
     );
 }
 
 #[test]
-fn what_no_policy_could_allow_is_counted_and_not_passed_over() {
+fn unparsable_chaos_objects_are_counted() {
     let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
     folder.add(
         "chaos/half.yaml",
-        &half().replace("mode: fixed-percent", "mode: most"),
+        &kill_half().replace("mode: fixed-percent", "mode: most"),
     );
     let expected = "2 compared: 0 newly denied, 0 newly allowed, 0 with different reasons, 2 unchanged, 1 \
      unparsable (denied by any policy)";
-    assert_ends(&review(&folder, &[]), 0, &[expected]);
+    assert_output(&review(&folder, &[]), 0, &[expected]);
 }
 
 #[test]
-fn exemptions_that_are_of_no_use_are_named() {
+fn unused_and_expired_exemptions_are_reported() {
     let exemption = |name: &str, until: &str, kind: &str| {
         format!(
             "---\napiVersion: firebreak.dev/v1alpha1\nkind: Exemption\nmetadata: {{name: {name}}}\n\
@@ -312,14 +316,14 @@ fn exemptions_that_are_of_no_use_are_named() {
              objects: {{kinds: [{kind}]}}, from: 2026-11-20T00:00:00Z, until: {until}}}\n"
         )
     };
-    let (late, over) = ("2026-11-30T00:00:00Z", "2026-11-21T00:00:00Z");
-    let used = exemption("used", late, "PodChaos");
+    let (future, past) = ("2026-11-30T00:00:00Z", "2026-11-21T00:00:00Z");
+    let used = exemption("used", future, "PodChaos");
     let before = format!(
         "{}{used}{}",
         policy("maxPods: 1"),
-        exemption("idle", late, "IOChaos")
+        exemption("idle", future, "IOChaos")
     );
-    let after = format!("{before}{}", exemption("over", over, "PodChaos"));
+    let after = format!("{before}{}", exemption("over", past, "PodChaos"));
     let folder = versions(&before, &after);
     let now = ["--now", "2026-11-24T12:00:00Z"];
     let expected = [
@@ -327,7 +331,7 @@ fn exemptions_that_are_of_no_use_are_named() {
         "  new/policy.yaml:16: Exemption over has expired\n",
         "Exemption over is new\n",
     ];
-    assert_ends(&review(&folder, &now), 0, &expected);
+    assert_output(&review(&folder, &now), 0, &expected);
     folder.add(
         "new/policy.yaml",
         &after.replace("kinds: [PodChaos]", "kinds: [IOChaos]"),
@@ -336,11 +340,11 @@ fn exemptions_that_are_of_no_use_are_named() {
         "kill-half is newly denied",
         "Exemption used no longer lifts any violation",
     ];
-    assert_ends(&review(&folder, &now), 1, &expected);
+    assert_output(&review(&folder, &now), 1, &expected);
 }
 
 /// Returns a Schedule, one of its runs, and a standalone experiment with records in its status.
-fn schedule() -> Vec<Object> {
+fn live_experiments() -> Vec<Object> {
     let selector = json!({"namespaces": ["databases"], "labelSelectors": {"cnpg.io/cluster": "pg-eu",
         "cnpg.io/instanceRole": "replica"}});
     let spec = json!({"action": "pod-kill", "mode": "one", "selector": selector});
@@ -363,25 +367,25 @@ fn schedule() -> Vec<Object> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_is_asked_for_its_own_experiments_once_each_as_they_were_applied() {
+async fn cluster_experiments_are_compared_once_each_as_applied() {
     let mut objects = example_world();
-    objects.extend(schedule());
+    objects.extend(live_experiments());
     let fake = cluster_of(&objects);
     let config = fake.listen().await;
-    let folder = Folder::with(&[
+    let folder = TempDir::with(&[
         ("kubeconfig", &config),
         ("old.yaml", &policy("maxPods: 1")),
         ("new.yaml", &policy("maxPods: 0")),
     ]);
-    for object in &schedule() {
+    for object in &live_experiments() {
         let name = format!("world/{}.json", object.reference().name);
         folder.add(&name, &object.value().to_string());
     }
     let recorded = root().join("examples/world").display().to_string();
-    let usual = [
+    let base_args = [
         "review", "--from", "old.yaml", "--to", "new.yaml", "--format", "json",
     ];
-    let run = |cluster: &[&str]| folder.run(&[&usual[..], cluster].concat()).json();
+    let run = |cluster: &[&str]| folder.run(&[&base_args[..], cluster].concat()).json();
     let live = run(&["--kubeconfig", "kubeconfig"]);
     let names = |report: &serde_json::Value| {
         let changes = report["changes"].as_array().unwrap().iter();
@@ -402,7 +406,7 @@ async fn a_cluster_is_asked_for_its_own_experiments_once_each_as_they_were_appli
 }
 
 #[test]
-fn every_field_of_its_report_is_documented_with_its_type() {
+fn review_report_fields_are_documented() {
     let exemption = "---\napiVersion: firebreak.dev/v1alpha1\nkind: Exemption\nmetadata: {name: a}\n\
                      spec: {reason: a, approvedBy: b, policies: [production], permits: [MaxPodsExceeded], \
                      objects: {kinds: [PodChaos]}, from: 2020-01-01T00:00:00Z, until: 2020-01-02T00:00:00Z}\n";
@@ -418,11 +422,11 @@ fn every_field_of_its_report_is_documented_with_its_type() {
         "policies[].clauses[].before.",
         "policies[].clauses[].after.",
     ];
-    documented((PAGE, "## `review --format json`"), &foreign, &[report]);
+    assert_documented(PAGE, "## `review --format json`", &foreign, &[report]);
 }
 
 #[test]
-fn the_same_is_said_every_time_and_of_every_example() {
+fn review_of_all_examples_is_deterministic() {
     let arguments = [
         "review",
         "--from",
@@ -437,14 +441,21 @@ fn the_same_is_said_every_time_and_of_every_example() {
         "--format",
         "json",
     ];
-    let run = || Ended::from(program(&arguments).current_dir(root()).output().unwrap());
+    let run = || {
+        CommandOutput::from(
+            firebreak_command(&arguments)
+                .current_dir(root())
+                .output()
+                .unwrap(),
+        )
+    };
     let (one, other) = (run(), run());
     assert_eq!(one.out, other.out);
     let report = one.json();
     let summary = &report["summary"];
     let count = |key: &str| summary[key].as_u64().unwrap();
-    let turned = ["denied", "allowed", "reasons", "same"].map(count);
-    assert_eq!(turned.iter().sum::<u64>(), count("compared"), "{summary}");
+    let counts = ["denied", "allowed", "reasons", "same"].map(count);
+    assert_eq!(counts.iter().sum::<u64>(), count("compared"), "{summary}");
     assert!(count("compared") > 90, "{summary}");
-    assert_ends(&one, 1, &[]);
+    assert_output(&one, 1, &[]);
 }

@@ -3,47 +3,47 @@
 
 use std::fs;
 
-use crate::docs::report::documented;
-use crate::support::command::Folder;
-use crate::support::shop::{LEDGER, POLICY, assert_ends, half, one};
+use crate::docs::report::assert_documented;
+use crate::support::command::TempDir;
+use crate::support::shop::{LEDGER, POLICY, assert_output, kill_half, kill_one};
 use crate::support::source::source;
 
 const PAGE: &str = "docs/policy-tests.md";
 
 /// Returns the content of the first block of the page that opens with `fence` and contains
 /// `marker`.
-fn shown(fence: &str, holds: &str, end: &str) -> String {
+fn doc_block(fence: &str, marker: &str, end: &str) -> String {
     let page = source(PAGE).text;
     let mut blocks = page.split(fence).skip(1);
-    let block = blocks.find(|block| block.contains(holds)).expect(holds);
+    let block = blocks.find(|block| block.contains(marker)).expect(marker);
     block.split(end).next().expect("block is closed").to_owned()
 }
 
 /// Writes the examples of the page to a directory.
-fn payments() -> Folder {
+fn payments_example() -> TempDir {
     let policy = POLICY.replace("production", "payments");
     let policy = policy.replace(", respectBudgets: true", "");
-    Folder::with(&[
+    TempDir::with(&[
         (
             "payments.md",
-            &shown("````markdown\n", "# Payments", "````"),
+            &doc_block("````markdown\n", "# Payments", "````"),
         ),
-        ("list.yaml", &shown("```yaml\n", "tests:", "```")),
+        ("list.yaml", &doc_block("```yaml\n", "tests:", "```")),
         ("payments.yaml", &policy),
         ("ledger.yaml", LEDGER),
-        ("half.yaml", &half()),
+        ("half.yaml", &kill_half()),
     ])
 }
 
 #[test]
-fn the_tests_that_the_page_shows_pass() {
-    let folder = payments();
-    assert_ends(
+fn documented_tests_pass() {
+    let folder = payments_example();
+    assert_output(
         &folder.run(&["test", "payments.md"]),
         0,
         &["2 run: 2 passed, 0 failed\n"],
     );
-    assert_ends(
+    assert_output(
         &folder.run(&["test", "."]),
         0,
         &["4 run: 4 passed, 0 failed\n"],
@@ -51,24 +51,24 @@ fn the_tests_that_the_page_shows_pass() {
 }
 
 #[test]
-fn tests_behind_a_byte_order_mark_are_run() {
-    let folder = payments();
+fn tests_after_a_byte_order_mark_are_run() {
+    let folder = payments_example();
     let list = "\u{feff}tests:\n- {name: half, policies: [payments.yaml], world: [ledger.yaml], object: half.yaml, \
                 expect: {decision: Deny}}\n";
     folder.add("list.yaml", list);
-    assert_ends(&folder.run(&["test", "."]), 0, &["3 run: 3 passed"]);
+    assert_output(&folder.run(&["test", "."]), 0, &["3 run: 3 passed"]);
 }
 
 #[test]
-fn a_failure_reads_as_the_page_shows_it() {
-    let folder = payments();
+fn failure_output_matches_the_docs() {
+    let folder = payments_example();
     let page = fs::read_to_string(folder.path().join("payments.md")).unwrap();
     folder.add("payments.md", &page.replace("value: \"2\"", "value: \"3\""));
-    let expected = shown("```text\n", "A fifth of the ledger may fail: failed", "```");
+    let expected = doc_block("```text\n", "A fifth of the ledger may fail: failed", "```");
     let ended = folder.run(&["test", "payments.md"]);
-    assert_ends(&ended, 1, &[&expected, "2 run: 1 passed, 1 failed"]);
+    assert_output(&ended, 1, &[&expected, "2 run: 1 passed, 1 failed"]);
     let markdown = folder.run(&["test", "payments.md", "-o", "markdown"]);
-    assert_ends(
+    assert_output(
         &markdown,
         1,
         &[
@@ -79,17 +79,20 @@ fn a_failure_reads_as_the_page_shows_it() {
 }
 
 #[test]
-fn what_fails_is_written_anew_as_it_stood_there() {
-    let folder = payments();
+fn update_rewrites_failing_expectations_in_their_style() {
+    let folder = payments_example();
     let (page, list) = ("payments.md", "list.yaml");
     let read = |name| fs::read_to_string(folder.path().join(name)).unwrap();
     let (old_page, old_list) = (read(page), read(list));
-    let wrong = old_page.replace("MaxShareExceeded", "MaxPodsExceeded");
-    folder.add(page, &wrong);
-    let wrong = old_list.replace("Deny, reasons: [MaxShareExceeded]", "Allow");
-    folder.add(list, &wrong.replace("decision: Deny\n", "decision: Warn\n"));
+    let failing = old_page.replace("MaxShareExceeded", "MaxPodsExceeded");
+    folder.add(page, &failing);
+    let failing = old_list.replace("Deny, reasons: [MaxShareExceeded]", "Allow");
+    folder.add(
+        list,
+        &failing.replace("decision: Deny\n", "decision: Warn\n"),
+    );
     let ended = folder.run(&["test", ".", "--update"]);
-    assert_ends(
+    assert_output(
         &ended,
         0,
         &[
@@ -101,29 +104,33 @@ fn what_fails_is_written_anew_as_it_stood_there() {
     let new = "    expect: {decision: Deny, reasons: [MaxShareExceeded]}\n";
     assert_eq!(read(list).matches(new).count(), 1, "{}", read(list));
     // The other test did not list its reasons, so its rewritten list stays open-ended.
-    let open = "    expect: {decision: Deny, reasons: [MaxShareExceeded, \"...\"]}\n";
-    assert!(read(list).ends_with(open), "{}", read(list));
-    assert_ends(
+    let open_ended = "    expect: {decision: Deny, reasons: [MaxShareExceeded, \"...\"]}\n";
+    assert!(read(list).ends_with(open_ended), "{}", read(list));
+    assert_output(
         &folder.run(&["test", "."]),
         0,
         &["4 run: 4 passed, 0 failed\n"],
     );
 
-    let whole = "Deny\nMaxShareExceeded  payments maxSharePercent: 99% exceeds the limit of 25%\n";
-    folder.add(page, &old_page.replace("Deny\nMaxShareExceeded\n", whole));
-    assert_ends(
+    let with_message =
+        "Deny\nMaxShareExceeded  payments maxSharePercent: 99% exceeds the limit of 25%\n";
+    folder.add(
+        page,
+        &old_page.replace("Deny\nMaxShareExceeded\n", with_message),
+    );
+    assert_output(
         &folder.run(&["test", page, "--update"]),
         0,
         &["1 rewritten"],
     );
-    let sentence = "\nMaxShareExceeded  payments maxSharePercent: 60% of StatefulSet payments/ledger (6 of 10 \
+    let updated_message = "\nMaxShareExceeded  payments maxSharePercent: 60% of StatefulSet payments/ledger (6 of 10 \
      pods) exceeds the limit of 25%\n  at spec.value; reduce the value to 20 or less\n```\n";
-    assert!(read(page).contains(sentence), "{}", read(page));
+    assert!(read(page).contains(updated_message), "{}", read(page));
 }
 
 #[test]
-fn limits_that_no_test_breaks_are_named_with_their_line() {
-    let folder = payments();
+fn coverage_lists_unviolated_limits_with_their_line() {
+    let folder = payments_example();
     let expected = [
         "payments.yaml:4: limit respectBudgets of policy payments: not violated by any test",
         "other.yaml:4: limit maxPods of policy other: not evaluated by any test",
@@ -141,35 +148,38 @@ fn limits_that_no_test_breaks_are_named_with_their_line() {
         "ledger.yaml",
         &LEDGER.replace("maxUnavailable: 2", "maxUnavailable: 8"),
     );
-    let run = |more: &[&str]| {
-        folder.run(&[&["test", "list.yaml", "--policy", "other.yaml"], more].concat())
+    let run = |extra_args: &[&str]| {
+        folder.run(&[&["test", "list.yaml", "--policy", "other.yaml"], extra_args].concat())
     };
-    assert_ends(&run(&[]), 0, &expected);
-    assert_ends(&run(&["--min-coverage", "33"]), 0, &[]);
-    let short = "(33%), below the required 34%\n1 run: 1 passed, 0 failed";
-    assert_ends(&run(&["--min-coverage", "34"]), 1, &[short]);
+    assert_output(&run(&[]), 0, &expected);
+    assert_output(&run(&["--min-coverage", "33"]), 0, &[]);
+    let shortfall = "(33%), below the required 34%\n1 run: 1 passed, 0 failed";
+    assert_output(&run(&["--min-coverage", "34"]), 1, &[shortfall]);
     let only = run(&["--only", "one"]);
     assert!(!only.out.contains("coverage"), "{}", only.out);
 }
 
 /// Runs one invalid test file, and asserts exit code 2 and the `expected` error.
-fn refused(name: &str, text: &str, expected: &str) {
-    let others = [("half.yaml", half()), ("policy.yaml", POLICY.to_owned())];
-    let folder = Folder::with(&[(name, text)]);
+fn assert_rejected(name: &str, text: &str, expected: &str) {
+    let others = [
+        ("half.yaml", kill_half()),
+        ("policy.yaml", POLICY.to_owned()),
+    ];
+    let folder = TempDir::with(&[(name, text)]);
     for (name, text) in &others {
         folder.add(name, text);
     }
     let ended = folder.run(&["test", name]);
-    assert_eq!(ended.code, Some(2), "{text}\n{}", ended.told());
-    let told = ended.told();
-    assert!(told.contains(expected), "{expected}\n{text}\n{told}");
+    assert_eq!(ended.code, Some(2), "{text}\n{}", ended.describe());
+    let output = ended.describe();
+    assert!(output.contains(expected), "{expected}\n{text}\n{output}");
 }
 
 const OBJECT: &str = "```text object\nhalf.yaml\n```\n";
 const ALLOW: &str = "```text expected\nAllow\n```\n";
 
 #[test]
-fn what_is_wrong_with_a_page_is_told_with_its_place() {
+fn markdown_test_errors_include_their_location() {
     let policy = POLICY.replace("25", "many");
     let cases = [
         (
@@ -218,12 +228,12 @@ fn what_is_wrong_with_a_page_is_told_with_its_place() {
         ),
     ];
     for (text, expected) in cases {
-        refused("a.md", &format!("# A\n\n{text}"), expected);
+        assert_rejected("a.md", &format!("# A\n\n{text}"), expected);
     }
 }
 
 #[test]
-fn what_is_wrong_with_a_list_is_told_with_its_place() {
+fn yaml_test_errors_include_their_location() {
     let cases = [
         (
             "  object: half.yaml\n",
@@ -241,22 +251,22 @@ fn what_is_wrong_with_a_list_is_told_with_its_place() {
     ];
     for (case, expected) in cases {
         let text = format!("policies: [policy.yaml]\ntests:\n- name: a\n{case}");
-        refused("a.yaml", &text, expected);
+        assert_rejected("a.yaml", &text, expected);
     }
-    refused("a.yaml", "tests: [\n", "a.yaml:");
-    refused(
+    assert_rejected("a.yaml", "tests: [\n", "a.yaml:");
+    assert_rejected(
         "a.yaml",
-        &one(),
+        &kill_one(),
         "no tests found in a.yaml, expected a heading followed by `yaml object`",
     );
 }
 
 #[test]
-fn what_is_no_chaos_is_not_allowed_by_anybody() {
+fn non_chaos_object_is_not_judged_rather_than_allowed() {
     let text = "# A\n```yaml object\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n```\n\
                 ```text expected\nAllow\n```\n";
-    let folder = Folder::with(&[("a.md", text), ("a.yaml", POLICY)]);
-    assert_ends(
+    let folder = TempDir::with(&[("a.md", text), ("a.yaml", POLICY)]);
+    assert_output(
         &folder.run(&["test", "a.md"]),
         1,
         &["  -Allow\n  +NotJudged\n  +no chaos object\n"],
@@ -264,16 +274,17 @@ fn what_is_no_chaos_is_not_allowed_by_anybody() {
 }
 
 #[test]
-fn every_field_of_its_report_is_documented_with_its_type() {
-    let folder = payments();
+fn test_report_fields_are_documented() {
+    let folder = payments_example();
     folder.add("wrong.md", "# A\n```text expected\nAllow\n```\n");
     folder.add("backups.md", "```yaml database\n```\n");
     let page = fs::read_to_string(folder.path().join("payments.md")).unwrap();
     folder.add("payments.md", &page.replace("\nAllow\n", "\nWarn\n"));
     let only = folder.run(&["test", ".", "--only", "half", "-o", "json"]);
     let all = folder.run(&["test", ".", "-o", "json", "--min-coverage", "1"]);
-    documented(
-        (PAGE, "## `test --format json`"),
+    assert_documented(
+        PAGE,
+        "## `test --format json`",
         &[],
         &[all.json(), only.json()],
     );

@@ -3,72 +3,72 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use firebreak::cli::hash_names::hashed;
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::hash_names::pseudonymize;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::cli::{examples, snapshot};
-use firebreak::hashed::Hashing;
 use firebreak::object::Object;
+use firebreak::pseudonymize::Pseudonymizer;
 use serde_json::{Value, json};
 
 use crate::inventory::facts::example_world;
 use crate::server::watch::fake::cluster_of;
-use crate::support::command::{Ended, Folder, program};
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::source::{root, sources};
 
 const SALT: &str = "a salt that is hard to guess";
 
 /// Parts of a verdict that contain no names: the decision, the reasons and the number of warnings.
-type Said = (String, Vec<String>, usize);
+type VerdictSummary = (String, Vec<String>, usize);
 
 /// Returns the verdict summaries of all objects, by file path after `prefix`.
-fn said(report: &Value, below: &str) -> BTreeMap<String, Vec<Said>> {
+fn summaries_by_file(report: &Value, prefix: &str) -> BTreeMap<String, Vec<VerdictSummary>> {
     let text = |value: &Value| value.as_str().unwrap().to_owned();
-    let mut said = BTreeMap::<String, Vec<Said>>::new();
+    let mut summaries = BTreeMap::<String, Vec<VerdictSummary>>::new();
     for result in report["results"].as_array().unwrap() {
         let violations = result["violations"].as_array().unwrap();
         let mut reasons: Vec<String> = violations.iter().map(|it| text(&it["reason"])).collect();
         reasons.sort();
         let warnings = result["warnings"].as_array().unwrap().len();
         let file = text(&result["source"]["file"]);
-        let file = file.split_once(below).unwrap().1.to_owned();
-        let one = (text(&result["decision"]), reasons, warnings);
-        said.entry(file).or_default().push(one);
+        let file = file.split_once(prefix).unwrap().1.to_owned();
+        let summary = (text(&result["decision"]), reasons, warnings);
+        summaries.entry(file).or_default().push(summary);
     }
-    said
+    summaries
 }
 
 /// Pseudonymizes every manifest under the repository directory `from`, and writes it to the same
 /// path in `dir`.
-fn renamed(from: &str, folder: &Folder) {
-    let hashing = Hashing::new(SALT);
+fn pseudonymize_manifests(from: &str, folder: &TempDir) {
+    let hashing = Pseudonymizer::new(SALT);
     for file in sources(from) {
         if file.path.ends_with("README.md") {
             continue;
         }
         let path = root().join(&file.path).display().to_string();
-        let reading = Reader::default().read(&[path], &mut std::io::empty());
+        let reading = ManifestReader::default().read(&[path], &mut std::io::empty());
         let documents = reading.manifests.iter();
         let documents =
-            documents.map(|it| format!("---\n{}", hashed(&hashing, &it.object).unwrap().0));
+            documents.map(|it| format!("---\n{}", pseudonymize(&hashing, &it.object).unwrap().0));
         folder.add(&file.path, &documents.collect::<String>());
     }
 }
 
 /// Returns the JSON report of `check` for these manifests and this world, as submitted by `user`.
-fn verdicts(folder: &Folder, paths: &[String], world: &str, user: &str) -> Value {
+fn verdicts(folder: &TempDir, paths: &[String], world: &str, user: &str) -> Value {
     let now = ["--format=json", "--now", examples::NOW, "--as", user];
-    let mut command = program(&["check"]);
+    let mut command = firebreak_command(&["check"]);
     let command = command
         .args(now)
         .args(["--as-group", "system:authenticated"]);
     let command = command.args(["--world", world]).args(paths);
-    let ended = Ended::from(command.current_dir(folder.path()).output().unwrap());
-    assert!(ended.code != Some(2), "{}", ended.told());
+    let ended = CommandOutput::from(command.current_dir(folder.path()).output().unwrap());
+    assert!(ended.code != Some(2), "{}", ended.describe());
     ended.json()
 }
 
 /// Returns the example directories under the repository root or under a pseudonymized copy.
-fn folders_of_examples(at: &std::path::Path) -> Vec<String> {
+fn example_dirs(at: &std::path::Path) -> Vec<String> {
     let folders = std::fs::read_dir(at.join("examples")).unwrap();
     let folders = folders.map(|it| it.unwrap().path());
     let folders = folders.filter(|it| it.is_dir() && !it.ends_with("world"));
@@ -79,7 +79,7 @@ fn folders_of_examples(at: &std::path::Path) -> Vec<String> {
 
 /// Pseudonymizes a world of the repository with `hash-names`, writes it to `world.yaml` and returns
 /// it.
-fn renamed_world(folder: &Folder, world: &str) -> String {
+fn pseudonymize_world(folder: &TempDir, world: &str) -> String {
     let world = root().join(world).display().to_string();
     let ended = folder.run(&["hash-names", "--salt", SALT, &world]);
     assert_eq!((ended.code, ended.err.as_str()), (Some(0), ""));
@@ -88,18 +88,21 @@ fn renamed_world(folder: &Folder, world: &str) -> String {
 }
 
 #[test]
-fn examples_get_the_verdicts_that_they_get_with_their_own_names() {
-    let folder = Folder::with(&[]);
-    renamed("examples", &folder);
-    let engineer = Hashing::new(SALT).text("engineer");
+fn pseudonymized_examples_get_the_same_verdicts() {
+    let folder = TempDir::with(&[]);
+    pseudonymize_manifests("examples", &folder);
+    let engineer = Pseudonymizer::new(SALT).text("engineer");
     assert_ne!(engineer, "engineer");
     for world in ["examples/world", "tests/data/worlds/pxc-cluster1.json"] {
-        renamed_world(&folder, world);
-        let own = root().join(world).display().to_string();
-        let plain = verdicts(&folder, &folders_of_examples(root()), &own, "engineer");
-        let other = folders_of_examples(folder.path());
+        pseudonymize_world(&folder, world);
+        let original_world = root().join(world).display().to_string();
+        let plain = verdicts(&folder, &example_dirs(root()), &original_world, "engineer");
+        let other = example_dirs(folder.path());
         let other = verdicts(&folder, &other, "world.yaml", &engineer);
-        let (plain, other) = (said(&plain, "examples/"), said(&other, "examples/"));
+        let (plain, other) = (
+            summaries_by_file(&plain, "examples/"),
+            summaries_by_file(&other, "examples/"),
+        );
         assert!(plain.len() > 80, "{world}: {}", plain.len());
         for (file, expected) in &plain {
             assert_eq!(other.get(file), Some(expected), "{world}: {file}");
@@ -109,16 +112,19 @@ fn examples_get_the_verdicts_that_they_get_with_their_own_names() {
 }
 
 #[test]
-fn recorded_reviews_get_the_verdicts_that_they_get_with_their_own_names() {
-    let folder = Folder::with(&[]);
-    renamed("tests/data/reviews", &folder);
+fn pseudonymized_reviews_get_the_same_verdicts() {
+    let folder = TempDir::with(&[]);
+    pseudonymize_manifests("tests/data/reviews", &folder);
     let world = "tests/data/worlds/pxc-cluster1.json";
-    renamed_world(&folder, world);
-    let own = root().join(world).display().to_string();
+    pseudonymize_world(&folder, world);
+    let original_world = root().join(world).display().to_string();
     let reviews = |at: &std::path::Path| vec![at.join("tests/data/reviews").display().to_string()];
-    let plain = verdicts(&folder, &reviews(root()), &own, "engineer");
+    let plain = verdicts(&folder, &reviews(root()), &original_world, "engineer");
     let other = verdicts(&folder, &reviews(folder.path()), "world.yaml", "engineer");
-    let (plain, other) = (said(&plain, "reviews/"), said(&other, "reviews/"));
+    let (plain, other) = (
+        summaries_by_file(&plain, "reviews/"),
+        summaries_by_file(&other, "reviews/"),
+    );
     assert!(plain.len() > 20, "{}", plain.len());
     assert_eq!(plain, other);
 }
@@ -134,12 +140,12 @@ fn names(object: &Object) -> Vec<String> {
         object.reference().name.clone(),
         object.reference().namespace.clone(),
     ];
-    let mut waiting = vec![object.value()];
-    while let Some(value) = waiting.pop() {
+    let mut stack = vec![object.value()];
+    while let Some(value) = stack.pop() {
         match value {
             Value::String(text) => found.push(text.clone()),
-            Value::Array(entries) => waiting.extend(entries),
-            Value::Object(fields) => waiting.extend(fields.values()),
+            Value::Array(entries) => stack.extend(entries),
+            Value::Object(fields) => stack.extend(fields.values()),
             Value::Null | Value::Bool(_) | Value::Number(_) => {}
         }
     }
@@ -147,11 +153,11 @@ fn names(object: &Object) -> Vec<String> {
 }
 
 #[test]
-fn no_name_is_left() {
-    let folder = Folder::with(&[]);
-    let told = renamed_world(&folder, "examples/world");
-    let left: BTreeSet<&str> = words(&told).collect();
-    let hashing = Hashing::new(SALT);
+fn no_original_name_remains() {
+    let folder = TempDir::with(&[]);
+    let output = pseudonymize_world(&folder, "examples/world");
+    let remaining: BTreeSet<&str> = words(&output).collect();
+    let hashing = Pseudonymizer::new(SALT);
     let world = example_world();
     let names: BTreeSet<String> = world.iter().flat_map(names).collect();
     let words: BTreeSet<&str> = names.iter().flat_map(|it| words(it)).collect();
@@ -159,20 +165,20 @@ fn no_name_is_left() {
     let renamed: Vec<&&str> = words.iter().filter(renamed).collect();
     assert!(renamed.len() > 40, "{renamed:?}");
     for word in renamed {
-        assert!(!left.contains(word), "{word} was not pseudonymized");
+        assert!(!remaining.contains(word), "{word} was not pseudonymized");
     }
     for name in ["pake", "8wzrt"] {
-        assert!(words.contains(name) && !told.contains(name), "{name}");
+        assert!(words.contains(name) && !output.contains(name), "{name}");
     }
 }
 
 #[test]
-fn names_of_names_are_names_of_their_hashes_and_within_their_limits() {
-    let hashing = Hashing::new(SALT);
+fn compound_names_are_hashed_by_word_and_stay_valid() {
+    let hashing = Pseudonymizer::new(SALT);
     let mut state: u32 = 7;
-    let mut draw = |below: u32| {
+    let mut draw = |bound: u32| {
         state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-        (state >> 16) % below
+        (state >> 16) % bound
     };
     let letters: Vec<char> = "abcdefghijklmnopqrstuvwxyz0123456789".chars().collect();
     let mut word = |length: u32| -> String {
@@ -185,10 +191,10 @@ fn names_of_names_are_names_of_their_hashes_and_within_their_limits() {
     assert_eq!(hashes.len(), names.len());
     for (one, other) in names.iter().zip(names.iter().rev()) {
         let (a, b) = (hashing.text(one), hashing.text(other));
-        for between in ["-", ".", "/", ":", "_", "-0-", ".svc."] {
-            let whole = hashing.text(&format!("{one}{between}{other}"));
-            assert_eq!(whole, format!("{a}{between}{b}"));
-            assert_eq!(whole.len(), one.len() + between.len() + other.len());
+        for separator in ["-", ".", "/", ":", "_", "-0-", ".svc."] {
+            let compound = hashing.text(&format!("{one}{separator}{other}"));
+            assert_eq!(compound, format!("{a}{separator}{b}"));
+            assert_eq!(compound.len(), one.len() + separator.len() + other.len());
         }
         let allowed = |it: char| it.is_ascii_lowercase() || it.is_ascii_digit();
         assert!(
@@ -199,8 +205,8 @@ fn names_of_names_are_names_of_their_hashes_and_within_their_limits() {
 }
 
 #[test]
-fn labels_are_renamed_by_key_and_value_and_fields_are_not() {
-    let hashing = Hashing::new(SALT);
+fn label_keys_and_values_are_hashed_but_field_names_are_not() {
+    let hashing = Pseudonymizer::new(SALT);
     let name = |text: &str| hashing.text(text);
     let service = json!({"apiVersion": "v1", "kind": "Service",
         "metadata": {"name": "orders", "labels": {"acme.example/team": "billing"}},
@@ -216,7 +222,7 @@ fn labels_are_renamed_by_key_and_value_and_fields_are_not() {
 }
 
 /// Returns a policy with two rules on names. One of them matches part of a word.
-fn looking() -> Object {
+fn policy_with_name_rules() -> Object {
     let rules = json!([
         {"name": "whole", "expression": "object.metadata.namespace == 'billing'"},
         {"name": "within", "expression": "object.metadata.name.matches('^ord')"}]);
@@ -226,59 +232,66 @@ fn looking() -> Object {
 }
 
 #[test]
-fn what_cannot_be_kept_is_told_with_policy_and_rule() {
-    let folder = Folder::with(&[("policy.yaml", &snapshot::document(&looking()).unwrap())]);
-    let told = folder.run(&["hash-names", "--salt", SALT, "policy.yaml"]);
-    assert_eq!(told.code, Some(0), "{}", told.told());
+fn rule_that_hashing_may_break_is_reported() {
+    let folder = TempDir::with(&[(
+        "policy.yaml",
+        &snapshot::to_yaml(&policy_with_name_rules()).unwrap(),
+    )]);
+    let output = folder.run(&["hash-names", "--salt", SALT, "policy.yaml"]);
+    assert_eq!(output.code, Some(0), "{}", output.describe());
     let expected = "firebreak: BlastRadiusPolicy looking: spec.rules[within].expression depends on parts of \
      words, so it may behave differently after hashing: matches()";
-    assert!(told.err.starts_with(expected), "{}", told.err);
-    assert_eq!(told.err.lines().count(), 1, "{}", told.err);
-    let billing = Hashing::new(SALT).text("billing");
+    assert!(output.err.starts_with(expected), "{}", output.err);
+    assert_eq!(output.err.lines().count(), 1, "{}", output.err);
+    let billing = Pseudonymizer::new(SALT).text("billing");
     assert!(
-        told.out
+        output
+            .out
             .contains(&format!("object.metadata.namespace == '{billing}'"))
     );
-    let told = folder.run(&["hash-names", "--salt", SALT, "--text", "billing"]);
-    assert_eq!(told.out, format!("{billing}\n"));
-    let refused = folder.run(&["hash-names", "--salt", "", "policy.yaml"]);
-    assert_eq!(refused.code, Some(2));
+    let output = folder.run(&["hash-names", "--salt", SALT, "--text", "billing"]);
+    assert_eq!(output.out, format!("{billing}\n"));
+    let failed = folder.run(&["hash-names", "--salt", "", "policy.yaml"]);
+    assert_eq!(failed.code, Some(2));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_snapshot_with_other_names_gets_the_verdicts_of_the_cluster() {
+async fn pseudonymized_snapshot_gets_the_same_verdicts() {
     let fake = cluster_of(&example_world());
     let config = fake.listen().await;
-    let folder = Folder::with(&[("kubeconfig", &config)]);
-    renamed("examples", &folder);
+    let folder = TempDir::with(&[("kubeconfig", &config)]);
+    pseudonymize_manifests("examples", &folder);
     let live = ["snapshot", "--kubeconfig", "kubeconfig", "--hash-names"];
-    let told = folder.run(&[&live[..], &["--salt", SALT, "-o", "world"]].concat());
-    assert_eq!((told.code, told.err.as_str()), (Some(0), ""));
-    let own = root().join("examples/world").display().to_string();
-    let plain = verdicts(&folder, &folders_of_examples(root()), &own, "engineer");
-    let engineer = Hashing::new(SALT).text("engineer");
-    let other = verdicts(
-        &folder,
-        &folders_of_examples(folder.path()),
-        "world",
-        &engineer,
+    let output = folder.run(&[&live[..], &["--salt", SALT, "-o", "world"]].concat());
+    assert_eq!((output.code, output.err.as_str()), (Some(0), ""));
+    let original_world = root().join("examples/world").display().to_string();
+    let plain = verdicts(&folder, &example_dirs(root()), &original_world, "engineer");
+    let engineer = Pseudonymizer::new(SALT).text("engineer");
+    let other = verdicts(&folder, &example_dirs(folder.path()), "world", &engineer);
+    assert_eq!(
+        summaries_by_file(&plain, "examples/"),
+        summaries_by_file(&other, "examples/")
     );
-    assert_eq!(said(&plain, "examples/"), said(&other, "examples/"));
     let [one, two] = [(); 2].map(|()| folder.run(&live));
-    for drawn in [&one, &two] {
+    for with_random_salt in [&one, &two] {
         assert!(
-            drawn.err.contains("names are hashed with the salt "),
+            with_random_salt
+                .err
+                .contains("names are hashed with the salt "),
             "{}",
-            drawn.err
+            with_random_salt.err
         );
-        assert!(drawn.out.contains("; names are hashed") && !drawn.out.contains("pake"));
+        assert!(
+            with_random_salt.out.contains("; names are hashed")
+                && !with_random_salt.out.contains("pake")
+        );
     }
     assert_ne!(one.err, two.err);
 }
 
 #[test]
-fn what_its_key_names_is_still_found_by_its_name() {
-    let hashing = Hashing::new(SALT);
+fn map_keys_used_as_names_still_match_their_references() {
+    let hashing = Pseudonymizer::new(SALT);
     let name = |text: &str| hashing.text(text);
     let database = json!({"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
         "metadata": {"name": "orders"},

@@ -13,12 +13,12 @@ use axum::extract::State as Shared;
 use http::{Method, StatusCode, Uri};
 use serde_json::{Value, json};
 
-use crate::docs::report::{PAGE, documented};
-use crate::support::command::{Ended, Folder, program};
-use crate::support::shop::assert_ends;
+use crate::docs::report::{PAGE, assert_documented};
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::shop::assert_output;
 
 /// Path prefix of firebreak's API group.
-const GROUP: &str = "/apis/firebreak.dev/v1alpha1/";
+const API_PREFIX: &str = "/apis/firebreak.dev/v1alpha1/";
 const NOW: &str = "2026-10-01T10:00:00Z";
 
 /// State of the fake API server, with objects keyed by path.
@@ -26,32 +26,32 @@ const NOW: &str = "2026-10-01T10:00:00Z";
 struct Store {
     objects: BTreeMap<String, Value>,
     /// Statuses to give a run, one for each GET. The last one remains.
-    acts: VecDeque<Value>,
-    looks: usize,
+    statuses: VecDeque<Value>,
+    run_gets: usize,
     /// Whether all list requests are forbidden.
-    closed: bool,
+    forbid_lists: bool,
     /// Whether create requests store the object but respond with a timeout.
-    late: bool,
+    create_times_out: bool,
     /// Path of one list that is forbidden.
-    hidden: Option<&'static str>,
+    forbidden_list: Option<&'static str>,
 }
 
 /// An in-memory API server, and a directory with its kubeconfig.
-struct Cluster {
+struct TestCluster {
     store: Arc<Mutex<Store>>,
-    folder: Folder,
+    folder: TempDir,
 }
 
-type Answer = (StatusCode, String);
+type Response = (StatusCode, String);
 
-async fn answer(
+async fn handle_request(
     Shared(store): Shared<Arc<Mutex<Store>>>,
     method: Method,
     uri: Uri,
     body: Bytes,
-) -> Answer {
+) -> Response {
     let body = serde_json::from_slice(&body).unwrap_or(Value::Null);
-    let (status, object) = store.lock().unwrap().answer(&method, uri.path(), &body);
+    let (status, object) = store.lock().unwrap().respond(&method, uri.path(), &body);
     (status, object.to_string())
 }
 
@@ -62,23 +62,23 @@ fn failure(status: StatusCode, reason: &str) -> (StatusCode, Value) {
 }
 
 impl Store {
-    fn answer(&mut self, method: &Method, path: &str, body: &Value) -> (StatusCode, Value) {
-        let path = path.trim_start_matches(GROUP);
+    fn respond(&mut self, method: &Method, path: &str, body: &Value) -> (StatusCode, Value) {
+        let path = path.trim_start_matches(API_PREFIX);
         // Collection paths have an odd number of segments, whether namespaced or not.
         let list = path.split('/').count() % 2 == 1;
         match (method, list) {
-            (&Method::GET, true) if self.closed || self.hidden == Some(path) => {
+            (&Method::GET, true) if self.forbid_lists || self.forbidden_list == Some(path) => {
                 failure(StatusCode::FORBIDDEN, "Forbidden")
             }
             (&Method::GET, true) => (StatusCode::OK, self.list(path)),
-            (&Method::GET, false) => self.look(path),
+            (&Method::GET, false) => self.get(path),
             (&Method::POST, _) => {
                 let path = format!("{path}/{}", body["metadata"]["name"].as_str().unwrap());
                 if self.objects.contains_key(&path) {
                     return failure(StatusCode::CONFLICT, "AlreadyExists");
                 }
                 self.put(&path, body.clone());
-                if self.late {
+                if self.create_times_out {
                     return failure(StatusCode::GATEWAY_TIMEOUT, "Timeout");
                 }
                 (StatusCode::CREATED, self.objects[&path].clone())
@@ -95,37 +95,37 @@ impl Store {
 
     fn list(&self, path: &str) -> Value {
         let kind = path.rsplit('/').next().unwrap();
-        let fits = |it: &&String| {
-            let (place, _) = it.rsplit_once('/').unwrap();
-            place == path || !path.contains('/') && place.ends_with(&format!("/{kind}"))
+        let in_collection = |it: &&String| {
+            let (collection, _) = it.rsplit_once('/').unwrap();
+            collection == path || !path.contains('/') && collection.ends_with(&format!("/{kind}"))
         };
         let items: Vec<&Value> = self
             .objects
             .keys()
-            .filter(fits)
+            .filter(in_collection)
             .map(|it| &self.objects[it])
             .collect();
         json!({"metadata": {}, "items": items})
     }
 
-    fn look(&mut self, path: &str) -> (StatusCode, Value) {
+    fn get(&mut self, path: &str) -> (StatusCode, Value) {
         let Some(object) = self.objects.get_mut(path) else {
             return failure(StatusCode::NOT_FOUND, "NotFound");
         };
         if path.contains("experimentruns") {
-            self.looks += 1;
-            if let Some(act) = self.acts.pop_front() {
-                object["status"] = act;
+            self.run_gets += 1;
+            if let Some(status) = self.statuses.pop_front() {
+                object["status"] = status;
             }
         }
         (StatusCode::OK, object.clone())
     }
 
     fn put(&mut self, path: &str, mut object: Value) {
-        let (place, name) = path.rsplit_once('/').unwrap();
+        let (collection, name) = path.rsplit_once('/').unwrap();
         object["metadata"]["name"] = json!(name);
         object["metadata"]["creationTimestamp"] = json!(NOW);
-        if let Some(("namespaces", rest)) = place.split_once('/') {
+        if let Some(("namespaces", rest)) = collection.split_once('/') {
             object["metadata"]["namespace"] = json!(rest.split('/').next());
         }
         self.objects.insert(path.to_owned(), object);
@@ -141,7 +141,7 @@ fn kubeconfig(server: &str) -> String {
     config.to_string()
 }
 
-impl Cluster {
+impl TestCluster {
     /// Starts a cluster with one SanctionedExperiment. The kubeconfig defaults to the namespace
     /// `team`.
     async fn start() -> Self {
@@ -149,10 +149,10 @@ impl Cluster {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let server = format!("http://{}", listener.local_addr().unwrap());
         let routes = Router::new()
-            .fallback(answer)
+            .fallback(handle_request)
             .with_state(Arc::clone(&store));
         tokio::spawn(async { axum::serve(listener, routes).await });
-        let folder = Folder::with(&[("kubeconfig", &kubeconfig(&server))]);
+        let folder = TempDir::with(&[("kubeconfig", &kubeconfig(&server))]);
         let cluster = Self { store, folder };
         let experiment = json!({"spec": {"hypothesis": "it holds", "native": {"podDelete": {}},
             "workload": {"kind": "StatefulSet", "name": "ledger"}}});
@@ -166,38 +166,38 @@ impl Cluster {
     }
 
     /// Sets the statuses that successive GETs of a run return.
-    fn plays(&self, acts: impl IntoIterator<Item = Value>) {
-        self.store().acts = acts.into_iter().collect();
+    fn queue_statuses(&self, statuses: impl IntoIterator<Item = Value>) {
+        self.store().statuses = statuses.into_iter().collect();
     }
 
     /// Stores a run with this status.
-    fn has(&self, name: &str, status: &Value) {
+    fn add_run(&self, name: &str, status: &Value) {
         let run = json!({"spec": {"experiment": "pod-delete"}, "status": status});
         let path = format!("namespaces/team/experimentruns/{name}");
         self.store().put(&path, run);
     }
 
     fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = program(arguments);
+        let mut command = firebreak_command(arguments);
         command
             .env("KUBECONFIG", "kubeconfig")
             .current_dir(self.folder.path());
         command
     }
 
-    fn run(&self, arguments: &[&str]) -> Ended {
+    fn run(&self, arguments: &[&str]) -> CommandOutput {
         self.command(arguments).output().unwrap().into()
     }
 
     /// Returns a command that runs firebreak on a pseudo-terminal and prints all terminal output,
     /// or `None` if util-linux `script` is not installed.
-    fn on_a_terminal(&self, call: &str) -> Option<Command> {
+    fn terminal_command(&self, args: &str) -> Option<Command> {
         let version = Command::new("script").arg("--version").output().ok()?;
-        let known = String::from_utf8_lossy(&version.stdout).contains("util-linux");
-        let call = format!("'{}' {call}", env!("CARGO_BIN_EXE_firebreak"));
-        let mut command = self.folder.other("script");
+        let is_util_linux = String::from_utf8_lossy(&version.stdout).contains("util-linux");
+        let args = format!("'{}' {args}", env!("CARGO_BIN_EXE_firebreak"));
+        let mut command = self.folder.command("script");
         command
-            .args(["--quiet", "--return", "--command", &call, "/dev/null"])
+            .args(["--quiet", "--return", "--command", &args, "/dev/null"])
             .env("KUBECONFIG", "kubeconfig")
             .env("SHELL", "/bin/sh")
             .env("TERM", "xterm")
@@ -205,10 +205,10 @@ impl Cluster {
         for setting in ["CLICOLOR", "CLICOLOR_FORCE", "NO_COLOR"] {
             command.env_remove(setting);
         }
-        known.then_some(command)
+        is_util_linux.then_some(command)
     }
 
-    fn child(&self, arguments: &[&str]) -> Child {
+    fn spawn(&self, arguments: &[&str]) -> Child {
         let mut command = self.command(arguments);
         let command = command.stdout(Stdio::piped()).stderr(Stdio::piped());
         command.spawn().unwrap()
@@ -224,32 +224,32 @@ impl Cluster {
     }
 }
 
-fn happened(seconds: u32, phase: &str, what: &str) -> Value {
+fn timeline_entry(seconds: u32, phase: &str, what: &str) -> Value {
     json!({"at": format!("2026-10-01T10:00:{seconds:02}Z"), "phase": phase, "what": what})
 }
 
 /// Returns the status of a run that is waiting for its pre-flight checks.
-fn looking() -> Value {
+fn preflight_status() -> Value {
     json!({"phase": "Preflight", "since": "2026-10-01T10:00:02Z",
         "checks": [
             {"name": "Busy", "result": "Good", "seen": "no operation is in progress", "at": NOW},
             {"name": "NotReady", "result": "Waiting", "seen": "2 of 3 members are ready", "at": NOW}],
-        "timeline": [happened(2, "Pending", "started")]})
+        "timeline": [timeline_entry(2, "Pending", "started")]})
 }
 
 /// Returns the status of a finished run.
-fn over(outcome: &str, reason: &str, message: &str) -> Value {
+fn closed_status(outcome: &str, reason: &str, message: &str) -> Value {
     json!({"phase": "Closed", "outcome": outcome, "reason": reason, "message": message,
         "pinned": [{"namespace": "team", "name": "ledger-1", "uid": "u"}],
         "recovery": {"clockStart": NOW, "deadline": NOW, "seconds": {"low": 6, "high": 9}},
-        "timeline": [happened(2, "Pending", "started"), happened(49, "Preflight", "all pre-flight checks passed"),
-            happened(59, "Closing", "closed")]})
+        "timeline": [timeline_entry(2, "Pending", "started"), timeline_entry(49, "Preflight", "all pre-flight checks passed"),
+            timeline_entry(59, "Closing", "closed")]})
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_run_is_made_where_the_kubeconfig_is_at_home_unless_another_place_is_named() {
-    let cluster = Cluster::start().await;
-    for call in [
+async fn run_is_created_in_the_given_or_context_namespace() {
+    let cluster = TestCluster::start().await;
+    for args in [
         &["run", "pod-delete"][..],
         &["run", "team/pod-delete", "--dry-run"],
         &["run", "pod-delete", "-n", "team"],
@@ -258,20 +258,20 @@ async fn a_run_is_made_where_the_kubeconfig_is_at_home_unless_another_place_is_n
             .store()
             .objects
             .retain(|path, _| !path.contains("experimentruns"));
-        let ended = cluster.run(call);
-        assert_ends(&ended, 0, &["team/pod-delete-", " created\n"]);
+        let ended = cluster.run(args);
+        assert_output(&ended, 0, &["team/pod-delete-", " created\n"]);
         let (path, spec) = cluster.runs().remove(0);
         assert!(path.starts_with("namespaces/team/experimentruns/pod-delete-"));
         assert_eq!(spec["experiment"], "pod-delete");
-        assert_eq!(spec["dryRun"], call.contains(&"--dry-run"));
+        assert_eq!(spec["dryRun"], args.contains(&"--dry-run"));
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_gets_no_answer_is_told_that_the_run_may_be_made_all_the_same() {
-    let cluster = Cluster::start().await;
-    cluster.store().late = true;
-    for (call, code) in [
+async fn create_timeout_warns_that_the_run_may_exist() {
+    let cluster = TestCluster::start().await;
+    cluster.store().create_times_out = true;
+    for (args, code) in [
         (&["run", "pod-delete"][..], 2),
         (&["run", "pod-delete", "--wait"], 5),
     ] {
@@ -279,18 +279,18 @@ async fn who_gets_no_answer_is_told_that_the_run_may_be_made_all_the_same() {
             .store()
             .objects
             .retain(|path, _| !path.contains("experimentruns"));
-        let said = " may have been created despite the error; check with `firebreak status`";
-        assert_ends(&cluster.run(call), code, &["team/pod-delete-", said]);
+        let expected = " may have been created despite the error; check with `firebreak status`";
+        assert_output(&cluster.run(args), code, &["team/pod-delete-", expected]);
         assert_eq!(cluster.runs().len(), 1);
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_not_there_is_told_with_what_is_called_nearly_so() {
-    let cluster = Cluster::start().await;
-    cluster.has("pod-delete-17", &looking());
-    cluster.has("pod-delete-16", &over("Passed", "Recovered", ""));
-    for (call, said) in [
+async fn not_found_error_suggests_similar_names() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run("pod-delete-17", &preflight_status());
+    cluster.add_run("pod-delete-16", &closed_status("Passed", "Recovered", ""));
+    for (args, expected) in [
         (
             &["run", "pod-delte"][..],
             "SanctionedExperiment team/pod-delte not found; similar names: team/pod-delete\n",
@@ -312,34 +312,37 @@ async fn what_is_not_there_is_told_with_what_is_called_nearly_so() {
             "the namespace of \"team/pod-delete\" does not match --namespace \"db\"\n",
         ),
     ] {
-        let ended = cluster.run(call);
-        assert_eq!(ended.code, Some(2), "{}", ended.told());
-        assert_eq!(ended.err, format!("firebreak: {said}"));
+        let ended = cluster.run(args);
+        assert_eq!(ended.code, Some(2), "{}", ended.describe());
+        assert_eq!(ended.err, format!("firebreak: {expected}"));
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_asks_for_all_namespaces_as_of_kubectl_is_shown_them() {
-    let cluster = Cluster::start().await;
-    cluster.has("pod-delete-17", &looking());
-    for (call, seen) in [
+async fn status_supports_all_namespaces_like_kubectl() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run("pod-delete-17", &preflight_status());
+    for (args, expect_shown) in [
         (&["status", "-n", "db"][..], false),
         (&["status", "-A"], true),
         (&["status", "-n", "db", "--all-namespaces"], true),
     ] {
-        let ended = cluster.run(call);
-        assert_eq!(ended.code, Some(0), "{}", ended.told());
+        let ended = cluster.run(args);
+        assert_eq!(ended.code, Some(0), "{}", ended.describe());
         let is_shown = ended.out.contains("team/pod-delete-17");
-        assert_eq!(is_shown, seen, "{call:?}");
+        assert_eq!(is_shown, expect_shown, "{args:?}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_waits_is_told_what_happens_and_how_it_ends() {
-    let cluster = Cluster::start().await;
-    cluster.plays([looking(), over("Passed", "Recovered", "recovered in 6-9s")]);
+async fn wait_prints_timeline_and_outcome() {
+    let cluster = TestCluster::start().await;
+    cluster.queue_statuses([
+        preflight_status(),
+        closed_status("Passed", "Recovered", "recovered in 6-9s"),
+    ]);
     let ended = cluster.run(&["run", "pod-delete", "--wait"]);
-    assert_eq!(ended.code, Some(0), "{}", ended.told());
+    assert_eq!(ended.code, Some(0), "{}", ended.describe());
     let lines: Vec<&str> = ended.out.lines().collect();
     assert!(lines[0].ends_with(" created"), "{}", ended.out);
     assert_eq!(
@@ -360,30 +363,34 @@ async fn who_waits_is_told_what_happens_and_how_it_ends() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn on_a_terminal_the_last_line_tells_how_far_it_is_until_it_is_over() {
-    let cluster = Cluster::start().await;
-    let recovered = over("Passed", "Recovered", "recovered in 6-9s");
-    cluster.plays([looking(), looking(), recovered]);
-    let Some(mut terminal) = cluster.on_a_terminal("run pod-delete --wait") else {
+async fn wait_on_a_terminal_shows_progress_until_the_run_ends() {
+    let cluster = TestCluster::start().await;
+    let recovered = closed_status("Passed", "Recovered", "recovered in 6-9s");
+    cluster.queue_statuses([preflight_status(), preflight_status(), recovered]);
+    let Some(mut terminal) = cluster.terminal_command("run pod-delete --wait") else {
         println!("skipped: `script` of util-linux is not here");
         return;
     };
-    let ended = Ended::from(terminal.output().unwrap());
-    assert_eq!(ended.code, Some(0), "{}", ended.told());
+    let ended = CommandOutput::from(terminal.output().unwrap());
+    assert_eq!(ended.code, Some(0), "{}", ended.describe());
     let (before, after) = ended
         .out
         .split_once("Passed (Recovered): recovered in 6-9s")
-        .unwrap_or_else(|| panic!("{}", ended.told()));
-    let waits = ": NotReady: 2 of 3 members are ready";
-    assert!(before.contains(waits), "{}", ended.told());
-    assert!(!after.contains(waits), "{}", ended.told());
+        .unwrap_or_else(|| panic!("{}", ended.describe()));
+    let progress = ": NotReady: 2 of 3 members are ready";
+    assert!(before.contains(progress), "{}", ended.describe());
+    assert!(!after.contains(progress), "{}", ended.describe());
     // A check that the progress line shows is not also printed on its own line.
-    assert!(!before.contains("Preflight  NotReady"), "{}", ended.told());
+    assert!(
+        !before.contains("Preflight  NotReady"),
+        "{}",
+        ended.describe()
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn each_end_has_an_exit_code_of_its_own() {
-    let cluster = Cluster::start().await;
+async fn wait_maps_each_outcome_to_an_exit_code() {
+    let cluster = TestCluster::start().await;
     for (outcome, reason, code) in [
         ("Passed", "Recovered", 0),
         ("Failed", "RecoveryDeadlineExceeded", 1),
@@ -397,37 +404,37 @@ async fn each_end_has_an_exit_code_of_its_own() {
             .store()
             .objects
             .retain(|path, _| !path.contains("experimentruns"));
-        cluster.plays([over(outcome, reason, "")]);
+        cluster.queue_statuses([closed_status(outcome, reason, "")]);
         let ended = cluster.run(&["run", "pod-delete", "--wait"]);
-        assert_eq!(ended.code, Some(code), "{}", ended.told());
+        assert_eq!(ended.code, Some(code), "{}", ended.describe());
     }
     let missing = cluster.run(&["run", "other", "--wait"]);
-    assert_ends(&missing, 5, &["SanctionedExperiment team/other not found"]);
+    assert_output(&missing, 5, &["SanctionedExperiment team/other not found"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_stops_waiting_is_told_that_the_run_goes_on_and_how_to_end_it() {
-    let cluster = Cluster::start().await;
-    cluster.plays([looking()]);
-    let call = ["run", "pod-delete", "--wait", "--timeout", "100ms"];
-    let late = cluster.run(&call);
-    assert_ends(
-        &late,
+async fn timeout_or_interrupt_reports_that_the_run_continues() {
+    let cluster = TestCluster::start().await;
+    cluster.queue_statuses([preflight_status()]);
+    let args = ["run", "pod-delete", "--wait", "--timeout", "100ms"];
+    let timed_out = cluster.run(&args);
+    assert_output(
+        &timed_out,
         6,
         &[
             "did not finish within 100ms; the run continues: stop it with `firebreak stop team/pod-delete-",
         ],
     );
-    cluster.store().looks = 0;
+    cluster.store().run_gets = 0;
     cluster
         .store()
         .objects
         .retain(|path, _| !path.contains("experimentruns"));
-    let mut child = cluster.child(&call[..3]);
-    let begun = Instant::now();
-    while cluster.store().looks < 2 {
+    let mut child = cluster.spawn(&args[..3]);
+    let started = Instant::now();
+    while cluster.store().run_gets < 2 {
         assert!(
-            begun.elapsed() < Duration::from_mins(2),
+            started.elapsed() < Duration::from_mins(2),
             "the CLI did not poll the run"
         );
         tokio::time::sleep(Duration::from_millis(20)).await;
@@ -436,47 +443,47 @@ async fn who_stops_waiting_is_told_that_the_run_goes_on_and_how_to_end_it() {
     let kill = kill.args(["-INT", &child.id().to_string()]).status();
     assert!(kill.unwrap().success());
     assert_eq!(child.wait().unwrap().code(), Some(130));
-    let mut said = String::new();
+    let mut stderr = String::new();
     child
         .stderr
         .take()
         .unwrap()
-        .read_to_string(&mut said)
+        .read_to_string(&mut stderr)
         .unwrap();
-    let goes_on = "is no longer being followed; the run continues: stop it with `firebreak stop team/pod-delete-";
-    assert!(said.contains(goes_on), "{said}");
+    let expected = "is no longer being followed; the run continues: stop it with `firebreak stop team/pod-delete-";
+    assert!(stderr.contains(expected), "{stderr}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_no_longer_reads_is_told_that_the_run_goes_on() {
-    let cluster = Cluster::start().await;
-    cluster.plays((0..600).map(|ready| {
-        let mut run = looking();
+async fn closed_stdout_reports_that_the_run_continues() {
+    let cluster = TestCluster::start().await;
+    cluster.queue_statuses((0..600).map(|ready| {
+        let mut run = preflight_status();
         run["checks"][1]["seen"] = json!(format!("{ready} of 600 members are ready"));
         run
     }));
-    let mut child = cluster.child(&["run", "pod-delete", "--wait"]);
-    let mut told = BufReader::new(child.stdout.take().unwrap());
+    let mut child = cluster.spawn(&["run", "pod-delete", "--wait"]);
+    let mut stdout = BufReader::new(child.stdout.take().unwrap());
     let mut line = String::new();
-    told.read_line(&mut line).unwrap();
+    stdout.read_line(&mut line).unwrap();
     assert!(line.ends_with(" created\n"), "{line}");
-    drop(told);
-    let ended: Ended = child.wait_with_output().unwrap().into();
-    let goes_on = "cannot be followed because writing the output failed; the run continues: stop it with `firebreak stop team/pod-delete-";
-    assert_ends(&ended, 5, &[goes_on]);
+    drop(stdout);
+    let ended: CommandOutput = child.wait_with_output().unwrap().into();
+    let expected = "cannot be followed because writing the output failed; the run continues: stop it with `firebreak stop team/pod-delete-";
+    assert_output(&ended, 5, &[expected]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_wanted_of_runs_is_written_down() {
-    let cluster = Cluster::start().await;
-    cluster.has("pod-delete-17", &looking());
+async fn stop_and_approve_write_to_the_cluster() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run("pod-delete-17", &preflight_status());
     let stop = cluster.run(&["stop", "team/pod-delete-17", "--reason", "a fire"]);
-    assert_ends(&stop, 0, &["team/pod-delete-17 is stopping\n"]);
+    assert_output(&stop, 0, &["team/pod-delete-17 is stopping\n"]);
     let stopped = cluster.store().objects["namespaces/team/experimentruns/pod-delete-17"].clone();
     let reason = &stopped["metadata"]["annotations"]["firebreak.dev/stop-reason"];
     assert_eq!(reason, "a fire");
     let approve = cluster.run(&["approve", "pod-delete-17", "--by", "jane"]);
-    assert_ends(&approve, 0, &["team/pod-delete-17 approved by jane\n"]);
+    assert_output(&approve, 0, &["team/pod-delete-17 approved by jane\n"]);
     let (_, spec) = cluster.runs().remove(0);
     assert_eq!(
         (&spec["abort"], &spec["approvedBy"]),
@@ -485,7 +492,7 @@ async fn what_is_wanted_of_runs_is_written_down() {
     // `stop --all` is idempotent.
     for _ in 0..2 {
         let all = cluster.run(&["stop", "--all", "--reason", "a fire"]);
-        assert_ends(&all, 0, &["`kubectl delete emergencystop stop-all`"]);
+        assert_output(&all, 0, &["`kubectl delete emergencystop stop-all`"]);
     }
     let status = cluster.run(&["status"]);
     assert!(
@@ -496,14 +503,14 @@ async fn what_is_wanted_of_runs_is_written_down() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn everything_is_stopped_also_where_somebody_has_stopped_a_part() {
-    let cluster = Cluster::start().await;
+async fn stop_all_works_if_a_scoped_stop_has_its_name() {
+    let cluster = TestCluster::start().await;
     let part = json!({"spec": {"scope": {"database": {"kind": "StatefulSet", "name": "ledger"}}}});
     cluster.store().put("emergencystops/stop-all", part);
     let ended = cluster.run(&["stop", "--all"]);
-    assert_ends(&ended, 0, &["`kubectl delete emergencystop stop-all-"]);
+    assert_output(&ended, 0, &["`kubectl delete emergencystop stop-all-"]);
     let status = cluster.run(&["status"]);
-    assert_ends(
+    assert_output(
         &status,
         0,
         &[
@@ -514,38 +521,38 @@ async fn everything_is_stopped_also_where_somebody_has_stopped_a_part() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_may_only_make_emergency_stops_can_stop_everything_twice() {
-    let cluster = Cluster::start().await;
-    cluster.store().closed = true;
+async fn stop_all_works_twice_with_only_create_permission() {
+    let cluster = TestCluster::start().await;
+    cluster.store().forbid_lists = true;
     for name in ["stop-all`", "stop-all-"] {
         let ended = cluster.run(&["stop", "--all"]);
-        let told = format!("`kubectl delete emergencystop {name}");
-        assert_ends(&ended, 0, &[&told]);
+        let expected = format!("`kubectl delete emergencystop {name}");
+        assert_output(&ended, 0, &[&expected]);
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_names_no_run_is_told_which_could_be_ended_and_what_is_over_is_not_ended() {
-    let cluster = Cluster::start().await;
+async fn stop_lists_unfinished_runs_and_leaves_finished_ones() {
+    let cluster = TestCluster::start().await;
     let expected = "specify a run, or --all to stop all runs";
-    assert_ends(&cluster.run(&["stop"]), 2, &[&format!("{expected}\n")]);
-    cluster.has("pod-delete-16", &over("Passed", "Recovered", ""));
-    cluster.has("pod-delete-17", &looking());
+    assert_output(&cluster.run(&["stop"]), 2, &[&format!("{expected}\n")]);
+    cluster.add_run("pod-delete-16", &closed_status("Passed", "Recovered", ""));
+    cluster.add_run("pod-delete-17", &preflight_status());
     let open = format!("{expected}; unfinished runs: team/pod-delete-17\n");
-    assert_ends(&cluster.run(&["stop"]), 2, &[&open]);
-    let late = cluster.run(&["stop", "pod-delete-16"]);
-    assert_ends(&late, 0, &["team/pod-delete-16 has already finished\n"]);
-    let late = cluster.run(&["approve", "pod-delete-16", "--by", "jane"]);
-    assert_ends(
-        &late,
+    assert_output(&cluster.run(&["stop"]), 2, &[&open]);
+    let ended = cluster.run(&["stop", "pod-delete-16"]);
+    assert_output(&ended, 0, &["team/pod-delete-16 has already finished\n"]);
+    let ended = cluster.run(&["approve", "pod-delete-16", "--by", "jane"]);
+    assert_output(
+        &ended,
         2,
         &["team/pod-delete-16 has already finished and cannot be approved"],
     );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_that_cannot_tell_is_named() {
-    let cluster = Cluster::start().await;
+async fn unreachable_cluster_or_missing_crds_are_reported() {
+    let cluster = TestCluster::start().await;
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let server = format!("http://{}", listener.local_addr().unwrap());
     cluster.folder.add("bare", &kubeconfig(&server));
@@ -554,17 +561,17 @@ async fn a_cluster_that_cannot_tell_is_named() {
     cluster
         .folder
         .add("away", &kubeconfig("http://127.0.0.1:1"));
-    for call in [
+    for args in [
         &["status"][..],
         &["stop", "--all"],
         &["stop", "drill-17"],
         &["approve", "drill-17", "--by", "jane"],
         &["run", "drill"],
     ] {
-        let run = |config| cluster.run(&[call, &["--kubeconfig", config]].concat());
-        let said = "no response from the API server of kubeconfig \"away\", current context: ";
-        assert_ends(&run("away"), 2, &[said]);
-        assert_ends(
+        let run = |config| cluster.run(&[args, &["--kubeconfig", config]].concat());
+        let expected = "no response from the API server of kubeconfig \"away\", current context: ";
+        assert_output(&run("away"), 2, &[expected]);
+        assert_output(
             &run("bare"),
             2,
             &["firebreak is not installed in this cluster"],
@@ -573,13 +580,13 @@ async fn a_cluster_that_cannot_tell_is_named() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_status_for_machines_is_as_documented() {
-    let cluster = Cluster::start().await;
-    cluster.has(
+async fn status_report_fields_are_documented() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run(
         "pod-delete-16",
-        &over("Passed", "Recovered", "recovered in 6-9s"),
+        &closed_status("Passed", "Recovered", "recovered in 6-9s"),
     );
-    cluster.has("pod-delete-17", &looking());
+    cluster.add_run("pod-delete-17", &preflight_status());
     cluster.run(&["stop", "--all"]);
     let report = cluster.run(&["status", "--format", "json"]).json();
     assert_eq!(
@@ -587,36 +594,41 @@ async fn the_status_for_machines_is_as_documented() {
         "unfinished runs must come first"
     );
     // Also cover the report in which one kind cannot be listed.
-    cluster.store().hidden = Some("emergencystops");
-    let partly = cluster.run(&["status", "--format", "json"]).json();
-    documented((PAGE, "## `status --format json`"), &[], &[report, partly]);
+    cluster.store().forbidden_list = Some("emergencystops");
+    let partial_report = cluster.run(&["status", "--format", "json"]).json();
+    assert_documented(
+        PAGE,
+        "## `status --format json`",
+        &[],
+        &[report, partial_report],
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_may_not_see_what_is_stopped_sees_the_runs_and_is_told_so() {
-    let cluster = Cluster::start().await;
-    cluster.has("pod-delete-17", &looking());
+async fn status_shows_runs_if_listing_stops_is_forbidden() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run("pod-delete-17", &preflight_status());
     cluster.run(&["stop", "--all"]);
-    cluster.store().hidden = Some("emergencystops");
+    cluster.store().forbidden_list = Some("emergencystops");
     let status = cluster.run(&["status"]);
-    let said = "listing EmergencyStops is forbidden, so active stops cannot be shown";
-    assert_ends(&status, 2, &["team/pod-delete-17 ", said]);
-    assert!(status.err.contains(said), "{}", status.err);
+    let expected = "listing EmergencyStops is forbidden, so active stops cannot be shown";
+    assert_output(&status, 2, &["team/pod-delete-17 ", expected]);
+    assert!(status.err.contains(expected), "{}", status.err);
     let report = cluster.run(&["status", "--format", "json"]);
-    assert_ends(&report, 2, &[said]);
+    assert_output(&report, 2, &[expected]);
     assert_eq!(report.json()["unseen"], json!(["EmergencyStop"]));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_watches_elsewhere_than_on_a_terminal_gets_a_line_for_what_changes() {
-    let cluster = Cluster::start().await;
-    cluster.has("pod-delete-17", &looking());
-    let mut child = cluster.child(&["status", "--watch"]);
+async fn watch_without_a_terminal_prints_a_line_per_change() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run("pod-delete-17", &preflight_status());
+    let mut child = cluster.spawn(&["status", "--watch"]);
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
     let mut next = || lines.next().unwrap().unwrap();
     assert!(next().starts_with("NAMESPACE/NAME "));
     assert!(next().contains("  Preflight  -  "));
-    cluster.has("pod-delete-17", &over("Passed", "Recovered", ""));
+    cluster.add_run("pod-delete-17", &closed_status("Passed", "Recovered", ""));
     let changed = next();
     child.kill().unwrap();
     child.wait().unwrap();
@@ -631,36 +643,36 @@ async fn who_watches_elsewhere_than_on_a_terminal_gets_a_line_for_what_changes()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_watches_on_a_terminal_sees_what_is_in_the_place_of_what_was() {
-    let cluster = Cluster::start().await;
-    cluster.has("pod-delete-17", &looking());
-    let Some(mut terminal) = cluster.on_a_terminal("status --watch") else {
+async fn watch_on_a_terminal_redraws_the_table() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run("pod-delete-17", &preflight_status());
+    let Some(mut terminal) = cluster.terminal_command("status --watch") else {
         println!("skipped: `script` of util-linux is not here");
         return;
     };
     let mut child = terminal.stdout(Stdio::piped()).spawn().unwrap();
     let mut output = child.stdout.take().unwrap();
-    let mut shown = String::new();
-    let mut until = |word: &str| {
-        let mut part = [0; 4096];
-        while !shown.contains(word) {
-            let length = output.read(&mut part).unwrap();
-            assert!(length > 0, "{shown:?}");
-            shown.push_str(&String::from_utf8_lossy(&part[..length]));
+    let mut screen = String::new();
+    let mut read_until = |text: &str| {
+        let mut buffer = [0; 4096];
+        while !screen.contains(text) {
+            let length = output.read(&mut buffer).unwrap();
+            assert!(length > 0, "{screen:?}");
+            screen.push_str(&String::from_utf8_lossy(&buffer[..length]));
         }
     };
-    until("Preflight");
-    cluster.has("pod-delete-17", &over("Passed", "Recovered", ""));
-    until("Closed");
+    read_until("Preflight");
+    cluster.add_run("pod-delete-17", &closed_status("Passed", "Recovered", ""));
+    read_until("Closed");
     // Killing `script` closes its terminal, which also ends `status --watch`.
     child.kill().unwrap();
     child.wait().unwrap();
-    let (before, _) = shown.split_once("Closed").unwrap();
-    let wiped = "\u{1b}[2K";
-    let now = before.rsplit(wiped).next().unwrap();
+    let (before, _) = screen.split_once("Closed").unwrap();
+    let clear_line = "\u{1b}[2K";
+    let last_frame = before.rsplit(clear_line).next().unwrap();
     assert!(
-        now.starts_with('\u{1b}') && now.contains("NAMESPACE/NAME"),
-        "{shown:?}"
+        last_frame.starts_with('\u{1b}') && last_frame.contains("NAMESPACE/NAME"),
+        "{screen:?}"
     );
-    assert!(!now.contains("Preflight"), "{shown:?}");
+    assert!(!last_frame.contains("Preflight"), "{screen:?}");
 }

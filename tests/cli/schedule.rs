@@ -3,19 +3,19 @@
 
 use serde_json::{Value, json};
 
-use crate::docs::report::{PAGE, documented};
-use crate::support::command::{Ended, Folder, program};
+use crate::docs::report::{PAGE, assert_documented};
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::source::root;
 
-fn next(arguments: &[&str]) -> String {
+fn schedule_next(arguments: &[&str]) -> String {
     let all = [&["schedule", "next"], arguments].concat();
-    let ended = Ended::from(program(&all).output().unwrap());
-    assert_eq!(ended.code, Some(0), "{}", ended.told());
+    let ended = CommandOutput::from(firebreak_command(&all).output().unwrap());
+    assert_eq!(ended.code, Some(0), "{}", ended.describe());
     ended.out
 }
 
 #[test]
-fn a_tick_that_a_change_of_clocks_repeats_is_dropped_and_one_that_it_skips_is_shifted() {
+fn dst_drops_repeated_ticks_and_shifts_skipped_ones() {
     let zone = [
         "--schedule",
         "30 2 * * *",
@@ -24,7 +24,7 @@ fn a_tick_that_a_change_of_clocks_repeats_is_dropped_and_one_that_it_skips_is_sh
         "--count",
         "3",
     ];
-    let autumn = next(&[&zone[..], &["--from", "2026-10-24T00:00:00Z"]].concat());
+    let autumn = schedule_next(&[&zone[..], &["--from", "2026-10-24T00:00:00Z"]].concat());
     assert_eq!(
         autumn,
         "30 2 * * * in Europe/Prague\n\
@@ -34,7 +34,7 @@ fn a_tick_that_a_change_of_clocks_repeats_is_dropped_and_one_that_it_skips_is_sh
          dropped: the scheduled time repeats when clocks go back\n\
          \x20 2026-10-26T01:30:00Z  Mon 2026-10-26 02:30:00 CET\n"
     );
-    let spring = next(&[&zone[..], &["--from", "2027-03-27T12:00:00Z"]].concat());
+    let spring = schedule_next(&[&zone[..], &["--from", "2027-03-27T12:00:00Z"]].concat());
     assert_eq!(
         spring,
         "30 2 * * * in Europe/Prague\n\
@@ -45,8 +45,8 @@ fn a_tick_that_a_change_of_clocks_repeats_is_dropped_and_one_that_it_skips_is_sh
 }
 
 #[test]
-fn the_ticks_of_an_experiment_are_those_of_its_schedules() {
-    let folder = Folder::with(&[(
+fn next_lists_ticks_of_each_schedule_of_an_experiment() {
+    let folder = TempDir::with(&[(
         "drill.yaml",
         "apiVersion: firebreak.dev/v1alpha1\n\
          kind: SanctionedExperiment\n\
@@ -60,7 +60,7 @@ fn the_ticks_of_an_experiment_are_those_of_its_schedules() {
          \x20   - {schedule: \"0 3 1 1,4,7,10 *\"}\n",
     )]);
     let from = ["--from", "2026-11-21T00:00:00Z"];
-    let call = [
+    let args = [
         "schedule",
         "next",
         "drill.yaml",
@@ -69,7 +69,7 @@ fn the_ticks_of_an_experiment_are_those_of_its_schedules() {
         "--format",
         "json",
     ];
-    let report = folder.run(&[&call[..], &from].concat()).json();
+    let report = folder.run(&[&args[..], &from].concat()).json();
     let ticks = |at: usize| report["schedules"][at]["ticks"][0]["utc"].clone();
     assert_eq!(
         (ticks(0), ticks(1)),
@@ -80,17 +80,17 @@ fn the_ticks_of_an_experiment_are_those_of_its_schedules() {
 
 /// Creates a StatefulSet, an experiment on it at 10:00 and 13:55, and two policies. One has a
 /// blackout from 14:00. The other has one that covers 10:00, but protects another namespace.
-fn month_end() -> Folder {
+fn month_end() -> TempDir {
     let ledger = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: ledger, namespace: db}\n\
         spec: {replicas: 3, template: {metadata: {labels: {app: ledger}}, spec: {containers: []}}}\n";
     let drill = "apiVersion: firebreak.dev/v1alpha1\nkind: SanctionedExperiment\n\
         metadata: {name: drill, namespace: db}\nspec:\n  hypothesis: it comes back\n  \
         workload: {kind: StatefulSet, name: ledger}\n  native: {podDelete: {}}\n  \
         schedules: [{schedule: \"0 10 * * *\"}, {schedule: \"55 13 * * *\"}]\n";
-    let policy = |name: &str, place: &str, schedule: &str| {
+    let policy = |name: &str, protected_namespace: &str, schedule: &str| {
         format!(
             "---\napiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata: {{name: {name}}}\n\
-             spec:\n  protects: {{namespaces: {{matchLabels: {{kubernetes.io/metadata.name: {place}}}}}}}\n  \
+             spec:\n  protects: {{namespaces: {{matchLabels: {{kubernetes.io/metadata.name: {protected_namespace}}}}}}}\n  \
              windows: {{blackouts: [{{name: month-end, schedule: \"{schedule}\", duration: 2h}}]}}\n"
         )
     };
@@ -99,7 +99,7 @@ fn month_end() -> Folder {
         ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: ledger, controller: true}]\n";
     let namespace = "---\napiVersion: v1\nkind: Namespace\n\
         metadata: {name: db, labels: {kubernetes.io/metadata.name: db}}\n";
-    Folder::with(&[
+    TempDir::with(&[
         ("world/ledger.yaml", &format!("{ledger}{pod}{namespace}")),
         ("drill.yaml", drill),
         ("policies.yaml", &policies),
@@ -109,9 +109,9 @@ fn month_end() -> Folder {
 const FROM: [&str; 4] = ["--from", "2026-11-29T12:00:00Z", "--count", "2"];
 
 #[test]
-fn ticks_that_a_window_of_a_policy_closes_are_told_with_both() {
+fn blocked_tick_names_the_window_and_the_policy() {
     let folder = month_end();
-    let call = [
+    let args = [
         "schedule",
         "next",
         "drill.yaml",
@@ -120,7 +120,7 @@ fn ticks_that_a_window_of_a_policy_closes_are_told_with_both() {
         "--world",
         "world",
     ];
-    let ended = folder.run(&[&call[..], &FROM].concat());
+    let ended = folder.run(&[&args[..], &FROM].concat());
     assert_eq!(
         ended.out,
         "db/drill: 0 10 * * * in UTC\n\
@@ -133,27 +133,27 @@ fn ticks_that_a_window_of_a_policy_closes_are_told_with_both() {
          skipped: the experiment may still be running at 2026-11-30T14:00:00Z, \
          blackout month-end (policy ours)\n",
         "{}",
-        ended.told()
+        ended.describe()
     );
 }
 
 #[test]
-fn what_it_is_aimed_at_is_not_known_without_a_cluster_and_every_window_counts() {
+fn windows_of_all_policies_apply_without_a_cluster() {
     let folder = month_end();
-    let call = [
+    let args = [
         "schedule",
         "next",
         "drill.yaml",
         "--policy",
         "policies.yaml",
     ];
-    let ended = folder.run(&[&call[..], &FROM].concat());
-    for said in [
+    let ended = folder.run(&[&args[..], &FROM].concat());
+    for expected in [
         "StatefulSet db/ledger does not exist, so the windows of every policy are applied\n",
         "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z (policy theirs)\n",
         "13:55:00 UTC  may be skipped: the experiment may still be running at 2026-11-30T14:00:00Z, blackout month-end (policy ours)\n",
     ] {
-        assert!(ended.out.contains(said), "{}", ended.told());
+        assert!(ended.out.contains(expected), "{}", ended.describe());
     }
     let bare = [
         "schedule",
@@ -164,13 +164,13 @@ fn what_it_is_aimed_at_is_not_known_without_a_cluster_and_every_window_counts() 
         "policies.yaml",
     ];
     let ended = folder.run(&[&bare[..], &FROM].concat());
-    assert!(!ended.out.contains("every policy"), "{}", ended.told());
-    let said = "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z (policy theirs)\n";
-    assert!(ended.out.contains(said), "{}", ended.told());
+    assert!(!ended.out.contains("every policy"), "{}", ended.describe());
+    let expected = "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z (policy theirs)\n";
+    assert!(ended.out.contains(expected), "{}", ended.describe());
 }
 
 #[test]
-fn the_ticks_for_machines_are_as_documented() {
+fn schedule_report_fields_are_documented() {
     let folder = month_end();
     let json = ["--policy", "policies.yaml", "--format", "json"];
     let files = ["schedule", "next", "drill.yaml"];
@@ -186,42 +186,42 @@ fn the_ticks_for_machines_are_as_documented() {
     ];
     let clocks = folder.run(&[&clocks[..], &zone].concat()).json();
     let heading = "## `schedule next --format json`";
-    documented((PAGE, heading), &[], &[report, clocks]);
+    assert_documented(PAGE, heading, &[], &[report, clocks]);
 }
 
 #[test]
-fn what_is_no_schedule_is_refused() {
-    for (text, zone, why) in [
+fn invalid_schedule_is_rejected() {
+    for (text, zone, expected) in [
         ("0 10 31 2 *", "UTC", "matches no date"),
         ("0 10 * *", "UTC", "4 fields"),
         ("0 10 * * *", "Europe/Prag", "Europe/Prag"),
     ] {
-        let call = ["schedule", "next", "--schedule", text, "--time-zone", zone];
-        let ended = Ended::from(program(&call).output().unwrap());
-        assert_eq!(ended.code, Some(2), "{}", ended.told());
-        assert!(ended.err.contains(why), "{}", ended.told());
+        let args = ["schedule", "next", "--schedule", text, "--time-zone", zone];
+        let ended = CommandOutput::from(firebreak_command(&args).output().unwrap());
+        assert_eq!(ended.code, Some(2), "{}", ended.describe());
+        assert!(ended.err.contains(expected), "{}", ended.describe());
     }
 }
 
 #[test]
-fn files_without_schedules_or_scenarios_are_refused() {
+fn files_without_schedules_or_scenarios_are_rejected() {
     let drill = "apiVersion: firebreak.dev/v1alpha1\nkind: SanctionedExperiment\n\
         metadata: {name: drill, namespace: db}\nspec:\n  hypothesis: it comes back\n  \
         workload: {kind: StatefulSet, name: ledger}\n  native: {podDelete: {}}\n";
-    let folder = Folder::with(&[("drill.yaml", drill), ("list.json", "{\"scenarios\": []}")]);
+    let folder = TempDir::with(&[("drill.yaml", drill), ("list.json", "{\"scenarios\": []}")]);
     let import = ["dr", "import", "list.json", "--namespace", "db"];
     let import = [&import[..], &["--database", "Cluster/pg"]].concat();
     let schedule =
         "no schedule found in drill.yaml: expected a SanctionedExperiment with `schedules`";
     let scenario = "list.json: expected a list with at least one scenario";
-    for (call, why) in [
+    for (args, expected) in [
         (&["schedule", "next", "drill.yaml"][..], schedule),
         (&["dr", "coverage", "list.json", "drill.yaml"], scenario),
         (&import[..], scenario),
     ] {
-        let ended = folder.run(call);
-        assert_eq!(ended.code, Some(2), "{}", ended.told());
-        assert!(ended.err.contains(why), "{}", ended.told());
+        let ended = folder.run(args);
+        assert_eq!(ended.code, Some(2), "{}", ended.describe());
+        assert!(ended.err.contains(expected), "{}", ended.describe());
     }
 }
 
@@ -244,9 +244,9 @@ fn scenario(name: &str, changes: &[(&str, Value)]) -> Value {
     scenario
 }
 
-fn dr(list: &Value, arguments: &[&str]) -> Ended {
+fn dr(list: &Value, arguments: &[&str]) -> CommandOutput {
     let text = serde_json::to_string_pretty(list).unwrap();
-    let folder = Folder::with(&[
+    let folder = TempDir::with(&[
         ("list.json", &text),
         ("tests/test_dr_single_mysql_pod_failure.py", ""),
         ("tests/test_dr_forgotten.py", ""),
@@ -257,7 +257,7 @@ fn dr(list: &Value, arguments: &[&str]) -> Ended {
 }
 
 #[test]
-fn a_list_that_keeps_its_rules_has_no_findings() {
+fn valid_scenario_list_has_no_findings() {
     // Durations may be written in several styles.
     let spaced = vec![
         ("mttr_expected", json!("2 m")),
@@ -274,40 +274,40 @@ fn a_list_that_keeps_its_rules_has_no_findings() {
     }
 }
 
-fn off(file: Value) -> Value {
+fn disabled_scenario(file: Value) -> Value {
     let changes = [("test_enabled", json!(false)), ("test_file", file)];
     scenario("Region loss", &changes)
 }
 
-fn one(changes: &[(&str, Value)]) -> Value {
+fn pod_failure_scenario(changes: &[(&str, Value)]) -> Value {
     scenario("Single MySQL pod failure", changes)
 }
 
 /// Returns scenarios with an invalid test file or enum value, each with the expected finding.
-fn broken_words() -> Vec<(Value, &'static str)> {
+fn invalid_file_and_enum_cases() -> Vec<(Value, &'static str)> {
     vec![
         (
-            off(json!("test_dr_region_loss.py")),
+            disabled_scenario(json!("test_dr_region_loss.py")),
             "error: [0].test_file: must be null when test_enabled is false",
         ),
         (
-            one(&[("test_file", Value::Null)]),
+            pod_failure_scenario(&[("test_file", Value::Null)]),
             "error: [0].test_file: required when test_enabled is true",
         ),
         (
-            one(&[("test_file", json!("mysql.py"))]),
+            pod_failure_scenario(&[("test_file", json!("mysql.py"))]),
             "expected the form test_dr_<scenario>.py, here test_dr_single_mysql_pod_failure.py",
         ),
         (
-            one(&[("test_file", json!("test_dr_other.py"))]),
+            pod_failure_scenario(&[("test_file", json!("test_dr_other.py"))]),
             "warning: [0].test_file: \"test_dr_other.py\" does not match the scenario name",
         ),
         (
-            one(&[("likelihood", json!("Often"))]),
+            pod_failure_scenario(&[("likelihood", json!("Often"))]),
             "error: [0].likelihood: \"Often\", expected one of Low, Medium, High",
         ),
         (
-            one(&[("expected_recovery", json!("ready"))]),
+            pod_failure_scenario(&[("expected_recovery", json!("ready"))]),
             "expected one of cluster_ready, statefulset_ready, service_endpoints, pods_running",
         ),
     ]
@@ -315,82 +315,90 @@ fn broken_words() -> Vec<(Value, &'static str)> {
 
 /// Returns scenarios with an invalid number, duration or string, or an unknown field or chaos type,
 /// each with the expected finding.
-fn broken_numbers() -> Vec<(Value, &'static str)> {
+fn invalid_value_cases() -> Vec<(Value, &'static str)> {
     vec![
         (
-            one(&[("mttr_seconds", json!("120"))]),
+            pod_failure_scenario(&[("mttr_seconds", json!("120"))]),
             "error: [0].mttr_seconds: \"120\", expected a positive integer",
         ),
         (
-            one(&[("poll_interval", json!(120))]),
+            pod_failure_scenario(&[("poll_interval", json!(120))]),
             "error: [0].poll_interval: 120, expected less than mttr_seconds (120)",
         ),
         (
-            one(&[("chaos_interval", json!(61))]),
+            pod_failure_scenario(&[("chaos_interval", json!(61))]),
             "error: [0].chaos_interval: 61, expected at most total_chaos_duration (60)",
         ),
         (
-            one(&[("mttr_expected", json!("10 minutes"))]),
+            pod_failure_scenario(&[("mttr_expected", json!("10 minutes"))]),
             "warning: [0].mttr_seconds: 120s differs from mttr_expected (600s)",
         ),
         (
-            one(&[("rto_target", json!("soon"))]),
+            pod_failure_scenario(&[("rto_target", json!("soon"))]),
             "warning: [0].rto_target: \"soon\" is not a duration",
         ),
         (
-            one(&[("test_descripton", json!("x"))]),
+            pod_failure_scenario(&[("test_descripton", json!("x"))]),
             "warning: [0].test_descripton: unknown field",
         ),
         (
-            one(&[("chaos_type", json!("disk-loss"))]),
+            pod_failure_scenario(&[("chaos_type", json!("disk-loss"))]),
             "error: [0].chaos_type: ",
         ),
         (
-            one(&[("test_description", json!(" "))]),
+            pod_failure_scenario(&[("test_description", json!(" "))]),
             "error: [0].test_description: \" \", expected a non-empty string",
         ),
     ]
 }
 
 #[test]
-fn each_rule_that_is_broken_is_told_with_its_place() {
-    for (row, expected) in broken_words().into_iter().chain(broken_numbers()) {
+fn each_validation_finding_names_its_field() {
+    for (row, expected) in invalid_file_and_enum_cases()
+        .into_iter()
+        .chain(invalid_value_cases())
+    {
         let ended = dr(&json!([row]), &["validate", "list.json"]);
         assert!(
             ended.out.contains(expected),
             "{expected:?} not found in {}",
-            ended.told()
+            ended.describe()
         );
-        let failed = expected.contains("warning");
-        assert_eq!(ended.code, Some(i32::from(!failed)), "{}", ended.told());
+        let is_warning = expected.contains("warning");
+        assert_eq!(
+            ended.code,
+            Some(i32::from(!is_warning)),
+            "{}",
+            ended.describe()
+        );
     }
-    let twice = json!([one(&[]), one(&[])]);
+    let twice = json!([pod_failure_scenario(&[]), pod_failure_scenario(&[])]);
     let ended = dr(&twice, &["validate", "list.json"]);
     assert!(
         ended.out.contains("duplicates the scenario at [0]"),
         "{}",
-        ended.told()
+        ended.describe()
     );
-    assert!(ended.out.contains("list.json:"), "{}", ended.told());
+    assert!(ended.out.contains("list.json:"), "{}", ended.describe());
 }
 
 #[test]
-fn no_experiment_of_a_list_has_the_name_of_another_or_none() {
+fn derived_experiment_names_must_be_unique_and_non_empty() {
     let zone = |zone: &str| format!("Kubernetes worker node failure in availability zone {zone}");
     let names = [zone("one"), zone("two"), "Ü".to_owned()];
     let list = names.map(|name| scenario(&name, &[]));
     let ended = dr(&json!(list), &["validate", "list.json"]);
-    assert_eq!(ended.code, Some(1), "{}", ended.told());
+    assert_eq!(ended.code, Some(1), "{}", ended.describe());
     for expected in [
         "collides with that of [0]",
         "expected at least one letter from a to z",
     ] {
-        assert!(ended.out.contains(expected), "{}", ended.told());
+        assert!(ended.out.contains(expected), "{}", ended.describe());
     }
 }
 
 #[test]
-fn tests_and_scenarios_belong_together() {
+fn missing_and_unreferenced_test_files_are_reported() {
     let list = json!({"scenarios": [
         scenario("Single MySQL pod failure", &[]),
         scenario("Ingress/VIP failure", &[("test_file", json!("test_dr_ingressvip_failure.py"))]),
@@ -402,20 +410,20 @@ fn tests_and_scenarios_belong_together() {
             .out
             .contains("\"test_dr_ingressvip_failure.py\" does not exist"),
         "{}",
-        ended.told()
+        ended.describe()
     );
     assert!(
         ended
             .out
             .contains("\"test_dr_forgotten.py\" is not referenced by any scenario"),
         "{}",
-        ended.told()
+        ended.describe()
     );
-    assert!(!ended.out.contains("conftest"), "{}", ended.told());
+    assert!(!ended.out.contains("conftest"), "{}", ended.describe());
 }
 
 #[test]
-fn what_is_automated_is_imported_as_an_experiment_that_is_accepted() {
+fn automated_scenarios_are_imported_as_experiments() {
     let list = json!([
         scenario("Single MySQL pod failure", &[]),
         scenario(
@@ -431,7 +439,7 @@ fn what_is_automated_is_imported_as_an_experiment_that_is_accepted() {
         ),
         scenario("Odd fault", &[("chaos_type", json!("disk-loss"))]),
     ]);
-    let call = [
+    let args = [
         "import",
         "list.json",
         "--namespace",
@@ -441,14 +449,14 @@ fn what_is_automated_is_imported_as_an_experiment_that_is_accepted() {
         "--target",
         "ingressvip_failure=Deployment/haproxy",
     ];
-    let ended = dr(&list, &call);
-    assert_eq!(ended.code, Some(2), "{}", ended.told());
+    let ended = dr(&list, &args);
+    assert_eq!(ended.code, Some(2), "{}", ended.describe());
     assert!(
         ended.out.contains("# Odd fault: not imported: "),
         "{}",
-        ended.told()
+        ended.describe()
     );
-    let documents = firebreak::yaml::read(&ended.out, firebreak::yaml::LARGEST);
+    let documents = firebreak::yaml::read(&ended.out, firebreak::yaml::MAX_DOCUMENT_BYTES);
     let values: Vec<Value> = documents.into_iter().map(|it| it.unwrap().value).collect();
     assert_eq!(values.len(), 2, "{}", ended.out);
     assert_eq!(values[0]["metadata"]["name"], "single-mysql-pod-failure");
@@ -468,7 +476,7 @@ fn what_is_automated_is_imported_as_an_experiment_that_is_accepted() {
 }
 
 #[test]
-fn coverage_tells_the_gravest_first_and_why_others_are_not_automated() {
+fn coverage_sorts_by_impact_and_explains_manual_scenarios() {
     let list = json!([
         scenario(
             "Region loss",
@@ -505,11 +513,11 @@ fn coverage_tells_the_gravest_first_and_why_others_are_not_automated() {
 }
 
 #[test]
-fn where_nothing_may_be_lost_rows_are_written_and_read_again() {
+fn zero_data_loss_scenario_gets_a_write_then_read_probe() {
     let imported = |name: &str, loss: &str| {
-        let list = json!([one(&[("expected_data_loss", json!(loss))])]);
+        let list = json!([pod_failure_scenario(&[("expected_data_loss", json!(loss))])]);
         let database = format!("{name}/pxc");
-        let call = [
+        let args = [
             "import",
             "list.json",
             "--namespace",
@@ -517,18 +525,21 @@ fn where_nothing_may_be_lost_rows_are_written_and_read_again() {
             "--database",
             &database,
         ];
-        let ended = dr(&list, &call);
-        assert_eq!(ended.code, Some(0), "{}", ended.told());
+        let ended = dr(&list, &args);
+        assert_eq!(ended.code, Some(0), "{}", ended.describe());
         ended.out
     };
-    let known = imported("PerconaXtraDBCluster", "None (synchronous)");
-    for said in [
+    let supported = imported("PerconaXtraDBCluster", "None (synchronous)");
+    for expected in [
         "# The probes log in with the Secret firebreak-probe in the same namespace.\n",
         "mode: WriteThenRead",
         "host: pxc-haproxy.db.svc.cluster.local",
         "firebreak.dev/components: pxc",
     ] {
-        assert!(known.contains(said), "{said:?} not found in {known}");
+        assert!(
+            supported.contains(expected),
+            "{expected:?} not found in {supported}"
+        );
     }
     let other = imported("PerconaServerMySQL", "zero");
     assert!(
@@ -540,13 +551,13 @@ fn where_nothing_may_be_lost_rows_are_written_and_read_again() {
 }
 
 #[test]
-fn with_a_cluster_only_what_the_guard_would_admit_is_imported() {
+fn import_with_a_cluster_skips_denied_scenarios() {
     let list = json!([
-        one(&[]),
+        pod_failure_scenario(&[]),
         scenario("Two at once", &[("chaos_type", json!("node-reboot"))]),
     ]);
     let world = root().join("examples/world").display().to_string();
-    let call = [
+    let args = [
         "import",
         "list.json",
         "--namespace",
@@ -560,8 +571,8 @@ fn with_a_cluster_only_what_the_guard_would_admit_is_imported() {
         "--now",
         "2026-11-21T10:00:00Z",
     ];
-    let ended = dr(&list, &[&call[..], &database].concat());
-    assert_eq!(ended.code, Some(2), "{}", ended.told());
+    let ended = dr(&list, &[&args[..], &database].concat());
+    assert_eq!(ended.code, Some(2), "{}", ended.describe());
     assert!(
         ended.out.contains("name: single-mysql-pod-failure"),
         "{}",
@@ -570,9 +581,9 @@ fn with_a_cluster_only_what_the_guard_would_admit_is_imported() {
     let denied = "# Two at once: not imported: its runs would be denied: ";
     assert!(ended.out.contains(denied), "{}", ended.out);
     let absent = ["--database", "PerconaXtraDBCluster/other"];
-    let ended = dr(&list, &[&call[..], &absent].concat());
-    let why = "PerconaXtraDBCluster percona/other does not exist";
-    assert!(ended.out.contains(why), "{}", ended.told());
-    let elsewhere = "; use --target single_mysql_pod_failure=KIND/NAME to choose another target";
-    assert!(ended.out.contains(elsewhere), "{}", ended.told());
+    let ended = dr(&list, &[&args[..], &absent].concat());
+    let expected = "PerconaXtraDBCluster percona/other does not exist";
+    assert!(ended.out.contains(expected), "{}", ended.describe());
+    let hint = "; use --target single_mysql_pod_failure=KIND/NAME to choose another target";
+    assert!(ended.out.contains(hint), "{}", ended.describe());
 }

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 
 use regex::Regex;
 
-use crate::support::source::{Source, root, rust, source};
+use crate::support::source::{ProjectFile, root, rust_sources, source};
 
 /// Directories whose code compares objects with string literals.
-const COMPARING: [&str; 5] = [
+const LITERAL_DIRS: [&str; 5] = [
     "src/calendar",
     "src/fault",
     "src/inventory",
@@ -17,7 +17,7 @@ const COMPARING: [&str; 5] = [
 ];
 
 /// Individual files that also compare objects with string literals.
-const BESIDE: [&str; 4] = [
+const LITERAL_FILES: [&str; 4] = [
     "src/object/mod.rs",
     "src/request.rs",
     "src/selector.rs",
@@ -25,17 +25,17 @@ const BESIDE: [&str; 4] = [
 ];
 
 /// Directories with enums whose variant names are written into objects.
-const NAMING: [&str; 4] = ["src/blast", "src/fault", "src/inventory", "src/policy"];
+const ENUM_DIRS: [&str; 4] = ["src/blast", "src/fault", "src/inventory", "src/policy"];
 
 /// Returns the code of a file without its tests and comments.
-fn code(file: &Source) -> String {
+fn code(file: &ProjectFile) -> String {
     let lines = file.lines().map(|(_, line)| line);
     let lines = lines.take_while(|line| *line != "#[cfg(test)]");
     let lines = lines.filter(|line| !line.trim_start().starts_with("//"));
     lines.collect::<Vec<_>>().join("\n")
 }
 
-fn is_product(file: &Source) -> bool {
+fn is_non_test_code(file: &ProjectFile) -> bool {
     !file.path.ends_with("tests.rs") && !file.path.ends_with("fixture.rs")
 }
 
@@ -44,15 +44,15 @@ fn is_product(file: &Source) -> bool {
 fn literals(code: &str) -> Vec<String> {
     let literal = Regex::new(r##"(?s)r#"(.*?)"#|"((?:[^"\\]|\\.)*)""##);
     let literal = literal.unwrap();
-    let unsaid = Regex::new(r"\{[^}]*\}|\\.").unwrap();
+    let placeholder = Regex::new(r"\{[^}]*\}|\\.").unwrap();
     let found = literal.captures_iter(code);
     let found = found.filter_map(|it| it.get(1).or(it.get(2)));
-    let texts = found.map(|it| it.as_str()).filter(|it| {
+    let strings = found.map(|it| it.as_str()).filter(|it| {
         !it.trim().contains(char::is_whitespace)
             || it.starts_with(|it: char| it.is_ascii_uppercase())
     });
-    texts
-        .map(|it| unsaid.replace_all(it, " ").into_owned())
+    strings
+        .map(|it| placeholder.replace_all(it, " ").into_owned())
         .collect()
 }
 
@@ -72,23 +72,31 @@ fn words(text: &str) -> impl Iterator<Item = String> {
 }
 
 fn vocabulary() -> BTreeSet<String> {
-    let comparing = COMPARING.into_iter().flat_map(rust).filter(is_product);
-    let comparing = comparing.chain(BESIDE.into_iter().map(source));
-    let mut texts: Vec<String> = comparing.flat_map(|it| literals(&code(&it))).collect();
-    let naming = NAMING.into_iter().flat_map(rust).filter(is_product);
-    texts.extend(naming.flat_map(|it| variants(&code(&it))));
+    let literal_sources = LITERAL_DIRS
+        .into_iter()
+        .flat_map(rust_sources)
+        .filter(is_non_test_code);
+    let literal_sources = literal_sources.chain(LITERAL_FILES.into_iter().map(source));
+    let mut strings: Vec<String> = literal_sources
+        .flat_map(|it| literals(&code(&it)))
+        .collect();
+    let enum_sources = ENUM_DIRS
+        .into_iter()
+        .flat_map(rust_sources)
+        .filter(is_non_test_code);
+    strings.extend(enum_sources.flat_map(|it| variants(&code(&it))));
     let policies = source("policies/default.yaml").text;
     let policies = policies.lines().filter(|it| !it.starts_with('#'));
-    texts.extend(policies.map(str::to_owned));
-    texts
+    strings.extend(policies.map(str::to_owned));
+    strings
         .iter()
         .flat_map(|it| words(it).collect::<Vec<_>>())
         .collect()
 }
 
 #[test]
-fn the_words_that_stay_are_those_that_objects_are_compared_with() {
-    let path = "src/hashed/vocabulary.txt";
+fn preserved_vocabulary_matches_the_source() {
+    let path = "src/pseudonymize/vocabulary.txt";
     let words: Vec<String> = vocabulary().into_iter().collect();
     let text = words.join("\n") + "\n";
     if std::env::var_os("UPDATE").is_some() {

@@ -4,11 +4,11 @@ use std::thread;
 
 use serde_json::{Value, json};
 
-use crate::support::guarded::{PLACE, PODS};
+use crate::support::guarded::{GUARDED_NAMESPACE, PODS};
 use crate::support::operators::with_storage;
-use crate::support::runs::{Runs, recovery, text};
-use crate::support::tools::Mood;
-use crate::tool_failures::{failure, lasting, spec};
+use crate::support::runs::{RunFixture, recovery, text};
+use crate::support::tools::ToolBehaviour;
+use crate::tool_failures::{long_running, pod_failure, template_spec};
 
 const SKIPPED: (&str, &str) = ("Skipped", "UserAbort");
 const ABORTED: (&str, &str) = ("Aborted", "UserAbort");
@@ -17,89 +17,90 @@ const PASSED: (&str, &str) = ("Passed", "Recovered");
 
 /// A phase, a function from the run's name to a spec that holds the run in that phase, and the
 /// expected outcome and reason of an abort there.
-type Row = (
+type Case = (
     &'static str,
     fn(&str) -> Value,
     (&'static str, &'static str),
 );
 
 /// No spec can hold a run in `Reserving`, `Reverting` or `Closing`, which together take a second.
-const PHASES: [Row; 6] = [
+const PHASES: [Case; 6] = [
     (
         "Pending",
-        |_| native(&json!({"approval": "Required"})),
+        |_| pod_delete_spec(&json!({"approval": "Required"})),
         SKIPPED,
     ),
     (
         "Preflight",
-        |_| native(&json!({"preflight": {"stableFor": "10m"}})),
+        |_| pod_delete_spec(&json!({"preflight": {"stableFor": "10m"}})),
         SKIPPED,
     ),
     (
         "Injecting",
-        |name| lasting(spec(failure, name, Mood::Away)),
+        |name| long_running(template_spec(pod_failure, name, ToolBehaviour::Down)),
         ABORTED,
     ),
     (
         "Active",
-        |name| lasting(spec(failure, name, Mood::Prompt)),
+        |name| long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
         ABORTED,
     ),
     (
         "Reverting",
-        |name| spec(failure, name, Mood::Prompt),
+        |name| template_spec(pod_failure, name, ToolBehaviour::Prompt),
         PASSED,
     ),
     (
         "Verifying",
-        |_| native(&json!({"recovery": recovery("8s")})),
+        |_| pod_delete_spec(&json!({"recovery": recovery("8s")})),
         PASSED,
     ),
 ];
 
-fn native(besides: &Value) -> Value {
-    let mut spec = besides.clone();
+fn pod_delete_spec(extra: &Value) -> Value {
+    let mut spec = extra.clone();
     spec["native"] = json!({"podDelete": {"count": 1}});
     spec
 }
 
-pub(crate) fn a_run_can_be_ended_in_every_phase(runs: &Runs<'_>) {
+pub(crate) fn run_can_be_aborted_in_every_phase(runs: &RunFixture<'_>) {
     thread::scope(|scope| {
-        for row in PHASES {
-            scope.spawn(move || ended_in(runs, row));
+        for case in PHASES {
+            scope.spawn(move || abort_in_phase(runs, case));
         }
-        scope.spawn(|| ended_while_it_backs_up(runs));
+        scope.spawn(|| abort_during_backup(runs));
     });
-    runs.tools.were_let_be();
+    runs.tools.assert_none_denied();
 }
 
-fn ended_in(runs: &Runs<'_>, (phase, held, ended): Row) {
+fn abort_in_phase(runs: &RunFixture<'_>, (phase, make_spec, expected): Case) {
     let name = format!("ended-{}", phase.to_lowercase());
-    runs.begin(&name, &held(&name));
-    runs.reaches(&name, &[phase]);
+    runs.launch(&name, &make_spec(&name));
+    runs.wait_phase(&name, &[phase]);
     runs.abort(&name);
-    let run = runs.ends(&name, ended);
+    let run = runs.assert_outcome(&name, expected.0, expected.1);
     let injected = ["Active", "Reverting", "Verifying"].contains(&phase);
     assert_eq!(
         injected,
         !text(&run, "/status/injectedAt").is_empty(),
         "{run:#}"
     );
-    runs.leaves_nothing(&name);
-    runs.bed().all_ready(PLACE, &name, PODS);
+    runs.wait_cleaned_up(&name);
+    runs.cluster()
+        .wait_pods_ready(GUARDED_NAMESPACE, &name, PODS);
 }
 
 /// Uses a database, because only databases have backups. Nothing completes the backup, so the run
 /// stays in `BackingUp`.
-fn ended_while_it_backs_up(runs: &Runs<'_>) {
+fn abort_during_backup(runs: &RunFixture<'_>) {
     let name = "ended-backing-up";
     let _operator = with_storage(runs, name);
     let spec = json!({"database": {"kind": "PerconaXtraDBCluster", "name": name}, "backup": {"before": "Always"}});
-    runs.experiment((PLACE, name), &native(&spec));
-    runs.run((PLACE, name), name);
-    let run = runs.reaches(name, &["BackingUp"]);
+    runs.create_experiment(GUARDED_NAMESPACE, name, &pod_delete_spec(&spec));
+    runs.create_run(GUARDED_NAMESPACE, name, name);
+    let run = runs.wait_phase(name, &["BackingUp"]);
     assert!(run["status"]["backup"].is_object(), "{run:#}");
     runs.abort(name);
-    runs.ends(name, SKIPPED);
-    runs.leaves_nothing(name);
+    runs.assert_outcome(name, SKIPPED.0, SKIPPED.1);
+    runs.wait_cleaned_up(name);
 }

@@ -7,20 +7,20 @@ use std::sync::Arc;
 
 use firebreak::cli::examples;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::k8s::view::View;
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
-use firebreak::webhook::handlers::Guard;
+use firebreak::webhook::handlers::ValidatingWebhook;
 use serde_json::Value;
 
-use crate::harness::webhook::patient;
-use crate::harness::{Bed, firebreak};
+use crate::harness::webhook::with_max_timeouts;
+use crate::harness::{TestCluster, firebreak};
 
 /// Examples that the API server rejects before calling any webhook if the real CRDs are installed,
 /// each with its error.
-const REFUSED: [(&str, &str); 3] = [
+const REJECTED_BY_API_SERVER: [(&str, &str); 3] = [
     (
         "examples/cnpg-proposal/cnpg-primary-failure.yaml",
         r#"unknown field "spec.scheduler""#,
@@ -36,13 +36,13 @@ const REFUSED: [(&str, &str); 3] = [
 ];
 
 /// Returns a webhook for the example cluster, with its clock fixed at the time of the recording.
-pub(crate) fn example_guard() -> Guard {
+pub(crate) fn example_guard() -> ValidatingWebhook {
     let world: Vec<Object> = examples::world()
         .unwrap()
         .into_iter()
         .map(|it| it.object)
         .collect();
-    let policies = Reader::default()
+    let policies = ManifestReader::default()
         .read_text("policies", DEFAULT_POLICIES)
         .manifests;
     let policies: Vec<Object> = policies.into_iter().map(|it| it.object).collect();
@@ -50,12 +50,12 @@ pub(crate) fn example_guard() -> Guard {
         inventory: Inventory::from_objects(&world, Origin::Recorded).into(),
         policies: PolicySet::compile(&policies).unwrap().into(),
     };
-    Guard::new(Arc::new(view), Arc::new(examples::now))
+    ValidatingWebhook::new(Arc::new(view), Arc::new(examples::now))
 }
 
 /// Runs `firebreak check` on all examples. Returns, by file, the decision and the reason and
 /// message of each violation.
-fn command_line() -> BTreeMap<String, (String, Vec<String>)> {
+fn cli_verdicts() -> BTreeMap<String, (String, Vec<String>)> {
     let output = Command::new(firebreak())
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .args([
@@ -79,10 +79,13 @@ fn command_line() -> BTreeMap<String, (String, Vec<String>)> {
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     let row = |result: &Value| {
         let violations = result["violations"].as_array().into_iter().flatten();
-        let counting = violations.filter(|it| it["exemptedBy"].is_null());
-        let told = counting.flat_map(|it| [text(&it["reason"]), text(&it["message"])]);
+        let unexempted = violations.filter(|it| it["exemptedBy"].is_null());
+        let messages = unexempted.flat_map(|it| [text(&it["reason"]), text(&it["message"])]);
         let decision = text(&result["decision"]);
-        (text(&result["source"]["file"]), (decision, told.collect()))
+        (
+            text(&result["source"]["file"]),
+            (decision, messages.collect()),
+        )
     };
     report["results"]
         .as_array()
@@ -92,48 +95,58 @@ fn command_line() -> BTreeMap<String, (String, Vec<String>)> {
         .collect()
 }
 
-pub(crate) fn every_example_gets_the_same_verdict_from_the_api_server(bed: &Bed) {
-    bed.define_kinds();
-    bed.may_do_everything("engineer");
-    let places = examples::world().unwrap().into_iter().map(|it| it.object);
-    places
+pub(crate) fn api_server_and_cli_agree_on_every_example(cluster: &TestCluster) {
+    cluster.install_crds();
+    cluster.grant_cluster_admin("engineer");
+    let objects = examples::world().unwrap().into_iter().map(|it| it.object);
+    objects
         .filter(|it| it.is("", "Namespace"))
-        .for_each(|it| bed.namespace(&it.reference().name));
+        .for_each(|it| cluster.ensure_namespace(&it.reference().name));
     // The namespace of the playground's experiment.
-    bed.namespace("experiments");
-    let guard = bed.stand_in(example_guard());
-    let _registered = bed.register(
-        patient("webhooks.yaml"),
+    cluster.ensure_namespace("experiments");
+    let guard = cluster.start_in_process_guard(example_guard());
+    let _registered = cluster.register(
+        with_max_timeouts("webhooks.yaml"),
         guard.balancer.port(),
-        Some(&guard.authority),
+        Some(&guard.ca),
     );
-    let mut said = command_line();
-    said.retain(|file, _| !file.ends_with(".review.yaml"));
-    assert!(said.len() > 60, "only {} examples", said.len());
-    let wrong: Vec<String> = said
+    let mut verdicts = cli_verdicts();
+    verdicts.retain(|file, _| !file.ends_with(".review.yaml"));
+    assert!(verdicts.len() > 60, "only {} examples", verdicts.len());
+    let mismatches: Vec<String> = verdicts
         .iter()
-        .filter_map(|(file, (decision, told))| differs(bed, file, decision, told))
+        .filter_map(|(file, (decision, messages))| mismatch(cluster, file, decision, messages))
         .collect();
-    assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(
+        mismatches.is_empty(),
+        "{}:\n{}",
+        mismatches.len(),
+        mismatches.join("\n")
+    );
 }
 
 /// Describes how the result of `kubectl create` differs from the CLI's verdict, if it does.
-fn differs(bed: &Bed, file: &str, decision: &str, told: &[String]) -> Option<String> {
+fn mismatch(
+    cluster: &TestCluster,
+    file: &str,
+    decision: &str,
+    messages: &[String],
+) -> Option<String> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
     let create = ["create", "--dry-run=server", "-f", path.to_str().unwrap()];
-    let ended = bed.kubectl(&create).by("engineer").run();
-    let denied = ended.code != Some(0);
-    let is_refused = |(name, why): &(&str, &str)| *name == file && ended.err.contains(why);
-    if REFUSED.iter().any(is_refused) {
+    let output = cluster.kubectl(&create).as_user("engineer").run();
+    let denied = output.code != Some(0);
+    let is_rejected = |(name, error): &(&str, &str)| *name == file && output.stderr.contains(error);
+    if REJECTED_BY_API_SERVER.iter().any(is_rejected) {
         return None;
     }
-    let silent = |line: &&String| denied && !ended.err.contains(*line);
-    let silent: Vec<&String> = told.iter().filter(silent).collect();
-    let agrees = denied == (decision == "Deny") && silent.is_empty();
+    let missing = |line: &&String| denied && !output.stderr.contains(*line);
+    let missing: Vec<&String> = messages.iter().filter(missing).collect();
+    let agrees = denied == (decision == "Deny") && missing.is_empty();
     (!agrees).then(|| {
         format!(
-            "{file}: {decision}, missing from the denial: {silent:?}\n{}",
-            ended.told()
+            "{file}: {decision}, missing from the denial: {missing:?}\n{}",
+            output.describe()
         )
     })
 }

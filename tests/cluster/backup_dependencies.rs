@@ -6,18 +6,18 @@ use firebreak::object::Object;
 use serde_json::{Value, json};
 
 use crate::harness::balancer::Balancer;
-use crate::harness::replicas::{Replicas, Settings};
-use crate::harness::webhook::{Registered, patient};
-use crate::harness::{Bed, within};
+use crate::harness::replicas::{ReplicaSettings, Replicas};
+use crate::harness::webhook::{WebhookRegistration, with_max_timeouts};
+use crate::harness::{TestCluster, within};
 
 /// Namespace of the databases.
-pub(crate) const PLACE: &str = "backups";
+pub(crate) const NAMESPACE: &str = "backups";
 
 /// Timeout for the webhook's responses to reflect the cluster state.
-pub(crate) const LONG: Duration = Duration::from_mins(5);
+pub(crate) const SYNC_TIMEOUT: Duration = Duration::from_mins(5);
 
 /// Annotation that records which fields were injected.
-pub(crate) const ADDED: &str = "firebreak.dev/backup-injected";
+pub(crate) const INJECTED_ANNOTATION: &str = "firebreak.dev/backup-injected";
 
 const DEFAULTS: &str = r#"
 apiVersion: firebreak.dev/v1alpha1
@@ -43,7 +43,7 @@ spec:
     MariaDB: {pointInTimeRecoveryRef: {name: logs}}
 "#;
 
-const AROUND: &str = r#"
+const DEPENDENCIES: &str = r#"
 apiVersion: v1
 kind: Secret
 metadata: {name: percona-backup-minio-credentials, namespace: backups}
@@ -70,7 +70,7 @@ spec:
 /// A minimal database of each kind that its operator accepts, without backups: kind, API version
 /// and spec.
 #[rustfmt::skip]
-const BARE: &[(&str, &str, &str)] = &[
+const MINIMAL_DATABASES: &[(&str, &str, &str)] = &[
     ("PerconaXtraDBCluster", "pxc.percona.com/v1", r#"{crVersion: 1.19.0, pxc: {size: 3,
         image: "percona/percona-xtradb-cluster:8.4.7-7.1",
         volumeSpec: {persistentVolumeClaim: {resources: {requests: {storage: 6Gi}}}}}}"#),
@@ -91,88 +91,96 @@ const BARE: &[(&str, &str, &str)] = &[
 ];
 
 /// Returns a database of the given kind without backups.
-pub(crate) fn bare(kind: &str, name: &str) -> Value {
-    let found = BARE.iter().find(|(it, ..)| *it == kind);
+pub(crate) fn minimal_database(kind: &str, name: &str) -> Value {
+    let found = MINIMAL_DATABASES.iter().find(|(it, ..)| *it == kind);
     let (kind, version, spec) = found.expect("the kind is supported");
-    let spec = firebreak::yaml::read(spec, firebreak::yaml::LARGEST).remove(0);
-    json!({"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": PLACE},
+    let spec = firebreak::yaml::read(spec, firebreak::yaml::MAX_DOCUMENT_BYTES).remove(0);
+    json!({"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": NAMESPACE},
         "spec": spec.expect("the spec is valid YAML").value})
 }
 
 /// Returns a PerconaXtraDBCluster without backups.
 pub(crate) fn xtradb(name: &str) -> Value {
-    bare("PerconaXtraDBCluster", name)
+    minimal_database("PerconaXtraDBCluster", name)
 }
 
 /// The mutating webhook behind a load balancer, with everything that backups depend on.
-pub(crate) struct Given<'a> {
-    pub(crate) bed: &'a Bed,
+pub(crate) struct BackupFixture<'a> {
+    pub(crate) cluster: &'a TestCluster,
     pub(crate) guards: Replicas,
-    _registered: Registered<'a>,
+    _registered: WebhookRegistration<'a>,
 }
 
-impl<'a> Given<'a> {
-    pub(crate) fn start(bed: &'a Bed) -> Self {
-        bed.define_kinds();
+impl<'a> BackupFixture<'a> {
+    pub(crate) fn start(cluster: &'a TestCluster) -> Self {
+        cluster.install_crds();
         let balancer = Balancer::new(Vec::new());
         // A database that is stored before the webhook responds would get no backups.
-        let mut files = patient("webhooks.yaml");
-        files.extend(patient("backups.yaml"));
+        let mut files = with_max_timeouts("webhooks.yaml");
+        files.extend(with_max_timeouts("backups.yaml"));
         // firebreak writes its CA into both webhook configurations itself.
-        let registered = bed.register(files, balancer.port(), None);
-        let given = Self {
-            bed,
-            guards: bed.serve_behind(balancer, 1, &Settings::default()),
+        let registered = cluster.register(files, balancer.port(), None);
+        let fixture = Self {
+            cluster,
+            guards: cluster.serve_behind(balancer, 1, &ReplicaSettings::default()),
             _registered: registered,
         };
-        prepare(bed);
-        given
+        prepare_backups(cluster);
+        fixture
     }
 
     /// Creates a database in a dry run and returns it as it would be stored.
-    pub(crate) fn tried(&self, object: &Value) -> Value {
-        tried(self.bed, object)
+    pub(crate) fn dry_run(&self, object: &Value) -> Value {
+        dry_run(self.cluster, object)
     }
 }
 
 /// Creates a database in a dry run and returns it as it would be stored.
-fn tried(bed: &Bed, object: &Value) -> Value {
+fn dry_run(cluster: &TestCluster, object: &Value) -> Value {
     let create = ["create", "--dry-run=server", "-f", "-", "-o", "json"];
-    let ended = bed.kubectl(&create).input(object.to_string()).run();
-    serde_json::from_str(&ended.out).unwrap_or_else(|_| json!(ended.told()))
+    let output = cluster.kubectl(&create).input(object.to_string()).run();
+    serde_json::from_str(&output.stdout).unwrap_or_else(|_| json!(output.describe()))
 }
 
 /// Creates the objects that backups depend on, and waits until the webhook injects backups.
-pub(crate) fn prepare(bed: &Bed) {
-    bed.namespace(PLACE);
-    bed.apply(AROUND);
-    within(LONG, "the BackupDefaults are accepted", || {
+pub(crate) fn prepare_backups(cluster: &TestCluster) {
+    cluster.ensure_namespace(NAMESPACE);
+    cluster.apply(DEPENDENCIES);
+    within(SYNC_TIMEOUT, "the BackupDefaults are accepted", || {
         let apply = ["apply", "--server-side", "-f", "-"];
-        let ended = bed.kubectl(&apply).input(DEFAULTS).run();
-        let accepted = ended.code == Some(0);
-        if accepted { Ok(()) } else { Err(ended.told()) }
-    });
-    within(LONG, "the webhook injects backups", || {
-        // Every change to the BackupDefaults triggers a new storage probe.
-        is_reached(bed);
-        let tried = [xtradb("dry"), bare("Cluster", "dry")].map(|it| tried(bed, &it));
-        let given = |it: &Value| it["metadata"]["annotations"][ADDED].is_string();
-        if tried.iter().all(given) {
+        let output = cluster.kubectl(&apply).input(DEFAULTS).run();
+        let accepted = output.code == Some(0);
+        if accepted {
             Ok(())
         } else {
-            Err(json!(tried))
+            Err(output.describe())
+        }
+    });
+    within(SYNC_TIMEOUT, "the webhook injects backups", || {
+        // Every change to the BackupDefaults triggers a new storage probe.
+        mark_storage_reachable(cluster);
+        let results =
+            [xtradb("dry"), minimal_database("Cluster", "dry")].map(|it| dry_run(cluster, &it));
+        let is_injected =
+            |it: &Value| it["metadata"]["annotations"][INJECTED_ANNOTATION].is_string();
+        if results.iter().all(is_injected) {
+            Ok(())
+        } else {
+            Err(json!(results))
         }
     });
 }
 
 /// Sets the `StorageReachable` condition, as a successful storage probe would.
-fn is_reached(bed: &Bed) {
+fn mark_storage_reachable(cluster: &TestCluster) {
     let get = ["get", "backupdefaults", "every"];
-    let defaults = bed.kubectl(&get).json();
+    let defaults = cluster.kubectl(&get).json();
     let generation = &defaults["metadata"]["generation"];
-    let kept = defaults["status"]["conditions"].as_array().into_iter();
-    let kept = kept.flatten().filter(|it| it["type"] != "StorageReachable");
-    let mut conditions: Vec<Value> = kept.cloned().collect();
+    let others = defaults["status"]["conditions"].as_array().into_iter();
+    let others = others
+        .flatten()
+        .filter(|it| it["type"] != "StorageReachable");
+    let mut conditions: Vec<Value> = others.cloned().collect();
     conditions.push(
         json!({"type": "StorageReachable", "status": "True", "reason": "Probed", "message": "",
         "observedGeneration": generation, "lastTransitionTime": "2026-01-01T00:00:00Z"}),
@@ -187,20 +195,20 @@ fn is_reached(bed: &Bed) {
         "--patch",
         &patch,
     ];
-    bed.kubectl(&patch).succeeds();
+    cluster.kubectl(&patch).succeeds();
 }
 
-impl Drop for Given<'_> {
+impl Drop for BackupFixture<'_> {
     fn drop(&mut self) {
-        self.guards.each.clear();
+        self.guards.all.clear();
         let delete = ["delete", "backupdefaults", "--all"];
-        drop(self.bed.kubectl(&delete).run());
-        self.bed.forget_leader();
+        drop(self.cluster.kubectl(&delete).run());
+        self.cluster.delete_leader_state();
     }
 }
 
 /// Returns the API path of the collection that a database belongs to.
-pub(crate) fn path(object: &Object, plural: &str) -> String {
+pub(crate) fn collection_path(object: &Object, plural: &str) -> String {
     let api = object.reference().api_version();
-    format!("/apis/{api}/namespaces/{PLACE}/{plural}")
+    format!("/apis/{api}/namespaces/{NAMESPACE}/{plural}")
 }

@@ -2,92 +2,106 @@
 
 use std::collections::BTreeMap;
 
-use crate::harness::crds::{FAMILIES, folders};
-use crate::harness::{Bed, until};
+use crate::harness::crds::{FAMILIES, upstream_crd_dirs};
+use crate::harness::{TestCluster, until};
 use crate::playground::example_world;
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use serde_json::Value;
 
-pub(crate) fn accounts_are_who_they_say(bed: &Bed) {
-    let account = bed.account("basics", "robot");
-    let path = bed.folder().join("robot.kubeconfig");
+pub(crate) fn credentials_authenticate_as_the_right_user(cluster: &TestCluster) {
+    let account = cluster.service_account_kubeconfig("basics", "robot");
+    let path = cluster.dir().join("robot.kubeconfig");
     std::fs::write(&path, account.to_string()).unwrap();
     let path = path.to_str().unwrap();
-    let who = bed
+    let whoami = cluster
         .kubectl(&["auth", "whoami", "--kubeconfig", path])
         .json();
-    let info = &who["status"]["userInfo"];
+    let info = &whoami["status"]["userInfo"];
     assert_eq!(info["username"], "system:serviceaccount:basics:robot");
     let groups = info["groups"].as_array().unwrap();
     assert!(
         groups.contains(&"system:serviceaccounts:basics".into()),
         "{groups:?}"
     );
-    let person = bed.kubectl(&["auth", "whoami"]).by("engineer").json();
+    let person = cluster
+        .kubectl(&["auth", "whoami"])
+        .as_user("engineer")
+        .json();
     assert_eq!(person["status"]["userInfo"]["username"], "engineer");
-    bed.forget("basics");
+    cluster.delete_namespace("basics");
 }
 
-pub(crate) fn pods_of_a_stateful_set_come_back(bed: &Bed) {
-    bed.nodes();
-    bed.stateful_set("basics", "db", 3);
-    let before = bed.pods("basics", "app=db");
-    let place = "--namespace=basics";
-    bed.kubectl(&["delete", "pod", "db-1", place]).succeeds();
-    bed.all_ready("basics", "db", 3);
-    let after = bed.pods("basics", "app=db");
+pub(crate) fn stateful_set_recreates_a_deleted_pod(cluster: &TestCluster) {
+    cluster.ensure_nodes();
+    cluster.create_stateful_set("basics", "db", 3);
+    let before = cluster.ready_pods("basics", "app=db");
+    let namespace_flag = "--namespace=basics";
+    cluster
+        .kubectl(&["delete", "pod", "db-1", namespace_flag])
+        .succeeds();
+    cluster.wait_pods_ready("basics", "db", 3);
+    let after = cluster.ready_pods("basics", "app=db");
     let same = before.iter().filter(|pod| after.contains(pod)).count();
     assert_eq!(same, 2, "{before:?}\n{after:?}");
-    bed.forget("basics");
+    cluster.delete_namespace("basics");
 }
 
-pub(crate) fn what_is_stored_outlives_etcd_and_the_api_server(bed: &Bed) {
-    bed.namespace("basics");
-    let place = "--namespace=basics";
-    let create = ["create", "configmap", "kept", place];
-    bed.kubectl(&create).succeeds();
-    for program in ["etcd", "kube-apiserver"] {
-        bed.control_plane().kill(program);
-        let get = ["get", "configmap", "kept", place, "--request-timeout=2s"];
-        let ended = bed.kubectl(&get).at_once();
-        assert_ne!(ended.code, Some(0), "{}", ended.told());
-        bed.control_plane().launch(program);
-        bed.ready();
-        bed.kubectl(&["get", "configmap", "kept", place]).succeeds();
+pub(crate) fn objects_survive_etcd_and_api_server_restarts(cluster: &TestCluster) {
+    cluster.ensure_namespace("basics");
+    let namespace_flag = "--namespace=basics";
+    let create = ["create", "configmap", "kept", namespace_flag];
+    cluster.kubectl(&create).succeeds();
+    for component in ["etcd", "kube-apiserver"] {
+        cluster.control_plane().kill(component);
+        let get = [
+            "get",
+            "configmap",
+            "kept",
+            namespace_flag,
+            "--request-timeout=2s",
+        ];
+        let output = cluster.kubectl(&get).run_once();
+        assert_ne!(output.code, Some(0), "{}", output.describe());
+        cluster.control_plane().launch(component);
+        cluster.wait_ready();
+        cluster
+            .kubectl(&["get", "configmap", "kept", namespace_flag])
+            .succeeds();
     }
-    bed.compact();
-    bed.kubectl(&["delete", "configmap", "kept", place])
+    cluster.compact_etcd();
+    cluster
+        .kubectl(&["delete", "configmap", "kept", namespace_flag])
         .succeeds();
-    bed.forget("basics");
+    cluster.delete_namespace("basics");
 }
 
-pub(crate) fn a_recorded_cluster_stays_as_it_was(bed: &Bed) {
-    bed.define_kinds();
-    bed.load(&example_world());
-    let recorded = pods(&example_world());
+pub(crate) fn loaded_snapshot_is_not_changed_by_controllers(cluster: &TestCluster) {
+    cluster.install_crds();
+    cluster.load_world(&example_world());
+    let recorded = pod_readiness(&example_world());
     assert!(recorded.len() > 40, "only {} pods", recorded.len());
     until("the controllers leave the pods unchanged", || {
-        let now = bed.kubectl(&["get", "pods", "--all-namespaces"]).json();
-        let now = pods(now["items"].as_array().unwrap());
+        let now = cluster.kubectl(&["get", "pods", "--all-namespaces"]).json();
+        let now = pod_readiness(now["items"].as_array().unwrap());
         if now == recorded {
             Ok(())
         } else {
             Err(format!("{now:?}"))
         }
     });
-    let cluster = [
+    let get_database = [
         "get",
         "cluster.postgresql.cnpg.io",
         "pg-eu",
         "--namespace=databases",
     ];
-    let status = &bed.kubectl(&cluster).json()["status"];
+    let status = &cluster.kubectl(&get_database).json()["status"];
     assert_eq!(status["currentPrimary"], "pg-eu-1");
-    bed.forget_world(&example_world());
+    cluster.delete_world(&example_world());
 }
 
 /// Maps the namespace and name of each pod to its readiness.
-fn pods(objects: &[Value]) -> BTreeMap<String, bool> {
+fn pod_readiness(objects: &[Value]) -> BTreeMap<String, bool> {
     let pods = objects.iter().filter(|object| object["kind"] == "Pod");
     let row = |pod: &Value| {
         let metadata = &pod["metadata"];
@@ -102,20 +116,20 @@ fn pods(objects: &[Value]) -> BTreeMap<String, bool> {
     pods.map(row).collect()
 }
 
-pub(crate) fn stand_ins_are_named_as_the_real_kinds(_: &Bed) {
+pub(crate) fn stub_crds_match_the_upstream_crds(_: &TestCluster) {
     let mut real = BTreeMap::new();
-    let paths: Vec<String> = folders()
+    let paths: Vec<String> = upstream_crd_dirs()
         .iter()
         .map(|it| it.display().to_string())
         .collect();
-    let reading = Reader::default().read(&paths, &mut std::io::empty());
+    let reading = ManifestReader::default().read(&paths, &mut std::io::empty());
     if paths.is_empty() {
         println!("skipped: ../shared/upstream is not here");
         return;
     }
-    for definition in reading.manifests {
-        let spec = definition.object.value()["spec"].clone();
-        let name = definition.object.reference().name.clone();
+    for crd in reading.manifests {
+        let spec = crd.object.value()["spec"].clone();
+        let name = crd.object.reference().name.clone();
         real.insert(name, spec);
     }
     for family in FAMILIES {

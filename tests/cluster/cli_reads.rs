@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::harness;
 use crate::harness::audit::VIEWER;
-use crate::harness::{Bed, until};
+use crate::harness::{TestCluster, until};
 use crate::playground::example_world;
 
 const BINDING: &str = "
@@ -36,18 +36,18 @@ pub(crate) fn firebreak(arguments: &[&str]) -> (Option<i32>, String, String) {
 
 /// Checks all examples against the cluster that the arguments select. Returns the file, decision
 /// and reasons of each verdict.
-fn verdicts(cluster: &[&str]) -> Vec<Value> {
-    let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("examples")).unwrap();
-    let folders = folders.map(|it| it.unwrap().path());
-    let mut folders: Vec<String> = folders
+fn verdicts(cluster_args: &[&str]) -> Vec<Value> {
+    let dirs = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("examples")).unwrap();
+    let dirs = dirs.map(|it| it.unwrap().path());
+    let mut dirs: Vec<String> = dirs
         .filter(|it| it.is_dir() && !it.ends_with("world"))
         .map(|it| it.display().to_string())
         .collect();
-    folders.sort();
-    let folders: Vec<&str> = folders.iter().map(String::as_str).collect();
+    dirs.sort();
+    let dirs: Vec<&str> = dirs.iter().map(String::as_str).collect();
     let check = ["check", "--format=json", "--now", examples::NOW];
-    let who = ["--as", "engineer", "--as-group", "system:authenticated"];
-    let (_, out, err) = firebreak(&[&check[..], &who, cluster, &folders].concat());
+    let user_args = ["--as", "engineer", "--as-group", "system:authenticated"];
+    let (_, out, err) = firebreak(&[&check[..], &user_args, cluster_args, &dirs].concat());
     assert_eq!(err, "");
     let report: Value = serde_json::from_str(&out).unwrap();
     let results = report["results"].as_array().unwrap().clone();
@@ -57,80 +57,91 @@ fn verdicts(cluster: &[&str]) -> Vec<Value> {
 
 /// Writes a snapshot of the live cluster to `dir`, and asserts that both give the same verdicts.
 /// Returns the verdicts.
-fn as_in_a_snapshot(live: &[&str], folder: &str) -> Vec<Value> {
-    let (code, out, err) = firebreak(&[&["snapshot", "-o", folder][..], live].concat());
+fn compare_with_snapshot(live: &[&str], dir: &str) -> Vec<Value> {
+    let (code, out, err) = firebreak(&[&["snapshot", "-o", dir][..], live].concat());
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
     assert!(out.contains("pods.yaml: "), "{out}");
-    let (seen, kept) = (verdicts(live), verdicts(&["--world", folder]));
-    assert_eq!(seen.len(), kept.len());
-    for (seen, kept) in seen.iter().zip(&kept) {
-        assert_eq!(seen, kept);
+    let (live_verdicts, snapshot_verdicts) = (verdicts(live), verdicts(&["--world", dir]));
+    assert_eq!(live_verdicts.len(), snapshot_verdicts.len());
+    for (live_verdicts, snapshot_verdicts) in live_verdicts.iter().zip(&snapshot_verdicts) {
+        assert_eq!(live_verdicts, snapshot_verdicts);
     }
-    seen
+    live_verdicts
 }
 
-pub(crate) fn who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing(bed: &Bed) {
-    bed.define_kinds();
-    bed.load(&example_world());
-    let account = bed.account("firebreak", "viewer").to_string();
-    let rights = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/rbac.yaml");
-    bed.apply(fs::read_to_string(rights).unwrap());
-    bed.apply(BINDING);
+pub(crate) fn viewer_gets_verdicts_and_a_snapshot_without_writing(cluster: &TestCluster) {
+    cluster.install_crds();
+    cluster.load_world(&example_world());
+    let account = cluster
+        .service_account_kubeconfig("firebreak", "viewer")
+        .to_string();
+    let rbac = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/rbac.yaml");
+    cluster.apply(fs::read_to_string(rbac).unwrap());
+    cluster.apply(BINDING);
     until("the viewer can list pods", || {
-        let ask = ["auth", "can-i", "list", "pods", "--all-namespaces"];
-        let ended = bed.kubectl(&ask).by(VIEWER).run();
-        if ended.code == Some(0) {
+        let can_i = ["auth", "can-i", "list", "pods", "--all-namespaces"];
+        let output = cluster.kubectl(&can_i).as_user(VIEWER).run();
+        if output.code == Some(0) {
             Ok(())
         } else {
-            Err(ended.told())
+            Err(output.describe())
         }
     });
-    let file = |name: &str| bed.folder().join(name).display().to_string();
+    let file = |name: &str| cluster.dir().join(name).display().to_string();
     let (kubeconfig, world) = (file("viewer.kubeconfig"), file("snapshot"));
     fs::write(&kubeconfig, account).unwrap();
     let live = ["--kubeconfig", &kubeconfig, "--context", "bed"];
-    let seen = as_in_a_snapshot(&live, &world);
-    let decided = |word: &str| seen.iter().filter(|it| it["decision"] == word).count();
-    assert!(decided("Allow") > 5 && decided("Deny") > 20, "{seen:?}");
-    others(bed, &world);
-    as_a_plugin(bed);
-    let asked = bed.asked();
-    let asked: Vec<_> = asked.iter().filter(|it| it.by == VIEWER).collect();
-    assert!(asked.len() > 50, "only {} requests", asked.len());
-    for it in asked {
+    let live_verdicts = compare_with_snapshot(&live, &world);
+    let count = |decision: &str| {
+        live_verdicts
+            .iter()
+            .filter(|it| it["decision"] == decision)
+            .count()
+    };
+    assert!(
+        count("Allow") > 5 && count("Deny") > 20,
+        "{live_verdicts:?}"
+    );
+    check_impersonation(cluster, &world);
+    check_kubectl_plugin(cluster);
+    let requests = cluster.audit_events();
+    let requests: Vec<_> = requests.iter().filter(|it| it.user == VIEWER).collect();
+    assert!(requests.len() > 50, "only {} requests", requests.len());
+    for it in requests {
         assert!(
-            !it.writes() && it.resource != "secrets",
+            !it.is_write() && it.resource != "secrets",
             "{} {}",
             it.verb,
             it.resource
         );
         assert!(!it.forbidden, "{} {} was forbidden", it.verb, it.resource);
     }
-    bed.kubectl(&["delete", "clusterrolebinding", "viewer"])
+    cluster
+        .kubectl(&["delete", "clusterrolebinding", "viewer"])
         .succeeds();
-    bed.forget("firebreak");
-    bed.forget_world(&example_world());
+    cluster.delete_namespace("firebreak");
+    cluster.delete_world(&example_world());
 }
 
 /// Checks that kubectl finds the binary as a plugin, and that the plugin uses kubectl's cluster.
-fn as_a_plugin(bed: &Bed) {
-    let folder = bed.folder().join("plugins");
-    fs::create_dir_all(&folder).unwrap();
+fn check_kubectl_plugin(cluster: &TestCluster) {
+    let dir = cluster.dir().join("plugins");
+    fs::create_dir_all(&dir).unwrap();
     symlink(
         env!("CARGO_BIN_EXE_firebreak"),
-        folder.join("kubectl-firebreak"),
+        dir.join("kubectl-firebreak"),
     )
     .unwrap();
-    let kubectl = bed.control_plane().program("kubectl");
-    let one = "examples/allowed/api-pod-kill.yaml";
+    let kubectl = cluster.control_plane().binary("kubectl");
+    let example = "examples/allowed/api-pod-kill.yaml";
     let output = Command::new(kubectl)
         .current_dir(env!("CARGO_MANIFEST_DIR"))
-        .env("PATH", &folder)
-        .env("KUBECONFIG", bed.kubeconfig())
+        .env("PATH", &dir)
+        .env("KUBECONFIG", cluster.kubeconfig())
         .args([
             "firebreak",
             "check",
-            one,
+            example,
             "--now",
             examples::NOW,
             "--context",
@@ -149,22 +160,29 @@ fn as_a_plugin(bed: &Bed) {
 
 /// Checks `--read-as`: an administrator impersonates one user with read permissions and one
 /// without.
-fn others(bed: &Bed, world: &str) {
-    let admin = bed.kubeconfig().display().to_string();
-    let one = "examples/allowed/api-pod-kill.yaml";
-    let check = ["check", one, "--kubeconfig", &admin, "--now", examples::NOW];
+fn check_impersonation(cluster: &TestCluster, world: &str) {
+    let admin = cluster.kubeconfig().display().to_string();
+    let example = "examples/allowed/api-pod-kill.yaml";
+    let check = [
+        "check",
+        example,
+        "--kubeconfig",
+        &admin,
+        "--now",
+        examples::NOW,
+    ];
     let (code, out, err) = firebreak(&[&check[..], &["--read-as", VIEWER]].concat());
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
-    let nobody = [
+    let unprivileged = [
         "--read-as",
         "nobody",
         "--read-as-group",
         "system:authenticated",
     ];
-    let (code, out, err) = firebreak(&[&check[..], &nobody].concat());
+    let (code, out, err) = firebreak(&[&check[..], &unprivileged].concat());
     assert_eq!(code, Some(1), "{out}{err}");
-    let unknown = "missing RBAC permission to list blastradiuspolicies.firebreak.dev";
-    assert!(out.contains(unknown), "{out}");
+    let expected = "missing RBAC permission to list blastradiuspolicies.firebreak.dev";
+    assert!(out.contains(expected), "{out}");
     assert!(
         err.contains("missing RBAC permission to list pods: pods is forbidden: User \"nobody\""),
         "{err}"
@@ -176,7 +194,7 @@ fn others(bed: &Bed, world: &str) {
         "-o",
         &format!("{world}-of-nobody"),
     ];
-    let (code, out, err) = firebreak(&[&snapshot[..], &nobody].concat());
+    let (code, out, err) = firebreak(&[&snapshot[..], &unprivileged].concat());
     assert_eq!((code, out.as_str()), (Some(2), ""));
     assert!(err.contains("nothing was written"), "{err}");
 }

@@ -1,9 +1,9 @@
 //! Tests client certificate authentication of the real binary in the admission chain.
 
-use crate::harness::Bed;
-use crate::harness::authority::Authority;
-use crate::harness::replicas::Settings;
-use crate::harness::webhook::{UNPROTECTED, registrations};
+use crate::harness::TestCluster;
+use crate::harness::ca::TestCa;
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::webhook::{NO_POLICY_WARNING, webhook_configurations};
 
 const OBJECT: &str = "
 apiVersion: chaos-mesh.org/v1alpha1
@@ -14,27 +14,31 @@ spec: {action: pod-kill, mode: all, duration: 30s, selector: {namespaces: [defau
 
 /// Starts a webhook that requires client certificates signed by `client_ca`, and returns kubectl's
 /// output for a dry run.
-fn told(bed: &Bed, authority: &str) -> String {
-    bed.define_kinds();
-    let servers = Authority::new("firebreak test: webhook CA");
-    let settings = Settings {
-        servers: Some(&servers),
-        client_authority: Some(authority),
-        ..Settings::default()
+fn dry_run_with_client_ca(cluster: &TestCluster, client_ca: &str) -> String {
+    cluster.install_crds();
+    let server_ca = TestCa::new("firebreak test: webhook CA");
+    let settings = ReplicaSettings {
+        server_ca: Some(&server_ca),
+        client_ca: Some(client_ca),
+        ..ReplicaSettings::default()
     };
-    let guards = bed.serve(1, &settings);
+    let guards = cluster.serve(1, &settings);
     let port = guards.balancer.port();
-    let _registered = bed.register(registrations("webhooks.yaml"), port, Some(&servers.pem()));
+    let _registered = cluster.register(
+        webhook_configurations("webhooks.yaml"),
+        port,
+        Some(&server_ca.pem()),
+    );
     let create = ["create", "--dry-run=server", "-f", "-"];
-    bed.kubectl(&create).input(OBJECT).run().told()
+    cluster.kubectl(&create).input(OBJECT).run().describe()
 }
 
-pub(crate) fn the_api_server_shows_who_it_is(bed: &Bed) {
-    let told = told(bed, &bed.control_plane().webhook_client_authority());
-    assert!(told.contains(UNPROTECTED), "{told}");
+pub(crate) fn api_server_client_certificate_is_accepted(cluster: &TestCluster) {
+    let output = dry_run_with_client_ca(cluster, &cluster.control_plane().webhook_client_ca_pem());
+    assert!(output.contains(NO_POLICY_WARNING), "{output}");
 }
 
-pub(crate) fn somebody_else_is_not_answered(bed: &Bed) {
-    let told = told(bed, &bed.control_plane().door().authority);
-    assert!(told.contains("failed calling webhook"), "{told}");
+pub(crate) fn client_certificate_from_another_ca_is_rejected(cluster: &TestCluster) {
+    let output = dry_run_with_client_ca(cluster, &cluster.control_plane().endpoint().ca);
+    assert!(output.contains("failed calling webhook"), "{output}");
 }

@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::harness::replicas::Settings;
-use crate::harness::webhook::{Registered, patient};
-use crate::harness::{Bed, until};
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::webhook::{WebhookRegistration, with_max_timeouts};
+use crate::harness::{TestCluster, until};
 use crate::support::charts::Account;
-use crate::support::guarded::Guarded;
+use crate::support::guarded::GuardedCluster;
 use crate::support::replay::Replay;
 
 /// The namespace of the recordings.
@@ -23,31 +23,31 @@ spec:
 ";
 
 /// firebreak as shipped, with deletions guarded, in front of the StatefulSet `db/pg`.
-struct Cluster<'a> {
-    bed: &'a Bed,
-    _deletions: Registered<'a>,
-    guarded: Guarded<'a>,
+struct Fixture<'a> {
+    cluster: &'a TestCluster,
+    _deletions: WebhookRegistration<'a>,
+    guarded: GuardedCluster<'a>,
 }
 
-impl<'a> Cluster<'a> {
-    fn start(bed: &'a Bed, max_concurrent: u32) -> Self {
-        let settings = Settings {
+impl<'a> Fixture<'a> {
+    fn start(cluster: &'a TestCluster, max_concurrent: u32) -> Self {
+        let settings = ReplicaSettings {
             flags: &["--certificates-webhooks=firebreak,firebreak-deletions"],
-            ..Settings::default()
+            ..ReplicaSettings::default()
         };
-        let guarded = Guarded::start(bed, 1, &settings);
-        bed.stateful_set(DB, "pg", 3);
-        bed.apply(POLICY.replace("CONCURRENT", &max_concurrent.to_string()));
-        guarded.judges();
+        let guarded = GuardedCluster::start(cluster, 1, &settings);
+        cluster.create_stateful_set(DB, "pg", 3);
+        cluster.apply(POLICY.replace("CONCURRENT", &max_concurrent.to_string()));
+        guarded.wait_synced();
         // Updates fail open, so a timeout on a busy machine would hide a denial.
         let port = guarded.guards.balancer.port();
         let all = ["webhooks.yaml", "deletions.yaml"]
             .into_iter()
-            .flat_map(patient);
-        let deletions = bed.register(all.collect(), port, None);
+            .flat_map(with_max_timeouts);
+        let deletions = cluster.register(all.collect(), port, None);
         until("the API server has the CA for deletions", || {
             let path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/firebreak-deletions";
-            let client = bed.get(path)["webhooks"][0]["clientConfig"].take();
+            let client = cluster.get(path)["webhooks"][0]["clientConfig"].take();
             client["caBundle"].is_string().then_some(()).ok_or(client)
         });
         let mut long = pod_kill(DB, "long");
@@ -57,11 +57,11 @@ impl<'a> Cluster<'a> {
             let path = format!("{POD_CHAOS}?dryRun=All");
             denied_for(
                 "DurationExceeded",
-                bed.request(("POST", &path), Some(&long)),
+                cluster.request("POST", &path, Some(&long)),
             )
         });
         Self {
-            bed,
+            cluster,
             _deletions: deletions,
             guarded,
         }
@@ -79,34 +79,36 @@ impl<'a> Cluster<'a> {
         ] {
             for plural in plurals.split(' ') {
                 let path = format!("/apis/{group}/v1alpha1/namespaces/{namespace}/{plural}");
-                for object in self.bed.list(&path) {
+                for object in self.cluster.list(&path) {
                     let item = format!("{path}/{}", object["metadata"]["name"].as_str().unwrap());
                     let release = json!({"metadata": {"finalizers": null}});
                     // The garbage collector may delete the object first.
-                    drop(self.bed.request(("DELETE", &item), None));
-                    drop(self.bed.request(("PATCH", &item), Some(&release)));
+                    drop(self.cluster.request("DELETE", &item, None));
+                    drop(self.cluster.request("PATCH", &item, Some(&release)));
                 }
             }
         }
         let ledgers = "/apis/firebreak.dev/v1alpha1/namespaces/firebreak/blastledgers";
         until("another experiment is admitted", || {
-            self.bed.request(("DELETE", ledgers), None)?;
+            self.cluster.request("DELETE", ledgers, None)?;
             let path = format!("{POD_CHAOS}?dryRun=All");
-            self.bed
-                .request(("POST", &path), Some(&pod_kill(DB, "next")))
+            self.cluster
+                .request("POST", &path, Some(&pod_kill(DB, "next")))
         });
     }
 
-    fn reports_nothing(&self) {
-        let metrics = self.guarded.guards.each[0].probe("/metrics").unwrap();
+    fn assert_nothing_reported(&self) {
+        let metrics = self.guarded.guards.all[0].probe("/metrics").unwrap();
         assert!(!metrics.contains("firebreak_unrecognized_controller_timestamp_seconds{"));
     }
 
     /// Waits for the Event and the metric that report an account.
-    fn reports(&self, account: &Account<'_>, cause: &str) {
+    fn wait_for_report(&self, account: &Account<'_>, cause: &str) {
         until("the Event names the account and the setting", || {
-            let events = self.bed.list("/apis/events.k8s.io/v1/namespaces/db/events");
-            let is_it = |it: &Value| {
+            let events = self
+                .cluster
+                .list("/apis/events.k8s.io/v1/namespaces/db/events");
+            let is_report = |it: &Value| {
                 let note = it["note"].as_str().unwrap_or_default();
                 it["reason"] == "ControllerNotRecognized"
                     && note.contains(&account.user)
@@ -114,11 +116,11 @@ impl<'a> Cluster<'a> {
             };
             events
                 .iter()
-                .any(is_it)
+                .any(is_report)
                 .then_some(())
                 .ok_or_else(|| json!(events))
         });
-        let metrics = self.guarded.guards.each[0].probe("/metrics").unwrap();
+        let metrics = self.guarded.guards.all[0].probe("/metrics").unwrap();
         let series = format!(
             "firebreak_unrecognized_controller_timestamp_seconds{{account=\"{}\",cause=\"{cause}\"}}",
             account.user
@@ -127,13 +129,13 @@ impl<'a> Cluster<'a> {
     }
 }
 
-impl Drop for Cluster<'_> {
+impl Drop for Fixture<'_> {
     fn drop(&mut self) {
         let policy = "/apis/firebreak.dev/v1alpha1/blastradiuspolicies/controllers";
-        drop(self.bed.request(("DELETE", policy), None));
+        drop(self.cluster.request("DELETE", policy, None));
         if !std::thread::panicking() {
             self.clear(DB);
-            self.bed.forget(DB);
+            self.cluster.delete_namespace(DB);
         }
     }
 }
@@ -159,8 +161,8 @@ fn records(pods: &[&str], phase: &str) -> Value {
     json!({"status": {"experiment": {"desiredPhase": "Run", "containerRecords": records}}})
 }
 
-pub(crate) fn recorded_traffic_is_admitted_under_each_chart(bed: &Bed) {
-    const STORIES: [&[&str]; 5] = [
+pub(crate) fn recorded_traffic_is_admitted_under_each_chart(cluster: &TestCluster) {
+    const SCENARIO_GROUPS: [&[&str]; 5] = [
         &["01-pod-kill-one"],
         &["02-pod-failure-lifecycle"],
         &["04-pause-unpause"],
@@ -168,58 +170,58 @@ pub(crate) fn recorded_traffic_is_admitted_under_each_chart(bed: &Bed) {
         &["13-workflow", "15-networkchaos-no-daemon"],
     ];
     // The replay is faster than the recording, so more experiments overlap.
-    let cluster = Cluster::start(bed, 100);
+    let fixture = Fixture::start(cluster, 100);
     for chart in ["chaos-mesh", "chaos-mesh-namespaced"] {
-        let controller = Account::of_chart(bed, chart);
-        let mut replay = Replay::new(bed, &controller);
-        for story in STORIES {
-            for scenario in story {
+        let controller = Account::of_chart(cluster, chart);
+        let mut replay = Replay::new(cluster, &controller);
+        for group in SCENARIO_GROUPS {
+            for scenario in group {
                 replay.scenario(scenario);
             }
-            cluster.clear(DB);
+            fixture.clear(DB);
         }
         assert!(replay.admitted > 200, "{chart}: {}", replay.admitted);
     }
-    cluster.reports_nothing();
+    fixture.assert_nothing_reported();
 }
 
-pub(crate) fn an_experiment_is_not_counted_against_itself_under_each_chart(bed: &Bed) {
-    let cluster = Cluster::start(bed, 1);
+pub(crate) fn experiment_is_not_counted_against_itself_under_each_chart(cluster: &TestCluster) {
+    let fixture = Fixture::start(cluster, 1);
     for chart in ["litmus-core", "litmus-agent"] {
-        let controller = Account::of_chart(bed, chart);
-        let mut replay = Replay::new(bed, &controller);
+        let controller = Account::of_chart(cluster, chart);
+        let mut replay = Replay::new(cluster, &controller);
         for scenario in ["20-litmus-experiment", "21-litmus-engine", "22-litmus-stop"] {
             replay.scenario(scenario);
         }
         assert!(replay.admitted > 0, "{chart}");
-        cluster.clear(DB);
+        fixture.clear(DB);
     }
-    argo_updates_its_workflow(bed);
-    cluster.clear(DB);
-    chaosblade_updates_its_status(bed);
-    cluster.reports_nothing();
+    argo_updates_its_workflow(cluster);
+    fixture.clear(DB);
+    chaosblade_updates_its_status(cluster);
+    fixture.assert_nothing_reported();
 }
 
-fn argo_updates_its_workflow(bed: &Bed) {
-    let controller = Account::of_chart(bed, "argo-workflows");
+fn argo_updates_its_workflow(cluster: &TestCluster) {
+    let controller = Account::of_chart(cluster, "argo-workflows");
     let step = json!({"action": "create", "manifest": pod_kill(DB, "step").to_string()});
     let workflow = json!({"apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow",
         "metadata": {"name": "drill", "namespace": DB, "labels": {"chaos-type": "drill"}},
         "spec": {"entrypoint": "kill", "templates": [{"name": "kill", "resource": step}]}});
-    bed.create(&workflow, "workflows").unwrap();
+    cluster.create(&workflow, "workflows").unwrap();
     let running = json!({"metadata": {"labels": {"workflows.argoproj.io/phase": "Running"}},
         "spec": {"arguments": {}}, "status": {"phase": "Running"}});
     let path = "/apis/argoproj.io/v1alpha1/namespaces/db/workflows/drill";
     controller.request("PATCH", path, Some(&running)).unwrap();
 }
 
-fn chaosblade_updates_its_status(bed: &Bed) {
-    let controller = Account::of_chart(bed, "chaosblade");
+fn chaosblade_updates_its_status(cluster: &TestCluster) {
+    let controller = Account::of_chart(cluster, "chaosblade");
     let matchers =
         json!([{"name": "names", "value": ["pg-1"]}, {"name": "namespace", "value": [DB]}]);
     let blade = json!({"apiVersion": "chaosblade.io/v1alpha1", "kind": "ChaosBlade", "metadata": {"name": "drill"},
         "spec": {"experiments": [{"scope": "pod", "target": "pod", "action": "delete", "matchers": matchers}]}});
-    bed.create(&blade, "chaosblades").unwrap();
+    cluster.create(&blade, "chaosblades").unwrap();
     let path = "/apis/chaosblade.io/v1alpha1/chaosblades/drill";
     for (path, patch) in [
         (
@@ -234,7 +236,7 @@ fn chaosblade_updates_its_status(bed: &Bed) {
     ] {
         controller.request("PATCH", &path, Some(&patch)).unwrap();
     }
-    bed.request(("DELETE", path), None).unwrap();
+    cluster.request("DELETE", path, None).unwrap();
 }
 
 /// Each operator that deletes pods, and the labels of the primary of one of its databases. Oracle's has no such permission.
@@ -287,51 +289,56 @@ fn delete_pod(account: &Account<'_>, name: &str) -> Result<Value, String> {
     account.request("DELETE", &path, None)
 }
 
-pub(crate) fn operators_delete_their_pods_and_imitators_do_not(bed: &Bed) {
-    let _cluster = Cluster::start(bed, 1);
+pub(crate) fn operators_delete_their_pods_and_imitators_do_not(cluster: &TestCluster) {
+    let _fixture = Fixture::start(cluster, 1);
     let imitators = [
         Account::new(
-            bed,
+            cluster,
             "tenant/percona-xtradb-cluster-operator",
             &[[DB, "pods", "delete"], ["tenant", "*.*", "*"]],
         ),
-        Account::new(bed, "tenant/chaos-controller-manager", &[[DB, "*.*", "*"]]),
+        Account::new(
+            cluster,
+            "tenant/chaos-controller-manager",
+            &[[DB, "*.*", "*"]],
+        ),
     ];
-    bed.apply_all(PRIMARIES.map(|(chart, labels)| pod(chart, labels)));
+    cluster.apply_all(PRIMARIES.map(|(chart, labels)| pod(chart, labels)));
     for (chart, _) in PRIMARIES {
         for imitator in &imitators {
             until(&format!("{} may not delete {chart}", imitator.user), || {
                 denied_for("denied the request", delete_pod(imitator, chart))
             });
         }
-        let operator = Account::of_chart(bed, chart);
+        let operator = Account::of_chart(cluster, chart);
         delete_pod(&operator, chart).unwrap_or_else(|error| panic!("{chart}: {error}"));
     }
     // An operator is trusted with its own databases only.
-    let zalando = Account::of_chart(bed, "zalando");
+    let zalando = Account::of_chart(cluster, "zalando");
     denied_for("denied the request", delete_pod(&zalando, "mariadb")).unwrap();
     for chart in ["chaos-mesh", "chaos-mesh-namespaced", "chaosblade"] {
-        let tool = Account::of_chart(bed, chart);
+        let tool = Account::of_chart(cluster, chart);
         delete_pod(&tool, "zalando").unwrap_or_else(|error| panic!("{chart}: {error}"));
     }
 }
 
-pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(bed: &Bed) {
-    let cluster = Cluster::start(bed, 1);
+pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(cluster: &TestCluster) {
+    let fixture = Fixture::start(cluster, 1);
     // The second account has the same full name as in a default installation.
     for namespace in ["tenant", "chaos-mesh"] {
-        bed.stateful_set(namespace, "pg", 1);
+        cluster.create_stateful_set(namespace, "pg", 1);
         let account = format!("{namespace}/chaos-controller-manager");
         let binding =
             format!("everything-system:serviceaccount:{namespace}:chaos-controller-manager");
-        bed.kubectl(&[
-            "delete",
-            "clusterrolebinding",
-            &binding,
-            "--ignore-not-found",
-        ])
-        .succeeds();
-        let tenant = Account::new(bed, &account, &[[namespace, "*.*", "*"]]);
+        cluster
+            .kubectl(&[
+                "delete",
+                "clusterrolebinding",
+                &binding,
+                "--ignore-not-found",
+            ])
+            .succeeds();
+        let tenant = Account::new(cluster, &account, &[[namespace, "*.*", "*"]]);
         let path = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{namespace}/podchaos");
         until("the tenant's own experiment is admitted", || {
             tenant.request("POST", &path, Some(&pod_kill(namespace, "own")))
@@ -342,18 +349,18 @@ pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(bed: &Bed) {
             let response = tenant.request("PATCH", &format!("{path}/own"), Some(&forged));
             denied_for("ForgedStatus", response).unwrap();
         }
-        cluster.clear(namespace);
+        fixture.clear(namespace);
         let set = format!("/apis/apps/v1/namespaces/{namespace}/statefulsets/pg");
-        bed.request(("DELETE", &set), None).unwrap();
+        cluster.request("DELETE", &set, None).unwrap();
     }
 }
 
-pub(crate) fn repeated_denials_end_and_are_reported(bed: &Bed) {
-    let cluster = Cluster::start(bed, 1);
+pub(crate) fn repeated_denials_end_and_are_reported(cluster: &TestCluster) {
+    let fixture = Fixture::start(cluster, 1);
     // This controller deletes pods with other credentials, so its own permissions do not identify
     // it.
-    let controller = Account::new(bed, "tools/split", &[[DB, "*.chaos-mesh.org", "*"]]);
-    bed.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
+    let controller = Account::new(cluster, "tools/split", &[[DB, "*.chaos-mesh.org", "*"]]);
+    cluster.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
     let save = || {
         let saved = records(&["db/pg-1"], "Injected");
         controller.request("PATCH", &format!("{POD_CHAOS}/kill"), Some(&saved))
@@ -362,31 +369,32 @@ pub(crate) fn repeated_denials_end_and_are_reported(bed: &Bed) {
         denied_for("accounts.tools", save()).unwrap();
     }
     save().unwrap();
-    cluster.reports(&controller, "RepeatedDenials");
+    fixture.wait_for_report(&controller, "RepeatedDenials");
 }
 
-pub(crate) fn failed_authorization_check_starts_no_loop(bed: &Bed) {
-    let cluster = Cluster::start(bed, 1);
+pub(crate) fn failed_authorization_check_starts_no_loop(cluster: &TestCluster) {
+    let fixture = Fixture::start(cluster, 1);
     let path = "/apis/rbac.authorization.k8s.io/v1/clusterroles/firebreak-webhooks";
-    let rules = bed.get(path)["rules"].take();
+    let rules = cluster.get(path)["rules"].take();
     let others = rules.as_array().unwrap().iter();
     let others = others.filter(|it| it["resources"] != json!(["subjectaccessreviews"]));
     let without = json!({"rules": others.collect::<Vec<_>>()});
-    bed.request(("PATCH", path), Some(&without)).unwrap();
-    let controller = Account::new(bed, "tools/split", &[[DB, "*.chaos-mesh.org", "*"]]);
-    bed.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
+    cluster.request("PATCH", path, Some(&without)).unwrap();
+    let controller = Account::new(cluster, "tools/split", &[[DB, "*.chaos-mesh.org", "*"]]);
+    cluster.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
     let saved = records(&["db/pg-1"], "Injected");
     let response = controller.request("PATCH", &format!("{POD_CHAOS}/kill"), Some(&saved));
-    bed.request(("PATCH", path), Some(&json!({"rules": rules})))
+    cluster
+        .request("PATCH", path, Some(&json!({"rules": rules})))
         .unwrap();
     response.unwrap();
-    cluster.reports(&controller, "AuthorizationFailed");
+    fixture.wait_for_report(&controller, "AuthorizationFailed");
 }
 
-pub(crate) fn only_declared_chaos_waits_while_firebreak_is_down(bed: &Bed) {
-    let mut guarded = Guarded::start(bed, 1, &Settings::default());
-    guarded.judges();
-    guarded.guards.each.clear();
+pub(crate) fn only_declared_chaos_waits_while_firebreak_is_down(cluster: &TestCluster) {
+    let mut guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
+    guarded.wait_synced();
+    guarded.guards.all.clear();
     let container = json!({"name": "main", "image": "busybox", "command": ["echo", "hello"]});
     let workflow =
         json!({"entrypoint": "hello", "templates": [{"name": "hello", "container": container}]});
@@ -411,13 +419,19 @@ pub(crate) fn only_declared_chaos_waits_while_firebreak_is_down(bed: &Bed) {
             } else {
                 json!({"chaos-type": value})
             };
-            let ended = guarded.tried(&json!({"apiVersion": version, "kind": kind, "spec": spec,
+            let output = guarded
+                .dry_run(&json!({"apiVersion": version, "kind": kind, "spec": spec,
                 "metadata": {"name": "hello", "namespace": "default", "labels": labels}}));
-            let seen = (
-                ended.code == Some(0),
-                ended.err.contains("failed calling webhook"),
+            let actual = (
+                output.code == Some(0),
+                output.stderr.contains("failed calling webhook"),
             );
-            assert_eq!(seen, (!waits, waits), "{kind} {labels}: {}", ended.told());
+            assert_eq!(
+                actual,
+                (!waits, waits),
+                "{kind} {labels}: {}",
+                output.describe()
+            );
         }
     }
 }

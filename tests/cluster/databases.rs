@@ -3,35 +3,39 @@
 
 use serde_json::json;
 
-use crate::harness::{Beside, until};
-use crate::support::guarded::{PLACE, PODS};
+use crate::harness::{BackgroundTask, until};
+use crate::support::guarded::{GUARDED_NAMESPACE, PODS};
 use crate::support::operators::OPERATORS;
-use crate::support::runs::{DEADLINE, Runs, text};
+use crate::support::runs::{RECOVERY_DEADLINE_SECONDS, RunFixture, text};
 
-pub(crate) fn a_replica_dies_and_comes_back_and_the_primary_stays(runs: &Runs<'_>) {
-    let bed = runs.bed();
+pub(crate) fn deleted_replica_recovers_and_primary_is_untouched(runs: &RunFixture<'_>) {
+    let cluster = runs.cluster();
     let name = |kind: &str| format!("db-{}", kind.to_lowercase());
-    let each = OPERATORS.iter();
-    let _operators: Vec<Beside> = each.map(|it| it.runs(bed, &name(it.kind))).collect();
+    let operators = OPERATORS.iter();
+    let _operators: Vec<BackgroundTask> = operators
+        .map(|it| it.start(cluster, &name(it.kind)))
+        .collect();
     for it in &OPERATORS {
         let name = name(it.kind);
         let spec = json!({"database": {"kind": it.kind, "name": name}, "targets": "Replicas", "safety": {},
             "native": {"podDelete": {"count": 1}}});
-        runs.experiment((PLACE, &name), &spec);
-        runs.run((PLACE, &name), &name);
+        runs.create_experiment(GUARDED_NAMESPACE, &name, &spec);
+        runs.create_run(GUARDED_NAMESPACE, &name, &name);
     }
     for it in &OPERATORS {
         let name = name(it.kind);
-        let run = runs.ends(&name, ("Passed", "Recovered"));
-        let took = run.pointer("/status/recovery/seconds/high");
+        let run = runs.assert_outcome(&name, "Passed", "Recovered");
+        let recovery_seconds = run.pointer("/status/recovery/seconds/high");
         assert!(
-            took.is_some_and(|took| took.as_u64() <= Some(DEADLINE)),
+            recovery_seconds.is_some_and(
+                |recovery_seconds| recovery_seconds.as_u64() <= Some(RECOVERY_DEADLINE_SECONDS)
+            ),
             "{run:#}"
         );
-        let hit = text(&run, "/status/pinned/0/name");
-        assert_ne!(Some(hit), it.primary(&name).as_deref(), "{name}");
+        let target = text(&run, "/status/pinned/0/name");
+        assert_ne!(Some(target), it.primary(&name).as_deref(), "{name}");
         until(&format!("all pods of {name} are ready"), || {
-            let pods = bed.pods(PLACE, &it.selector(&name));
+            let pods = cluster.ready_pods(GUARDED_NAMESPACE, &it.selector(&name));
             if pods.len() == PODS {
                 Ok(())
             } else {
@@ -42,12 +46,12 @@ pub(crate) fn a_replica_dies_and_comes_back_and_the_primary_stays(runs: &Runs<'_
         let before = run["status"]["before"]
             .as_array()
             .expect("status.before lists the members");
-        let now = bed.pods(PLACE, &it.selector(&name));
+        let now = cluster.ready_pods(GUARDED_NAMESPACE, &it.selector(&name));
         for member in before {
             let (pod, uid) = (text(member, "/name"), text(member, "/uid"));
-            let stayed = now.iter().any(|it| it.0 == pod && it.1 == uid);
-            assert_eq!(stayed, pod != hit, "{pod}");
+            let survived = now.iter().any(|it| it.0 == pod && it.1 == uid);
+            assert_eq!(survived, pod != target, "{pod}");
         }
-        runs.leaves_nothing(&name);
+        runs.wait_cleaned_up(&name);
     }
 }

@@ -7,69 +7,69 @@ use serde_json::{Value, json};
 
 use crate::agreement::example_guard;
 use crate::harness::balancer::Mode;
-use crate::harness::webhook::{Registered, StandIn, patient};
-use crate::harness::{Bed, until};
+use crate::harness::webhook::{InProcessGuard, WebhookRegistration, with_max_timeouts};
+use crate::harness::{TestCluster, until};
 
 /// Namespace of a database's only primary, which no PodDisruptionBudget protects.
-const PLACE: &str = "database";
+const NAMESPACE: &str = "database";
 const SET: &str = "pake-postgresql-primary";
 const PRIMARY: &str = "pake-postgresql-primary-0";
 /// Namespace of a second primary, which the test puts into termination.
-const ELSEWHERE: &str = "default";
-const LEAVING_SET: &str = "mysql-primary";
-const LEAVING: &str = "mysql-primary-0";
+const OTHER_NAMESPACE: &str = "default";
+const TERMINATING_SET: &str = "mysql-primary";
+const TERMINATING_POD: &str = "mysql-primary-0";
 
-const PERSON: &str = "engineer";
+const USER: &str = "engineer";
 
 /// Starts a webhook on the recorded example cluster, which looks pods up by name, and waits until
 /// it judges deletions.
-fn guarded(bed: &Bed) -> (StandIn, Registered<'_>) {
-    bed.define_kinds();
-    bed.nodes();
-    bed.stateful_set(PLACE, SET, 1);
-    bed.may_do_everything(PERSON);
-    let guard = bed.stand_in(example_guard());
+fn start_deletion_guard(cluster: &TestCluster) -> (InProcessGuard, WebhookRegistration<'_>) {
+    cluster.install_crds();
+    cluster.ensure_nodes();
+    cluster.create_stateful_set(NAMESPACE, SET, 1);
+    cluster.grant_cluster_admin(USER);
+    let guard = cluster.start_in_process_guard(example_guard());
     let files = ["webhooks.yaml", "deletions.yaml"];
-    let all = files.into_iter().flat_map(patient).collect();
-    let registered = bed.register(all, guard.balancer.port(), Some(&guard.authority));
+    let all = files.into_iter().flat_map(with_max_timeouts).collect();
+    let registered = cluster.register(all, guard.balancer.port(), Some(&guard.ca));
     until("deletions are judged", || {
-        let told = delete(bed, PERSON, PLACE, PRIMARY);
-        if told.contains("denied the request") {
+        let output = delete(cluster, USER, NAMESPACE, PRIMARY);
+        if output.contains("denied the request") {
             Ok(())
         } else {
-            Err(told)
+            Err(output)
         }
     });
     (guard, registered)
 }
 
 /// Deletes a pod in a dry run and returns kubectl's output.
-fn delete(bed: &Bed, by: &str, place: &str, pod: &str) -> String {
-    let place = format!("--namespace={place}");
+fn delete(cluster: &TestCluster, user: &str, namespace: &str, pod: &str) -> String {
+    let namespace = format!("--namespace={namespace}");
     let delete = [
         "delete",
         "pod",
         pod,
-        &place,
+        &namespace,
         "--dry-run=server",
         "--wait=false",
     ];
-    bed.kubectl(&delete).by(by).run().told()
+    cluster.kubectl(&delete).as_user(user).run().describe()
 }
 
 /// Evicts a pod in a dry run and returns kubectl's output.
-fn evict(bed: &Bed, by: &str, place: &str, pod: &str) -> String {
-    let path = format!("/api/v1/namespaces/{place}/pods/{pod}/eviction?dryRun=All");
+fn evict(cluster: &TestCluster, user: &str, namespace: &str, pod: &str) -> String {
+    let path = format!("/api/v1/namespaces/{namespace}/pods/{pod}/eviction?dryRun=All");
     let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction",
-        "metadata": {"name": pod, "namespace": place}, "deleteOptions": {"dryRun": ["All"]}});
+        "metadata": {"name": pod, "namespace": namespace}, "deleteOptions": {"dryRun": ["All"]}});
     let create = ["create", "--raw", &path, "-f", "-"];
-    let kubectl = bed.kubectl(&create).by(by);
-    kubectl.input(eviction.to_string()).run().told()
+    let kubectl = cluster.kubectl(&create).as_user(user);
+    kubectl.input(eviction.to_string()).run().describe()
 }
 
 /// Users whose job is to remove pods: cluster components, database operators, and chaos tools,
 /// whose objects were already judged.
-const LEFT_ALONE: [&str; 7] = [
+const TRUSTED_USERS: [&str; 7] = [
     "system:kube-controller-manager",
     "system:kube-scheduler",
     "system:node:worker-1a",
@@ -79,74 +79,107 @@ const LEFT_ALONE: [&str; 7] = [
     "system:serviceaccount:chaos-mesh:chaos-controller-manager",
 ];
 
-pub(crate) fn people_are_judged_and_whoever_runs_the_cluster_is_not(bed: &Bed) {
-    bed.nodes();
-    bed.stateful_set(ELSEWHERE, LEAVING_SET, 1);
-    let place = format!("--namespace={ELSEWHERE}");
+pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster: &TestCluster) {
+    cluster.ensure_nodes();
+    cluster.create_stateful_set(OTHER_NAMESPACE, TERMINATING_SET, 1);
+    let namespace_flag = format!("--namespace={OTHER_NAMESPACE}");
     let patch = |finalizers: Value| {
         let patch = json!({"metadata": {"finalizers": finalizers}}).to_string();
-        let call = [
+        let args = [
             "patch",
             "pod",
-            LEAVING,
-            &place,
+            TERMINATING_POD,
+            &namespace_flag,
             "--type=merge",
             "-p",
             &patch,
         ];
-        bed.kubectl(&call).run();
+        cluster.kubectl(&args).run();
     };
-    let (_guard, registered) = guarded(bed);
-    let told = delete(bed, PERSON, ELSEWHERE, LEAVING);
-    assert!(told.contains("PrimaryAtRisk"), "{told}");
+    let (_guard, registered) = start_deletion_guard(cluster);
+    let output = delete(cluster, USER, OTHER_NAMESPACE, TERMINATING_POD);
+    assert!(output.contains("PrimaryAtRisk"), "{output}");
     // Stop KWOK so that nothing removes the finalizer.
-    bed.control_plane().kill("kwok");
+    cluster.control_plane().kill("kwok");
     patch(json!(["firebreak.dev/bed"]));
-    let away = ["delete", "pod", LEAVING, &place, "--wait=false"];
-    bed.may_do_everything(LEFT_ALONE[3]);
-    bed.kubectl(&away).by(LEFT_ALONE[3]).succeeds();
+    let delete_args = [
+        "delete",
+        "pod",
+        TERMINATING_POD,
+        &namespace_flag,
+        "--wait=false",
+    ];
+    cluster.grant_cluster_admin(TRUSTED_USERS[3]);
+    cluster
+        .kubectl(&delete_args)
+        .as_user(TRUSTED_USERS[3])
+        .succeeds();
 
-    let mut wrong = Vec::new();
-    let mut expect = |what: &str, told: String, parts: &[&str]| {
-        if !parts.iter().all(|part| told.contains(part)) {
-            wrong.push(format!("{what}: {told}"));
+    let mut failures = Vec::new();
+    let mut expect = |case: &str, output: String, parts: &[&str]| {
+        if !parts.iter().all(|part| output.contains(part)) {
+            failures.push(format!("{case}: {output}"));
         }
     };
     let denied = ["denied the request", "PrimaryAtRisk"];
-    expect("deletion", delete(bed, PERSON, PLACE, PRIMARY), &denied);
-    expect("eviction", evict(bed, PERSON, PLACE, PRIMARY), &denied);
+    expect(
+        "deletion",
+        delete(cluster, USER, NAMESPACE, PRIMARY),
+        &denied,
+    );
+    expect(
+        "eviction",
+        evict(cluster, USER, NAMESPACE, PRIMARY),
+        &denied,
+    );
     expect(
         "deletion of a terminating pod",
-        delete(bed, PERSON, ELSEWHERE, LEAVING),
+        delete(cluster, USER, OTHER_NAMESPACE, TERMINATING_POD),
         &["Some(0)"],
     );
-    for account in LEFT_ALONE {
-        bed.may_do_everything(account);
-        expect(account, delete(bed, account, PLACE, PRIMARY), &["Some(0)"]);
-        expect(account, evict(bed, account, PLACE, PRIMARY), &["Some(0)"]);
+    for account in TRUSTED_USERS {
+        cluster.grant_cluster_admin(account);
+        expect(
+            account,
+            delete(cluster, account, NAMESPACE, PRIMARY),
+            &["Some(0)"],
+        );
+        expect(
+            account,
+            evict(cluster, account, NAMESPACE, PRIMARY),
+            &["Some(0)"],
+        );
     }
     drop(registered);
-    bed.control_plane().launch("kwok");
+    cluster.control_plane().launch("kwok");
     patch(Value::Null);
-    bed.kubectl(&["delete", "statefulset", LEAVING_SET, &place])
+    cluster
+        .kubectl(&["delete", "statefulset", TERMINATING_SET, &namespace_flag])
         .succeeds();
-    bed.forget(PLACE);
-    assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), wrong.join("\n"));
+    cluster.delete_namespace(NAMESPACE);
+    assert!(
+        failures.is_empty(),
+        "{}:\n{}",
+        failures.len(),
+        failures.join("\n")
+    );
 }
 
 /// Counts the evictions of the primary with this response code in the API server's audit log.
-fn evictions(bed: &Bed, code: u64) -> usize {
-    let asked = bed.asked().into_iter();
-    let evictions = asked.filter(|it| it.resource == "pods/eviction" && it.name == PRIMARY);
+fn count_evictions(cluster: &TestCluster, code: u64) -> usize {
+    let requests = cluster.audit_events().into_iter();
+    let evictions = requests.filter(|it| it.resource == "pods/eviction" && it.name == PRIMARY);
     evictions.filter(|it| it.code == code).count()
 }
 
-pub(crate) fn a_drain_tries_again_while_it_is_denied_and_goes_on_when_the_guard_is_away(bed: &Bed) {
-    let (guard, registered) = guarded(bed);
-    let place = format!("--namespace={PLACE}");
-    let pod = bed.kubectl(&["get", "pod", PRIMARY, &place]).json();
+pub(crate) fn drain_retries_while_denied_and_proceeds_when_guard_is_down(cluster: &TestCluster) {
+    let (guard, registered) = start_deletion_guard(cluster);
+    let namespace_flag = format!("--namespace={NAMESPACE}");
+    let pod = cluster
+        .kubectl(&["get", "pod", PRIMARY, &namespace_flag])
+        .json();
     let node = pod["spec"]["nodeName"].as_str().unwrap();
-    let refused = evictions(bed, 429);
+    let denied_before = count_evictions(cluster, 429);
     let drain = [
         "drain",
         node,
@@ -155,23 +188,32 @@ pub(crate) fn a_drain_tries_again_while_it_is_denied_and_goes_on_when_the_guard_
         "--timeout=5m",
     ];
     let drained = thread::scope(|scope| {
-        let draining = scope.spawn(|| bed.kubectl(&drain).by(PERSON).run());
+        let draining = scope.spawn(|| cluster.kubectl(&drain).as_user(USER).run());
         until("an eviction is denied", || {
-            let now = evictions(bed, 429);
-            if now > refused { Ok(()) } else { Err(now) }
+            let now = count_evictions(cluster, 429);
+            if now > denied_before {
+                Ok(())
+            } else {
+                Err(now)
+            }
         });
-        let there = bed.kubectl(&["get", "pod", PRIMARY, &place]).json();
-        assert_eq!(there["metadata"]["uid"], pod["metadata"]["uid"]);
-        assert!(there["metadata"]["deletionTimestamp"].is_null(), "{there}");
+        let current = cluster
+            .kubectl(&["get", "pod", PRIMARY, &namespace_flag])
+            .json();
+        assert_eq!(current["metadata"]["uid"], pod["metadata"]["uid"]);
+        assert!(
+            current["metadata"]["deletionTimestamp"].is_null(),
+            "{current}"
+        );
         guard.balancer.set_mode(Mode::Refuse);
         draining.join().unwrap()
     });
-    assert_eq!(drained.code, Some(0), "{}", drained.told());
-    let told = drained.told();
-    for words in ["PrimaryAtRisk", "will retry after 5s", "evicted"] {
-        assert!(told.contains(words), "{words}: {told}");
+    assert_eq!(drained.code, Some(0), "{}", drained.describe());
+    let output = drained.describe();
+    for expected in ["PrimaryAtRisk", "will retry after 5s", "evicted"] {
+        assert!(output.contains(expected), "{expected}: {output}");
     }
     drop(registered);
-    bed.kubectl(&["uncordon", node]).succeeds();
-    bed.forget(PLACE);
+    cluster.kubectl(&["uncordon", node]).succeeds();
+    cluster.delete_namespace(NAMESPACE);
 }

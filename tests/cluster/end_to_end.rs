@@ -5,30 +5,32 @@ use std::thread;
 
 use serde_json::{Value, json};
 
-use crate::harness::authority::Authority;
 use crate::harness::balancer::Mode;
-use crate::harness::replicas::Settings;
-use crate::harness::{Bed, until};
-use crate::support::guarded::{Guarded, PLACE};
+use crate::harness::ca::TestCa;
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::{TestCluster, until};
+use crate::support::guarded::{GUARDED_NAMESPACE, GuardedCluster};
 
-fn start(bed: &Bed) -> Guarded<'_> {
-    let servers = Authority::new("firebreak test: webhook CA");
-    let settings = Settings {
-        servers: Some(&servers),
-        ..Settings::default()
+fn start(cluster: &TestCluster) -> GuardedCluster<'_> {
+    let server_ca = TestCa::new("firebreak test: webhook CA");
+    let settings = ReplicaSettings {
+        server_ca: Some(&server_ca),
+        ..ReplicaSettings::default()
     };
-    Guarded::start(bed, 2, &settings)
+    GuardedCluster::start(cluster, 2, &settings)
 }
 
-pub(crate) fn what_is_admitted_is_reserved_seen_and_released(bed: &Bed) {
-    let guarded = start(bed);
-    guarded.judges();
+pub(crate) fn admitted_chaos_is_reserved_observed_and_released(cluster: &TestCluster) {
+    let guarded = start(cluster);
+    guarded.wait_synced();
     guarded.create("first", 1).unwrap();
     let denied = guarded.create("second", 1).unwrap_err();
     assert!(denied.contains("MinHealthyBreached"), "{denied}");
-    guarded.is_seen();
+    guarded.wait_confirmed();
     until("the policy status counts the protected workload", || {
-        let policy = bed.kubectl(&["get", "blastradiuspolicy", "guarded"]).json();
+        let policy = cluster
+            .kubectl(&["get", "blastradiuspolicy", "guarded"])
+            .json();
         let status = &policy["status"];
         let ready = status.pointer("/conditions/0/status") == Some(&Value::from("True"));
         if ready && status["workloads"] == json!(1) {
@@ -37,30 +39,36 @@ pub(crate) fn what_is_admitted_is_reserved_seen_and_released(bed: &Bed) {
             Err(status.to_string())
         }
     });
-    guarded.forget();
-    guarded.judges();
+    guarded.delete_chaos();
+    guarded.wait_synced();
 }
 
-pub(crate) fn it_gets_over_outages_of_etcd_and_of_the_api_server(bed: &Bed) {
-    let mut guarded = start(bed);
-    guarded.judges();
-    for program in ["etcd", "kube-apiserver"] {
-        bed.control_plane().kill(program);
-        bed.control_plane().launch(program);
-        bed.ready();
-        guarded.guards.ready();
-        guarded.judges();
+pub(crate) fn guard_recovers_from_etcd_and_api_server_outages(cluster: &TestCluster) {
+    let mut guarded = start(cluster);
+    guarded.wait_synced();
+    for component in ["etcd", "kube-apiserver"] {
+        cluster.control_plane().kill(component);
+        cluster.control_plane().launch(component);
+        cluster.wait_ready();
+        guarded.guards.wait_ready();
+        guarded.wait_synced();
     }
-    bed.compact();
-    bed.stateful_set(PLACE, "later", 1);
-    bed.all_ready(PLACE, "later", 1);
-    guarded.judges();
-    let delete = ["delete", "statefulset", "later", "--namespace", PLACE];
-    bed.kubectl(&delete).succeeds();
+    cluster.compact_etcd();
+    cluster.create_stateful_set(GUARDED_NAMESPACE, "later", 1);
+    cluster.wait_pods_ready(GUARDED_NAMESPACE, "later", 1);
+    guarded.wait_synced();
+    let delete = [
+        "delete",
+        "statefulset",
+        "later",
+        "--namespace",
+        GUARDED_NAMESPACE,
+    ];
+    cluster.kubectl(&delete).succeeds();
 }
 
 /// Returns the names of the objects that hold a reservation.
-fn holders(guarded: &Guarded) -> Vec<String> {
+fn holders(guarded: &GuardedCluster) -> Vec<String> {
     let ledgers = guarded.ledgers();
     let reservations = ledgers
         .pointer("/0/spec/reservations")
@@ -71,14 +79,14 @@ fn holders(guarded: &Guarded) -> Vec<String> {
         .collect()
 }
 
-pub(crate) fn a_guard_killed_before_its_answer_arrives_leaves_nothing_in_the_way(bed: &Bed) {
-    let guarded = start(bed);
-    let [first, second] = [0, 1].map(|at: usize| guarded.guards.each[at].backend());
+pub(crate) fn retry_is_admitted_after_guard_is_killed_before_responding(cluster: &TestCluster) {
+    let guarded = start(cluster);
+    let [first, second] = [0, 1].map(|index: usize| guarded.guards.all[index].backend());
     let balancer = &guarded.guards.balancer;
-    balancer.set(vec![first]);
+    balancer.set_backends(vec![first]);
     balancer.set_mode(Mode::Pass);
     // After this, the API server has a connection to the first replica.
-    guarded.judges();
+    guarded.wait_synced();
     balancer.set_mode(Mode::Mute);
     let lost = thread::scope(|scope| {
         let lost = scope.spawn(|| guarded.create("lost", 1));
@@ -88,13 +96,13 @@ pub(crate) fn a_guard_killed_before_its_answer_arrives_leaves_nothing_in_the_way
                 others => Err(format!("{others:?}")),
             }
         });
-        guarded.guards.each[0].process.signal("KILL");
+        guarded.guards.all[0].process.signal("KILL");
         balancer.set_mode(Mode::Refuse);
         lost.join().unwrap()
     });
     let lost = lost.unwrap_err();
     assert!(lost.contains("failed calling webhook"), "{lost}");
-    balancer.set(vec![second]);
+    balancer.set_backends(vec![second]);
     balancer.set_mode(Mode::Pass);
     assert_eq!(holders(&guarded), ["lost"]);
     // The orphaned reservation blocks other objects, but not a retry of the same one.

@@ -17,30 +17,30 @@ use kube::Client;
 use serde_json::{Value, json};
 use tokio::time::{MissedTickBehavior, interval, timeout};
 
-use crate::harness::authority::Authority;
+use crate::harness::ca::TestCa;
 use crate::harness::nodes::stateful_set;
-use crate::harness::replicas::Settings;
-use crate::harness::webhook::{HOST, registrations};
-use crate::harness::{Bed, Beside, ask, lock};
-use crate::restarts::{read, read_again};
-use crate::schedules::number;
-use crate::support::guarded::Guarded;
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::webhook::{HOST, webhook_configurations};
+use crate::harness::{BackgroundTask, TestCluster, api_request, lock};
+use crate::restarts::{certificate_loads, wait_for_certificate_reload};
+use crate::schedules::env_number;
+use crate::support::guarded::GuardedCluster;
 use crate::support::runs::text;
 
 /// Number of clients. With one request per `REQUEST_INTERVAL` each, they send 100 per second in
 /// total.
 const CLIENTS: usize = 40;
-const EVERY: Duration = Duration::from_millis(400);
+const REQUEST_INTERVAL: Duration = Duration::from_millis(400);
 /// Number of pods that each client can target. The policy requires only one to stay healthy, so a
 /// recently deleted experiment does not block the next.
 const PODS: usize = 12;
 /// A response that takes longer counts as slow. One that exceeds `REQUEST_TIMEOUT` counts as
 /// missing.
-const LATE: Duration = Duration::from_secs(1);
-const PATIENCE: Duration = Duration::from_secs(10);
+const SLOW_THRESHOLD: Duration = Duration::from_secs(1);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// Pause between two disruptions.
-const CALM: Duration = Duration::from_secs(10);
-const HANGS: Duration = Duration::from_secs(5);
+const STEADY_PERIOD: Duration = Duration::from_secs(10);
+const ETCD_HANG: Duration = Duration::from_secs(5);
 
 const POLICY: &str = "
 apiVersion: firebreak.dev/v1alpha1
@@ -53,7 +53,7 @@ spec:
 
 /// Requests that each client cycles through: mode, duration, whether the object is stored, and the
 /// expected denial reason.
-const TURN: [(&str, &str, bool, Option<&str>); 4] = [
+const REQUESTS: [(&str, &str, bool, Option<&str>); 4] = [
     ("one", "5m", true, None),
     ("all", "5m", true, Some("MinHealthyBreached")),
     ("one", "5m", false, None),
@@ -61,7 +61,7 @@ const TURN: [(&str, &str, bool, Option<&str>); 4] = [
 ];
 
 /// Substrings of the denials that mean that the webhook could not judge the request.
-const UNABLE: [&str; 4] = [
+const NO_VERDICT_ERRORS: [&str; 4] = [
     "InventoryUnavailable",
     "ReservationFailed",
     "no verdict within",
@@ -70,30 +70,30 @@ const UNABLE: [&str; 4] = [
 
 /// A disruption: its description, the function that causes it, and whether requests may go without
 /// a verdict during it.
-type Disturbance = (&'static str, fn(&mut Guarded<'_>, &Authority), bool);
+type Disruption = (&'static str, fn(&mut GuardedCluster<'_>, &TestCa), bool);
 
-const DISTURBANCES: [Disturbance; 5] = [
-    ("a certificate is renewed", renew, false),
-    ("a replica is replaced", replace, false),
-    ("a replica is killed", kill, true),
-    ("the API server is restarted", restart, true),
-    ("etcd hangs", hang, true),
+const DISRUPTIONS: [Disruption; 5] = [
+    ("a certificate is renewed", renew_certificate, false),
+    ("a replica is replaced", replace_replica, false),
+    ("a replica is killed", kill_replica, true),
+    ("the API server is restarted", restart_api_server, true),
+    ("etcd hangs", hang_etcd, true),
 ];
 
 /// Counts of request outcomes.
 #[derive(Default)]
 struct Tally {
-    right: usize,
+    correct: usize,
     /// Requests that were admitted but should have been denied, or the reverse.
     wrong: Vec<String>,
     /// Requests without a verdict outside an outage.
     lost: Vec<String>,
     /// Number of requests without a verdict during an outage.
-    away: usize,
+    during_outage: usize,
     /// Number of requests outside outages. `steady_time` is the total length of those periods.
-    in_calm: usize,
-    calm: Duration,
-    late: usize,
+    steady_requests: usize,
+    steady_time: Duration,
+    slow: usize,
     slowest: Duration,
 }
 
@@ -105,99 +105,101 @@ struct Shared {
 }
 
 /// Outcome of one request.
-enum Came {
-    Right,
+enum Outcome {
+    Correct,
     Wrong(String),
-    Unjudged(String),
+    NoVerdict(String),
 }
 
-pub(crate) fn run(bed: &Bed) {
-    let minutes = number("FIREBREAK_MINUTES", 10);
+pub(crate) fn run(cluster: &TestCluster) {
+    let minutes = env_number("FIREBREAK_MINUTES", 10);
     println!("FIREBREAK_MINUTES={minutes}");
-    populate(bed);
-    let records = bed.folder().join("records");
+    populate(cluster);
+    let records = cluster.dir().join("records");
     fs::create_dir_all(&records).expect("the recording directory is created");
-    let has_disk = may_mount(&records);
-    let script = script(&records, has_disk);
+    let has_disk = can_mount(&records);
+    let script = launch_script(&records, has_disk);
     let record = format!("--record={}", records.display());
-    let servers = Authority::new("firebreak test: webhook CA");
-    let settings = Settings {
-        servers: Some(&servers),
+    let server_ca = TestCa::new("firebreak test: webhook CA");
+    let settings = ReplicaSettings {
+        server_ca: Some(&server_ca),
         drain_delay: Some("1s"),
         flags: &[&record],
         script: Some(&script),
-        ..Settings::default()
+        ..ReplicaSettings::default()
     };
-    let mut guarded = Guarded::start(bed, 2, &settings);
-    guarded.judges();
+    let mut guarded = GuardedCluster::start(cluster, 2, &settings);
+    guarded.wait_synced();
     let shared = Arc::new(Shared::default());
-    let asker = |client| {
-        bed.beside(asker(
+    let spawn_client = |client| {
+        cluster.spawn(run_client(
             Arc::clone(&shared),
-            bed.admin_client(),
-            place(client),
+            cluster.admin_client(),
+            client_namespace(client),
         ))
     };
-    let askers: Vec<Beside> = (0..CLIENTS).map(asker).collect();
-    let begun = Instant::now();
-    let lasts = Duration::from_secs(minutes * 60);
-    let held = disturb(&mut guarded, (&servers, &shared), lasts);
-    drop(askers);
+    let clients: Vec<BackgroundTask> = (0..CLIENTS).map(spawn_client).collect();
+    let started = Instant::now();
+    let duration = Duration::from_secs(minutes * 60);
+    let memory = disrupt(&mut guarded, &server_ca, &shared, duration);
+    drop(clients);
     let tally = std::mem::take(&mut *lock(&shared.tally));
-    tally.tell(begun.elapsed());
-    is_flat(&held);
+    tally.print_report(started.elapsed());
+    assert_memory_is_stable(&memory);
     if has_disk {
-        is_full(&guarded);
+        assert_disk_was_full(&guarded);
     }
-    tally.must_be_right();
+    tally.assert_correct();
 }
 
 /// Returns the namespace of a client.
-fn place(client: usize) -> String {
+fn client_namespace(client: usize) -> String {
     format!("endurance-{client}")
 }
 
-fn populate(bed: &Bed) {
-    bed.define_kinds();
-    bed.nodes();
-    bed.apply_all((0..CLIENTS).map(|client| {
+fn populate(cluster: &TestCluster) {
+    cluster.install_crds();
+    cluster.ensure_nodes();
+    cluster.apply_all((0..CLIENTS).map(|client| {
         json!({"apiVersion": "v1", "kind": "Namespace",
-            "metadata": {"name": place(client), "labels": {"endurance": "tried"}}})
+            "metadata": {"name": client_namespace(client), "labels": {"endurance": "tried"}}})
     }));
-    bed.apply_all((0..CLIENTS).map(|client| stateful_set(&place(client), "ledger", PODS)));
+    cluster.apply_all(
+        (0..CLIENTS).map(|client| stateful_set(&client_namespace(client), "ledger", PODS)),
+    );
     for client in 0..CLIENTS {
-        bed.all_ready(&place(client), "ledger", PODS);
+        cluster.wait_pods_ready(&client_namespace(client), "ledger", PODS);
     }
-    bed.apply(POLICY);
+    cluster.apply(POLICY);
 }
 
 /// Whether this process may mount a tmpfs in a private mount namespace.
-fn may_mount(folder: &Path) -> bool {
-    let mut tried = Command::new("unshare");
-    let tried = tried.args(["--mount", "mount", "-t", "tmpfs", "disk"]);
-    let may = tried.arg(folder).output();
-    let may = may.is_ok_and(|it| it.status.success());
-    if !may {
+fn can_mount(dir: &Path) -> bool {
+    let mut command = Command::new("unshare");
+    let command = command.args(["--mount", "mount", "-t", "tmpfs", "disk"]);
+    let allowed = command.arg(dir).output();
+    let allowed = allowed.is_ok_and(|it| it.status.success());
+    if !allowed {
         println!("skipped: a full disk for recordings, which takes the right to mount one");
     }
-    may
+    allowed
 }
 
 /// Returns the shell script that starts a replica with its pod's memory limit and, if possible, a
 /// small private disk.
-fn script(records: &Path, has_disk: bool) -> String {
-    let begin = format!("ulimit -d {} || exit; exec", permitted());
+fn launch_script(records: &Path, has_disk: bool) -> String {
+    let prefix = format!("ulimit -d {} || exit; exec", memory_limit());
     let mount = format!("mount -t tmpfs -o size=256k disk {}", records.display());
     if has_disk {
-        format!("{begin} unshare --mount sh -c '{mount} && exec \"$@\"' sh \"$@\"")
+        format!("{prefix} unshare --mount sh -c '{mount} && exec \"$@\"' sh \"$@\"")
     } else {
-        format!("{begin} \"$@\"")
+        format!("{prefix} \"$@\"")
     }
 }
 
 /// Returns the memory limit of the shipped Deployment, in KiB.
-fn permitted() -> u64 {
-    let mut shipped = registrations("deployment.yaml").into_iter();
+fn memory_limit() -> u64 {
+    let mut shipped = webhook_configurations("deployment.yaml").into_iter();
     let limit = "/spec/template/spec/containers/0/resources/limits/memory";
     let memory = shipped.find_map(|it| text(&it, limit).strip_suffix("Mi")?.parse::<u64>().ok());
     memory.expect("the memory limit is in Mi") << 10
@@ -205,115 +207,131 @@ fn permitted() -> u64 {
 
 /// Cycles through the disruptions until `duration` has elapsed. Returns the memory use in KiB of
 /// the second replica, which is never replaced, after each one.
-fn disturb(
-    guarded: &mut Guarded<'_>,
-    (servers, shared): (&Authority, &Shared),
-    lasts: Duration,
+fn disrupt(
+    guarded: &mut GuardedCluster<'_>,
+    server_ca: &TestCa,
+    shared: &Shared,
+    duration: Duration,
 ) -> Vec<u64> {
-    let (begun, mut held) = (Instant::now(), Vec::new());
-    for (what, done, takes_away) in DISTURBANCES.iter().cycle() {
-        sleep(CALM);
-        lock(&shared.tally).calm += CALM;
-        if begun.elapsed() >= lasts {
+    let (started, mut memory) = (Instant::now(), Vec::new());
+    for (description, apply, is_outage) in DISRUPTIONS.iter().cycle() {
+        sleep(STEADY_PERIOD);
+        lock(&shared.tally).steady_time += STEADY_PERIOD;
+        if started.elapsed() >= duration {
             break;
         }
-        println!("after {:.0?}: {what}", begun.elapsed());
-        let (change, disturbed) = (usize::from(*takes_away), Instant::now());
+        println!("after {:.0?}: {description}", started.elapsed());
+        let (change, disrupted_at) = (usize::from(*is_outage), Instant::now());
         shared.outages.fetch_add(change, Ordering::SeqCst);
-        done(guarded, servers);
+        apply(guarded, server_ca);
         shared.outages.fetch_add(change, Ordering::SeqCst);
-        if !takes_away {
-            lock(&shared.tally).calm += disturbed.elapsed();
+        if !is_outage {
+            lock(&shared.tally).steady_time += disrupted_at.elapsed();
         }
-        let second = &guarded.guards.each[1].process;
-        held.push(second.memory().unwrap_or_default());
+        let second = &guarded.guards.all[1].process;
+        memory.push(second.memory().unwrap_or_default());
     }
-    held
+    memory
 }
 
-fn renew(guarded: &mut Guarded<'_>, servers: &Authority) {
-    let before = read(guarded);
-    guarded.bed.present(&servers.server(&[HOST]));
-    read_again(guarded, &before);
+fn renew_certificate(guarded: &mut GuardedCluster<'_>, server_ca: &TestCa) {
+    let before = certificate_loads(guarded);
+    guarded
+        .cluster
+        .write_serving_cert(&server_ca.issue_server(&[HOST]));
+    wait_for_certificate_reload(guarded, &before);
 }
 
-fn replace(guarded: &mut Guarded<'_>, _: &Authority) {
-    guarded.guards.each[0].replace();
+fn replace_replica(guarded: &mut GuardedCluster<'_>, _: &TestCa) {
+    guarded.guards.all[0].restart();
 }
 
-fn kill(guarded: &mut Guarded<'_>, _: &Authority) {
-    guarded.guards.each[0].kill();
-    is_back(guarded);
+fn kill_replica(guarded: &mut GuardedCluster<'_>, _: &TestCa) {
+    guarded.guards.all[0].kill();
+    wait_for_recovery(guarded);
 }
 
-fn restart(guarded: &mut Guarded<'_>, _: &Authority) {
-    let control_plane = guarded.bed.control_plane();
+fn restart_api_server(guarded: &mut GuardedCluster<'_>, _: &TestCa) {
+    let control_plane = guarded.cluster.control_plane();
     control_plane.kill("kube-apiserver");
     control_plane.launch("kube-apiserver");
-    is_back(guarded);
+    wait_for_recovery(guarded);
 }
 
-fn hang(guarded: &mut Guarded<'_>, _: &Authority) {
-    let control_plane = guarded.bed.control_plane();
+fn hang_etcd(guarded: &mut GuardedCluster<'_>, _: &TestCa) {
+    let control_plane = guarded.cluster.control_plane();
     control_plane.signal("etcd", "STOP");
-    sleep(HANGS);
+    sleep(ETCD_HANG);
     control_plane.signal("etcd", "CONT");
-    is_back(guarded);
+    wait_for_recovery(guarded);
 }
 
-fn is_back(guarded: &mut Guarded<'_>) {
-    guarded.bed.ready();
-    guarded.guards.ready();
-    guarded.judges();
+fn wait_for_recovery(guarded: &mut GuardedCluster<'_>) {
+    guarded.cluster.wait_ready();
+    guarded.guards.wait_ready();
+    guarded.wait_synced();
 }
 
 /// Returns a pod-failure that is named after its mode and duration, so equal specs have equal
 /// names.
-fn chaos(place: &str, mode: &str, duration: &str) -> Value {
+fn chaos(namespace: &str, mode: &str, duration: &str) -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
-        "metadata": {"name": format!("{mode}-{duration}"), "namespace": place},
+        "metadata": {"name": format!("{mode}-{duration}"), "namespace": namespace},
         "spec": {"action": "pod-failure", "mode": mode, "duration": duration,
-            "selector": {"namespaces": [place], "labelSelectors": {"app": "ledger"}}}})
+            "selector": {"namespaces": [namespace], "labelSelectors": {"app": "ledger"}}}})
 }
 
 /// Creates objects one at a time and deletes those that were admitted. Missed ticks are skipped.
-async fn asker(shared: Arc<Shared>, client: Client, place: String) {
-    let path = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{place}/podchaos");
-    let mut ticks = interval(EVERY);
+async fn run_client(shared: Arc<Shared>, client: Client, namespace: String) {
+    let path = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{namespace}/podchaos");
+    let mut ticks = interval(REQUEST_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
-    for (mode, duration, stored, denied) in TURN.iter().cycle() {
+    for (mode, duration, stored, denied) in REQUESTS.iter().cycle() {
         ticks.tick().await;
-        let (outages, begun) = (shared.outages.load(Ordering::SeqCst), Instant::now());
-        let to = format!("{path}{}", if *stored { "" } else { "?dryRun=All" });
-        let object = chaos(&place, mode, duration);
-        let answer = timeout(PATIENCE, ask(&client, ("POST", &to), Some(&object))).await;
-        let answer = answer.unwrap_or_else(|_| Err(format!("no response within {PATIENCE:?}")));
-        let took = begun.elapsed();
-        let calm = outages % 2 == 0 && shared.outages.load(Ordering::SeqCst) == outages;
-        lock(&shared.tally).count(Came::of(answer, *denied), took, calm);
+        let (outages, started) = (shared.outages.load(Ordering::SeqCst), Instant::now());
+        let url = format!("{path}{}", if *stored { "" } else { "?dryRun=All" });
+        let object = chaos(&namespace, mode, duration);
+        let response = timeout(
+            REQUEST_TIMEOUT,
+            api_request(&client, "POST", &url, Some(&object)),
+        )
+        .await;
+        let response =
+            response.unwrap_or_else(|_| Err(format!("no response within {REQUEST_TIMEOUT:?}")));
+        let latency = started.elapsed();
+        let is_steady = outages % 2 == 0 && shared.outages.load(Ordering::SeqCst) == outages;
+        lock(&shared.tally).record(Outcome::classify(response, *denied), latency, is_steady);
         if *stored && denied.is_none() {
-            let gone = format!("{path}/{mode}-{duration}");
+            let object_path = format!("{path}/{mode}-{duration}");
             // If this fails, the next creation gets "already exists", which still counts as
             // admitted.
-            drop(timeout(PATIENCE, ask(&client, ("DELETE", &gone), None)).await);
+            drop(
+                timeout(
+                    REQUEST_TIMEOUT,
+                    api_request(&client, "DELETE", &object_path, None),
+                )
+                .await,
+            );
         }
     }
 }
 
-impl Came {
-    fn of(answer: Result<Value, String>, denied: Option<&str>) -> Self {
+impl Outcome {
+    fn classify(response: Result<Value, String>, denied: Option<&str>) -> Self {
         // The API server checks for a name conflict only after admission.
-        let refusal = answer.err().filter(|it| !it.contains("already exists"));
-        match (refusal, denied) {
-            (None, None) => Self::Right,
-            (None, Some(why)) => Self::Wrong(format!("admitted, expected a denial with {why}")),
-            (Some(said), Some(why)) if said.contains(why) => Self::Right,
-            (Some(said), _) => {
-                let judged = said.contains("denied the request");
-                if judged && !UNABLE.iter().any(|it| said.contains(it)) {
-                    Self::Wrong(said)
+        let error = response.err().filter(|it| !it.contains("already exists"));
+        match (error, denied) {
+            (None, None) => Self::Correct,
+            (None, Some(reason)) => {
+                Self::Wrong(format!("admitted, expected a denial with {reason}"))
+            }
+            (Some(message), Some(reason)) if message.contains(reason) => Self::Correct,
+            (Some(message), _) => {
+                let judged = message.contains("denied the request");
+                if judged && !NO_VERDICT_ERRORS.iter().any(|it| message.contains(it)) {
+                    Self::Wrong(message)
                 } else {
-                    Self::Unjudged(said)
+                    Self::NoVerdict(message)
                 }
             }
         }
@@ -321,69 +339,69 @@ impl Came {
 }
 
 impl Tally {
-    fn count(&mut self, came: Came, took: Duration, calm: bool) {
-        match came {
-            Came::Right => self.right += 1,
-            Came::Wrong(how) => self.wrong.push(how),
-            Came::Unjudged(how) if calm => self.lost.push(how),
-            Came::Unjudged(_) => self.away += 1,
+    fn record(&mut self, outcome: Outcome, latency: Duration, is_steady: bool) {
+        match outcome {
+            Outcome::Correct => self.correct += 1,
+            Outcome::Wrong(message) => self.wrong.push(message),
+            Outcome::NoVerdict(message) if is_steady => self.lost.push(message),
+            Outcome::NoVerdict(_) => self.during_outage += 1,
         }
-        if calm {
-            self.in_calm += 1;
-            self.late += usize::from(took > LATE);
-            self.slowest = self.slowest.max(took);
+        if is_steady {
+            self.steady_requests += 1;
+            self.slow += usize::from(latency > SLOW_THRESHOLD);
+            self.slowest = self.slowest.max(latency);
         }
     }
 
-    fn tell(&self, lasted: Duration) {
+    fn print_report(&self, elapsed: Duration) {
         let (wrong, lost) = (self.wrong.len(), self.lost.len());
-        let all = self.right + wrong + lost + self.away;
-        let a_second = all as u64 / lasted.as_secs().max(1);
-        let in_calm = self.in_calm as u64 / self.calm.as_secs().max(1);
+        let all = self.correct + wrong + lost + self.during_outage;
+        let rate = all as u64 / elapsed.as_secs().max(1);
+        let steady_rate = self.steady_requests as u64 / self.steady_time.as_secs().max(1);
         println!(
-            "requests: {all} in {lasted:.0?}, {a_second} per second, {in_calm} per second outside outages"
+            "requests: {all} in {elapsed:.0?}, {rate} per second, {steady_rate} per second outside outages"
         );
         println!(
             "wrong verdicts: {wrong}, lost: {lost}, no verdict during an outage: {}",
-            self.away
+            self.during_outage
         );
         println!(
-            "slow outside outages: {} over {LATE:?}, slowest {:.1?}",
-            self.late, self.slowest
+            "slow outside outages: {} over {SLOW_THRESHOLD:?}, slowest {:.1?}",
+            self.slow, self.slowest
         );
     }
 
-    fn must_be_right(&self) {
-        let some = |all: &[String]| all.iter().take(5).cloned().collect::<Vec<_>>();
+    fn assert_correct(&self) {
+        let first_five = |all: &[String]| all.iter().take(5).cloned().collect::<Vec<_>>();
         assert!(
             self.wrong.is_empty(),
             "wrong verdicts: {:#?}",
-            some(&self.wrong)
+            first_five(&self.wrong)
         );
         assert!(
             self.lost.is_empty(),
             "lost requests: {:#?}",
-            some(&self.lost)
+            first_five(&self.lost)
         );
-        assert!(self.right > 0, "no request got the expected verdict");
+        assert!(self.correct > 0, "no request got the expected verdict");
     }
 }
 
 /// Asserts that memory use does not keep growing. Compares the minimum of each cycle of
 /// disruptions, except the first, which is warm-up.
-fn is_flat(held: &[u64]) {
-    let rounds = held.chunks_exact(DISTURBANCES.len());
-    let least: Vec<u64> = rounds.filter_map(|it| it.iter().min().copied()).collect();
-    println!("memory of the surviving replica per cycle, in KiB: {least:?}");
-    if let [_, second, .., last] = least.as_slice() {
-        assert!(*last <= second + second / 5, "{least:?}");
+fn assert_memory_is_stable(memory: &[u64]) {
+    let cycles = memory.chunks_exact(DISRUPTIONS.len());
+    let minima: Vec<u64> = cycles.filter_map(|it| it.iter().min().copied()).collect();
+    println!("memory of the surviving replica per cycle, in KiB: {minima:?}");
+    if let [_, second, .., last] = minima.as_slice() {
+        assert!(*last <= second + second / 5, "{minima:?}");
     }
 }
 
 /// Asserts that recordings failed, which shows that the requests were served with a full disk.
-fn is_full(guarded: &Guarded<'_>) {
-    let page = guarded.guards.each[1].probe("/metrics").expect("metrics");
-    let recorded = page
+fn assert_disk_was_full(guarded: &GuardedCluster<'_>) {
+    let metrics = guarded.guards.all[1].probe("/metrics").expect("metrics");
+    let recorded = metrics
         .lines()
         .filter(|it| it.starts_with("firebreak_recorded"));
     let recorded: Vec<&str> = recorded.collect();

@@ -8,69 +8,74 @@ use serde_json::{Value, json};
 
 use crate::harness::audit::ACCOUNT;
 use crate::harness::until;
-use crate::support::guarded::PLACE;
-use crate::support::runs::{Runs, text};
-use crate::support::tools::Mood;
-use crate::tool_failures::{failure, lasting, spec};
+use crate::support::guarded::GUARDED_NAMESPACE;
+use crate::support::runs::{RunFixture, text};
+use crate::support::tools::ToolBehaviour;
+use crate::tool_failures::{long_running, pod_failure, template_spec};
 
 /// Name of a run, extra fields for its experiment's spec, and the expected outcome and reason.
-type Row = (&'static str, fn() -> Value, (&'static str, &'static str));
+type Case = (&'static str, fn() -> Value, (&'static str, &'static str));
 
-const ROWS: [Row; 3] = [
+const CASES: [Case; 3] = [
     ("told-passed", || json!({}), ("Passed", "Recovered")),
     ("told-aborted", || json!({}), ("Aborted", "UserAbort")),
-    ("told-failed", never, ("Failed", "RecoveryDeadlineExceeded")),
+    (
+        "told-failed",
+        failing_recovery,
+        ("Failed", "RecoveryDeadlineExceeded"),
+    ),
 ];
 
 /// Returns a spec whose recovery probe can never succeed.
-fn never() -> Value {
+fn failing_recovery() -> Value {
     let probe =
         json!({"name": "nobody", "interval": "1s", "tcp": {"host": "127.0.0.1", "port": 1}});
     json!({"recovery": {"deadline": "40s", "stableFor": "2s", "poll": "35s", "probes": [probe]}})
 }
 
-pub(crate) fn what_is_told_of_a_run_agrees_with_its_status(runs: &Runs<'_>) {
+pub(crate) fn audit_log_metrics_logs_and_events_match_run_status(runs: &RunFixture<'_>) {
     thread::scope(|scope| {
-        for row in ROWS {
-            scope.spawn(move || agrees(runs, row));
+        for case in CASES {
+            scope.spawn(move || check_run(runs, case));
         }
     });
 }
 
-fn agrees(runs: &Runs<'_>, (name, besides, (outcome, reason)): Row) {
-    let mut said = spec(failure, name, Mood::Prompt);
+fn check_run(runs: &RunFixture<'_>, (name, extra, (outcome, reason)): Case) {
+    let mut run_spec = template_spec(pod_failure, name, ToolBehaviour::Prompt);
     if outcome == "Aborted" {
-        said = lasting(said);
+        run_spec = long_running(run_spec);
     }
-    let besides = besides()
+    let extra = extra()
         .as_object()
         .expect("the extra fields are an object")
         .clone();
-    said.as_object_mut()
+    run_spec
+        .as_object_mut()
         .expect("the spec is an object")
-        .extend(besides);
-    runs.begin(name, &said);
-    let begun = runs.reaches(name, &["Active"]);
-    is_marked(runs, &begun);
+        .extend(extra);
+    runs.launch(name, &run_spec);
+    let active = runs.wait_phase(name, &["Active"]);
+    check_chaos_object(runs, &active);
     if outcome == "Aborted" {
         runs.abort(name);
     }
-    let run = runs.ends(name, (outcome, reason));
-    is_measured(&run);
-    is_noted(runs, name);
-    is_logged(runs, &run);
-    is_in_events(runs, &run);
-    is_counted(runs, &run);
-    runs.leaves_nothing(name);
+    let run = runs.assert_outcome(name, outcome, reason);
+    check_recovery_time(&run);
+    check_audit_log(runs, name);
+    check_logs(runs, &run);
+    check_events(runs, &run);
+    check_metrics(runs, &run);
+    runs.wait_cleaned_up(name);
 }
 
 /// Asserts that the chaos object refers to its run and selects the pinned pod.
-fn is_marked(runs: &Runs<'_>, run: &Value) {
-    let made = runs.made(text(run, "/metadata/uid"));
-    let [made] = made.as_slice() else {
-        panic!("{made:?}");
+fn check_chaos_object(runs: &RunFixture<'_>, run: &Value) {
+    let created = runs.created_objects(text(run, "/metadata/uid"));
+    let [created] = created.as_slice() else {
+        panic!("{created:?}");
     };
-    let (metadata, status) = (&made["metadata"], &run["status"]);
+    let (metadata, status) = (&created["metadata"], &run["status"]);
     assert_eq!(
         metadata["labels"]["firebreak.dev/run"],
         run["metadata"]["name"]
@@ -81,46 +86,60 @@ fn is_marked(runs: &Runs<'_>, run: &Value) {
     );
     assert_eq!(metadata["uid"], status["chaosObject"]["uid"]);
     let pinned = &status["pinned"][0]["name"];
-    assert_eq!(made["spec"]["selector"]["pods"][PLACE], json!([pinned]));
+    assert_eq!(
+        created["spec"]["selector"]["pods"][GUARDED_NAMESPACE],
+        json!([pinned])
+    );
 }
 
 /// Asserts that both recovery times in the status agree.
-fn is_measured(run: &Value) {
+fn check_recovery_time(run: &Value) {
     let status = &run["status"];
-    let most = status["recovery"]["seconds"]["high"].as_f64();
-    let told = status["metrics"]["timeToRecoverySeconds"].as_f64();
-    assert_eq!(told, most, "{status:#}");
-    assert_eq!(most.is_none(), status["outcome"] == "Failed", "{status:#}");
+    let upper_bound = status["recovery"]["seconds"]["high"].as_f64();
+    let reported = status["metrics"]["timeToRecoverySeconds"].as_f64();
+    assert_eq!(reported, upper_bound, "{status:#}");
+    assert_eq!(
+        upper_bound.is_none(),
+        status["outcome"] == "Failed",
+        "{status:#}"
+    );
 }
 
 /// Asserts that the audit log records who created the chaos object, and the webhook's verdict.
-fn is_noted(runs: &Runs<'_>, name: &str) {
-    let asked = runs.bed().asked().into_iter();
-    let own = asked.filter(|it| it.verb == "create" && it.resource == "podchaos" && !it.dry);
-    let mut own: Vec<_> = own.filter(|it| it.name == name).collect();
+fn check_audit_log(runs: &RunFixture<'_>, name: &str) {
+    let requests = runs.cluster().audit_events().into_iter();
+    let creates =
+        requests.filter(|it| it.verb == "create" && it.resource == "podchaos" && !it.dry_run);
+    let mut creates: Vec<_> = creates.filter(|it| it.name == name).collect();
     // A request that timed out is retried, and the retry gets AlreadyExists.
-    let made = own.iter().filter(|it| it.code == 201).count();
-    assert!(made <= 1, "{name} was created {made} times");
-    own.sort_by_key(|it| it.code != 201);
-    let made = own.first().expect("the audit log has a create request");
-    assert_eq!(made.by, ACCOUNT);
-    let said = |key: &str| made.said.get(key).map(String::as_str);
-    assert_eq!(said("decision"), Some("Allow"), "{:?}", made.said);
-    let worst = said("worst-case").unwrap_or_default();
-    let expected = format!("it can hit 1 of 3 pods of StatefulSet {PLACE}/{name}");
+    let created = creates.iter().filter(|it| it.code == 201).count();
+    assert!(created <= 1, "{name} was created {created} times");
+    creates.sort_by_key(|it| it.code != 201);
+    let created = creates.first().expect("the audit log has a create request");
+    assert_eq!(created.user, ACCOUNT);
+    let annotation = |key: &str| created.annotations.get(key).map(String::as_str);
+    assert_eq!(
+        annotation("decision"),
+        Some("Allow"),
+        "{:?}",
+        created.annotations
+    );
+    let worst = annotation("worst-case").unwrap_or_default();
+    let expected = format!("it can hit 1 of 3 pods of StatefulSet {GUARDED_NAMESPACE}/{name}");
     assert!(worst.starts_with(&expected), "{worst}");
 }
 
 /// Asserts that the replicas logged each phase once, and `Closing` with the outcome and reason.
-fn is_logged(runs: &Runs<'_>, run: &Value) {
+fn check_logs(runs: &RunFixture<'_>, run: &Value) {
     let name = text(run, "/metadata/name");
-    let whole = format!("ExperimentRun {PLACE}/{name}");
-    let logs = runs.guarded.guards.each.iter().map(|it| it.process.log());
+    let reference = format!("ExperimentRun {GUARDED_NAMESPACE}/{name}");
+    let logs = runs.guarded.guards.all.iter().map(|it| it.process.log());
     let mut lines: Vec<Value> = Vec::new();
     for log in logs {
-        let read = log.lines().filter_map(|it| serde_json::from_str(it).ok());
-        let own = |it: &Value| it["message"] == "ExperimentRun changed phase" && it["run"] == whole;
-        lines.extend(read.filter(own));
+        let parsed = log.lines().filter_map(|it| serde_json::from_str(it).ok());
+        let is_phase_change =
+            |it: &Value| it["message"] == "ExperimentRun changed phase" && it["run"] == reference;
+        lines.extend(parsed.filter(is_phase_change));
     }
     let mut phases: Vec<&str> = lines.iter().map(|it| text(it, "/after")).collect();
     let count = phases.len();
@@ -135,16 +154,16 @@ fn is_logged(runs: &Runs<'_>, run: &Value) {
 }
 
 /// Asserts that Warning Events were emitted only for what did not go as planned.
-fn is_in_events(runs: &Runs<'_>, run: &Value) {
+fn check_events(runs: &RunFixture<'_>, run: &Value) {
     let name = text(run, "/metadata/name");
     let field =
         format!("involvedObject.name={name},involvedObject.kind=ExperimentRun,type=Warning");
-    let path = format!("/api/v1/namespaces/{PLACE}/events?fieldSelector={field}");
-    let events = runs.bed().list(&path);
+    let path = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/events?fieldSelector={field}");
+    let events = runs.cluster().list(&path);
     let reasons: Vec<&str> = events.iter().map(|it| text(it, "/reason")).collect();
-    let known = ["/status/reason", "/status/revert/reason"].map(|it| text(run, it));
+    let expected = ["/status/reason", "/status/revert/reason"].map(|it| text(run, it));
     assert!(
-        reasons.iter().all(|it| known.contains(it)),
+        reasons.iter().all(|it| expected.contains(it)),
         "{name}: {reasons:?}"
     );
     let aborted = run["status"]["outcome"] == "Aborted";
@@ -160,15 +179,15 @@ fn is_in_events(runs: &Runs<'_>, run: &Value) {
 }
 
 /// Sums an experiment's non-zero samples of a metric over all replicas, by `outcome` label.
-fn numbers(runs: &Runs<'_>, family: &str, name: &str) -> BTreeMap<String, f64> {
-    let (family, own) = (format!("{family}{{"), format!("experiment=\"{name}\""));
+fn samples_by_outcome(runs: &RunFixture<'_>, family: &str, name: &str) -> BTreeMap<String, f64> {
+    let (family, experiment_label) = (format!("{family}{{"), format!("experiment=\"{name}\""));
     let mut all = BTreeMap::new();
-    for replica in &runs.guarded.guards.each {
+    for replica in &runs.guarded.guards.all {
         // If a scrape fails, the caller retries.
-        let page = replica.probe("/metrics").unwrap_or_default();
-        let lines = page
+        let metrics = replica.probe("/metrics").unwrap_or_default();
+        let lines = metrics
             .lines()
-            .filter(|it| it.starts_with(&family) && it.contains(&own));
+            .filter(|it| it.starts_with(&family) && it.contains(&experiment_label));
         for line in lines {
             let (labels, number) = line.rsplit_once(' ').expect("the sample has a value");
             let number: f64 = number.trim().parse().expect("the value is a number");
@@ -184,7 +203,7 @@ fn numbers(runs: &Runs<'_>, family: &str, name: &str) -> BTreeMap<String, f64> {
 
 /// Waits until the metrics agree with the status. Leader-only metrics are updated on the leader's
 /// next pass.
-fn is_counted(runs: &Runs<'_>, run: &Value) {
+fn check_metrics(runs: &RunFixture<'_>, run: &Value) {
     let (name, status) = (text(run, "/metadata/name"), &run["status"]);
     let outcome = text(run, "/status/outcome");
     let recovery = if outcome == "Failed" {
@@ -194,29 +213,29 @@ fn is_counted(runs: &Runs<'_>, run: &Value) {
     };
     let hit = status["watch"]["hit"].as_array().map_or(0, Vec::len);
     let hit = f64::from(u32::try_from(hit).expect("the count fits in a u32"));
-    let ended: jiff::Timestamp = text(run, "/status/since")
+    let ended_at: jiff::Timestamp = text(run, "/status/since")
         .parse()
         .expect("status.since is a timestamp");
-    let ended = ended.as_duration().as_secs_f64();
+    let ended_at = ended_at.as_duration().as_secs_f64();
     let mut expected = vec![
         ("firebreak_runs_total", outcome, 1.0),
         ("firebreak_recoveries_total", recovery, 1.0),
         ("firebreak_injections_total", "Confirmed", 1.0),
         ("firebreak_pods_affected_total", "", hit),
-        ("firebreak_last_run_timestamp_seconds", outcome, ended),
+        ("firebreak_last_run_timestamp_seconds", outcome, ended_at),
     ];
-    if let Some(most) = status["recovery"]["seconds"]["high"].as_f64() {
-        expected.push(("firebreak_recovery_seconds_sum", "", most));
-        expected.push(("firebreak_last_recovery_seconds", "", most));
+    if let Some(upper_bound) = status["recovery"]["seconds"]["high"].as_f64() {
+        expected.push(("firebreak_recovery_seconds_sum", "", upper_bound));
+        expected.push(("firebreak_last_recovery_seconds", "", upper_bound));
     }
     until(&format!("the metrics agree with {name}"), || {
-        for (family, word, number) in &expected {
-            let found = numbers(runs, family, name);
+        for (family, label, number) in &expected {
+            let found = samples_by_outcome(runs, family, name);
             let close = found
-                .get(*word)
+                .get(*label)
                 .is_some_and(|it| (it - number).abs() < 1e-3);
             if !close || found.len() != 1 {
-                return Err(format!("{family}: {found:?}, expected {word} {number}"));
+                return Err(format!("{family}: {found:?}, expected {label} {number}"));
             }
         }
         Ok(())

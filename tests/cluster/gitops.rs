@@ -6,17 +6,20 @@
 
 use serde_json::{Value, json};
 
-use crate::backup_dependencies::{ADDED, Given, PLACE, bare};
-use crate::harness::{Bed, Ended};
+use crate::backup_dependencies::{BackupFixture, INJECTED_ANNOTATION, NAMESPACE, minimal_database};
+use crate::harness::{KubectlOutput, TestCluster};
 use crate::support::installation;
 
 /// Number of repetitions of each write method.
 const ROUNDS: usize = 20;
 
 /// A named method of writing a database repeatedly.
-type Way = (&'static str, fn(&Bed, &Value, usize) -> Ended);
+type WriteMethod = (
+    &'static str,
+    fn(&TestCluster, &Value, usize) -> KubectlOutput,
+);
 
-const WAYS: &[Way] = &[
+const WRITE_METHODS: &[WriteMethod] = &[
     ("client-side apply", |bed, object, _| {
         send(bed, &["apply"], object)
     }),
@@ -27,24 +30,33 @@ const WAYS: &[Way] = &[
     ("replace", |bed, object, _| send(bed, &["replace"], object)),
     ("JSON patch", |bed, object, _| {
         let patch = json!([{"op": "add", "path": "/spec", "value": object["spec"]}]);
-        patched(bed, "json", object, &patch)
+        send_patch(bed, "json", object, &patch)
     }),
     ("merge patch", |bed, object, _| {
-        patched(bed, "merge", object, &json!({"spec": object["spec"]}))
+        send_patch(bed, "merge", object, &json!({"spec": object["spec"]}))
     }),
 ];
 
-fn send(bed: &Bed, words: &[&str], object: &Value) -> Ended {
-    let words = [words, &["-f", "-"]].concat();
-    bed.kubectl(&words).input(object.to_string()).run()
+fn send(cluster: &TestCluster, args: &[&str], object: &Value) -> KubectlOutput {
+    let args = [args, &["-f", "-"]].concat();
+    cluster.kubectl(&args).input(object.to_string()).run()
 }
 
-fn patched(bed: &Bed, kind: &str, object: &Value, patch: &Value) -> Ended {
-    let (place, kind) = (format!("--namespace={PLACE}"), format!("--type={kind}"));
+fn send_patch(cluster: &TestCluster, kind: &str, object: &Value, patch: &Value) -> KubectlOutput {
+    let (namespace_flag, kind) = (format!("--namespace={NAMESPACE}"), format!("--type={kind}"));
     let patch = patch.to_string();
-    let of = resource(object);
+    let target = resource(object);
     let name = object["metadata"]["name"].as_str().unwrap();
-    bed.kubectl(&["patch", &of, name, &place, &kind, "--patch", &patch])
+    cluster
+        .kubectl(&[
+            "patch",
+            &target,
+            name,
+            &namespace_flag,
+            &kind,
+            "--patch",
+            &patch,
+        ])
         .run()
 }
 
@@ -60,7 +72,7 @@ const KINDS: [&str; 3] = ["PerconaXtraDBCluster", "Cluster", "MariaDB"];
 
 /// Gets the stored object directly from the API, because kubectl would take as long as the write
 /// itself.
-fn stored(bed: &Bed, object: &Value) -> Value {
+fn get_stored(cluster: &TestCluster, object: &Value) -> Value {
     let [version, kind, name] = [
         &object["apiVersion"],
         &object["kind"],
@@ -68,80 +80,86 @@ fn stored(bed: &Bed, object: &Value) -> Value {
     ]
     .map(|it| it.as_str().unwrap());
     let plural = kind.to_lowercase() + "s";
-    bed.get(&format!(
-        "/apis/{version}/namespaces/{PLACE}/{plural}/{name}"
+    cluster.get(&format!(
+        "/apis/{version}/namespaces/{NAMESPACE}/{plural}/{name}"
     ))
 }
 
-fn remove(bed: &Bed, object: &Value) {
+fn delete_database(cluster: &TestCluster, object: &Value) {
     let name = object["metadata"]["name"].as_str().unwrap();
-    let place = format!("--namespace={PLACE}");
-    bed.kubectl(&["delete", &resource(object), name, &place])
+    let namespace_flag = format!("--namespace={NAMESPACE}");
+    cluster
+        .kubectl(&["delete", &resource(object), name, &namespace_flag])
         .succeeds();
 }
 
 /// Asserts that an object has not changed since backups were first injected.
-fn is_same(what: &str, before: &Value, after: &Value) {
-    assert_eq!(after["spec"], before["spec"], "{what}");
+fn assert_unchanged(case: &str, before: &Value, after: &Value) {
+    assert_eq!(after["spec"], before["spec"], "{case}");
     for key in ["generation", "uid"] {
-        assert_eq!(after["metadata"][key], before["metadata"][key], "{what}");
+        assert_eq!(after["metadata"][key], before["metadata"][key], "{case}");
     }
 }
 
-pub(crate) fn backups_stay_whoever_writes_the_database(bed: &Bed) {
-    let given = Given::start(bed);
+pub(crate) fn injected_backups_survive_every_write_method(cluster: &TestCluster) {
+    let fixture = BackupFixture::start(cluster);
     println!("kind | method | rounds | generation");
-    for object in KINDS.map(|kind| bare(kind, "cluster1")) {
-        for (way, write) in WAYS {
-            let what = format!("{} by {way}", object["kind"]);
-            let begin = if *way == "client-side apply" {
+    for object in KINDS.map(|kind| minimal_database(kind, "cluster1")) {
+        for (method, write) in WRITE_METHODS {
+            let case = format!("{} by {method}", object["kind"]);
+            let verb = if *method == "client-side apply" {
                 "apply"
             } else {
                 "create"
             };
-            let ended = match *way {
-                "server-side apply by two managers" => write(bed, &object, 0),
-                _ => send(bed, &[begin], &object),
+            let output = match *method {
+                "server-side apply by two managers" => write(cluster, &object, 0),
+                _ => send(cluster, &[verb], &object),
             };
-            assert_eq!(ended.code, Some(0), "{what}: {}", ended.told());
-            let before = stored(bed, &object);
-            let noted = before["metadata"]["annotations"][ADDED].is_string();
-            assert!(noted, "{what}: {before}");
+            assert_eq!(output.code, Some(0), "{case}: {}", output.describe());
+            let before = get_stored(cluster, &object);
+            let annotated = before["metadata"]["annotations"][INJECTED_ANNOTATION].is_string();
+            assert!(annotated, "{case}: {before}");
             for round in 0..ROUNDS {
-                let ended = write(bed, &object, round);
-                assert_eq!(ended.code, Some(0), "{what}, {round}: {}", ended.told());
-                is_same(&what, &before, &stored(bed, &object));
+                let output = write(cluster, &object, round);
+                assert_eq!(
+                    output.code,
+                    Some(0),
+                    "{case}, {round}: {}",
+                    output.describe()
+                );
+                assert_unchanged(&case, &before, &get_stored(cluster, &object));
             }
-            println!("{what} | {ROUNDS} | {}", before["metadata"]["generation"]);
-            remove(bed, &object);
+            println!("{case} | {ROUNDS} | {}", before["metadata"]["generation"]);
+            delete_database(cluster, &object);
         }
-        by_helm(bed, &object);
+        check_helm_upgrades(cluster, &object);
     }
-    drop(given);
+    drop(fixture);
 }
 
 /// Installs a chart that contains the database, and upgrades it repeatedly.
-fn by_helm(bed: &Bed, object: &Value) {
-    let chart = bed.folder().join("database");
+fn check_helm_upgrades(cluster: &TestCluster, object: &Value) {
+    let chart = cluster.dir().join("database");
     let templates = chart.join("templates");
     std::fs::create_dir_all(&templates).unwrap();
-    let about = "apiVersion: v2\nname: database\nversion: 0.1.0\n";
-    std::fs::write(chart.join("Chart.yaml"), about).unwrap();
-    let mut text = object.clone();
-    text["metadata"]["annotations"] = json!({"round": "{{ .Release.Revision }}"});
-    std::fs::write(templates.join("database.yaml"), text.to_string()).unwrap();
-    let (path, place) = (chart.to_str().unwrap(), format!("--namespace={PLACE}"));
-    installation::run(bed, &["install", "database", path, &place]);
-    let what = format!("{} by helm upgrade", object["kind"]);
-    let before = stored(bed, object);
+    let chart_yaml = "apiVersion: v2\nname: database\nversion: 0.1.0\n";
+    std::fs::write(chart.join("Chart.yaml"), chart_yaml).unwrap();
+    let mut manifest = object.clone();
+    manifest["metadata"]["annotations"] = json!({"round": "{{ .Release.Revision }}"});
+    std::fs::write(templates.join("database.yaml"), manifest.to_string()).unwrap();
+    let (path, namespace_flag) = (chart.to_str().unwrap(), format!("--namespace={NAMESPACE}"));
+    installation::run_helm(cluster, &["install", "database", path, &namespace_flag]);
+    let case = format!("{} by helm upgrade", object["kind"]);
+    let before = get_stored(cluster, object);
     assert!(
-        before["metadata"]["annotations"][ADDED].is_string(),
-        "{what}: {before}"
+        before["metadata"]["annotations"][INJECTED_ANNOTATION].is_string(),
+        "{case}: {before}"
     );
     for _ in 0..ROUNDS {
-        installation::run(bed, &["upgrade", "database", path, &place]);
-        is_same(&what, &before, &stored(bed, object));
+        installation::run_helm(cluster, &["upgrade", "database", path, &namespace_flag]);
+        assert_unchanged(&case, &before, &get_stored(cluster, object));
     }
-    println!("{what} | {ROUNDS} | {}", before["metadata"]["generation"]);
-    installation::run(bed, &["uninstall", "database", &place]);
+    println!("{case} | {ROUNDS} | {}", before["metadata"]["generation"]);
+    installation::run_helm(cluster, &["uninstall", "database", &namespace_flag]);
 }

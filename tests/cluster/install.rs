@@ -3,16 +3,16 @@
 
 use std::collections::BTreeMap;
 
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use serde_json::Value;
 
 use crate::harness::audit::ACCOUNT;
-use crate::harness::{Bed, until};
+use crate::harness::{TestCluster, until};
 use crate::support::installation::{
-    INSTALL, everything, objects, ours, path, remove, run, settled,
+    INSTALL, all_objects, firebreak_objects, objects, path, remove, run_helm, wait_crds_listable,
 };
 
-const CONFIGURATION: &str = "validatingwebhookconfiguration";
+const WEBHOOK_CONFIGURATION: &str = "validatingwebhookconfiguration";
 
 /// Returns the manifest of a Job with the given labels.
 fn job(name: &str, labels: &str) -> String {
@@ -23,12 +23,12 @@ fn job(name: &str, labels: &str) -> String {
     )
 }
 
-pub(crate) fn one_file_installs_everything_and_removes_it(bed: &Bed) {
-    bed.nodes();
+pub(crate) fn single_manifest_installs_and_uninstalls_everything(cluster: &TestCluster) {
+    cluster.ensure_nodes();
     let file = path(INSTALL);
-    let before = ours(bed);
-    bed.kubectl(&["apply", "-f", &file]).succeeds();
-    let again = bed.kubectl(&["apply", "-f", &file]).succeeds();
+    let before = firebreak_objects(cluster);
+    cluster.kubectl(&["apply", "-f", &file]).succeeds();
+    let again = cluster.kubectl(&["apply", "-f", &file]).succeeds();
     // kubectl replaces a PodDisruptionBudget's selector atomically, so it always reports
     // "configured".
     let budget = "poddisruptionbudget.policy/firebreak configured";
@@ -40,49 +40,60 @@ pub(crate) fn one_file_installs_everything_and_removes_it(bed: &Bed) {
     until(
         "the ClusterRole is aggregated and the pods are created",
         || {
-            let role = bed.kubectl(&["get", "clusterrole", "firebreak"]).json();
-            let pods = bed
+            let role = cluster.kubectl(&["get", "clusterrole", "firebreak"]).json();
+            let pods = cluster
                 .kubectl(&["get", "pods", "--namespace=firebreak"])
                 .json();
-            let filled = role["rules"]
+            let aggregated = role["rules"]
                 .as_array()
                 .is_some_and(|rules| rules.len() > 10);
-            let made = pods["items"].as_array().is_some_and(|pods| pods.len() == 2);
-            if filled && made {
+            let created = pods["items"].as_array().is_some_and(|pods| pods.len() == 2);
+            if aggregated && created {
                 Ok(())
             } else {
                 Err(format!("{role}\n{pods}"))
             }
         },
     );
-    remove(bed);
-    let after = ours(bed);
-    let left: Vec<&String> = after.difference(&before).collect();
-    assert!(left.is_empty(), "{left:?}");
-    let gone = bed.kubectl(&["get", "namespace", "firebreak"]).fails();
-    assert!(gone.contains("NotFound"), "{gone}");
+    remove(cluster);
+    let after = firebreak_objects(cluster);
+    let leftovers: Vec<&String> = after.difference(&before).collect();
+    assert!(leftovers.is_empty(), "{leftovers:?}");
+    let error = cluster.kubectl(&["get", "namespace", "firebreak"]).fails();
+    assert!(error.contains("NotFound"), "{error}");
 }
 
-pub(crate) fn the_cluster_goes_on_and_starts_anew_while_nobody_answers(bed: &Bed) {
-    bed.nodes();
-    bed.namespace("install");
-    bed.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+pub(crate) fn cluster_works_and_restarts_while_webhook_is_down(cluster: &TestCluster) {
+    cluster.ensure_nodes();
+    cluster.ensure_namespace("install");
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
     // The API server picks up a webhook configuration shortly after it is stored.
     until("a Job labelled as chaos needs the webhook", || {
         let declared = job("declared", "{chaos-type: x}");
-        let ended = bed
+        let output = cluster
             .kubectl(&["create", "--dry-run=server", "-f", "-"])
             .input(declared)
             .run();
-        let refused = ended
-            .err
+        let rejected = output
+            .stderr
             .contains("failed calling webhook \"declare.program.firebreak.dev\"");
-        if refused { Ok(()) } else { Err(ended.told()) }
+        if rejected {
+            Ok(())
+        } else {
+            Err(output.describe())
+        }
     });
     let policy = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata: {name: install}\nspec: {}\n";
-    let refused = bed.kubectl(&["create", "-f", "-"]).input(policy).fails();
-    assert!(refused.contains("write.policy.firebreak.dev"), "{refused}");
-    bed.kubectl(&["create", "-f", "-"])
+    let rejected = cluster
+        .kubectl(&["create", "-f", "-"])
+        .input(policy)
+        .fails();
+    assert!(
+        rejected.contains("write.policy.firebreak.dev"),
+        "{rejected}"
+    );
+    cluster
+        .kubectl(&["create", "-f", "-"])
         .input(job("plain", "{app: x}"))
         .succeeds();
     let change = [
@@ -92,66 +103,69 @@ pub(crate) fn the_cluster_goes_on_and_starts_anew_while_nobody_answers(bed: &Bed
         "--namespace=install",
         "chaos-type=x",
     ];
-    bed.kubectl(&change).succeeds();
-    bed.stateful_set("install", "db", 3);
+    cluster.kubectl(&change).succeeds();
+    cluster.create_stateful_set("install", "db", 3);
     let taint = ["taint", "node", "--all", "install=x:PreferNoSchedule"];
-    bed.kubectl(&taint).succeeds();
-    bed.kubectl(&["taint", "node", "--all", "install-"])
+    cluster.kubectl(&taint).succeeds();
+    cluster
+        .kubectl(&["taint", "node", "--all", "install-"])
         .succeeds();
-    starts_anew(bed);
+    check_cold_start(cluster);
     // Deleting the webhook configuration disables the webhook.
-    bed.kubectl(&["delete", CONFIGURATION, "firebreak"])
+    cluster
+        .kubectl(&["delete", WEBHOOK_CONFIGURATION, "firebreak"])
         .succeeds();
     until("the webhook is no longer called", || {
-        let ended = bed
+        let output = cluster
             .kubectl(&["create", "--dry-run=server", "-f", "-"])
             .input(policy)
             .run();
-        if ended.code == Some(0) {
+        if output.code == Some(0) {
             Ok(())
         } else {
-            Err(ended.told())
+            Err(output.describe())
         }
     });
-    remove(bed);
-    bed.forget("install");
+    remove(cluster);
+    cluster.delete_namespace("install");
 }
 
 /// Checks that the cluster comes back after all nodes and firebreak pods are lost, with the webhook
 /// configuration still in etcd.
-fn starts_anew(bed: &Bed) {
-    let own = "--namespace=firebreak";
-    let ours = || {
-        let pods = bed.kubectl(&["get", "pods", own]).json();
+fn check_cold_start(cluster: &TestCluster) {
+    let namespace_flag = "--namespace=firebreak";
+    let pod_uids = || {
+        let pods = cluster.kubectl(&["get", "pods", namespace_flag]).json();
         let uids = pods["items"].as_array().unwrap().iter();
         uids.map(|it| it["metadata"]["uid"].clone()).collect()
     };
-    let before: Vec<Value> = ours();
+    let before: Vec<Value> = pod_uids();
     assert!(!before.is_empty());
-    bed.control_plane().end();
-    bed.control_plane().launch("etcd");
-    bed.control_plane().launch("kube-apiserver");
-    bed.ready();
-    bed.kubectl(&["delete", "nodes", "--all"]).succeeds();
-    bed.kubectl(&["delete", "pods", "--all", own, "--force"])
+    cluster.control_plane().shutdown();
+    cluster.control_plane().launch("etcd");
+    cluster.control_plane().launch("kube-apiserver");
+    cluster.wait_ready();
+    cluster.kubectl(&["delete", "nodes", "--all"]).succeeds();
+    cluster
+        .kubectl(&["delete", "pods", "--all", namespace_flag, "--force"])
         .succeeds();
-    bed.control_plane().start_workers();
-    bed.nodes();
+    cluster.control_plane().start_workers();
+    cluster.ensure_nodes();
     until("the firebreak pods are recreated", || {
-        let now = ours();
-        let made = now.len() >= 2 && !now.iter().any(|it| before.contains(it));
-        if made {
+        let now = pod_uids();
+        let created = now.len() >= 2 && !now.iter().any(|it| before.contains(it));
+        if created {
             Ok(())
         } else {
             Err(format!("{now:?}"))
         }
     });
-    bed.stateful_set("install", "later", 2);
+    cluster.create_stateful_set("install", "later", 2);
 }
 
-pub(crate) fn webhooks_go_with_the_namespace_that_owns_them(bed: &Bed) {
-    bed.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-    let namespace = bed.kubectl(&["get", "namespace", "firebreak"]).json();
+pub(crate) fn webhooks_are_deleted_with_their_owner_namespace(cluster: &TestCluster) {
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    let namespace = cluster.kubectl(&["get", "namespace", "firebreak"]).json();
     let owner = serde_json::json!({"metadata": {"ownerReferences": [{
         "apiVersion": "v1",
         "kind": "Namespace",
@@ -160,84 +174,115 @@ pub(crate) fn webhooks_go_with_the_namespace_that_owns_them(bed: &Bed) {
     }]}});
     let patch = [
         "patch",
-        CONFIGURATION,
+        WEBHOOK_CONFIGURATION,
         "firebreak",
         "--type=merge",
         "--patch",
         &owner.to_string(),
     ];
-    bed.kubectl(&patch).succeeds();
-    bed.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-    bed.forget("firebreak");
+    cluster.kubectl(&patch).succeeds();
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    cluster.delete_namespace("firebreak");
     until(
         "the garbage collector deletes the webhook configuration",
         || {
-            let ended = bed.kubectl(&["get", CONFIGURATION, "firebreak"]).run();
-            if ended.err.contains("NotFound") {
+            let output = cluster
+                .kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"])
+                .run();
+            if output.stderr.contains("NotFound") {
                 Ok(())
             } else {
-                Err(ended.told())
+                Err(output.describe())
             }
         },
     );
-    remove(bed);
+    remove(cluster);
 }
 
-pub(crate) fn overlays_are_accepted(bed: &Bed) {
-    bed.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
     for overlay in ["overlays/kubernetes-1.28", "overlays/guard-deletions"] {
-        bed.kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)])
+        cluster
+            .kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)])
             .succeeds();
     }
-    let text = bed
+    let text = cluster
         .kubectl(&["kustomize", &path("overlays/cert-manager")])
         .succeeds();
-    let foreign = ["Certificate", "Issuer"];
-    let known = Reader::default().read_text("overlay", &text).manifests;
-    let known = known.iter().map(|it| it.object.value());
-    let known = known.filter(|it| !foreign.contains(&it["kind"].as_str().unwrap()));
-    let documents: Vec<String> = known.map(Value::to_string).collect();
+    let cert_manager_kinds = ["Certificate", "Issuer"];
+    let supported = ManifestReader::default()
+        .read_text("overlay", &text)
+        .manifests;
+    let supported = supported.iter().map(|it| it.object.value());
+    let supported =
+        supported.filter(|it| !cert_manager_kinds.contains(&it["kind"].as_str().unwrap()));
+    let documents: Vec<String> = supported.map(Value::to_string).collect();
     let apply = ["apply", "--dry-run=server", "-f", "-"];
-    bed.kubectl(&apply)
+    cluster
+        .kubectl(&apply)
         .input(format!("---\n{}", documents.join("\n---\n")))
         .succeeds();
-    let own = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
+    let expected = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
     assert_eq!(
-        objects(&bed.kubectl(&["kustomize", &path("manifests")]).succeeds()),
-        own
+        objects(
+            &cluster
+                .kubectl(&["kustomize", &path("manifests")])
+                .succeeds()
+        ),
+        expected
     );
-    remove(bed);
+    remove(cluster);
 }
 
-pub(crate) fn the_account_may_do_what_it_needs_and_no_more(bed: &Bed) {
-    bed.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-    let own = "--namespace=firebreak";
-    let other = "--namespace=default";
+pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    let own_namespace = "--namespace=firebreak";
+    let other_namespace = "--namespace=default";
     let everywhere = "--all-namespaces";
-    let may: [&[&str]; 13] = [
+    let granted: [&[&str]; 13] = [
         &["watch", "pods", everywhere],
         &["list", "podchaos.chaos-mesh.org", everywhere],
         &["watch", "blastradiuspolicies.firebreak.dev"],
-        &["create", "leases.coordination.k8s.io", own],
-        &["update", "leases.coordination.k8s.io/firebreak", own],
-        &["get", "secrets/firebreak-tls", own],
-        &["create", "blastledgers.firebreak.dev", own],
-        &["delete", "blastledgers.firebreak.dev", own],
+        &["create", "leases.coordination.k8s.io", own_namespace],
+        &[
+            "update",
+            "leases.coordination.k8s.io/firebreak",
+            own_namespace,
+        ],
+        &["get", "secrets/firebreak-tls", own_namespace],
+        &["create", "blastledgers.firebreak.dev", own_namespace],
+        &["delete", "blastledgers.firebreak.dev", own_namespace],
         &["patch", "validatingwebhookconfigurations/firebreak"],
         &["patch", "mutatingwebhookconfigurations/firebreak"],
-        &["get", "secrets/percona-backup-minio-credentials", other],
-        &["create", "scheduledbackups.postgresql.cnpg.io", other],
+        &[
+            "get",
+            "secrets/percona-backup-minio-credentials",
+            other_namespace,
+        ],
+        &[
+            "create",
+            "scheduledbackups.postgresql.cnpg.io",
+            other_namespace,
+        ],
         &["list", "nodes"],
     ];
-    let may_not: [&[&str]; 17] = [
-        &["get", "secrets", own],
-        &["get", "secrets/firebreak-tls", other],
+    let forbidden: [&[&str]; 17] = [
+        &["get", "secrets", own_namespace],
+        &["get", "secrets/firebreak-tls", other_namespace],
         &["list", "secrets", everywhere],
-        &["update", "leases.coordination.k8s.io/other", own],
-        &["update", "leases.coordination.k8s.io/firebreak", other],
-        &["create", "blastledgers.firebreak.dev", other],
-        &["list", "secrets/percona-backup-minio-credentials", other],
-        &["get", "secrets/other", other],
+        &["update", "leases.coordination.k8s.io/other", own_namespace],
+        &[
+            "update",
+            "leases.coordination.k8s.io/firebreak",
+            other_namespace,
+        ],
+        &["create", "blastledgers.firebreak.dev", other_namespace],
+        &[
+            "list",
+            "secrets/percona-backup-minio-credentials",
+            other_namespace,
+        ],
+        &["get", "secrets/other", other_namespace],
         &["patch", "validatingwebhookconfigurations/other"],
         &["patch", "mutatingwebhookconfigurations/other"],
         &["delete", "validatingwebhookconfigurations/firebreak"],
@@ -248,31 +293,33 @@ pub(crate) fn the_account_may_do_what_it_needs_and_no_more(bed: &Bed) {
         &["create", "podchaos.chaos-mesh.org", everywhere],
         &["get", "configmaps", everywhere],
     ];
-    bed.define_kinds();
-    until("the ClusterRole is aggregated", || allowed(bed, may[0]));
-    for right in may {
-        until("the permission is granted", || allowed(bed, right));
+    cluster.install_crds();
+    until("the ClusterRole is aggregated", || {
+        can_i(cluster, granted[0])
+    });
+    for permission in granted {
+        until("the permission is granted", || can_i(cluster, permission));
     }
-    for right in may_not {
+    for permission in forbidden {
         assert!(
-            allowed(bed, right).is_err(),
+            can_i(cluster, permission).is_err(),
             "unexpected permission: {}",
-            right.join(" ")
+            permission.join(" ")
         );
     }
-    remove(bed);
-    bed.define_kinds();
+    remove(cluster);
+    cluster.install_crds();
 }
 
-fn allowed(bed: &Bed, right: &[&str]) -> Result<(), String> {
-    let ended = bed
-        .kubectl(&[&["auth", "can-i"], right].concat())
-        .by(ACCOUNT)
+fn can_i(cluster: &TestCluster, permission: &[&str]) -> Result<(), String> {
+    let output = cluster
+        .kubectl(&[&["auth", "can-i"], permission].concat())
+        .as_user(ACCOUNT)
         .run();
-    if ended.out.trim() == "yes" {
+    if output.stdout.trim() == "yes" {
         Ok(())
     } else {
-        Err(ended.told())
+        Err(output.describe())
     }
 }
 
@@ -280,14 +327,14 @@ fn allowed(bed: &Bed, right: &[&str]) -> Result<(), String> {
 type Objects = BTreeMap<(String, String), Value>;
 
 /// Renders the Helm chart with the given values.
-fn rendered(bed: &Bed, values: &[&str]) -> Objects {
+fn render_chart(cluster: &TestCluster, values: &[&str]) -> Objects {
     let chart = path("manifests/chart");
-    let version = bed.kubectl(&["version"]).json()["serverVersion"]["gitVersion"].clone();
+    let version = cluster.kubectl(&["version"]).json()["serverVersion"]["gitVersion"].clone();
     let version = format!("--kube-version={}", version.as_str().unwrap());
-    let place = "--namespace=firebreak";
-    let mut template = vec!["template", "firebreak", &chart, place, &version];
+    let namespace_flag = "--namespace=firebreak";
+    let mut template = vec!["template", "firebreak", &chart, namespace_flag, &version];
     template.extend(values);
-    objects(&run(bed, &template))
+    objects(&run_helm(cluster, &template))
 }
 
 fn deployment(objects: &mut Objects) -> &mut Value {
@@ -298,60 +345,68 @@ fn deployment(objects: &mut Objects) -> &mut Value {
 }
 
 /// Removes and returns the pod template annotations, which trigger a rollout when they change.
-fn annotations(objects: &mut Objects) -> Value {
+fn take_pod_annotations(objects: &mut Objects) -> Value {
     deployment(objects)["spec"]["template"]["metadata"]["annotations"].take()
 }
 
-fn the_chart_is_the_same(bed: &Bed) {
-    let mut own = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
-    own.retain(|(kind, _), _| kind != "Namespace");
-    deployment(&mut own)["spec"]["template"]["metadata"]["annotations"] = Value::Null;
-    let mut chart = rendered(bed, &[]);
-    let before = annotations(&mut chart);
-    assert_eq!(chart, own);
+fn assert_chart_matches_manifest(cluster: &TestCluster) {
+    let mut expected = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
+    expected.retain(|(kind, _), _| kind != "Namespace");
+    deployment(&mut expected)["spec"]["template"]["metadata"]["annotations"] = Value::Null;
+    let mut chart = render_chart(cluster, &[]);
+    let before = take_pod_annotations(&mut chart);
+    assert_eq!(chart, expected);
     // firebreak reads its configuration only at startup, so a change has to roll the pods.
-    let after = annotations(&mut rendered(bed, &["--set=config.log.level=debug"]));
+    let after = take_pod_annotations(&mut render_chart(
+        cluster,
+        &["--set=config.log.level=debug"],
+    ));
     assert_ne!(after, before);
     // A host port can be bound once per node, so a surge pod could stay pending forever.
-    let mut on_hosts = rendered(bed, &["--set=hostNetwork=true"]);
-    let pace = &deployment(&mut on_hosts)["spec"]["strategy"]["rollingUpdate"];
+    let mut host_network = render_chart(cluster, &["--set=hostNetwork=true"]);
+    let rolling_update = &deployment(&mut host_network)["spec"]["strategy"]["rollingUpdate"];
     let one_by_one = serde_json::json!({"maxSurge": 0.0, "maxUnavailable": 1.0});
-    assert_eq!(*pace, one_by_one);
+    assert_eq!(*rolling_update, one_by_one);
 }
 
-pub(crate) fn the_chart_installs_the_same_and_leaves_nothing(bed: &Bed) {
+pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluster) {
     let chart = path("manifests/chart");
-    run(bed, &["lint", "--strict", &chart]);
-    the_chart_is_the_same(bed);
+    run_helm(cluster, &["lint", "--strict", &chart]);
+    assert_chart_matches_manifest(cluster);
 
-    let place = "--namespace=firebreak";
-    remove(bed);
-    let before = everything(bed);
+    let namespace_flag = "--namespace=firebreak";
+    remove(cluster);
+    let before = all_objects(cluster);
     let guarded = "--set=webhooks.guardDeletions=true";
-    run(
-        bed,
+    run_helm(
+        cluster,
         &[
             "install",
             "firebreak",
             &chart,
-            place,
+            namespace_flag,
             "--create-namespace",
             guarded,
         ],
     );
     let old = "--set=webhooks.matchConditions=false";
-    run(bed, &["upgrade", "firebreak", &chart, place, guarded, old]);
-    run(
-        bed,
+    run_helm(
+        cluster,
+        &["upgrade", "firebreak", &chart, namespace_flag, guarded, old],
+    );
+    run_helm(
+        cluster,
         &[
             "upgrade",
             "firebreak",
             &chart,
-            place,
+            namespace_flag,
             "--set=accounts.tools={system:serviceaccount:a:b}",
         ],
     );
-    let configuration = bed.kubectl(&["get", CONFIGURATION, "firebreak"]).json();
+    let configuration = cluster
+        .kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"])
+        .json();
     assert_eq!(
         configuration["metadata"]["ownerReferences"][0]["name"],
         "firebreak"
@@ -361,12 +416,15 @@ pub(crate) fn the_chart_installs_the_same_and_leaves_nothing(bed: &Bed) {
             .to_string()
             .contains("not-the-books-of-a-tool-of-yours")
     );
-    let gone = bed
-        .kubectl(&["get", CONFIGURATION, "firebreak-deletions"])
+    let error = cluster
+        .kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak-deletions"])
         .fails();
-    assert!(gone.contains("NotFound"), "{gone}");
-    settled(bed);
-    run(bed, &["uninstall", "firebreak", place, "--wait"]);
-    bed.forget("firebreak");
-    assert_eq!(everything(bed), before);
+    assert!(error.contains("NotFound"), "{error}");
+    wait_crds_listable(cluster);
+    run_helm(
+        cluster,
+        &["uninstall", "firebreak", namespace_flag, "--wait"],
+    );
+    cluster.delete_namespace("firebreak");
+    assert_eq!(all_objects(cluster), before);
 }

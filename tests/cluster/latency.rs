@@ -12,44 +12,44 @@ use kube::api::{Api, DeleteParams, DynamicObject, ListParams, PostParams};
 use kube::core::{ApiResource, GroupVersionKind};
 use serde_json::{Value, json};
 
-use crate::harness::authority::Authority;
 use crate::harness::balancer::Balancer;
+use crate::harness::ca::TestCa;
 use crate::harness::nodes::stateful_set;
-use crate::harness::replicas::Settings;
-use crate::harness::webhook::registrations;
-use crate::harness::{Bed, within};
-use crate::support::guarded::LONG;
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::webhook::webhook_configurations;
+use crate::harness::{TestCluster, within};
+use crate::support::guarded::SYNC_TIMEOUT;
 
 /// Number of rounds per arm. The next constants give the objects that each client creates per
 /// round, alone and as one of many.
-const TURNS: usize = 3;
-const BY_ONE: usize = 100;
-const BY_EACH_OF_MANY: usize = 20;
-const MANY: usize = 50;
+const ROUNDS: usize = 3;
+const OBJECTS_SINGLE_CLIENT: usize = 100;
+const OBJECTS_PER_CLIENT: usize = 20;
+const MAX_CLIENTS: usize = 50;
 
 /// Port of the webhook, and the CA of its serving certificates.
-type Way = (u16, String);
+type Endpoint = (u16, String);
 
 /// Contents of the admission chain.
 #[derive(Clone, Copy, PartialEq)]
 enum Chain {
-    Nobody,
+    Empty,
     Policy,
     Guard,
 }
 
 /// Benchmark arms: name, admission chain, and whether the objects are stored.
 const ARMS: [(&str, Chain, bool); 5] = [
-    ("no admission, dry run", Chain::Nobody, false),
+    ("no admission, dry run", Chain::Empty, false),
     ("ValidatingAdmissionPolicy, dry run", Chain::Policy, false),
     ("firebreak, dry run", Chain::Guard, false),
-    ("no admission, stored", Chain::Nobody, true),
+    ("no admission, stored", Chain::Empty, true),
     ("firebreak, stored and reserved", Chain::Guard, true),
 ];
 
 /// Limits the duration of experiments in the benchmark's namespaces, which both kinds of policy can
 /// express.
-const OURS: &str = "
+const BLAST_RADIUS_POLICY: &str = "
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: latency}
@@ -57,7 +57,7 @@ spec:
   protects: {namespaces: {matchLabels: {latency: measured}}}
   limits: {maxDuration: 1h}
 ";
-const THEIRS: &str = r#"
+const ADMISSION_POLICY: &str = r#"
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: latency}
@@ -80,189 +80,209 @@ spec:
 "#;
 
 /// Substrings that identify which of the two policies denied a request.
-const OUR_WORD: &str = "DurationExceeded";
-const OTHERS_WORD: &str = "longer than an hour";
+const FIREBREAK_DENIAL: &str = "DurationExceeded";
+const ADMISSION_POLICY_DENIAL: &str = "longer than an hour";
 
 /// Runs the benchmark and prints the results.
-pub(crate) fn run(bed: &Bed) {
-    bed.define_kinds();
-    bed.nodes();
-    bed.apply_all((0..MANY).map(|client| {
+pub(crate) fn run(cluster: &TestCluster) {
+    cluster.install_crds();
+    cluster.ensure_nodes();
+    cluster.apply_all((0..MAX_CLIENTS).map(|client| {
         json!({"apiVersion": "v1", "kind": "Namespace",
-            "metadata": {"name": place(client), "labels": {"latency": "measured"}}})
+            "metadata": {"name": client_namespace(client), "labels": {"latency": "measured"}}})
     }));
-    bed.apply_all((0..MANY).map(|client| stateful_set(&place(client), "ledger", 2)));
-    for client in 0..MANY {
-        bed.all_ready(&place(client), "ledger", 2);
+    cluster.apply_all(
+        (0..MAX_CLIENTS).map(|client| stateful_set(&client_namespace(client), "ledger", 2)),
+    );
+    for client in 0..MAX_CLIENTS {
+        cluster.wait_pods_ready(&client_namespace(client), "ledger", 2);
     }
-    bed.apply(OURS);
+    cluster.apply(BLAST_RADIUS_POLICY);
     // firebreak backs off from restoring a CA bundle that keeps being removed, so each registration
     // includes it.
-    let servers = Authority::new("firebreak test: webhook CA");
-    let settings = Settings {
-        servers: Some(&servers),
-        ..Settings::default()
+    let server_ca = TestCa::new("firebreak test: webhook CA");
+    let settings = ReplicaSettings {
+        server_ca: Some(&server_ca),
+        ..ReplicaSettings::default()
     };
-    let guards = bed.serve_behind(Balancer::new(Vec::new()), 2, &settings);
-    let way = (guards.balancer.port(), servers.pem());
+    let guards = cluster.serve_behind(Balancer::new(Vec::new()), 2, &settings);
+    let endpoint = (guards.balancer.port(), server_ca.pem());
     println!("clients | arm | median | p99 | per second | median vs. no admission | denied");
-    for clients in [1, MANY] {
-        compare(bed, &way, clients);
+    for clients in [1, MAX_CLIENTS] {
+        compare(cluster, &endpoint, clients);
     }
     drop(guards);
 }
 
 /// Returns the namespace of a client.
-fn place(client: usize) -> String {
+fn client_namespace(client: usize) -> String {
     format!("latency-{client}")
 }
 
 /// Measurements of one arm: the latency of each creation and the total time.
 #[derive(Default)]
-struct Measured {
-    each: Vec<Duration>,
+struct Measurements {
+    latencies: Vec<Duration>,
     /// Number of requests that were denied because their reservation timed out.
-    refused: usize,
-    all: Duration,
+    denied: usize,
+    total: Duration,
 }
 
-impl Measured {
+impl Measurements {
     /// Returns a latency percentile in milliseconds.
     fn percentile(&self, percent: usize) -> f64 {
-        let at = (self.each.len() * percent / 100).min(self.each.len() - 1);
-        self.each[at].as_secs_f64() * 1e3
+        let index = (self.latencies.len() * percent / 100).min(self.latencies.len() - 1);
+        self.latencies[index].as_secs_f64() * 1e3
     }
 
-    fn a_second(&self) -> f64 {
-        let count = u32::try_from(self.each.len()).expect("the count fits in a u32");
-        f64::from(count) / self.all.as_secs_f64()
+    fn per_second(&self) -> f64 {
+        let count = u32::try_from(self.latencies.len()).expect("the count fits in a u32");
+        f64::from(count) / self.total.as_secs_f64()
     }
 }
 
-fn compare(bed: &Bed, way: &Way, clients: usize) {
-    let mut measured = ARMS.map(|_| Measured::default());
-    for turn in 0..TURNS {
+fn compare(cluster: &TestCluster, endpoint: &Endpoint, clients: usize) {
+    let mut measured = ARMS.map(|_| Measurements::default());
+    for round in 0..ROUNDS {
         for ((_, chain, stored), measured) in ARMS.iter().zip(&mut measured) {
-            let took = chain.during(bed, way, || creations(bed, clients, (*stored, turn)));
-            measured.each.extend(took.each);
-            measured.refused += took.refused;
-            measured.all += took.all;
+            let result = chain.during(cluster, endpoint, || {
+                measure_creations(cluster, clients, *stored, round)
+            });
+            measured.latencies.extend(result.latencies);
+            measured.denied += result.denied;
+            measured.total += result.total;
         }
     }
-    let mut alone = 0.0;
+    let mut baseline = 0.0;
     for ((name, chain, _), measured) in ARMS.iter().zip(&mut measured) {
-        measured.each.sort_unstable();
+        measured.latencies.sort_unstable();
         let median = measured.percentile(50);
-        if *chain == Chain::Nobody {
-            alone = median;
+        if *chain == Chain::Empty {
+            baseline = median;
         }
         println!(
             "{clients} | {name} | {median:.2} ms | {:.2} ms | {:.0} | {:.2} | {}",
             measured.percentile(99),
-            measured.a_second(),
-            median / alone,
-            measured.refused
+            measured.per_second(),
+            median / baseline,
+            measured.denied
         );
     }
 }
 
 impl Chain {
     /// Runs `work` with this admission chain in effect.
-    fn during<T>(self, bed: &Bed, (port, authority): &Way, done: impl FnOnce() -> T) -> T {
-        let files = || registrations("webhooks.yaml");
-        let registered =
-            (self == Self::Guard).then(|| bed.register(files(), *port, Some(authority)));
+    fn during<T>(
+        self,
+        cluster: &TestCluster,
+        (port, ca): &Endpoint,
+        work: impl FnOnce() -> T,
+    ) -> T {
+        let files = || webhook_configurations("webhooks.yaml");
+        let registered = (self == Self::Guard).then(|| cluster.register(files(), *port, Some(ca)));
         if self == Self::Policy {
-            bed.apply(THEIRS);
+            cluster.apply(ADMISSION_POLICY);
         }
-        within(LONG, "the admission chain is in effect", || {
+        within(SYNC_TIMEOUT, "the admission chain is in effect", || {
             let create = ["create", "--dry-run=server", "-f", "-"];
-            let ended = bed
+            let output = cluster
                 .kubectl(&create)
                 .input(chaos("long", 0, "2h").to_string())
                 .run();
             // The previous chain may stay in effect briefly.
-            let denied = [OTHERS_WORD, OUR_WORD].map(|word| ended.err.contains(word));
+            let denied = [ADMISSION_POLICY_DENIAL, FIREBREAK_DENIAL]
+                .map(|marker| output.stderr.contains(marker));
             let expected = [self == Self::Policy, self == Self::Guard];
-            if denied == expected && (ended.code == Some(0)) == (self == Self::Nobody) {
+            if denied == expected && (output.code == Some(0)) == (self == Self::Empty) {
                 Ok(())
             } else {
-                Err(ended.told())
+                Err(output.describe())
             }
         });
-        let done = done();
+        let work = work();
         drop(registered);
         if self == Self::Policy {
-            bed.kubectl(&["delete", "-f", "-"]).input(THEIRS).succeeds();
+            cluster
+                .kubectl(&["delete", "-f", "-"])
+                .input(ADMISSION_POLICY)
+                .succeeds();
         }
-        done
+        work
     }
 }
 
 /// Returns a pod-failure in the namespace of a client.
 fn chaos(name: &str, client: usize, duration: &str) -> Value {
-    let place = place(client);
+    let namespace = client_namespace(client);
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
-        "metadata": {"name": name, "namespace": place},
+        "metadata": {"name": name, "namespace": namespace},
         "spec": {"action": "pod-failure", "mode": "one", "duration": duration,
-            "selector": {"namespaces": [place], "labelSelectors": {"app": "ledger"}}}})
+            "selector": {"namespaces": [namespace], "labelSelectors": {"app": "ledger"}}}})
 }
 
 /// Runs all clients concurrently, each creating its objects sequentially, then deletes the objects.
-fn creations(bed: &Bed, clients: usize, (stored, turn): (bool, usize)) -> Measured {
-    let apis = apis(bed, clients);
+fn measure_creations(
+    cluster: &TestCluster,
+    clients: usize,
+    stored: bool,
+    round: usize,
+) -> Measurements {
+    let apis = apis(cluster, clients);
     let count = if clients == 1 {
-        BY_ONE
+        OBJECTS_SINGLE_CLIENT
     } else {
-        BY_EACH_OF_MANY
+        OBJECTS_PER_CLIENT
     };
-    let begun = Instant::now();
-    let by_one = |(client, api)| one_client(api, client, (count, stored, turn));
-    let each = bed.wait(join_all(apis.iter().enumerate().map(by_one)));
-    let all = begun.elapsed();
+    let started = Instant::now();
+    let start_client = |(client, api)| run_client(api, client, count, stored, round);
+    let latencies = cluster.block_on(join_all(apis.iter().enumerate().map(start_client)));
+    let total = started.elapsed();
     if stored {
-        forget(bed, &apis);
+        clean_up(cluster, &apis);
     }
-    let refused = each.iter().map(|it| it.1).sum();
-    let each: Vec<Vec<Duration>> = each.into_iter().map(|it| it.0).collect();
-    Measured {
-        each: each.concat(),
-        refused,
-        all,
+    let denied = latencies.iter().map(|it| it.1).sum();
+    let latencies: Vec<Vec<Duration>> = latencies.into_iter().map(|it| it.0).collect();
+    Measurements {
+        latencies: latencies.concat(),
+        denied,
+        total,
     }
 }
 
-async fn one_client(
+async fn run_client(
     api: &Api<DynamicObject>,
     client: usize,
-    (count, stored, turn): (usize, bool, usize),
+    count: usize,
+    stored: bool,
+    round: usize,
 ) -> (Vec<Duration>, usize) {
-    let how = PostParams {
+    let params = PostParams {
         dry_run: !stored,
         ..PostParams::default()
     };
-    let mut each = Vec::with_capacity(count);
-    let mut refused = 0;
+    let mut latencies = Vec::with_capacity(count);
+    let mut denied = 0;
     for number in 0..count {
-        let object = chaos(&format!("turn-{turn}-{number}"), client, "5m");
+        let object = chaos(&format!("turn-{round}-{number}"), client, "5m");
         let object = serde_json::from_value(object).expect("the object is valid");
-        let begun = Instant::now();
-        match api.create(&how, &object).await {
-            Ok(_) => each.push(begun.elapsed()),
+        let started = Instant::now();
+        match api.create(&params, &object).await {
+            Ok(_) => latencies.push(started.elapsed()),
             // With 50 clients on a busy machine, reservations can time out. Those denials are
             // counted and reported.
-            Err(Error::Api(status)) if status.message.contains("ReservationFailed") => refused += 1,
+            Err(Error::Api(status)) if status.message.contains("ReservationFailed") => denied += 1,
             Err(error) => panic!("failed to create PodChaos: {error}"),
         }
     }
-    (each, refused)
+    (latencies, denied)
 }
 
 /// Returns the PodChaos API for each client's namespace.
-fn apis(bed: &Bed, clients: usize) -> Vec<Api<DynamicObject>> {
+fn apis(cluster: &TestCluster, clients: usize) -> Vec<Api<DynamicObject>> {
     let kind = GroupVersionKind::gvk("chaos-mesh.org", "v1alpha1", "PodChaos");
     let resource = ApiResource::from_gvk_with_plural(&kind, "podchaos");
-    let api = |client| Api::namespaced_with(bed.admin_client(), &place(client), &resource);
+    let api =
+        |client| Api::namespaced_with(cluster.admin_client(), &client_namespace(client), &resource);
     (0..clients).map(api).collect()
 }
 
@@ -271,31 +291,35 @@ fn apis(bed: &Bed, clients: usize) -> Vec<Api<DynamicObject>> {
 /// Waits first until every object has been observed, because one that comes and goes between two
 /// observations stays reserved until its reservation expires. Deletes whole collections, because
 /// kubectl would delete a thousand objects one by one, at five per second.
-fn forget(bed: &Bed, apis: &[Api<DynamicObject>]) {
+fn clean_up(cluster: &TestCluster, apis: &[Api<DynamicObject>]) {
     let ledgers = || {
         let get = ["get", "blastledgers", "--namespace=firebreak"];
-        let list = bed.kubectl(&get).json();
+        let list = cluster.kubectl(&get).json();
         list["items"].as_array().cloned().unwrap_or_default()
     };
-    let waits = |ledger: &Value| {
+    let has_pending = |ledger: &Value| {
         let all = ledger["spec"]["reservations"].as_array();
         all.is_some_and(|all| all.iter().any(|it| it["state"] != "Confirmed"))
     };
-    within(LONG, "all reservations are confirmed", || {
-        match ledgers().iter().filter(|it| waits(it)).count() {
+    within(
+        SYNC_TIMEOUT,
+        "all reservations are confirmed",
+        || match ledgers().iter().filter(|it| has_pending(it)).count() {
             0 => Ok(()),
             waiting => Err(waiting),
-        }
-    });
-    bed.wait(join_all(apis.iter().map(|api| async {
-        let (all, every) = (DeleteParams::default(), ListParams::default());
-        let deleted = api.delete_collection(&all, &every).await;
+        },
+    );
+    cluster.block_on(join_all(apis.iter().map(|api| async {
+        let (all, list_params) = (DeleteParams::default(), ListParams::default());
+        let deleted = api.delete_collection(&all, &list_params).await;
         deleted.expect("the objects are deleted");
     })));
-    within(LONG, "all reservations are released", || {
-        match ledgers().len() {
+    within(
+        SYNC_TIMEOUT,
+        "all reservations are released",
+        || match ledgers().len() {
             0 => Ok(()),
-            left => Err(left),
-        }
-    });
+            remaining => Err(remaining),
+        },
+    );
 }

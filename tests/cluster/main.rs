@@ -77,12 +77,12 @@ mod end_to_end;
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use harness::{Bed, Programs};
+use harness::{Binaries, TestCluster};
 use libtest_mimic::{Arguments, Trial};
-use support::concurrent::{Shared, Together};
+use support::concurrent::{ConcurrentTest, ConcurrentTests};
 
 /// A named test or command that needs a cluster.
-type Test = (&'static str, fn(&Bed));
+type Test = (&'static str, fn(&TestCluster));
 
 /// Lists test functions together with their `module::name`.
 macro_rules! tests {
@@ -93,65 +93,65 @@ macro_rules! tests {
 
 /// Tests that have exclusive use of a cluster, in the order in which they run.
 const TESTS: &[Test] = tests! {
-    basics: accounts_are_who_they_say, pods_of_a_stateful_set_come_back,
-        what_is_stored_outlives_etcd_and_the_api_server, stand_ins_are_named_as_the_real_kinds,
-        a_recorded_cluster_stays_as_it_was;
-    agreement: every_example_gets_the_same_verdict_from_the_api_server;
-    peers: what_stands_in_the_text_both_deny_and_what_comes_of_it_the_guard_alone,
-        what_a_validating_admission_policy_can_say_it_says;
-    bypasses: every_way_around_the_guard_is_closed;
-    kill_loop: a_guard_that_is_away_holds_up_no_controller,
-        a_guard_that_never_answers_holds_up_no_controller,
-        a_registration_that_fails_closed_on_updates_would_kill_again;
+    basics: credentials_authenticate_as_the_right_user, stateful_set_recreates_a_deleted_pod,
+        objects_survive_etcd_and_api_server_restarts, stub_crds_match_the_upstream_crds,
+        loaded_snapshot_is_not_changed_by_controllers;
+    agreement: api_server_and_cli_agree_on_every_example;
+    peers: both_check_the_spec_but_only_firebreak_checks_the_impact,
+        validating_admission_policies_deny_what_they_can_express;
+    bypasses: every_bypass_attempt_is_blocked;
+    kill_loop: unreachable_guard_does_not_block_the_controller,
+        hanging_guard_does_not_block_the_controller,
+        failing_closed_on_updates_causes_repeated_kills;
     controllers: recorded_traffic_is_admitted_under_each_chart,
-        an_experiment_is_not_counted_against_itself_under_each_chart, operators_delete_their_pods_and_imitators_do_not,
+        experiment_is_not_counted_against_itself_under_each_chart, operators_delete_their_pods_and_imitators_do_not,
         tenant_with_a_controllers_name_cannot_forge_records, repeated_denials_end_and_are_reported,
         failed_authorization_check_starts_no_loop, only_declared_chaos_waits_while_firebreak_is_down;
-    cli_reads: who_may_only_look_gets_verdicts_and_a_snapshot_and_writes_nothing;
-    client_auth: the_api_server_shows_who_it_is, somebody_else_is_not_answered;
-    install: one_file_installs_everything_and_removes_it, the_cluster_goes_on_and_starts_anew_while_nobody_answers,
-        webhooks_go_with_the_namespace_that_owns_them, overlays_are_accepted,
-        the_account_may_do_what_it_needs_and_no_more, the_chart_installs_the_same_and_leaves_nothing;
-    quick_start: the_pages_for_who_begins_do_what_they_say;
-    upgrade: what_people_have_written_stays_in_force;
-    reservations: of_two_hundred_at_once_exactly_as_many_are_admitted_as_fit,
-        a_dry_run_leaves_the_ledger_as_it_is_and_generated_names_are_held,
-        a_guard_that_dies_before_it_answers_leaves_a_ghost_that_its_client_does_not_meet,
-        what_somebody_else_refuses_is_held_until_it_cannot_come_any_more;
-    end_to_end: what_is_admitted_is_reserved_seen_and_released,
-        it_gets_over_outages_of_etcd_and_of_the_api_server,
-        a_guard_killed_before_its_answer_arrives_leaves_nothing_in_the_way;
-    restarts: no_review_is_lost_while_replicas_and_files_are_replaced,
-        no_review_is_lost_while_the_leader_has_a_new_authority_sign;
-    rbac: each_right_is_used_and_none_is_missing, at_rest_only_the_lease_is_written;
-    audits: reports_come_change_and_go_with_their_objects_and_each_right_is_used;
-    staleness: what_is_out_of_sight_for_too_long_is_not_judged_by, kinds_that_come_and_go_are_seen_as_they_do;
-    backups: every_sample_database_keeps_what_it_is_given_and_is_given_it_once,
-        a_database_is_created_while_nobody_answers_unless_that_was_chosen, a_dry_run_leaves_nothing,
-        defaults_that_tie_are_refused;
-    backup_objects: objects_that_make_backups_come_and_go_and_what_others_wrote_stays,
-        what_has_no_backups_is_said;
-    storage: it_is_tried_where_that_is_wanted;
-    gitops: backups_stay_whoever_writes_the_database;
-    drains: people_are_judged_and_whoever_runs_the_cluster_is_not,
-        a_drain_tries_again_while_it_is_denied_and_goes_on_when_the_guard_is_away;
-    scheduling: an_emergency_stop_ends_what_runs_and_nothing_starts,
-        the_next_leader_does_not_inject_what_the_last_one_has;
-    native_faults: a_node_is_put_under_load_and_relieved;
-    removal: what_runs_is_ended_before_the_program_is_gone;
-    playground: a_pod_of_the_example_database_is_deleted_and_its_recovery_is_measured;
+    cli_reads: viewer_gets_verdicts_and_a_snapshot_without_writing;
+    client_auth: api_server_client_certificate_is_accepted, client_certificate_from_another_ca_is_rejected;
+    install: single_manifest_installs_and_uninstalls_everything, cluster_works_and_restarts_while_webhook_is_down,
+        webhooks_are_deleted_with_their_owner_namespace, overlays_are_accepted,
+        service_account_has_least_privilege, chart_matches_manifest_and_uninstalls_cleanly;
+    quick_start: getting_started_commands_work_as_documented;
+    upgrade: user_objects_stay_in_effect_after_upgrade;
+    reservations: concurrent_creations_are_admitted_exactly_up_to_the_limit,
+        dry_runs_reserve_nothing_and_generated_names_are_reserved,
+        orphaned_reservation_does_not_block_its_own_retry,
+        object_denied_by_another_webhook_is_reserved_until_expiry;
+    end_to_end: admitted_chaos_is_reserved_observed_and_released,
+        guard_recovers_from_etcd_and_api_server_outages,
+        retry_is_admitted_after_guard_is_killed_before_responding;
+    restarts: no_review_is_lost_while_replicas_and_certs_are_replaced,
+        no_review_is_lost_during_ca_rotation;
+    rbac: every_permission_is_used_and_none_is_missing, only_the_lease_is_written_in_steady_state;
+    audits: reports_follow_their_objects_and_use_every_permission;
+    staleness: stale_cache_fails_closed, watches_follow_crd_removal_and_reinstall;
+    backups: injection_is_stored_and_idempotent_for_every_sample,
+        mutating_webhook_fails_open_unless_configured_otherwise, dry_run_has_no_side_effects,
+        ambiguous_or_invalid_defaults_are_denied;
+    backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
+        unprotected_databases_are_reported;
+    storage: storage_is_probed_when_annotated;
+    gitops: injected_backups_survive_every_write_method;
+    drains: deletions_by_users_are_judged_but_controllers_are_trusted,
+        drain_retries_while_denied_and_proceeds_when_guard_is_down;
+    scheduling: emergency_stop_aborts_active_runs_and_skips_new_ones,
+        new_leader_does_not_inject_again;
+    native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed;
+    removal: uninstall_ends_active_runs_first;
+    playground: library_runs_and_example_database_recovers_from_pod_deletion;
 };
 
 /// Tests that run concurrently on one cluster, after all others.
-const TOGETHER: &[Shared] = tests! {
-    scheduling: a_pod_is_deleted_comes_back_and_its_recovery_is_measured,
-        what_only_says_that_it_is_of_a_run_is_denied, a_run_that_is_deleted_is_ended_and_leaves_nothing,
-        nothing_is_injected_by_who_may_not, a_namespace_goes_although_something_runs_in_it;
-    databases: a_replica_dies_and_comes_back_and_the_primary_stays;
-    aborts: a_run_can_be_ended_in_every_phase;
-    evidence: what_is_told_of_a_run_agrees_with_its_status;
-    native_faults: a_workload_has_fewer_pods_for_a_while, what_a_run_has_changed_that_is_gone_is_put_back;
-    tool_failures: a_run_ends_as_its_pods_say_whatever_its_tool_does, what_does_not_end_is_told_and_kept_until_it_has;
+const CONCURRENT_TESTS: &[ConcurrentTest] = tests! {
+    scheduling: deleted_pod_recovers_and_recovery_is_measured,
+        chaos_with_forged_run_labels_is_denied, deleted_run_is_aborted_and_cleaned_up,
+        run_is_skipped_without_permission_to_inject, namespace_with_an_active_run_can_be_deleted;
+    databases: deleted_replica_recovers_and_primary_is_untouched;
+    aborts: run_can_be_aborted_in_every_phase;
+    evidence: audit_log_metrics_logs_and_events_match_run_status;
+    native_faults: scale_fault_removes_pinned_pods_and_restores_them, change_left_by_a_deleted_run_is_reverted;
+    tool_failures: run_outcome_follows_the_pods_whatever_the_tool_reports, stuck_revert_is_reported_and_stays_reserved;
 };
 
 /// Commands that use a cluster but are not tests.
@@ -165,50 +165,54 @@ const COMMANDS: &[Test] = &[
 ];
 
 fn main() -> ExitCode {
-    let word = std::env::args().nth(1).unwrap_or_default();
-    if let Some((_, done)) = COMMANDS.iter().find(|(name, _)| *name == word) {
-        return with_a_bed(*done);
+    let argument = std::env::args().nth(1).unwrap_or_default();
+    if let Some((_, command)) = COMMANDS.iter().find(|(name, _)| *name == argument) {
+        return run_command(*command);
     }
     let mut arguments = Arguments::from_args();
-    let others = TOGETHER
+    let selected_concurrent = CONCURRENT_TESTS
         .iter()
-        .filter(|(name, _)| is_wanted(&arguments, name));
-    let together = Together::new(others.copied().collect());
-    let alone = TESTS.iter().filter(|(name, _)| is_wanted(&arguments, name));
-    let wanted = alone.count() + usize::from(!together.is_empty());
-    let programs = if arguments.list || wanted == 0 {
+        .filter(|(name, _)| is_selected(&arguments, name));
+    let concurrent = ConcurrentTests::new(selected_concurrent.copied().collect());
+    let exclusive = TESTS
+        .iter()
+        .filter(|(name, _)| is_selected(&arguments, name));
+    let selected = exclusive.count() + usize::from(!concurrent.is_empty());
+    let binaries = if arguments.list || selected == 0 {
         Err("no tests to run".to_owned())
     } else {
-        Programs::find()
+        Binaries::find()
     };
-    let missing = programs.as_ref().err().cloned();
-    if let (Some(missing), true) = (&missing, wanted > 0 && !arguments.list) {
+    let missing = binaries.as_ref().err().cloned();
+    if let (Some(missing), true) = (&missing, selected > 0 && !arguments.list) {
         println!("NO TEST CLUSTER AVAILABLE: {missing}");
     }
-    if let Ok(programs) = programs {
-        support::pool::start(&programs, support::pool::wanted(wanted));
+    if let Ok(binaries) = binaries {
+        support::pool::start(&binaries, support::pool::size(selected));
     }
     // Each test has exclusive use of a cluster.
-    arguments.test_threads = Some(support::pool::wanted(wanted));
-    let together = Arc::new(together);
-    let shared = TOGETHER.iter().map(|(name, _)| {
-        let together = Arc::clone(&together);
-        trial(name, missing.clone(), move |bed| together.wait(name, bed))
+    arguments.test_threads = Some(support::pool::size(selected));
+    let concurrent = Arc::new(concurrent);
+    let shared = CONCURRENT_TESTS.iter().map(|(name, _)| {
+        let concurrent = Arc::clone(&concurrent);
+        trial(name, missing.clone(), move |cluster| {
+            concurrent.wait(name, cluster)
+        })
     });
     let trials = TESTS
         .iter()
         .map(|(name, test)| trial(name, missing.clone(), *test));
     let conclusion = libtest_mimic::run(&arguments, trials.chain(shared).collect());
-    support::pool::end(conclusion.has_failed());
+    support::pool::shutdown(conclusion.has_failed());
     conclusion.exit_code()
 }
 
-fn with_a_bed(done: fn(&Bed)) -> ExitCode {
-    match Programs::find() {
-        Ok(programs) => {
-            let bed = Bed::start(programs, 0);
-            done(&bed);
-            bed.end(false);
+fn run_command(command: fn(&TestCluster)) -> ExitCode {
+    match Binaries::find() {
+        Ok(binaries) => {
+            let cluster = TestCluster::start(binaries, 0);
+            command(&cluster);
+            cluster.shutdown(false);
             ExitCode::SUCCESS
         }
         Err(missing) => {
@@ -221,10 +225,10 @@ fn with_a_bed(done: fn(&Bed)) -> ExitCode {
 fn trial(
     name: &str,
     missing: Option<String>,
-    test: impl FnOnce(&'static Bed) + Send + 'static,
+    test: impl FnOnce(&'static TestCluster) + Send + 'static,
 ) -> Trial {
-    let must = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
-    let ignored = missing.is_some() && !must;
+    let required = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
+    let ignored = missing.is_some() && !required;
     let run = move || match missing {
         None => {
             test(*support::pool::take());
@@ -236,12 +240,12 @@ fn trial(
 }
 
 /// Whether a test matches the filters on the command line.
-fn is_wanted(arguments: &Arguments, name: &str) -> bool {
-    let matches = |word: &String| {
+fn is_selected(arguments: &Arguments, name: &str) -> bool {
+    let matches = |filter: &String| {
         if arguments.exact {
-            name == word
+            name == filter
         } else {
-            name.contains(word.as_str())
+            name.contains(filter.as_str())
         }
     };
     arguments.filter.as_ref().is_none_or(matches) && !arguments.skip.iter().any(matches)

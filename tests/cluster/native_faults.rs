@@ -6,72 +6,77 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::harness::nodes::{TAKES_ITS_TIME, slow_pods, stateful_set};
-use crate::harness::{Bed, Beside, stays, until};
-use crate::support::guarded::{PLACE, PODS};
-use crate::support::runs::{RUN_UID, Runs, text};
+use crate::harness::nodes::{IGNORED_BY_KWOK, stateful_set, sync_ignored_pods};
+use crate::harness::{BackgroundTask, TestCluster, assert_stays, until};
+use crate::support::guarded::{GUARDED_NAMESPACE, PODS};
+use crate::support::runs::{RUN_UID, RunFixture, text};
 
 /// Label on an object that a run has changed.
 const CHANGED_BY: &str = "firebreak.dev/changed-by";
 
 /// Fault duration that is long enough to observe the fault on any machine.
-const WHILE: &str = "60s";
+const FAULT_DURATION: &str = "60s";
 
 const PASSED: (&str, &str) = ("Passed", "Recovered");
 const ABORTED: (&str, &str) = ("Aborted", "UserAbort");
 
-fn fewer(lasts: &str) -> Value {
-    json!({"native": {"scale": {"by": 1, "duration": lasts}}})
+fn scale_down_spec(duration: &str) -> Value {
+    json!({"native": {"scale": {"by": 1, "duration": duration}}})
 }
 
 /// Returns a workload's `spec.replicas` and the UID of the run that changed it.
-fn wanted(bed: &Bed, (plural, name): (&str, &str)) -> (Value, Value) {
-    let path = format!("/apis/apps/v1/namespaces/{PLACE}/{plural}/{name}");
-    let mut it = bed
-        .request(("GET", &path), None)
+fn scale_state(cluster: &TestCluster, plural: &str, name: &str) -> (Value, Value) {
+    let path = format!("/apis/apps/v1/namespaces/{GUARDED_NAMESPACE}/{plural}/{name}");
+    let mut it = cluster
+        .request("GET", &path, None)
         .expect("the workload exists");
-    let mark = it["metadata"]["labels"][CHANGED_BY].take();
-    (it["spec"]["replicas"].take(), mark)
+    let changed_by = it["metadata"]["labels"][CHANGED_BY].take();
+    (it["spec"]["replicas"].take(), changed_by)
 }
 
 /// Checks that a run removes exactly the pinned pods, and restores them afterwards.
-fn has_fewer_for_a_while(runs: &Runs<'_>, of: (&str, &str), ended: (&str, &str)) {
-    let name = of.1;
-    let run = runs.reaches(name, &["Active"]);
+fn check_scale_down(runs: &RunFixture<'_>, workload: (&str, &str), expected: (&str, &str)) {
+    let name = workload.1;
+    let run = runs.wait_phase(name, &["Active"]);
     let uid = &run["metadata"]["uid"];
     assert_eq!(
-        wanted(runs.bed(), of),
+        scale_state(runs.cluster(), workload.0, workload.1),
         (json!(PODS - 1), uid.clone()),
         "{name}"
     );
-    let left = runs.pods(name);
+    let remaining = runs.pods(name);
     let before = run["status"]["before"]
         .as_array()
         .expect("status.before lists the members");
-    let is_gone = |it: &&Value| left.iter().all(|(_, uid)| uid != text(it, "/uid"));
+    let is_gone = |it: &&Value| remaining.iter().all(|(_, uid)| uid != text(it, "/uid"));
     let gone: Vec<&Value> = before
         .iter()
         .filter(is_gone)
         .map(|it| &it["name"])
         .collect();
     assert_eq!(gone, [&run["status"]["pinned"][0]["name"]]);
-    if ended == ABORTED {
+    if expected == ABORTED {
         runs.abort(name);
     }
-    runs.ends(name, ended);
-    assert_eq!(wanted(runs.bed(), of), (json!(PODS), Value::Null), "{name}");
-    runs.leaves_nothing(name);
-    runs.bed().all_ready(PLACE, name, PODS);
+    runs.assert_outcome(name, expected.0, expected.1);
+    assert_eq!(
+        scale_state(runs.cluster(), workload.0, workload.1),
+        (json!(PODS), Value::Null),
+        "{name}"
+    );
+    runs.wait_cleaned_up(name);
+    runs.cluster()
+        .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
 }
 
-pub(crate) fn a_workload_has_fewer_pods_for_a_while(runs: &Runs<'_>) {
-    let set = |name: &'static str, lasts: &str, ended: (&'static str, &'static str)| {
-        runs.begin(name, &fewer(lasts));
-        move || has_fewer_for_a_while(runs, ("statefulsets", name), ended)
+pub(crate) fn scale_fault_removes_pinned_pods_and_restores_them(runs: &RunFixture<'_>) {
+    let set = |name: &'static str, duration: &str, expected: (&'static str, &'static str)| {
+        runs.launch(name, &scale_down_spec(duration));
+        move || check_scale_down(runs, ("statefulsets", name), expected)
     };
     let deployment = || {
         let name = "scaled-deployment";
-        let mut it = stateful_set(PLACE, name, PODS);
+        let mut it = stateful_set(GUARDED_NAMESPACE, name, PODS);
         it["kind"] = json!("Deployment");
         for field in ["podManagementPolicy", "serviceName"] {
             it["spec"]
@@ -79,75 +84,84 @@ pub(crate) fn a_workload_has_fewer_pods_for_a_while(runs: &Runs<'_>) {
                 .expect("the spec is an object")
                 .remove(field);
         }
-        runs.bed().apply(it.to_string());
-        let mut spec = fewer(WHILE);
+        runs.cluster().apply(it.to_string());
+        let mut spec = scale_down_spec(FAULT_DURATION);
         spec["workload"] = json!({"kind": "Deployment", "name": name});
-        runs.experiment((PLACE, name), &spec);
-        runs.bed().all_ready(PLACE, name, PODS);
-        runs.run((PLACE, name), name);
-        has_fewer_for_a_while(runs, ("deployments", name), PASSED);
-        let delete = ["delete", "deployment", name, "--namespace", PLACE];
-        runs.bed().kubectl(&delete).succeeds();
+        runs.create_experiment(GUARDED_NAMESPACE, name, &spec);
+        runs.cluster()
+            .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
+        runs.create_run(GUARDED_NAMESPACE, name, name);
+        check_scale_down(runs, ("deployments", name), PASSED);
+        let delete = [
+            "delete",
+            "deployment",
+            name,
+            "--namespace",
+            GUARDED_NAMESPACE,
+        ];
+        runs.cluster().kubectl(&delete).succeeds();
     };
     thread::scope(|scope| {
-        scope.spawn(set("scaled", WHILE, PASSED));
+        scope.spawn(set("scaled", FAULT_DURATION, PASSED));
         scope.spawn(set("scaled-till-ended", "10m", ABORTED));
         scope.spawn(deployment);
     });
 }
 
-pub(crate) fn what_a_run_has_changed_that_is_gone_is_put_back(runs: &Runs<'_>) {
+pub(crate) fn change_left_by_a_deleted_run_is_reverted(runs: &RunFixture<'_>) {
     let name = "forgotten";
-    let mut set = stateful_set(PLACE, name, PODS - 1);
+    let mut set = stateful_set(GUARDED_NAMESPACE, name, PODS - 1);
     set["metadata"]["labels"] = json!({CHANGED_BY: "nobody", "firebreak.dev/run": "nobody"});
     let change = json!({"from": PODS, "to": PODS - 1}).to_string();
     set["metadata"]["annotations"] = json!({"firebreak.dev/change": change});
-    runs.bed().apply(set.to_string());
-    runs.bed().all_ready(PLACE, name, PODS);
+    runs.cluster().apply(set.to_string());
+    runs.cluster()
+        .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
     assert_eq!(
-        wanted(runs.bed(), ("statefulsets", name)),
+        scale_state(runs.cluster(), "statefulsets", name),
         (json!(PODS), Value::Null)
     );
 }
 
 /// Simulates the kubelet for the pods that KWOK ignores, until the result is dropped.
-fn slow_nodes(bed: &Bed) -> Beside {
-    let client = bed.admin_client();
-    bed.beside(async move {
+fn simulate_slow_nodes(cluster: &TestCluster) -> BackgroundTask {
+    let client = cluster.admin_client();
+    cluster.spawn(async move {
         loop {
             // Errors are retried on the next iteration.
-            drop(slow_pods(&client).await);
+            drop(sync_ignored_pods(&client).await);
             tokio::time::sleep(Duration::from_millis(200)).await;
         }
     })
 }
 
-pub(crate) fn a_node_is_put_under_load_and_relieved(bed: &Bed) {
-    let runs = Runs::start(bed, 1, None);
+pub(crate) fn stress_pod_runs_on_the_pinned_node_and_is_removed(cluster: &TestCluster) {
+    let runs = RunFixture::start(cluster, 1, None);
     let name = "stressed";
     let stress = json!({"duration": "10m", "image": "example/stress:1",
         "command": ["stress-ng", "--cpu", "1"], "limits": {"cpu": "1", "memory": "64Mi"}});
-    bed.stateful_set(PLACE, name, PODS);
+    cluster.create_stateful_set(GUARDED_NAMESPACE, name, PODS);
     // Without the scheduler, the Job's pod stays pending and generates no load yet.
-    bed.control_plane().kill("kube-scheduler");
+    cluster.control_plane().kill("kube-scheduler");
     let workload = json!({"kind": "StatefulSet", "name": name});
     let spec = json!({"native": {"stress": stress}, "workload": workload});
-    runs.experiment((PLACE, name), &spec);
-    runs.run((PLACE, name), name);
-    let run = runs.reaches(name, &["Injecting"]);
+    runs.create_experiment(GUARDED_NAMESPACE, name, &spec);
+    runs.create_run(GUARDED_NAMESPACE, name, name);
+    let run = runs.wait_phase(name, &["Injecting"]);
     let label = format!("{RUN_UID}={}", text(&run, "/metadata/uid"));
-    let list = format!("/api/v1/namespaces/{PLACE}/pods?labelSelector={label}");
-    let load = || bed.list(&list).pop().ok_or("no stress pod exists");
-    let waiting = until("the stress pod is pending", load);
+    let list = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods?labelSelector={label}");
+    let stress_pod = || cluster.list(&list).pop().ok_or("no stress pod exists");
+    let pending = until("the stress pod is pending", stress_pod);
     let path = format!(
-        "/api/v1/namespaces/{PLACE}/pods/{}",
-        text(&waiting, "/metadata/name")
+        "/api/v1/namespaces/{GUARDED_NAMESPACE}/pods/{}",
+        text(&pending, "/metadata/name")
     );
-    let slow = json!({"metadata": {"annotations": {TAKES_ITS_TIME: "true"}}});
-    bed.request(("PATCH", &path), Some(&slow))
+    let slow = json!({"metadata": {"annotations": {IGNORED_BY_KWOK: "true"}}});
+    cluster
+        .request("PATCH", &path, Some(&slow))
         .expect("the stress pod is patched");
-    let _nodes = slow_nodes(bed);
-    stays(Duration::from_secs(5), || {
+    let _nodes = simulate_slow_nodes(cluster);
+    assert_stays(Duration::from_secs(5), || {
         let phase = runs.until(name, "is observed", |_| true).phases.pop();
         if phase.as_deref() == Some("Injecting") {
             Ok(())
@@ -155,17 +169,17 @@ pub(crate) fn a_node_is_put_under_load_and_relieved(bed: &Bed) {
             Err(format!("{phase:?}"))
         }
     });
-    bed.control_plane().launch("kube-scheduler");
-    let run = runs.reaches(name, &["Active"]);
-    let spec = load().expect("the stress pod exists")["spec"].take();
+    cluster.control_plane().launch("kube-scheduler");
+    let run = runs.wait_phase(name, &["Active"]);
+    let spec = stress_pod().expect("the stress pod exists")["spec"].take();
     assert_eq!(spec["nodeName"], run["status"]["pinned"][0]["node"]);
     assert_eq!(
         spec["containers"][0]["resources"]["limits"],
         stress["limits"]
     );
     runs.abort(name);
-    runs.ends(name, ABORTED);
-    runs.leaves_nothing(name);
-    assert!(load().is_err());
-    bed.all_ready(PLACE, name, PODS);
+    runs.assert_outcome(name, ABORTED.0, ABORTED.1);
+    runs.wait_cleaned_up(name);
+    assert!(stress_pod().is_err());
+    cluster.wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
 }

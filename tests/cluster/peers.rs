@@ -7,24 +7,24 @@ use std::fs;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
 use serde_json::{Value, json};
 
-use crate::harness::replicas::Settings;
-use crate::harness::{Bed, within};
-use crate::support::guarded::{Guarded, LONG, PLACE, PODS, chaos};
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::{TestCluster, within};
+use crate::support::guarded::{GUARDED_NAMESPACE, GuardedCluster, PODS, SYNC_TIMEOUT, chaos};
 
 /// Applied manifests, which are deleted on drop.
-struct Applied<'a>(&'a Bed, String);
+struct Applied<'a>(&'a TestCluster, String);
 
 impl<'a> Applied<'a> {
-    fn new(bed: &'a Bed, text: &str) -> Self {
-        bed.apply(text);
-        Self(bed, text.to_owned())
+    fn new(cluster: &'a TestCluster, text: &str) -> Self {
+        cluster.apply(text);
+        Self(cluster, text.to_owned())
     }
 
     /// Applies the ValidatingAdmissionPolicy that approximates a file in `policies`.
-    fn peer(bed: &'a Bed, name: &str) -> Self {
+    fn peer(cluster: &'a TestCluster, name: &str) -> Self {
         let root = env!("CARGO_MANIFEST_DIR");
         let path = format!("{root}/benches/peers/{name}.yaml");
-        Self::new(bed, &fs::read_to_string(path).unwrap())
+        Self::new(cluster, &fs::read_to_string(path).unwrap())
     }
 }
 
@@ -37,73 +37,73 @@ impl Drop for Applied<'_> {
 
 /// Waits until an object is denied with the given message, or admitted if there is none. Policy
 /// changes take effect after a short delay.
-fn is_answered(bed: &Bed, object: &Value, denied: Option<&str>) {
-    within(LONG, &format!("{denied:?} for {object}"), || {
+fn wait_for_verdict(cluster: &TestCluster, object: &Value, denied: Option<&str>) {
+    within(SYNC_TIMEOUT, &format!("{denied:?} for {object}"), || {
         let create = ["create", "--dry-run=server", "-f", "-"];
-        let ended = bed.kubectl(&create).input(object.to_string()).run();
+        let output = cluster.kubectl(&create).input(object.to_string()).run();
         let as_expected = match denied {
-            None => ended.code == Some(0),
-            Some(word) => ended.code != Some(0) && ended.err.contains(word),
+            None => output.code == Some(0),
+            Some(message) => output.code != Some(0) && output.stderr.contains(message),
         };
         if as_expected {
             Ok(())
         } else {
-            Err(ended.told())
+            Err(output.describe())
         }
     });
 }
 
-fn with(mut object: Value, pointer: &str, value: Value) -> Value {
+fn with_field(mut object: Value, pointer: &str, value: Value) -> Value {
     let (parent, key) = pointer.rsplit_once('/').unwrap();
     object.pointer_mut(parent).unwrap()[key] = value;
     object
 }
 
 /// Returns an object of another kind with these spec fields, and the same selector and duration.
-fn of_kind(kind: &str, says: &Value) -> Value {
-    let mut object = with(chaos("peer", 1), "/kind", json!(kind));
+fn of_kind(kind: &str, fields: &Value) -> Value {
+    let mut object = with_field(chaos("peer", 1), "/kind", json!(kind));
     let spec = object["spec"].as_object_mut().unwrap();
     spec.remove("action");
-    spec.extend(says.as_object().unwrap().clone());
+    spec.extend(fields.as_object().unwrap().clone());
     object
 }
 
-pub(crate) fn what_stands_in_the_text_both_deny_and_what_comes_of_it_the_guard_alone(bed: &Bed) {
-    bed.define_kinds();
-    bed.nodes();
-    bed.stateful_set(PLACE, "ledger", PODS);
+pub(crate) fn both_check_the_spec_but_only_firebreak_checks_the_impact(cluster: &TestCluster) {
+    cluster.install_crds();
+    cluster.ensure_nodes();
+    cluster.create_stateful_set(GUARDED_NAMESPACE, "ledger", PODS);
     let rows = [
         (
-            with(chaos("long", 1), "/spec/duration", json!("2h")),
+            with_field(chaos("long", 1), "/spec/duration", json!("2h")),
             Some("longer than an hour"),
             Some("DurationExceeded"),
         ),
         (chaos("one", 1), None, None),
         (chaos("two", 2), None, Some("MaxShareExceeded")),
     ];
-    let peer = Applied::peer(bed, "default");
+    let peer = Applied::peer(cluster, "default");
     for (object, denied, _) in &rows {
-        is_answered(bed, object, *denied);
+        wait_for_verdict(cluster, object, *denied);
     }
     drop(peer);
-    let guarded = Guarded::start(bed, 1, &Settings::default());
-    let _policies = Applied::new(bed, DEFAULT_POLICIES);
-    guarded.judges();
+    let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
+    let _policies = Applied::new(cluster, DEFAULT_POLICIES);
+    guarded.wait_synced();
     for (object, _, denied) in &rows {
-        is_answered(bed, object, *denied);
+        wait_for_verdict(cluster, object, *denied);
     }
 }
 
 /// Objects, each with its expected denial, or `None` if it is admitted.
-type Said = Vec<(Value, Option<&'static str>)>;
+type Cases = Vec<(Value, Option<&'static str>)>;
 
-fn by_default() -> Said {
+fn default_cases() -> Cases {
     let cut_off = json!({"action": "partition", "direction": "to", "duration": "30m"});
     let load = json!({"stressors": {"cpu": {"workers": 1, "load": 100}}});
     let system = json!(["kube-system"]);
     vec![
         (
-            with(chaos("peer", 1), "/spec/selector/namespaces", system),
+            with_field(chaos("peer", 1), "/spec/selector/namespaces", system),
             Some("a namespace that is protected"),
         ),
         (
@@ -118,20 +118,24 @@ fn by_default() -> Said {
 }
 
 /// Only the first failed validation is reported, so each object passes the earlier ones.
-fn strictly() -> Said {
+fn strict_cases() -> Cases {
     let labelled = |object: Value| {
         let label = json!({"firebreak.dev/chaos": "allowed"});
-        with(object, "/spec/selector/labelSelectors", label)
+        with_field(object, "/spec/selector/labelSelectors", label)
     };
     let mistake = json!({"action": "mistake", "volumePath": "/data"});
-    let places = json!([PLACE, "default"]);
+    let namespaces = json!([GUARDED_NAMESPACE, "default"]);
     // The result of a time window depends on the clock, so use a duration that always extends past
     // it.
-    let overnight = with(chaos("peer", 1), "/spec/duration", json!("20h"));
+    let overnight = with_field(chaos("peer", 1), "/spec/duration", json!("20h"));
     vec![
         (chaos("plain", 1), Some("does not ask for the label")),
         (
-            labelled(with(chaos("peer", 1), "/spec/selector/namespaces", places)),
+            labelled(with_field(
+                chaos("peer", 1),
+                "/spec/selector/namespaces",
+                namespaces,
+            )),
             Some("not exactly one namespace"),
         ),
         (
@@ -142,37 +146,40 @@ fn strictly() -> Said {
     ]
 }
 
-fn by_rules() -> Said {
-    let changed = |object: Value| {
+fn rules_cases() -> Cases {
+    let with_change_ticket = |object: Value| {
         let change = json!({"firebreak.dev/change": "CHG-4711"});
-        with(object, "/metadata/annotations", change)
+        with_field(object, "/metadata/annotations", change)
     };
     let engine = json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
-        "metadata": {"name": "peer", "namespace": PLACE},
+        "metadata": {"name": "peer", "namespace": GUARDED_NAMESPACE},
         "spec": {"engineState": "active", "chaosServiceAccount": "somebody", "experiments": [{"name": "pod-delete"}]}});
-    let anywhere = with(chaos("peer", 1), "/spec/selector/namespaces", json!([]));
-    let kill = with(chaos("peer", 1), "/spec/action", json!("pod-kill"));
+    let anywhere = with_field(chaos("peer", 1), "/spec/selector/namespaces", json!([]));
+    let kill = with_field(chaos("peer", 1), "/spec/action", json!("pod-kill"));
     vec![
         (chaos("plain", 1), Some("names no change")),
-        (changed(anywhere), Some("it names no namespaces")),
-        (changed(kill), Some("without a grace period")),
-        (changed(engine), Some("the engine runs as another account")),
-        (changed(chaos("peer", 1)), None),
+        (with_change_ticket(anywhere), Some("it names no namespaces")),
+        (with_change_ticket(kill), Some("without a grace period")),
+        (
+            with_change_ticket(engine),
+            Some("the engine runs as another account"),
+        ),
+        (with_change_ticket(chaos("peer", 1)), None),
     ]
 }
 
-pub(crate) fn what_a_validating_admission_policy_can_say_it_says(bed: &Bed) {
-    bed.define_kinds();
-    bed.namespace(PLACE);
+pub(crate) fn validating_admission_policies_deny_what_they_can_express(cluster: &TestCluster) {
+    cluster.install_crds();
+    cluster.ensure_namespace(GUARDED_NAMESPACE);
     let policies = [
-        ("default", by_default()),
-        ("strict", strictly()),
-        ("rules", by_rules()),
+        ("default", default_cases()),
+        ("strict", strict_cases()),
+        ("rules", rules_cases()),
     ];
-    for (name, said) in policies {
-        let _peer = Applied::peer(bed, name);
-        for (object, denied) in said {
-            is_answered(bed, &object, denied);
+    for (name, cases) in policies {
+        let _peer = Applied::peer(cluster, name);
+        for (object, denied) in cases {
+            wait_for_verdict(cluster, &object, denied);
         }
     }
 }

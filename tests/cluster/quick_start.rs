@@ -3,14 +3,14 @@
 
 use std::fs;
 
-use crate::harness::replicas::Settings;
-use crate::harness::{Bed, patiently, until};
-use crate::support::guarded::Guarded;
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::{TestCluster, retry_timeouts, until};
+use crate::support::guarded::GuardedCluster;
 use crate::support::installation::path;
-use crate::support::runbook::{called, commands};
+use crate::support::runbook::{commands, run_shell};
 
 /// Sections to run, in order: the page, and the heading above the commands.
-const FOLLOWED: [(&str, &str); 5] = [
+const SECTIONS: [(&str, &str); 5] = [
     ("quick-start", "Something is denied"),
     ("quick-start", "Something is tried"),
     ("migration", "Chaos Mesh: namespaces that agree to chaos"),
@@ -20,94 +20,97 @@ const FOLLOWED: [(&str, &str); 5] = [
 
 /// Command that waits for firebreak's pods. It is skipped, because firebreak does not run in a pod
 /// here.
-const OWN_PODS: &str = "rollout status deployment/firebreak";
+const ROLLOUT_COMMAND: &str = "rollout status deployment/firebreak";
 
 /// Manifest that must be denied wherever a page applies it.
-const DENIED: &str = "cut-off.yaml";
+const DENIED_MANIFEST: &str = "cut-off.yaml";
 
 /// Command that starts another run. At most `MAX_RUNS` runs are checked.
-const ONCE_MORE: &str = "kubectl create --filename docs/quick-start/run.yaml";
-const RUNS: usize = 3;
+const RERUN_COMMAND: &str = "kubectl create --filename docs/quick-start/run.yaml";
+const MAX_RUNS: usize = 3;
 
 /// Deletes the objects that the pages create, on drop.
-struct Begun<'a>(&'a Bed);
+struct Cleanup<'a>(&'a TestCluster);
 
-impl Drop for Begun<'_> {
+impl Drop for Cleanup<'_> {
     fn drop(&mut self) {
         let policies = path("policies/default.yaml");
-        let made: [&[&str]; 3] = [
+        let created: [&[&str]; 3] = [
             &["namespace", "shop", "--timeout=5m"],
             &["clusterrolebinding", "firebreak-injections"],
             &["--filename", &policies],
         ];
-        for made in made {
-            let delete = [&["delete", "--ignore-not-found"], made].concat();
+        for created in created {
+            let delete = [&["delete", "--ignore-not-found"], created].concat();
             drop(self.0.kubectl(&delete).run());
         }
     }
 }
 
-pub(crate) fn the_pages_for_who_begins_do_what_they_say(bed: &Bed) {
-    let guarded = Guarded::start(bed, 1, &Settings::default());
-    let _begun = Begun(bed);
-    guarded.judges();
-    let mut followed = 0;
-    for (name, heading) in FOLLOWED {
+pub(crate) fn getting_started_commands_work_as_documented(cluster: &TestCluster) {
+    let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
+    let _cleanup = Cleanup(cluster);
+    guarded.wait_synced();
+    let mut executed = 0;
+    for (name, heading) in SECTIONS {
         let page =
             fs::read_to_string(path(&format!("docs/{name}.md"))).expect("the page is readable");
         let commands = commands(&page, heading);
         assert!(!commands.is_empty(), "{name}: no commands under {heading}");
-        for command in commands.into_iter().filter(|it| !it.contains(OWN_PODS)) {
-            follow(bed, &page, command);
-            followed += 1;
+        for command in commands
+            .into_iter()
+            .filter(|it| !it.contains(ROLLOUT_COMMAND))
+        {
+            run_command(cluster, &page, command);
+            executed += 1;
         }
     }
-    assert!(followed > 15, "only {followed} commands");
+    assert!(executed > 15, "only {executed} commands");
 }
 
-fn follow(bed: &Bed, page: &str, command: &str) {
-    if let Some(look) = command.strip_suffix(" --watch") {
-        passes(bed, page, look);
-    } else if command.contains(DENIED) {
-        is_denied(bed, command);
+fn run_command(cluster: &TestCluster, page: &str, command: &str) {
+    if let Some(get_command) = command.strip_suffix(" --watch") {
+        wait_for_passed_run(cluster, page, get_command);
+    } else if command.contains(DENIED_MANIFEST) {
+        assert_denied(cluster, command);
     } else {
-        let ended = patiently(|| called(bed, command));
-        ended.unwrap_or_else(|told| panic!("{told}"));
+        let result = retry_timeouts(|| run_shell(cluster, command));
+        result.unwrap_or_else(|output| panic!("{output}"));
     }
 }
 
 /// Asserts that a command is denied. The webhook sees a new policy after a short delay, so this
 /// first waits for a dry run to be denied.
-fn is_denied(bed: &Bed, command: &str) {
-    let denied = |command: &str| match called(bed, command) {
-        Err(told) if told.contains("MinHealthyBreached") => Ok(()),
-        Err(told) | Ok(told) => Err(told),
+fn assert_denied(cluster: &TestCluster, command: &str) {
+    let denied = |command: &str| match run_shell(cluster, command) {
+        Err(output) if output.contains("MinHealthyBreached") => Ok(()),
+        Err(output) | Ok(output) => Err(output),
     };
     let dry = format!("{command} --dry-run=server");
     until("the dry run is denied", || denied(&dry));
-    denied(command).unwrap_or_else(|told| panic!("expected a denial: {told}"));
+    denied(command).unwrap_or_else(|output| panic!("expected a denial: {output}"));
 }
 
 /// Waits until a run has passed, and checks that the table has the columns that the page shows. If
 /// the machine stalls, a run ends without evidence, so another is started.
-fn passes(bed: &Bed, page: &str, look: &str) {
-    let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let head = |table: &str| words(table.lines().next().unwrap_or_default());
-    let (_, shown) = page
+fn wait_for_passed_run(cluster: &TestCluster, page: &str, get_command: &str) {
+    let normalize = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let header = |table: &str| normalize(table.lines().next().unwrap_or_default());
+    let (_, documented) = page
         .split_once("```text\n")
         .expect("the page shows a table of runs");
-    for _ in 0..RUNS {
+    for _ in 0..MAX_RUNS {
         let table = until("all runs are closed", || {
-            let table = called(bed, look)?;
-            let over = table.lines().skip(1).all(|row| row.contains(" Closed "));
-            if over { Ok(table) } else { Err(table) }
+            let table = run_shell(cluster, get_command)?;
+            let all_closed = table.lines().skip(1).all(|row| row.contains(" Closed "));
+            if all_closed { Ok(table) } else { Err(table) }
         });
-        assert_eq!(head(&table), head(shown));
-        if words(&table).contains(" Closed Passed Recovered ") {
+        assert_eq!(header(&table), header(documented));
+        if normalize(&table).contains(" Closed Passed Recovered ") {
             return;
         }
         println!("{table}");
-        called(bed, ONCE_MORE).unwrap_or_else(|told| panic!("{told}"));
+        run_shell(cluster, RERUN_COMMAND).unwrap_or_else(|output| panic!("{output}"));
     }
-    panic!("none of {RUNS} runs passed");
+    panic!("none of {MAX_RUNS} runs passed");
 }

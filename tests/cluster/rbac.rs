@@ -6,23 +6,23 @@ use std::path::Path;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use firebreak::cli::inputs::manifest::Reader;
-use firebreak::inventory::watched;
+use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::inventory::watched_group_kinds;
 use firebreak::k8s::resources::{ANY, Resource, Scope, of_kind};
 use serde_json::{Value, json};
 
-use crate::backup_dependencies::{PLACE, bare, prepare};
+use crate::backup_dependencies::{NAMESPACE, minimal_database, prepare_backups};
 use crate::harness::audit::ACCOUNT;
-use crate::harness::replicas::Settings;
-use crate::harness::webhook::registrations;
-use crate::harness::{Bed, within};
-use crate::support::guarded::{Guarded, LONG};
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::webhook::webhook_configurations;
+use crate::harness::{TestCluster, within};
+use crate::support::guarded::{GuardedCluster, SYNC_TIMEOUT};
 
 /// API group, resource with its subresource, and verb.
-pub(crate) type Right = (String, String, String);
+pub(crate) type Permission = (String, String, String);
 
 /// Time without writes that counts as steady state. It covers two passes of every leader-only task.
-const REST: Duration = Duration::from_secs(35);
+const QUIET_PERIOD: Duration = Duration::from_secs(35);
 
 /// Roles of firebreak's ServiceAccount.
 const ROLES: [&str; 5] = [
@@ -33,30 +33,30 @@ const ROLES: [&str; 5] = [
     "firebreak-webhooks",
 ];
 
-fn texts(value: &Value) -> Vec<String> {
-    let texts = value.as_array().into_iter().flatten();
-    texts.map(|it| it.as_str().unwrap().to_owned()).collect()
+fn strings(value: &Value) -> Vec<String> {
+    let items = value.as_array().into_iter().flatten();
+    items.map(|it| it.as_str().unwrap().to_owned()).collect()
 }
 
 /// Reads a file from the repository.
-fn shipped(name: &str) -> String {
+fn read_repo_file(name: &str) -> String {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
     std::fs::read_to_string(file).unwrap()
 }
 
 /// Returns the permissions that the named shipped roles grant.
-fn granted(roles: &[&str]) -> BTreeSet<Right> {
-    let text = shipped("manifests/rbac.yaml");
+fn granted_permissions(roles: &[&str]) -> BTreeSet<Permission> {
+    let text = read_repo_file("manifests/rbac.yaml");
     let mut granted = BTreeSet::new();
-    for manifest in Reader::default().read_text("rbac", &text).manifests {
+    for manifest in ManifestReader::default().read_text("rbac", &text).manifests {
         let role = manifest.object.value();
         if !roles.contains(&role["metadata"]["name"].as_str().unwrap()) {
             continue;
         }
         for rule in role["rules"].as_array().into_iter().flatten() {
-            let group = texts(&rule["apiGroups"]).remove(0);
-            for resource in texts(&rule["resources"]) {
-                let verbs = texts(&rule["verbs"]).into_iter();
+            let group = strings(&rule["apiGroups"]).remove(0);
+            for resource in strings(&rule["resources"]) {
+                let verbs = strings(&rule["verbs"]).into_iter();
                 granted.extend(verbs.map(|verb| (group.clone(), resource.clone(), verb)));
             }
         }
@@ -65,11 +65,14 @@ fn granted(roles: &[&str]) -> BTreeSet<Right> {
 }
 
 /// Returns the permissions of these roles that the ServiceAccount has not used so far.
-pub(crate) fn unused(bed: &Bed, roles: &[&str]) -> BTreeSet<Right> {
-    let asked = bed.asked().into_iter().filter(|it| it.by == ACCOUNT);
-    let granted = granted(roles);
+pub(crate) fn unused_permissions(cluster: &TestCluster, roles: &[&str]) -> BTreeSet<Permission> {
+    let requests = cluster
+        .audit_events()
+        .into_iter()
+        .filter(|it| it.user == ACCOUNT);
+    let granted = granted_permissions(roles);
     let mut unused = granted.clone();
-    for it in asked {
+    for it in requests {
         unused.remove(&(it.group.clone(), ANY.to_owned(), it.verb.clone()));
         unused.remove(&(it.group, it.resource, it.verb));
     }
@@ -83,24 +86,24 @@ pub(crate) fn unused(bed: &Bed, roles: &[&str]) -> BTreeSet<Right> {
 }
 
 /// Returns stub CRDs for the watched kinds that this cluster does not serve.
-fn stand_ins(bed: &Bed) -> Vec<Value> {
+fn missing_crds(cluster: &TestCluster) -> Vec<Value> {
     let list = ["api-resources", "--output=name", "--cached=false"];
-    let served = bed.kubectl(&list).run().out;
-    let has = |row: &Resource| {
+    let served = cluster.kubectl(&list).run().stdout;
+    let is_served = |row: &Resource| {
         let name = format!("{}.{}", row.plural, row.group);
-        let of_group = format!(".{}", row.group);
+        let group_suffix = format!(".{}", row.group);
         let mut lines = served.lines();
-        lines.any(|line| line == name || row.plural == ANY && line.ends_with(&of_group))
+        lines.any(|line| line == name || row.plural == ANY && line.ends_with(&group_suffix))
     };
-    let rows = watched().flat_map(|(group, kind)| of_kind(group, kind));
+    let rows = watched_group_kinds().flat_map(|(group, kind)| of_kind(group, kind));
     // Groups with a dot in their name are defined by CRDs.
-    let missing = rows.filter(|row| row.group.contains('.') && !has(row));
-    let mut definitions: Vec<Value> = missing.map(|row| definition(&row)).collect();
-    definitions.dedup();
-    definitions
+    let missing = rows.filter(|row| row.group.contains('.') && !is_served(row));
+    let mut crds: Vec<Value> = missing.map(|row| stub_crd(&row)).collect();
+    crds.dedup();
+    crds
 }
 
-fn definition(row: &Resource) -> Value {
+fn stub_crd(row: &Resource) -> Value {
     let (kind, plural) = match row.plural {
         ANY => ("Anything", "anythings"),
         plural => (row.kind, plural),
@@ -125,41 +128,52 @@ fn definition(row: &Resource) -> Value {
 }
 
 /// Makes firebreak create, patch and delete backup objects.
-fn beside_databases(bed: &Bed) {
-    let used = |verb: &str| {
-        within(LONG, &format!("{verb} is used on backup objects"), || {
-            let mut left = unused(bed, &ROLES);
-            let kinds = ["physicalbackups", "scheduledbackups"];
-            left.retain(|(_, resource, it)| kinds.contains(&resource.as_str()) && it == verb);
-            if left.is_empty() {
-                Ok(())
-            } else {
-                Err(format!("{left:?}"))
-            }
-        });
+fn exercise_backup_objects(cluster: &TestCluster) {
+    let wait_until_used = |verb: &str| {
+        within(
+            SYNC_TIMEOUT,
+            &format!("{verb} is used on backup objects"),
+            || {
+                let mut remaining = unused_permissions(cluster, &ROLES);
+                let kinds = ["physicalbackups", "scheduledbackups"];
+                remaining
+                    .retain(|(_, resource, it)| kinds.contains(&resource.as_str()) && it == verb);
+                if remaining.is_empty() {
+                    Ok(())
+                } else {
+                    Err(format!("{remaining:?}"))
+                }
+            },
+        );
     };
     for kind in ["MariaDB", "Cluster"] {
-        let create = bed.kubectl(&["create", "-f", "-"]);
-        create.input(bare(kind, "rights").to_string()).succeeds();
+        let create = cluster.kubectl(&["create", "-f", "-"]);
+        create
+            .input(minimal_database(kind, "rights").to_string())
+            .succeeds();
     }
-    used("create");
+    wait_until_used("create");
     // A new schedule recreates a PhysicalBackup; a new retention count patches it.
     let change = r#"[{"op": "replace", "path": "/spec/schedules/0/schedule", "value": "0 4 * * *"},
         {"op": "replace", "path": "/spec/schedules/1/keep", "value": 9}]"#;
     let patch = ["patch", "backupdefaults", "every", "--type=json", "--patch"];
-    bed.kubectl(&[&patch[..], &[change]].concat()).succeeds();
-    used("patch");
-    let (ignore, place) = (
+    cluster
+        .kubectl(&[&patch[..], &[change]].concat())
+        .succeeds();
+    wait_until_used("patch");
+    let (ignore, namespace_flag) = (
         "firebreak.dev/backup-defaults=ignore",
-        format!("--namespace={PLACE}"),
+        format!("--namespace={NAMESPACE}"),
     );
     for it in [
         "mariadbs.k8s.mariadb.com/rights",
         "clusters.postgresql.cnpg.io/rights",
     ] {
-        bed.kubectl(&["annotate", it, ignore, &place]).succeeds();
+        cluster
+            .kubectl(&["annotate", it, ignore, &namespace_flag])
+            .succeeds();
     }
-    used("delete");
+    wait_until_used("delete");
 }
 
 const EXEMPTION: &str = "
@@ -177,9 +191,9 @@ spec:
 ";
 
 /// A ServiceAccount that changes a chaos object may be its controller, which a SubjectAccessReview decides.
-fn cause_an_access_review(bed: &Bed) {
+fn cause_an_access_review(cluster: &TestCluster) {
     let account = "system:serviceaccount:default:rights";
-    bed.may_do_everything(account);
+    cluster.grant_cluster_admin(account);
     let annotate = [
         "annotate",
         "podchaos",
@@ -187,23 +201,23 @@ fn cause_an_access_review(bed: &Bed) {
         "--namespace=guarded",
         "note=1",
     ];
-    bed.kubectl(&annotate).by(account).succeeds();
+    cluster.kubectl(&annotate).as_user(account).succeeds();
 }
 
-pub(crate) fn each_right_is_used_and_none_is_missing(bed: &Bed) {
+pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster) {
     // A starting API server forbids all requests until it has loaded RBAC, so skip the earlier
     // entries.
-    let before = bed.asked().len();
-    bed.define_kinds();
-    let definitions = stand_ins(bed);
-    let names: Vec<String> = definitions
+    let before = cluster.audit_events().len();
+    cluster.install_crds();
+    let crds = missing_crds(cluster);
+    let names: Vec<String> = crds
         .iter()
         .map(|it| it["metadata"]["name"].as_str().unwrap().to_owned())
         .collect();
-    bed.apply_all(definitions);
-    bed.apply(EXEMPTION);
-    let guarded = Guarded::start(bed, 1, &Settings::default());
-    guarded.judges();
+    cluster.apply_all(crds);
+    cluster.apply(EXEMPTION);
+    let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
+    guarded.wait_synced();
     // Removing the CA key makes firebreak generate a new CA.
     let patch = [
         "patch",
@@ -213,62 +227,67 @@ pub(crate) fn each_right_is_used_and_none_is_missing(bed: &Bed) {
         "--type=merge",
     ];
     let patch = [&patch[..], &["-p", r#"{"data": {"ca.key": null}}"#]].concat();
-    bed.kubectl(&patch).succeeds();
+    cluster.kubectl(&patch).succeeds();
     guarded.create("first", 1).unwrap();
-    guarded.is_seen();
+    guarded.wait_confirmed();
     // A repeated denial updates its Event.
     for _ in 0..2 {
         guarded.create("many", 2).unwrap_err();
     }
-    cause_an_access_review(bed);
-    guarded.forget();
+    cause_an_access_review(cluster);
+    guarded.delete_chaos();
     let port = guarded.guards.balancer.port();
-    let giving = bed.register(registrations("backups.yaml"), port, None);
-    prepare(bed);
-    beside_databases(bed);
-    within(LONG, "every permission is used", || {
-        let left = unused(bed, &ROLES);
-        if left.is_empty() {
+    let mutating_webhook = cluster.register(webhook_configurations("backups.yaml"), port, None);
+    prepare_backups(cluster);
+    exercise_backup_objects(cluster);
+    within(SYNC_TIMEOUT, "every permission is used", || {
+        let remaining = unused_permissions(cluster, &ROLES);
+        if remaining.is_empty() {
             Ok(())
         } else {
-            Err(format!("{left:#?}"))
+            Err(format!("{remaining:#?}"))
         }
     });
-    let forbidden: Vec<String> = bed
-        .asked()
+    let forbidden: Vec<String> = cluster
+        .audit_events()
         .iter()
         .skip(before)
-        .filter(|it| it.by == ACCOUNT && it.forbidden)
+        .filter(|it| it.user == ACCOUNT && it.forbidden)
         .map(|it| format!("{} {} in group \"{}\"", it.verb, it.resource, it.group))
         .collect();
     assert!(forbidden.is_empty(), "{forbidden:#?}");
-    drop(giving);
+    drop(mutating_webhook);
     drop(guarded);
-    bed.kubectl(&["delete", "exemption", "rights"]).succeeds();
-    bed.kubectl(&["delete", "backupdefaults", "every"])
+    cluster
+        .kubectl(&["delete", "exemption", "rights"])
         .succeeds();
-    bed.forget(PLACE);
+    cluster
+        .kubectl(&["delete", "backupdefaults", "every"])
+        .succeeds();
+    cluster.delete_namespace(NAMESPACE);
     let mut delete = vec!["delete", "crd", "--wait=false"];
     delete.extend(names.iter().map(String::as_str));
-    bed.kubectl(&delete).succeeds();
+    cluster.kubectl(&delete).succeeds();
 }
 
-pub(crate) fn at_rest_only_the_lease_is_written(bed: &Bed) {
-    let guarded = Guarded::start(bed, 1, &Settings::default());
-    guarded.judges();
-    let written = || {
-        let own = bed.asked().into_iter();
-        let own = own.filter(|it| it.by == ACCOUNT && it.writes() && it.resource != "leases");
-        own.map(|it| format!("{} {} {}", it.verb, it.resource, it.name))
+pub(crate) fn only_the_lease_is_written_in_steady_state(cluster: &TestCluster) {
+    let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
+    guarded.wait_synced();
+    let writes = || {
+        let requests = cluster.audit_events().into_iter();
+        let requests =
+            requests.filter(|it| it.user == ACCOUNT && it.is_write() && it.resource != "leases");
+        requests
+            .map(|it| format!("{} {} {}", it.verb, it.resource, it.name))
             .collect::<Vec<_>>()
     };
-    let mut last = (written().len(), Instant::now());
-    within(LONG, "the writes have stopped", || {
-        let all = written();
+    let mut last = (writes().len(), Instant::now());
+    within(SYNC_TIMEOUT, "the writes have stopped", || {
+        let all = writes();
         if all.len() != last.0 {
             last = (all.len(), Instant::now());
         }
-        if last.1.elapsed() >= REST {
+        if last.1.elapsed() >= QUIET_PERIOD {
             Ok(())
         } else {
             // Poll slowly, because each attempt reads the whole audit log.

@@ -1,16 +1,16 @@
 //! Tests the documented uninstall procedure while an experiment is running.
 
-use crate::harness::Bed;
-use crate::support::guarded::{PLACE, PODS};
-use crate::support::installation::ours;
-use crate::support::runs::Runs;
-use crate::support::tools::Mood;
-use crate::tool_failures::{failure, lasting, spec};
+use crate::harness::TestCluster;
+use crate::support::guarded::{GUARDED_NAMESPACE, PODS};
+use crate::support::installation::firebreak_objects;
+use crate::support::runs::RunFixture;
+use crate::support::tools::ToolBehaviour;
+use crate::tool_failures::{long_running, pod_failure, template_spec};
 
 const PAGE: &str = include_str!("../../docs/install.md");
 
 /// Returns the arguments of each `kubectl` command in the uninstall instructions.
-fn documented() -> Vec<Vec<&'static str>> {
+fn uninstall_commands() -> Vec<Vec<&'static str>> {
     let (_, section) = PAGE
         .split_once("## Uninstall")
         .expect("the page has an Uninstall section");
@@ -18,27 +18,30 @@ fn documented() -> Vec<Vec<&'static str>> {
         .split("```")
         .nth(1)
         .expect("the section has a code block");
-    let calls = block.lines().filter_map(|it| it.strip_prefix("kubectl "));
-    let calls = calls.map(|it| it.split('#').next().unwrap_or_default());
-    calls.map(|it| it.split_whitespace().collect()).collect()
+    let lines = block.lines().filter_map(|it| it.strip_prefix("kubectl "));
+    let lines = lines.map(|it| it.split('#').next().unwrap_or_default());
+    lines.map(|it| it.split_whitespace().collect()).collect()
 }
 
-pub(crate) fn what_runs_is_ended_before_the_program_is_gone(bed: &Bed) {
-    let runs = Runs::start(bed, 1, None);
+pub(crate) fn uninstall_ends_active_runs_first(cluster: &TestCluster) {
+    let runs = RunFixture::start(cluster, 1, None);
     let name = "removed";
-    runs.begin(name, &lasting(spec(failure, name, Mood::Prompt)));
-    runs.reaches(name, &["Active"]);
-    for mut call in documented() {
+    runs.launch(
+        name,
+        &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
+    );
+    runs.wait_phase(name, &["Active"]);
+    for mut args in uninstall_commands() {
         // Apart from the running binary, only part of an installation exists here.
-        call.extend(["--ignore-not-found", "--timeout=5m"]);
-        bed.kubectl(&call).succeeds();
+        args.extend(["--ignore-not-found", "--timeout=5m"]);
+        cluster.kubectl(&args).succeeds();
     }
-    let story = runs.until(name, "is gone", |it| it.gone);
-    assert!(story.has_been("Verifying"), "{:#}", story.run);
-    let chaos = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{PLACE}/podchaos");
-    assert!(bed.list(&chaos).is_empty());
-    bed.all_ready(PLACE, name, PODS);
-    runs.tools.were_let_be();
-    let left = ours(bed);
-    assert!(left.is_empty(), "{left:?}");
+    let history = runs.until(name, "is gone", |it| it.deleted);
+    assert!(history.has_been("Verifying"), "{:#}", history.run);
+    let chaos = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{GUARDED_NAMESPACE}/podchaos");
+    assert!(cluster.list(&chaos).is_empty());
+    cluster.wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
+    runs.tools.assert_none_denied();
+    let leftovers = firebreak_objects(cluster);
+    assert!(leftovers.is_empty(), "{leftovers:?}");
 }

@@ -8,128 +8,143 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
 use crate::harness::audit::ACCOUNT;
-use crate::harness::authority::Authority;
-use crate::harness::replicas::Settings;
+use crate::harness::ca::TestCa;
+use crate::harness::replicas::ReplicaSettings;
 use crate::harness::webhook::HOST;
-use crate::harness::{Bed, until, within};
-use crate::support::guarded::{Guarded, LONG, questions};
+use crate::harness::{TestCluster, until, within};
+use crate::support::guarded::{GuardedCluster, SYNC_TIMEOUT, review_cases};
 
 const SECRET: &str = "firebreak-tls";
-const OWN: &str = "--namespace=firebreak";
-const SINCE: &str = "firebreak.dev/next-authority-trusted-since";
+const NAMESPACE_FLAG: &str = "--namespace=firebreak";
+const TRUSTED_SINCE: &str = "firebreak.dev/next-authority-trusted-since";
 
 /// Returns settings with a drain delay, as in the Deployment: replicas keep accepting connections
 /// for a while after they are signalled to stop.
-fn settings(servers: Option<&Authority>) -> Settings<'_> {
-    Settings {
-        servers,
+fn settings(server_ca: Option<&TestCa>) -> ReplicaSettings<'_> {
+    ReplicaSettings {
+        server_ca,
         drain_delay: Some("1s"),
-        ..Settings::default()
+        ..ReplicaSettings::default()
     }
 }
 
 /// Returns the minimum number of reviews for each of the two tests.
-fn reviews() -> usize {
-    let asked = env::var("FIREBREAK_REVIEWS").ok();
-    let asked = asked.map(|text| text.parse().expect("FIREBREAK_REVIEWS is a number"));
-    asked.unwrap_or(20_000) / 2
+fn min_reviews() -> usize {
+    let configured = env::var("FIREBREAK_REVIEWS").ok();
+    let configured = configured.map(|text| text.parse().expect("FIREBREAK_REVIEWS is a number"));
+    configured.unwrap_or(20_000) / 2
 }
 
 /// Upper bound on a replica's memory use for a small cluster, in KiB.
-const MEMORY: u64 = 256 << 10;
+const MAX_MEMORY_KIB: u64 = 256 << 10;
 
 /// Counts how often each replica has loaded a serving certificate.
-pub(crate) fn read(guarded: &Guarded) -> Vec<usize> {
-    let each = guarded.guards.each.iter();
-    each.map(|it| {
-        it.process
-            .log()
-            .matches("loaded serving certificate")
-            .count()
-    })
-    .collect()
+pub(crate) fn certificate_loads(guarded: &GuardedCluster) -> Vec<usize> {
+    let replicas = guarded.guards.all.iter();
+    replicas
+        .map(|it| {
+            it.process
+                .log()
+                .matches("loaded serving certificate")
+                .count()
+        })
+        .collect()
 }
 
 /// Waits until each replica has loaded a certificate more often than in `before`.
-pub(crate) fn read_again(guarded: &Guarded, before: &[usize]) {
-    within(LONG, "each replica loads the new certificate", || {
-        let now = read(guarded);
-        if now.iter().zip(before).all(|(now, before)| now > before) {
-            Ok(())
-        } else {
-            Err(format!("load counts are {now:?}, were {before:?}"))
-        }
-    });
+pub(crate) fn wait_for_certificate_reload(guarded: &GuardedCluster, before: &[usize]) {
+    within(
+        SYNC_TIMEOUT,
+        "each replica loads the new certificate",
+        || {
+            let now = certificate_loads(guarded);
+            if now.iter().zip(before).all(|(now, before)| now > before) {
+                Ok(())
+            } else {
+                Err(format!("load counts are {now:?}, were {before:?}"))
+            }
+        },
+    );
 }
 
-pub(crate) fn no_review_is_lost_while_replicas_and_files_are_replaced(bed: &Bed) {
-    let [first, second] = ["first", "second"].map(Authority::new);
-    let mut guarded = Guarded::start(bed, 2, &settings(Some(&first)));
-    guarded.judges();
-    let load = bed.ask(guarded.guards.balancer.port(), questions(), &first.pem());
-    let asked = bed.asked().len();
-    let before = read(&guarded);
+pub(crate) fn no_review_is_lost_while_replicas_and_certs_are_replaced(cluster: &TestCluster) {
+    let [first, second] = ["first", "second"].map(TestCa::new);
+    let mut guarded = GuardedCluster::start(cluster, 2, &settings(Some(&first)));
+    guarded.wait_synced();
+    let load = cluster.start_load(guarded.guards.balancer.port(), review_cases(), &first.pem());
+    let requests_before = cluster.audit_events().len();
+    let before = certificate_loads(&guarded);
     load.trust(&(first.pem() + &second.pem()));
-    bed.present(&second.server(&[HOST]));
-    read_again(&guarded, &before);
+    cluster.write_serving_cert(&second.issue_server(&[HOST]));
+    wait_for_certificate_reload(&guarded, &before);
     load.trust(&second.pem());
-    for replica in &mut guarded.guards.each {
-        replica.replace();
+    for replica in &mut guarded.guards.all {
+        replica.restart();
     }
-    bed.answered(load, reviews()).must_be_right();
-    for replica in &guarded.guards.each {
-        let most = replica.process.most_memory().unwrap_or_default();
-        assert!(most < MEMORY, "{most} KiB");
+    cluster.finish_load(load, min_reviews()).assert_correct();
+    for replica in &guarded.guards.all {
+        let peak = replica.process.peak_memory().unwrap_or_default();
+        assert!(peak < MAX_MEMORY_KIB, "{peak} KiB");
     }
     // The number of writes does not grow with the number of reviews.
-    let written = bed
-        .asked()
+    let writes = cluster
+        .audit_events()
         .into_iter()
-        .skip(asked)
-        .filter(|it| it.by == ACCOUNT && it.writes());
-    let written: Vec<String> = written
+        .skip(requests_before)
+        .filter(|it| it.user == ACCOUNT && it.is_write());
+    let writes: Vec<String> = writes
         .map(|it| it.resource)
         .filter(|it| it != "leases")
         .collect();
-    assert!(written.len() < 5, "{written:?}");
+    assert!(writes.len() < 5, "{writes:?}");
 }
 
 /// Gets the Secret with firebreak's own CA and serving certificate.
-fn secret(bed: &Bed) -> Value {
-    bed.kubectl(&["get", "secret", SECRET, OWN]).json()
+fn get_secret(cluster: &TestCluster) -> Value {
+    cluster
+        .kubectl(&["get", "secret", SECRET, NAMESPACE_FLAG])
+        .json()
 }
 
-fn decoded(value: &Value) -> String {
+fn decode_base64(value: &Value) -> String {
     let bytes = STANDARD.decode(value.as_str().unwrap_or_default()).unwrap();
     String::from_utf8(bytes).unwrap()
 }
 
 /// Returns the CA bundle that the API server trusts, as PEM. It is empty if the webhooks' bundles
 /// differ.
-fn bundle(bed: &Bed) -> String {
+fn ca_bundle(cluster: &TestCluster) -> String {
     let get = ["get", "validatingwebhookconfiguration", "firebreak"];
-    let configuration = bed.kubectl(&get).json();
+    let configuration = cluster.kubectl(&get).json();
     let webhooks = configuration["webhooks"].as_array().unwrap();
     let bundles = webhooks.iter().map(|it| &it["clientConfig"]["caBundle"]);
     let first = &webhooks[0]["clientConfig"]["caBundle"];
     if bundles.clone().all(|it| it == first) {
-        decoded(first)
+        decode_base64(first)
     } else {
         String::new()
     }
 }
 
-fn patch(bed: &Bed, change: &str) {
-    let patch = ["patch", "secret", SECRET, OWN, "--type=merge", "-p", change];
-    bed.kubectl(&patch).succeeds();
+fn patch_secret(cluster: &TestCluster, change: &str) {
+    let patch = [
+        "patch",
+        "secret",
+        SECRET,
+        NAMESPACE_FLAG,
+        "--type=merge",
+        "-p",
+        change,
+    ];
+    cluster.kubectl(&patch).succeeds();
 }
 
 /// Waits until the Secret satisfies `predicate`.
-fn told(bed: &Bed, what: &str, so: impl Fn(&Value) -> bool) {
-    within(LONG, what, || {
-        let secret = secret(bed);
+fn wait_for_secret(cluster: &TestCluster, description: &str, predicate: impl Fn(&Value) -> bool) {
+    within(SYNC_TIMEOUT, description, || {
+        let secret = get_secret(cluster);
         let keys: Vec<&String> = secret["data"].as_object().unwrap().keys().collect();
-        if so(&secret) {
+        if predicate(&secret) {
             Ok(())
         } else {
             Err(format!("{keys:?}"))
@@ -137,48 +152,52 @@ fn told(bed: &Bed, what: &str, so: impl Fn(&Value) -> bool) {
     });
 }
 
-pub(crate) fn no_review_is_lost_while_the_leader_has_a_new_authority_sign(bed: &Bed) {
-    let mut guarded = Guarded::start(bed, 2, &settings(None));
-    guarded.judges();
-    let first = bundle(bed);
-    assert_eq!(decoded(&secret(bed)["data"]["ca.crt"]).trim(), first.trim());
-    let load = bed.ask(guarded.guards.balancer.port(), questions(), &first);
+pub(crate) fn no_review_is_lost_during_ca_rotation(cluster: &TestCluster) {
+    let mut guarded = GuardedCluster::start(cluster, 2, &settings(None));
+    guarded.wait_synced();
+    let first = ca_bundle(cluster);
+    assert_eq!(
+        decode_base64(&get_secret(cluster)["data"]["ca.crt"]).trim(),
+        first.trim()
+    );
+    let load = cluster.start_load(guarded.guards.balancer.port(), review_cases(), &first);
 
     // A CA without its key cannot renew a certificate, so the leader introduces a new CA.
-    patch(bed, r#"{"data": {"ca.key": null}}"#);
-    guarded.guards.each[0].replace();
+    patch_secret(cluster, r#"{"data": {"ca.key": null}}"#);
+    guarded.guards.all[0].restart();
     let next = "/data/next-ca.crt";
-    told(bed, "the Secret has the next CA", |it| {
+    wait_for_secret(cluster, "the Secret has the next CA", |it| {
         it.pointer(next).is_some()
     });
-    let second = decoded(&secret(bed)["data"]["next-ca.crt"]);
+    let second = decode_base64(&get_secret(cluster)["data"]["next-ca.crt"]);
     until("both CAs are trusted", || {
-        let both = bundle(bed);
-        let there = [&first, &second].iter().all(|it| both.contains(it.trim()));
-        if there {
+        let both = ca_bundle(cluster);
+        let has_both = [&first, &second].iter().all(|it| both.contains(it.trim()));
+        if has_both {
             load.trust(&both);
             Ok(())
         } else {
             Err(both)
         }
     });
-    guarded.guards.each[1].replace();
-    told(bed, "the next CA is marked as trusted", |it| {
-        !it["metadata"]["annotations"][SINCE].is_null()
+    guarded.guards.all[1].restart();
+    wait_for_secret(cluster, "the next CA is marked as trusted", |it| {
+        !it["metadata"]["annotations"][TRUSTED_SINCE].is_null()
     });
-    let before = read(&guarded);
-    let long_ago =
-        format!(r#"{{"metadata": {{"annotations": {{"{SINCE}": "2020-01-01T00:00:00Z"}}}}}}"#);
-    patch(bed, &long_ago);
-    told(bed, "the next CA is the signing CA", |it| {
-        decoded(&it["data"]["ca.crt"]).starts_with(second.trim())
+    let before = certificate_loads(&guarded);
+    let long_ago = format!(
+        r#"{{"metadata": {{"annotations": {{"{TRUSTED_SINCE}": "2020-01-01T00:00:00Z"}}}}}}"#
+    );
+    patch_secret(cluster, &long_ago);
+    wait_for_secret(cluster, "the next CA is the signing CA", |it| {
+        decode_base64(&it["data"]["ca.crt"]).starts_with(second.trim())
     });
-    read_again(&guarded, &before);
+    wait_for_certificate_reload(&guarded, &before);
     load.trust(&second);
     // Reapplying the manifests does not remove the CA bundle.
-    let trusted = bundle(bed);
-    guarded.registered.again();
-    assert_eq!(bundle(bed), trusted);
-    guarded.judges();
-    bed.answered(load, reviews()).must_be_right();
+    let trusted = ca_bundle(cluster);
+    guarded.registration.reapply();
+    assert_eq!(ca_bundle(cluster), trusted);
+    guarded.wait_synced();
+    cluster.finish_load(load, min_reviews()).assert_correct();
 }

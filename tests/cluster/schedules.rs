@@ -11,33 +11,33 @@ use serde_json::{Value, json};
 
 use crate::harness::audit::ACCOUNT;
 use crate::harness::nodes::stateful_set;
-use crate::harness::{Bed, until, within};
-use crate::support::guarded::{PLACE, PODS};
-use crate::support::run_history::Story;
-use crate::support::runs::{RUN_UID, Runs, text};
-use crate::support::tools::Mood;
-use crate::tool_failures::{Template, engine, failure, kill, spec};
+use crate::harness::{TestCluster, until, within};
+use crate::support::guarded::{GUARDED_NAMESPACE, PODS};
+use crate::support::run_history::RunHistory;
+use crate::support::runs::{RUN_UID, RunFixture, text};
+use crate::support::tools::ToolBehaviour;
+use crate::tool_failures::{Template, engine, pod_failure, pod_kill, template_spec};
 
 /// Number of replicas.
-const GUARDS: usize = 3;
+const REPLICAS: usize = 3;
 /// Interval for polling the results of ticks.
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Timeout for the runs that are still open at the end.
-const REST: Duration = Duration::from_mins(5);
+const CLOSE_TIMEOUT: Duration = Duration::from_mins(5);
 
 /// Each experiment's name, and its template with the behaviour of its chaos tool. `None` means a
 /// native pod deletion.
-const EXPERIMENTS: [(&str, Option<(Template, Mood)>); 6] = [
+const EXPERIMENTS: [(&str, Option<(Template, ToolBehaviour)>); 6] = [
     ("deletes", None),
     ("deletes-too", None),
-    ("fails", Some((failure, Mood::Prompt))),
-    ("fails-late", Some((failure, Mood::Late))),
-    ("kills", Some((kill, Mood::Prompt))),
-    ("engine", Some((engine, Mood::Prompt))),
+    ("fails", Some((pod_failure, ToolBehaviour::Prompt))),
+    ("fails-late", Some((pod_failure, ToolBehaviour::Slow))),
+    ("kills", Some((pod_kill, ToolBehaviour::Prompt))),
+    ("engine", Some((engine, ToolBehaviour::Prompt))),
 ];
 
 /// Reads a number from an environment variable, or returns `default` if it is unset.
-pub(crate) fn number(name: &str, default: u64) -> u64 {
+pub(crate) fn env_number(name: &str, default: u64) -> u64 {
     let set = env::var(name).ok();
     set.map_or(default, |it| {
         it.parse()
@@ -50,119 +50,130 @@ type Ticks = BTreeSet<(String, i64)>;
 
 /// Observations collected during the test.
 #[derive(Default)]
-struct Seen {
+struct Observations {
     /// Ticks that started no run, by reason.
     skipped: BTreeMap<String, Ticks>,
     /// Time without a leader after each kill.
     leaderless: Vec<Duration>,
 }
 
-pub(crate) fn run(bed: &Bed) {
-    let minutes = number("FIREBREAK_MINUTES", 60);
-    let seed = number("FIREBREAK_SEED", fastrand::u64(..));
+pub(crate) fn run(cluster: &TestCluster) {
+    let minutes = env_number("FIREBREAK_MINUTES", 60);
+    let seed = env_number("FIREBREAK_SEED", fastrand::u64(..));
     println!("FIREBREAK_MINUTES={minutes} FIREBREAK_SEED={seed}");
-    let mut runs = Runs::start(bed, GUARDS, None);
+    let mut runs = RunFixture::start(cluster, REPLICAS, None);
     for (name, template) in EXPERIMENTS {
-        schedule(&runs, name, template);
+        create_scheduled_experiment(&runs, name, template);
     }
-    let mut seen = kill_leaders(&mut runs, Duration::from_secs(minutes * 60), seed);
+    let mut observed = kill_leaders(&mut runs, Duration::from_secs(minutes * 60), seed);
     for (name, _) in EXPERIMENTS {
         suspend(&runs, name);
     }
-    let stories = all_over(&runs, &mut seen);
-    let wrong = told(&runs, &mut seen, &stories);
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    let histories = wait_until_closed(&runs, &mut observed);
+    let failures = report(&runs, &mut observed, &histories);
+    assert!(failures.is_empty(), "{failures:#?}");
 }
 
-fn schedule(runs: &Runs<'_>, name: &str, template: Option<(Template, Mood)>) {
+fn create_scheduled_experiment(
+    runs: &RunFixture<'_>,
+    name: &str,
+    template: Option<(Template, ToolBehaviour)>,
+) {
     let delete = json!({"native": {"podDelete": {"count": 1}}});
-    let mut said = template.map_or(delete, |(template, mood)| spec(template, name, mood));
-    let besides = json!({
+    let mut experiment_spec = template.map_or(delete, |(template, behaviour)| {
+        template_spec(template, name, behaviour)
+    });
+    let extra = json!({
         "workload": {"kind": "StatefulSet", "name": name},
         "schedules": [{"schedule": "* * * * *"}],
         "minimumInterval": "30s",
         "startingDeadline": "50s",
         "stopAfterFailures": 0,
     });
-    said.as_object_mut().expect("the spec is an object").extend(
-        besides
-            .as_object()
-            .expect("the extra fields are an object")
-            .clone(),
-    );
+    experiment_spec
+        .as_object_mut()
+        .expect("the spec is an object")
+        .extend(
+            extra
+                .as_object()
+                .expect("the extra fields are an object")
+                .clone(),
+        );
     let set = runs
-        .bed()
-        .create(&stateful_set(PLACE, name, PODS), "statefulsets");
-    set.unwrap_or_else(|why| panic!("{name}: {why}"));
-    runs.experiment((PLACE, name), &said);
+        .cluster()
+        .create(&stateful_set(GUARDED_NAMESPACE, name, PODS), "statefulsets");
+    set.unwrap_or_else(|error| panic!("{name}: {error}"));
+    runs.create_experiment(GUARDED_NAMESPACE, name, &experiment_spec);
 }
 
-fn experiment(name: &str) -> String {
-    format!("firebreak.dev/v1alpha1/namespaces/{PLACE}/sanctionedexperiments/{name}")
+fn experiment_path(name: &str) -> String {
+    format!("firebreak.dev/v1alpha1/namespaces/{GUARDED_NAMESPACE}/sanctionedexperiments/{name}")
 }
 
-fn suspend(runs: &Runs<'_>, name: &str) {
-    let path = format!("/apis/{}", experiment(name));
+fn suspend(runs: &RunFixture<'_>, name: &str) {
+    let path = format!("/apis/{}", experiment_path(name));
     let suspended = json!({"spec": {"suspend": true}});
     // Retry, because the replica that serves the webhook may just have been killed.
     until("the experiment is suspended", || {
-        runs.bed().request(("PATCH", &path), Some(&suspended))
+        runs.cluster().request("PATCH", &path, Some(&suspended))
     });
 }
 
 /// Kills each leader 20 to 40 seconds after its election, until `duration` has elapsed.
-fn kill_leaders(runs: &mut Runs<'_>, lasts: Duration, seed: u64) -> Seen {
-    let (begun, mut random, mut seen) = (
+fn kill_leaders(runs: &mut RunFixture<'_>, duration: Duration, seed: u64) -> Observations {
+    let (started, mut random, mut observed) = (
         Instant::now(),
         fastrand::Rng::with_seed(seed),
-        Seen::default(),
+        Observations::default(),
     );
-    while begun.elapsed() < lasts {
+    while started.elapsed() < duration {
         let leader = runs.guarded.guards.leader();
         let next = Instant::now() + Duration::from_millis(random.u64(20_000..40_000));
-        while Instant::now() < next && begun.elapsed() < lasts {
-            sleep(LOOK);
-            note_skips(runs, &mut seen);
+        while Instant::now() < next && started.elapsed() < duration {
+            sleep(POLL_INTERVAL);
+            record_skips(runs, &mut observed);
         }
-        runs.guarded.guards.each[leader].kill();
+        runs.guarded.guards.all[leader].kill();
         let killed = Instant::now();
         runs.guarded.guards.leader();
-        seen.leaderless.push(killed.elapsed());
+        observed.leaderless.push(killed.elapsed());
     }
-    seen
+    observed
 }
 
-fn note_skips(runs: &Runs<'_>, seen: &mut Seen) {
+fn record_skips(runs: &RunFixture<'_>, observed: &mut Observations) {
     for (name, _) in EXPERIMENTS {
-        let found = runs.bed().get(&format!("/apis/{}", experiment(name)));
-        seen.note(name, &found);
+        let object = runs
+            .cluster()
+            .get(&format!("/apis/{}", experiment_path(name)));
+        observed.record_skip(name, &object);
     }
 }
 
-impl Seen {
+impl Observations {
     /// Records an experiment's latest skipped tick, which is the only one that its status shows.
-    fn note(&mut self, name: &str, experiment: &Value) {
+    fn record_skip(&mut self, name: &str, experiment: &Value) {
         let skip = &experiment["status"]["lastSkip"];
-        if let Some(minute) = minute(text(skip, "/tick")) {
-            let why = text(skip, "/reason").to_owned();
-            let ticks = self.skipped.entry(why).or_default();
+        if let Some(minute) = epoch_minute(text(skip, "/tick")) {
+            let reason = text(skip, "/reason").to_owned();
+            let ticks = self.skipped.entry(reason).or_default();
             ticks.insert((name.to_owned(), minute));
         }
     }
 }
 
 /// Converts a timestamp to minutes since the Unix epoch.
-fn minute(instant: &str) -> Option<i64> {
-    let instant: jiff::Timestamp = instant.parse().ok()?;
-    Some(instant.as_second().div_euclid(60))
+fn epoch_minute(timestamp: &str) -> Option<i64> {
+    let timestamp: jiff::Timestamp = timestamp.parse().ok()?;
+    Some(timestamp.as_second().div_euclid(60))
 }
 
 /// Waits until all runs are closed, and returns their histories.
-fn all_over(runs: &Runs<'_>, seen: &mut Seen) -> Vec<Story> {
-    within(REST, "all runs are closed", || {
-        sleep(LOOK);
-        note_skips(runs, seen);
-        let all: Vec<Story> = runs.followed.all().into_values().collect();
+fn wait_until_closed(runs: &RunFixture<'_>, observed: &mut Observations) -> Vec<RunHistory> {
+    within(CLOSE_TIMEOUT, "all runs are closed", || {
+        sleep(POLL_INTERVAL);
+        record_skips(runs, observed);
+        let all: Vec<RunHistory> = runs.watcher.all().into_values().collect();
         let open = all.iter().filter(|it| !it.has_been("Closed"));
         let open: Vec<&str> = open.map(|it| text(&it.run, "/metadata/name")).collect();
         if open.is_empty() {
@@ -174,85 +185,99 @@ fn all_over(runs: &Runs<'_>, seen: &mut Seen) -> Vec<Story> {
 }
 
 /// Prints the statistics and returns the failures.
-fn told(runs: &Runs<'_>, seen: &mut Seen, stories: &[Story]) -> Vec<String> {
-    let mut wrong = of_ticks(runs, seen, stories);
-    let ends = stories.iter().map(|it| {
+fn report(
+    runs: &RunFixture<'_>,
+    observed: &mut Observations,
+    histories: &[RunHistory],
+) -> Vec<String> {
+    let mut failures = check_ticks(runs, observed, histories);
+    let outcomes = histories.iter().map(|it| {
         format!(
             "{} {}",
             text(&it.run, "/status/outcome"),
             text(&it.run, "/status/reason")
         )
     });
-    println!("runs: {}, by outcome: {}", stories.len(), counted(ends));
-    wrong.extend(injected_twice(runs.bed(), stories));
-    let recovered = stories
+    println!(
+        "runs: {}, by outcome: {}",
+        histories.len(),
+        format_counts(outcomes)
+    );
+    failures.extend(injected_twice(runs.cluster(), histories));
+    let recovered = histories
         .iter()
         .filter_map(|it| it.run.pointer("/status/recovery/seconds/high"));
     let recovered = recovered.filter_map(Value::as_u64).collect();
-    println!("seconds to recover: {}", spread(recovered));
-    let leaderless = seen.leaderless.iter().map(Duration::as_secs).collect();
+    println!("seconds to recover: {}", format_median_and_max(recovered));
+    let leaderless = observed.leaderless.iter().map(Duration::as_secs).collect();
     println!(
         "leaders killed: {}; seconds without a leader: {}",
-        seen.leaderless.len(),
-        spread(leaderless)
+        observed.leaderless.len(),
+        format_median_and_max(leaderless)
     );
-    wrong.extend(left(runs));
-    wrong
+    failures.extend(leftovers(runs));
+    failures
 }
 
 /// Checks that every tick started a run, was skipped with a reason, or was reported as missed.
-fn of_ticks(runs: &Runs<'_>, seen: &mut Seen, stories: &[Story]) -> Vec<String> {
-    let (mut wrong, mut all, mut missed) = (Vec::new(), 0, 0);
-    let ran: Ticks = stories
+fn check_ticks(
+    runs: &RunFixture<'_>,
+    observed: &mut Observations,
+    histories: &[RunHistory],
+) -> Vec<String> {
+    let (mut failures, mut all, mut missed) = (Vec::new(), 0, 0);
+    let ran: Ticks = histories
         .iter()
         .filter_map(|it| {
             Some((
                 text(&it.run, "/spec/experiment").to_owned(),
-                minute(text(&it.run, "/spec/tick"))?,
+                epoch_minute(text(&it.run, "/spec/tick"))?,
             ))
         })
         .collect();
     for (name, _) in EXPERIMENTS {
-        let found = runs.bed().get(&format!("/apis/{}", experiment(name)));
-        seen.note(name, &found);
-        let told = found["status"]["missedTicks"].as_u64().unwrap_or_default();
-        let made = minute(text(&found, "/metadata/creationTimestamp"))
+        let object = runs
+            .cluster()
+            .get(&format!("/apis/{}", experiment_path(name)));
+        observed.record_skip(name, &object);
+        let reported = object["status"]["missedTicks"].as_u64().unwrap_or_default();
+        let created = epoch_minute(text(&object, "/metadata/creationTimestamp"))
             .expect("the experiment has a creation timestamp");
-        let last = minute(text(&found, "/status/lastHandledTick")).unwrap_or(made);
-        let dealt_with = |minute: &i64| {
+        let last = epoch_minute(text(&object, "/status/lastHandledTick")).unwrap_or(created);
+        let is_handled = |minute: &i64| {
             let tick = (name.to_owned(), *minute);
-            ran.contains(&tick) || seen.skipped.values().any(|it| it.contains(&tick))
+            ran.contains(&tick) || observed.skipped.values().any(|it| it.contains(&tick))
         };
-        let lost = (made + 1..=last).filter(|it| !dealt_with(it)).count();
-        all += last - made;
-        missed += told;
-        if u64::try_from(lost) != Ok(told) {
-            wrong.push(format!(
-                "{name}: {lost} ticks were neither run nor skipped, but missedTicks is {told}"
+        let lost = (created + 1..=last).filter(|it| !is_handled(it)).count();
+        all += last - created;
+        missed += reported;
+        if u64::try_from(lost) != Ok(reported) {
+            failures.push(format!(
+                "{name}: {lost} ticks were neither run nor skipped, but missedTicks is {reported}"
             ));
         }
     }
-    let skipped = seen
+    let skipped = observed
         .skipped
         .iter()
-        .map(|(why, ticks)| format!("{} {why}", ticks.len()));
+        .map(|(reason, ticks)| format!("{} {reason}", ticks.len()));
     let skipped: Vec<String> = skipped.collect();
     println!(
         "ticks: {all}, of which {} started a run, {missed} were missed, skipped: [{}]",
         ran.len(),
         skipped.join(", ")
     );
-    wrong
+    failures
 }
 
 /// Reports the runs that injected more than once, according to the API server's audit log.
-fn injected_twice(bed: &Bed, stories: &[Story]) -> Vec<String> {
-    let asked = bed.asked();
-    let done = asked
+fn injected_twice(cluster: &TestCluster, histories: &[RunHistory]) -> Vec<String> {
+    let requests = cluster.audit_events();
+    let succeeded = requests
         .iter()
-        .filter(|it| it.by == ACCOUNT && !it.dry && [200, 201].contains(&it.code));
-    let done: Vec<_> = done.collect();
-    let removed = done
+        .filter(|it| it.user == ACCOUNT && !it.dry_run && [200, 201].contains(&it.code));
+    let succeeded: Vec<_> = succeeded.collect();
+    let removed = succeeded
         .iter()
         .filter(|it| it.verb == "delete" && it.resource == "pods");
     println!("pods deleted by firebreak: {}", removed.clone().count());
@@ -261,22 +286,23 @@ fn injected_twice(bed: &Bed, stories: &[Story]) -> Vec<String> {
         let uids: Vec<&str> = pinned.map(|it| text(it, "/uid")).collect();
         let name = text(run, "/metadata/name");
         let chaos = ["podchaos", "chaosengines"];
-        let made = done
+        let created = succeeded
             .iter()
             .filter(|it| it.verb == "create" && chaos.contains(&it.resource.as_str()));
-        let made = made.filter(|it| it.name == name).count();
-        made + removed
-            .clone()
-            .filter(|it| uids.contains(&it.uid.as_str()))
-            .count()
+        let created = created.filter(|it| it.name == name).count();
+        created
+            + removed
+                .clone()
+                .filter(|it| uids.contains(&it.uid.as_str()))
+                .count()
     };
-    let each: Vec<(&str, usize)> = stories
+    let each: Vec<(&str, usize)> = histories
         .iter()
         .map(|it| (text(&it.run, "/metadata/name"), injections(&it.run)))
         .collect();
     println!(
         "injections per run: {}",
-        spread(each.iter().map(|it| it.1 as u64).collect())
+        format_median_and_max(each.iter().map(|it| it.1 as u64).collect())
     );
     let twice = each.into_iter().filter(|it| it.1 > 1);
     twice
@@ -285,45 +311,45 @@ fn injected_twice(bed: &Bed, stories: &[Story]) -> Vec<String> {
 }
 
 /// Describes the objects and reservations that remain after all runs have closed.
-fn left(runs: &Runs<'_>) -> Option<String> {
-    let left = || {
-        let made = runs.labelled(RUN_UID);
+fn leftovers(runs: &RunFixture<'_>) -> Option<String> {
+    let leftovers = || {
+        let created = runs.labelled(RUN_UID);
         let ledgers = runs.guarded.ledgers();
-        let promised = ledgers.as_array().is_some_and(|it| !it.is_empty());
-        if made.is_empty() && !promised {
+        let reserved = ledgers.as_array().is_some_and(|it| !it.is_empty());
+        if created.is_empty() && !reserved {
             Ok(())
         } else {
-            Err(format!("{made:?} {ledgers}"))
+            Err(format!("{created:?} {ledgers}"))
         }
     };
     // Reservations are released only when all targets are healthy again.
-    let begun = Instant::now();
-    while left().is_err() && begun.elapsed() < REST {
-        sleep(LOOK);
+    let started = Instant::now();
+    while leftovers().is_err() && started.elapsed() < CLOSE_TIMEOUT {
+        sleep(POLL_INTERVAL);
     }
-    let left = left().err();
-    println!("left behind: {}", left.as_deref().unwrap_or("nothing"));
-    left
+    let leftovers = leftovers().err();
+    println!("left behind: {}", leftovers.as_deref().unwrap_or("nothing"));
+    leftovers
 }
 
 /// Formats the number of occurrences of each value.
-fn counted(all: impl Iterator<Item = String>) -> String {
+fn format_counts(all: impl Iterator<Item = String>) -> String {
     let mut counts = BTreeMap::<String, usize>::new();
     for it in all {
         *counts.entry(it).or_default() += 1;
     }
     let counts = counts
         .into_iter()
-        .map(|(what, count)| format!("{count} {what}"));
+        .map(|(value, count)| format!("{count} {value}"));
     counts.collect::<Vec<_>>().join(", ")
 }
 
 /// Formats the median and the maximum.
-fn spread(mut all: Vec<u64>) -> String {
+fn format_median_and_max(mut all: Vec<u64>) -> String {
     all.sort_unstable();
-    let middle = all.get(all.len() / 2).copied().unwrap_or_default();
+    let median = all.get(all.len() / 2).copied().unwrap_or_default();
     format!(
-        "median {middle}, max {}",
+        "median {median}, max {}",
         all.last().copied().unwrap_or_default()
     )
 }

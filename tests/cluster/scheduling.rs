@@ -7,147 +7,169 @@ use serde_json::{Value, json};
 
 use crate::harness::audit::ACCOUNT;
 use crate::harness::balancer::Mode;
-use crate::harness::{Bed, stays, until};
-use crate::support::guarded::{PLACE, PODS};
+use crate::harness::{TestCluster, assert_stays, until};
+use crate::support::guarded::{GUARDED_NAMESPACE, PODS};
 use crate::support::operators::with_storage;
-use crate::support::runs::{DEADLINE, RUN_UID, Runs, binding, recovery, text};
-use crate::support::tools::Mood;
-use crate::tool_failures::{failure, lasting, spec};
+use crate::support::runs::{
+    RECOVERY_DEADLINE_SECONDS, RUN_UID, RunFixture, binding, recovery, text,
+};
+use crate::support::tools::ToolBehaviour;
+use crate::tool_failures::{long_running, pod_failure, template_spec};
 
 /// Annotation on a chaos object that holds the fence of its run.
 const FENCE: &str = "firebreak.dev/fence";
 const RUN: &str = "firebreak.dev/run";
 
 /// Returns a spec that deletes one pod.
-fn delete() -> Value {
+fn pod_delete_spec() -> Value {
     json!({"native": {"podDelete": {"count": 1}}})
 }
 
-pub(crate) fn a_pod_is_deleted_comes_back_and_its_recovery_is_measured(runs: &Runs<'_>) {
+pub(crate) fn deleted_pod_recovers_and_recovery_is_measured(runs: &RunFixture<'_>) {
     let name = "drill";
-    runs.begin(name, &delete());
-    let run = runs.ends(name, ("Passed", "Recovered"));
-    let took = run.pointer("/status/recovery/seconds/high");
+    runs.launch(name, &pod_delete_spec());
+    let run = runs.assert_outcome(name, "Passed", "Recovered");
+    let recovery_seconds = run.pointer("/status/recovery/seconds/high");
     assert!(
-        took.is_some_and(|took| took.as_u64() <= Some(DEADLINE)),
+        recovery_seconds.is_some_and(
+            |recovery_seconds| recovery_seconds.as_u64() <= Some(RECOVERY_DEADLINE_SECONDS)
+        ),
         "{run:#}"
     );
     assert_eq!(run["status"]["pinned"].as_array().map(Vec::len), Some(1));
-    runs.bed().all_ready(PLACE, name, PODS);
+    runs.cluster()
+        .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
     let after = runs.pods(name);
     for member in run["status"]["before"]
         .as_array()
         .expect("status.before lists the members")
     {
         let (pod, uid) = (text(member, "/name"), text(member, "/uid"));
-        let stayed = after.iter().any(|it| it.0 == pod && it.1 == uid);
-        assert_eq!(stayed, text(&run, "/status/pinned/0/name") != pod, "{pod}");
+        let survived = after.iter().any(|it| it.0 == pod && it.1 == uid);
+        assert_eq!(
+            survived,
+            text(&run, "/status/pinned/0/name") != pod,
+            "{pod}"
+        );
     }
-    runs.leaves_nothing(name);
+    runs.wait_cleaned_up(name);
 }
 
-pub(crate) fn what_only_says_that_it_is_of_a_run_is_denied(runs: &Runs<'_>) {
+pub(crate) fn chaos_with_forged_run_labels_is_denied(runs: &RunFixture<'_>) {
     let name = "fenced";
-    let mut forged = failure(name);
-    let mut denied = |labels: Value, fence: &str| {
-        forged["metadata"] = json!({"name": "forged", "namespace": PLACE, "labels": labels,
+    let mut forged = pod_failure(name);
+    let mut assert_denied = |labels: Value, fence: &str| {
+        forged["metadata"] = json!({"name": "forged", "namespace": GUARDED_NAMESPACE, "labels": labels,
             "annotations": {FENCE: fence}});
-        let refused = runs
-            .bed()
+        let error = runs
+            .cluster()
             .create(&forged, "podchaos")
             .expect_err("a forged object must be denied");
-        assert!(refused.contains("NotOfItsRun"), "{refused}");
+        assert!(error.contains("NotOfItsRun"), "{error}");
     };
-    denied(json!({RUN: "nobody", RUN_UID: "nobody"}), "made-up");
+    assert_denied(json!({RUN: "nobody", RUN_UID: "nobody"}), "made-up");
     // It is also denied while the run exists, even with the run's own UID and fence.
-    runs.begin(name, &lasting(spec(failure, name, Mood::Prompt)));
-    let run = runs.reaches(name, &["Injecting"]);
-    let own = json!({RUN: name, RUN_UID: run["metadata"]["uid"]});
+    runs.launch(
+        name,
+        &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
+    );
+    let run = runs.wait_phase(name, &["Injecting"]);
+    let run_labels = json!({RUN: name, RUN_UID: run["metadata"]["uid"]});
     for fence in ["made-up", text(&run, "/status/fence")] {
-        denied(own.clone(), fence);
+        assert_denied(run_labels.clone(), fence);
     }
     runs.abort(name);
-    runs.ends(name, ("Aborted", "UserAbort"));
+    runs.assert_outcome(name, "Aborted", "UserAbort");
 }
 
-pub(crate) fn a_run_that_is_deleted_is_ended_and_leaves_nothing(runs: &Runs<'_>) {
+pub(crate) fn deleted_run_is_aborted_and_cleaned_up(runs: &RunFixture<'_>) {
     let name = "deleted";
-    runs.begin(name, &lasting(spec(failure, name, Mood::Prompt)));
-    runs.reaches(name, &["Active"]);
-    let path = format!("/apis/firebreak.dev/v1alpha1/namespaces/{PLACE}/experimentruns/{name}");
-    runs.bed()
-        .request(("DELETE", &path), None)
+    runs.launch(
+        name,
+        &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
+    );
+    runs.wait_phase(name, &["Active"]);
+    let path = format!(
+        "/apis/firebreak.dev/v1alpha1/namespaces/{GUARDED_NAMESPACE}/experimentruns/{name}"
+    );
+    runs.cluster()
+        .request("DELETE", &path, None)
         .expect("the run is deleted");
-    let story = runs.until(name, "is gone", |it| it.gone);
+    let history = runs.until(name, "is gone", |it| it.deleted);
     assert_eq!(
-        text(&story.run, "/status/reason"),
+        text(&history.run, "/status/reason"),
         "UserAbort",
         "{:#}",
-        story.run
+        history.run
     );
-    runs.leaves_nothing(name);
-    runs.bed().all_ready(PLACE, name, PODS);
+    runs.wait_cleaned_up(name);
+    runs.cluster()
+        .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
 }
 
-pub(crate) fn nothing_is_injected_by_who_may_not(runs: &Runs<'_>) {
+pub(crate) fn run_is_skipped_without_permission_to_inject(runs: &RunFixture<'_>) {
     // firebreak may inject only in another namespace.
-    let (bed, place, name) = (runs.bed(), "elsewhere", "denied");
-    bed.namespace(place);
-    runs.begin_in((place, name), &delete());
-    runs.reaches(name, &["Preflight"]);
-    let pods = || bed.pods(place, "app=denied");
-    bed.all_ready(place, name, PODS);
+    let (cluster, namespace, name) = (runs.cluster(), "elsewhere", "denied");
+    cluster.ensure_namespace(namespace);
+    runs.launch_in(namespace, name, &pod_delete_spec());
+    runs.wait_phase(name, &["Preflight"]);
+    let pods = || cluster.ready_pods(namespace, "app=denied");
+    cluster.wait_pods_ready(namespace, name, PODS);
     let before = pods();
-    runs.ends(name, ("Skipped", "Denied"));
-    stays(Duration::from_secs(3), || {
+    runs.assert_outcome(name, "Skipped", "Denied");
+    assert_stays(Duration::from_secs(3), || {
         if pods() == before {
             Ok(())
         } else {
             Err("a pod was hit".to_owned())
         }
     });
-    bed.forget(place);
+    cluster.delete_namespace(namespace);
 }
 
-pub(crate) fn a_namespace_goes_although_something_runs_in_it(runs: &Runs<'_>) {
-    let (bed, place, name) = (runs.bed(), "leaving", "left");
-    bed.namespace(place);
-    bed.apply(binding(Some(place)).to_string());
-    runs.begin_in(
-        (place, name),
+pub(crate) fn namespace_with_an_active_run_can_be_deleted(runs: &RunFixture<'_>) {
+    let (cluster, namespace, name) = (runs.cluster(), "leaving", "left");
+    cluster.ensure_namespace(namespace);
+    cluster.apply(binding(Some(namespace)).to_string());
+    runs.launch_in(
+        namespace,
+        name,
         &json!({"native": {"partition": {"duration": "10m"}},
         "recovery": {"deadline": "10s", "stableFor": "2s", "poll": "2s"}}),
     );
-    runs.reaches(name, &["Active"]);
-    bed.forget(place);
+    runs.wait_phase(name, &["Active"]);
+    cluster.delete_namespace(namespace);
     assert!(
-        runs.until(name, "is gone", |it| it.gone)
+        runs.until(name, "is gone", |it| it.deleted)
             .has_been("Reverting")
     );
 }
 
-pub(crate) fn an_emergency_stop_ends_what_runs_and_nothing_starts(bed: &Bed) {
-    let runs = Runs::start(bed, 1, None);
+pub(crate) fn emergency_stop_aborts_active_runs_and_skips_new_ones(cluster: &TestCluster) {
+    let runs = RunFixture::start(cluster, 1, None);
     let name = "drill";
-    runs.begin(name, &lasting(spec(failure, name, Mood::Prompt)));
-    runs.reaches(name, &["Active"]);
+    runs.launch(
+        name,
+        &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
+    );
+    runs.wait_phase(name, &["Active"]);
     // Make the webhook unreachable: an emergency stop must not depend on it.
     runs.guarded.guards.balancer.set_mode(Mode::Refuse);
-    let refused = bed.create(&crate::support::guarded::chaos("another", 1), "podchaos");
-    let refused = refused.expect_err("creation must fail while the webhook is down");
-    assert!(refused.contains("failed calling webhook"), "{refused}");
-    bed.apply(
+    let error = cluster.create(&crate::support::guarded::chaos("another", 1), "podchaos");
+    let error = error.expect_err("creation must fail while the webhook is down");
+    assert!(error.contains("failed calling webhook"), "{error}");
+    cluster.apply(
         "apiVersion: firebreak.dev/v1alpha1\nkind: EmergencyStop\nmetadata: {name: incident}\n\
          spec: {reason: an incident}\n",
     );
-    runs.ends(name, ("Aborted", "EmergencyStop"));
-    runs.leaves_nothing(name);
-    bed.all_ready(PLACE, name, PODS);
+    runs.assert_outcome(name, "Aborted", "EmergencyStop");
+    runs.wait_cleaned_up(name);
+    cluster.wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
     let before = runs.pods(name);
-    runs.run((PLACE, name), "another");
-    runs.ends("another", ("Skipped", "EmergencyStop"));
+    runs.create_run(GUARDED_NAMESPACE, name, "another");
+    runs.assert_outcome("another", "Skipped", "EmergencyStop");
     assert_eq!(runs.pods(name), before);
-    runs.tools.were_let_be();
+    runs.tools.assert_none_denied();
 }
 
 /// All phases before `Closed`.
@@ -165,13 +187,13 @@ const PHASES: [&str; 9] = [
 
 /// Maximum number of runs needed to kill a leader in every phase. Some phases end before the test
 /// has found the leader, and a short stall can miss one.
-const DRILLS: usize = 5;
+const MAX_DRILLS: usize = 5;
 
-pub(crate) fn the_next_leader_does_not_inject_what_the_last_one_has(bed: &Bed) {
-    let mut runs = Runs::start(bed, 2, None);
+pub(crate) fn new_leader_does_not_inject_again(cluster: &TestCluster) {
+    let mut runs = RunFixture::start(cluster, 2, None);
     let mut missed = PHASES.to_vec();
-    for drill in 0..DRILLS {
-        let killed = passes_without_leaders(&mut runs, &format!("drill-{drill}"));
+    for drill in 0..MAX_DRILLS {
+        let killed = run_while_killing_leaders(&mut runs, &format!("drill-{drill}"));
         println!("killed the leader in {killed:?}");
         missed.retain(|phase| killed.iter().all(|it| it != phase));
         if missed.is_empty() {
@@ -179,59 +201,59 @@ pub(crate) fn the_next_leader_does_not_inject_what_the_last_one_has(bed: &Bed) {
         }
     }
     assert!(missed.is_empty(), "{missed:?}");
-    runs.tools.were_let_be();
+    runs.tools.assert_none_denied();
 }
 
 /// Starts a run and kills the leader in each phase. Returns the phases in which a leader was
 /// killed.
-fn passes_without_leaders(runs: &mut Runs<'_>, name: &str) -> Vec<String> {
-    let bed = runs.bed();
-    let before = bed.asked().len();
+fn run_while_killing_leaders(runs: &mut RunFixture<'_>, name: &str) -> Vec<String> {
+    let cluster = runs.cluster();
+    let before = cluster.audit_events().len();
     let _operator = with_storage(runs, name);
-    runs.experiment((PLACE, name), &that_awaits_others(name));
-    runs.run((PLACE, name), name);
+    runs.create_experiment(GUARDED_NAMESPACE, name, &gated_experiment(name));
+    runs.create_run(GUARDED_NAMESPACE, name, name);
     let mut killed: Vec<String> = Vec::new();
     loop {
         let leader = runs.guarded.guards.leader();
-        let story = runs.until(name, "changes phase", |it| {
+        let history = runs.until(name, "changes phase", |it| {
             it.phases.last() != killed.last()
         });
-        let phase = story.phases.last().expect("the run has a phase").clone();
+        let phase = history.phases.last().expect("the run has a phase").clone();
         if phase == "Closed" {
             break;
         }
-        runs.guarded.guards.each[leader].kill();
+        runs.guarded.guards.all[leader].kill();
         if !killed.is_empty() {
             // One takeover after Lease expiry is enough; skip the wait after that.
-            bed.forget_lease();
+            cluster.delete_lease();
         }
         match phase.as_str() {
             "Pending" => runs.approve(name),
-            "BackingUp" => is_backed_up(bed),
+            "BackingUp" => complete_backup(cluster),
             _ => {}
         }
         killed.push(phase);
     }
-    runs.ends(name, ("Passed", "Recovered"));
-    runs.leaves_nothing(name);
-    let asked = bed.asked();
-    let own = asked
+    runs.assert_outcome(name, "Passed", "Recovered");
+    runs.wait_cleaned_up(name);
+    let requests = cluster.audit_events();
+    let own_requests = requests
         .iter()
         .skip(before)
-        .filter(|it| it.by == ACCOUNT && !it.dry);
+        .filter(|it| it.user == ACCOUNT && !it.dry_run);
     for resource in ["podchaos", "perconaxtradbclusterbackups"] {
-        let made = own
+        let created = own_requests
             .clone()
             .filter(|it| it.resource == resource && it.verb == "create" && it.code == 201);
         // The audit log has no 201 for an object that was created but whose response was lost.
-        assert!(made.count() <= 1, "{resource}");
+        assert!(created.count() <= 1, "{resource}");
     }
     killed
 }
 
 /// Returns an experiment on a database that starts only after an approval and a backup.
-fn that_awaits_others(name: &str) -> Value {
-    let mut experiment = spec(failure, name, Mood::Late);
+fn gated_experiment(name: &str) -> Value {
+    let mut experiment = template_spec(pod_failure, name, ToolBehaviour::Slow);
     let fault = &mut experiment["template"]["spec"];
     fault["duration"] = json!("20s");
     fault["selector"]["labelSelectors"] = json!({"app.kubernetes.io/instance": name});
@@ -243,14 +265,16 @@ fn that_awaits_others(name: &str) -> Value {
 }
 
 /// Waits for a requested backup and marks it as succeeded.
-fn is_backed_up(bed: &Bed) {
-    let path = format!("/apis/pxc.percona.com/v1/namespaces/{PLACE}/perconaxtradbclusterbackups");
+fn complete_backup(cluster: &TestCluster) {
+    let path = format!(
+        "/apis/pxc.percona.com/v1/namespaces/{GUARDED_NAMESPACE}/perconaxtradbclusterbackups"
+    );
     until("a backup is requested", || {
-        let all = bed.list(&path);
-        let asked = all.iter().find(|it| it["status"].is_null());
-        let name = text(asked.ok_or("no pending backup")?, "/metadata/name");
+        let all = cluster.list(&path);
+        let pending = all.iter().find(|it| it["status"].is_null());
+        let name = text(pending.ok_or("no pending backup")?, "/metadata/name");
         let now = jiff::Timestamp::now().strftime("%FT%TZ").to_string();
-        let made = json!({"status": {"state": "Succeeded", "completed": now}});
-        bed.request(("PATCH", &format!("{path}/{name}/status")), Some(&made))
+        let status = json!({"status": {"state": "Succeeded", "completed": now}});
+        cluster.request("PATCH", &format!("{path}/{name}/status"), Some(&status))
     });
 }

@@ -2,60 +2,64 @@
 
 use serde_json::{Value, json};
 
-use crate::harness::authority::Authority;
 use crate::harness::balancer::{Backend, Balancer, Mode};
-use crate::harness::replicas::Settings;
-use crate::harness::{Bed, until, within};
-use crate::support::guarded::{Guarded, LONG, chaos};
+use crate::harness::ca::TestCa;
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::{TestCluster, until, within};
+use crate::support::guarded::{GuardedCluster, SYNC_TIMEOUT, chaos};
 
-pub(crate) fn what_is_out_of_sight_for_too_long_is_not_judged_by(bed: &Bed) {
-    let servers = Authority::new("firebreak test: webhook CA");
+pub(crate) fn stale_cache_fails_closed(cluster: &TestCluster) {
+    let server_ca = TestCa::new("firebreak test: webhook CA");
     let api = Balancer::new(vec![Backend {
-        address: bed.control_plane().address(),
+        address: cluster.control_plane().address(),
         probe: None,
     }]);
-    let settings = Settings {
-        servers: Some(&servers),
-        through: Some(api.port()),
+    let settings = ReplicaSettings {
+        server_ca: Some(&server_ca),
+        proxy_port: Some(api.port()),
         flags: &["--staleness=10s"],
-        ..Settings::default()
+        ..ReplicaSettings::default()
     };
-    let mut guarded = Guarded::start(bed, 1, &settings);
-    guarded.judges();
-    let begun = |guarded: &Guarded| {
-        guarded.guards.each[0]
+    let mut guarded = GuardedCluster::start(cluster, 1, &settings);
+    guarded.wait_synced();
+    let start_count = |guarded: &GuardedCluster| {
+        guarded.guards.all[0]
             .process
             .log()
             .matches("\"listening for webhook and ops requests\"")
             .count()
     };
-    let before = begun(&guarded);
+    let before = start_count(&guarded);
     // The watches stay open but deliver nothing.
     api.set_mode(Mode::Mute);
-    within(LONG, "chaos is denied because the cache is stale", || {
-        let told = guarded.tried(&chaos("dry", 1)).told();
-        let why = [
-            "InventoryUnavailable",
-            "is stale: last synced",
-            "limit is 10s",
-        ];
-        if why.iter().all(|part| told.contains(part)) {
-            Ok(())
-        } else {
-            Err(told)
-        }
-    });
+    within(
+        SYNC_TIMEOUT,
+        "chaos is denied because the cache is stale",
+        || {
+            let output = guarded.dry_run(&chaos("dry", 1)).describe();
+            let expected = [
+                "InventoryUnavailable",
+                "is stale: last synced",
+                "limit is 10s",
+            ];
+            if expected.iter().all(|part| output.contains(part)) {
+                Ok(())
+            } else {
+                Err(output)
+            }
+        },
+    );
     // The health endpoints still succeed, because a restart would not help.
     for path in ["/healthz", "/readyz"] {
-        guarded.guards.each[0].answers(path);
+        guarded.guards.all[0].wait_probe_ok(path);
     }
     api.set_mode(Mode::Pass);
-    guarded.judges();
-    guarded.guards.each[0].process.must_run();
-    assert_eq!(begun(&guarded), before, "the replica was restarted");
+    guarded.wait_synced();
+    guarded.guards.all[0].process.assert_running();
+    assert_eq!(start_count(&guarded), before, "the replica was restarted");
 }
 
-const KIND: &str = "podchaos.chaos-mesh.org";
+const CRD_NAME: &str = "podchaos.chaos-mesh.org";
 
 /// Returns a Schedule of PodChaos, which does not need the PodChaos CRD to exist.
 fn schedule(pods: usize) -> Value {
@@ -68,50 +72,52 @@ fn schedule(pods: usize) -> Value {
 }
 
 /// Gets the PodChaos CRD in a form that can be applied again.
-fn definition(bed: &Bed) -> Value {
-    let mut definition = bed.kubectl(&["get", "crd", KIND]).json();
-    definition["metadata"] = json!({"name": KIND});
-    definition.as_object_mut().unwrap().remove("status");
-    definition
+fn get_crd(cluster: &TestCluster) -> Value {
+    let mut crd = cluster.kubectl(&["get", "crd", CRD_NAME]).json();
+    crd["metadata"] = json!({"name": CRD_NAME});
+    crd.as_object_mut().unwrap().remove("status");
+    crd
 }
 
-pub(crate) fn kinds_that_come_and_go_are_seen_as_they_do(bed: &Bed) {
-    let servers = Authority::new("firebreak test: webhook CA");
-    let settings = Settings {
-        servers: Some(&servers),
-        ..Settings::default()
+pub(crate) fn watches_follow_crd_removal_and_reinstall(cluster: &TestCluster) {
+    let server_ca = TestCa::new("firebreak test: webhook CA");
+    let settings = ReplicaSettings {
+        server_ca: Some(&server_ca),
+        ..ReplicaSettings::default()
     };
-    let guarded = Guarded::start(bed, 1, &settings);
-    guarded.judges();
-    let definition = definition(bed);
-    bed.kubectl(&["delete", "crd", KIND, "--timeout=5m"])
+    let guarded = GuardedCluster::start(cluster, 1, &settings);
+    guarded.wait_synced();
+    let crd = get_crd(cluster);
+    cluster
+        .kubectl(&["delete", "crd", CRD_NAME, "--timeout=5m"])
         .succeeds();
-    let log = || guarded.guards.each[0].process.log();
+    let log = || guarded.guards.all[0].process.log();
     until("the kind is no longer watched", || {
         let log = log();
-        let told = log
+        let actual = log
             .lines()
-            .any(|line| line.contains("resource is no longer served") && line.contains(KIND));
-        if told {
+            .any(|line| line.contains("resource is no longer served") && line.contains(CRD_NAME));
+        if actual {
             Ok(())
         } else {
             Err("the watch has not stopped")
         }
     });
     // The remaining kinds are still judged.
-    let told = guarded.tried(&schedule(2)).told();
-    assert!(told.contains("MinHealthyBreached"), "{told}");
+    let actual = guarded.dry_run(&schedule(2)).describe();
+    assert!(actual.contains("MinHealthyBreached"), "{actual}");
 
-    bed.apply(definition.to_string());
-    guarded.judges();
+    cluster.apply(crd.to_string());
+    guarded.wait_synced();
     guarded.create("first", 1).unwrap();
-    guarded.is_seen();
+    guarded.wait_confirmed();
     // Delete the ledgers to show that the first object counts because it is in the cache, not
     // because of its reservation.
-    bed.kubectl(&["delete", "blastledgers", "--all", "--namespace=firebreak"])
+    cluster
+        .kubectl(&["delete", "blastledgers", "--all", "--namespace=firebreak"])
         .succeeds();
     let denied = guarded.create("second", 1).unwrap_err();
     assert!(denied.contains("MinHealthyBreached"), "{denied}");
-    guarded.forget();
-    guarded.judges();
+    guarded.delete_chaos();
+    guarded.wait_synced();
 }

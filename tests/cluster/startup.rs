@@ -11,41 +11,41 @@ use kube::core::{ApiResource, GroupVersionKind};
 use serde_json::{Value, json};
 
 use crate::cluster;
-use crate::harness::replicas::Settings;
-use crate::harness::{Bed, until};
-use crate::schedules::number;
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::{TestCluster, until};
+use crate::schedules::env_number;
 
 /// Number of pods if `FIREBREAK_PODS` is unset.
-const PODS: u64 = 10_000;
-const AT_ONCE: usize = 50;
+const DEFAULT_PODS: u64 = 10_000;
+const CREATE_BATCH_SIZE: usize = 50;
 const STARTS: usize = 5;
 
 /// Runs the benchmark and prints the results.
-pub(crate) fn run(bed: &Bed) {
-    bed.define_kinds();
-    let pods =
-        usize::try_from(number("FIREBREAK_PODS", PODS)).expect("FIREBREAK_PODS fits in a usize");
-    let wanted = |kind: &str, object: &Value| object["kind"] == *kind;
+pub(crate) fn run(test_cluster: &TestCluster) {
+    test_cluster.install_crds();
+    let pods = usize::try_from(env_number("FIREBREAK_PODS", DEFAULT_PODS))
+        .expect("FIREBREAK_PODS fits in a usize");
+    let is_kind = |kind: &str, object: &Value| object["kind"] == *kind;
     for kind in ["Namespace", "Pod"] {
-        let objects = cluster::objects(pods).filter(|it| wanted(kind, it));
-        create(bed, kind, objects.map(unowned));
+        let objects = cluster::objects(pods).filter(|it| is_kind(kind, it));
+        create(test_cluster, kind, objects.map(unowned));
     }
-    let mut guards = bed.serve(1, &Settings::default());
-    let guard = &mut guards.each[0];
+    let mut guards = test_cluster.serve(1, &ReplicaSettings::default());
+    let guard = &mut guards.all[0];
     println!("pods | time to ready | CPU time | peak memory");
     for _ in 0..STARTS {
         guard.process.signal("KILL");
         until("the process has exited", || {
-            guard.process.ended().ok_or("still running")
+            guard.process.exit_status().ok_or("still running")
         });
-        let begun = Instant::now();
+        let started = Instant::now();
         guard.start_again();
-        let ready = begun.elapsed().as_secs_f64();
-        let most = guard.process.most_memory().map(|it| it * 1024 / 1_000_000);
-        let most = most.map_or_else(|| "unknown".to_owned(), |it| format!("{it} MB"));
-        let own = guard.process.processor_time();
-        let own = own.map_or_else(|| "unknown".to_owned(), |it| format!("{it:.1?}"));
-        println!("{pods} | {ready:.2} s | {own} | {most}");
+        let ready = started.elapsed().as_secs_f64();
+        let peak_memory = guard.process.peak_memory().map(|it| it * 1024 / 1_000_000);
+        let peak_memory = peak_memory.map_or_else(|| "unknown".to_owned(), |it| format!("{it} MB"));
+        let cpu_time = guard.process.cpu_time();
+        let cpu_time = cpu_time.map_or_else(|| "unknown".to_owned(), |it| format!("{it:.1?}"));
+        println!("{pods} | {ready:.2} s | {cpu_time} | {peak_memory}");
     }
 }
 
@@ -55,8 +55,8 @@ fn unowned(mut object: Value) -> Value {
     let metadata = object["metadata"]
         .as_object_mut()
         .expect("metadata is an object");
-    for given in ["ownerReferences", "resourceVersion", "uid"] {
-        metadata.remove(given);
+    for field in ["ownerReferences", "resourceVersion", "uid"] {
+        metadata.remove(field);
     }
     if object["kind"] == "Pod" {
         object["metadata"]["annotations"]["scheduling"] = json!("disabled");
@@ -67,10 +67,10 @@ fn unowned(mut object: Value) -> Value {
     object
 }
 
-fn create(bed: &Bed, kind: &str, mut objects: impl Iterator<Item = Value>) {
+fn create(test_cluster: &TestCluster, kind: &str, mut objects: impl Iterator<Item = Value>) {
     let kind = ApiResource::from_gvk(&GroupVersionKind::gvk("", "v1", kind));
-    let client = bed.admin_client();
-    let one = |object: Value| {
+    let client = test_cluster.admin_client();
+    let create_one = |object: Value| {
         let object: DynamicObject = serde_json::from_value(object).expect("the object is valid");
         let api = match &object.metadata.namespace {
             Some(namespace) => Api::namespaced_with(client.clone(), namespace, &kind),
@@ -83,10 +83,14 @@ fn create(bed: &Bed, kind: &str, mut objects: impl Iterator<Item = Value>) {
         }
     };
     loop {
-        let some: Vec<_> = objects.by_ref().take(AT_ONCE).map(one).collect();
-        if some.is_empty() {
+        let batch: Vec<_> = objects
+            .by_ref()
+            .take(CREATE_BATCH_SIZE)
+            .map(create_one)
+            .collect();
+        if batch.is_empty() {
             break;
         }
-        bed.wait(join_all(some));
+        test_cluster.block_on(join_all(batch));
     }
 }

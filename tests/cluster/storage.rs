@@ -2,17 +2,17 @@
 
 use serde_json::json;
 
-use crate::backup_dependencies::{Given, LONG};
-use crate::harness::{Bed, within};
-use crate::s3::{ID, SECRET, Store};
+use crate::backup_dependencies::{BackupFixture, SYNC_TIMEOUT};
+use crate::harness::{TestCluster, within};
+use crate::s3::{ID, S3Server, SECRET};
 
 /// Waits until the `StorageReachable` condition has the given status and reason.
-fn is_said(bed: &Bed, status: &str, reason: &str) {
-    within(LONG, reason, || {
-        let defaults = bed.kubectl(&["get", "backupdefaults", "tried"]).json();
+fn wait_for_condition(cluster: &TestCluster, status: &str, reason: &str) {
+    within(SYNC_TIMEOUT, reason, || {
+        let defaults = cluster.kubectl(&["get", "backupdefaults", "tried"]).json();
         let conditions = defaults["status"]["conditions"].as_array().cloned();
         let conditions = conditions.unwrap_or_default();
-        let said = |kind: &str, status: &str| {
+        let has_condition = |kind: &str, status: &str| {
             let mut all = conditions.iter();
             all.any(|it| {
                 it["type"] == *kind
@@ -20,8 +20,9 @@ fn is_said(bed: &Bed, status: &str, reason: &str) {
                     && it["observedGeneration"] == defaults["metadata"]["generation"]
             })
         };
-        let why = conditions.iter().any(|it| it["reason"] == *reason);
-        if why && said("StorageReachable", status) && said("Ready", "True") {
+        let has_reason = conditions.iter().any(|it| it["reason"] == *reason);
+        if has_reason && has_condition("StorageReachable", status) && has_condition("Ready", "True")
+        {
             Ok(())
         } else {
             Err(defaults["status"].to_string())
@@ -29,9 +30,11 @@ fn is_said(bed: &Bed, status: &str, reason: &str) {
     });
 }
 
-pub(crate) fn it_is_tried_where_that_is_wanted(bed: &Bed) {
-    let given = Given::start(bed);
-    let store = given.bed.wait(async { Store::start("bed", None) });
+pub(crate) fn storage_is_probed_when_annotated(cluster: &TestCluster) {
+    let fixture = BackupFixture::start(cluster);
+    let store = fixture
+        .cluster
+        .block_on(async { S3Server::start("bed", None) });
     let mut defaults = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
         "metadata": {"name": "tried", "annotations": {"firebreak.dev/verify-storage": "true"}},
         "spec": {
@@ -40,27 +43,31 @@ pub(crate) fn it_is_tried_where_that_is_wanted(bed: &Bed) {
             "storage": {"name": "store", "s3": {"bucket": "backups", "endpointUrl": store.url,
                 "credentialsSecret": "percona-backup-minio-credentials"}},
             "schedules": [{"name": "daily", "schedule": "0 2 * * *", "keep": 7}]}});
-    bed.apply(defaults.to_string());
-    is_said(bed, "False", "NoKeys");
+    cluster.apply(defaults.to_string());
+    wait_for_condition(cluster, "False", "NoKeys");
     let secret = json!({"apiVersion": "v1", "kind": "Secret",
         "metadata": {"name": "percona-backup-minio-credentials", "namespace": "firebreak"},
         "stringData": {"AWS_ACCESS_KEY_ID": ID, "AWS_SECRET_ACCESS_KEY": SECRET}});
-    bed.apply(secret.to_string());
+    cluster.apply(secret.to_string());
     // A change triggers a probe at once. Otherwise unreachable storage is retried only after a
     // delay.
     defaults["spec"]["jitterMinutes"] = json!(1);
-    bed.apply(defaults.to_string());
-    is_said(bed, "True", "WrittenAndDeleted");
-    assert!(!store.holds_something());
-    let log: String = given
+    cluster.apply(defaults.to_string());
+    wait_for_condition(cluster, "True", "WrittenAndDeleted");
+    assert!(!store.has_objects());
+    let log: String = fixture
         .guards
-        .each
+        .all
         .iter()
         .map(|it| it.process.log())
         .collect();
     assert!(!log.contains(SECRET));
-    bed.kubectl(&["delete", "backupdefaults", "tried"])
+    cluster
+        .kubectl(&["delete", "backupdefaults", "tried"])
         .succeeds();
     let delete = ["delete", "-f", "-"];
-    bed.kubectl(&delete).input(secret.to_string()).succeeds();
+    cluster
+        .kubectl(&delete)
+        .input(secret.to_string())
+        .succeeds();
 }

@@ -3,46 +3,46 @@
 
 use serde_json::{Value, json};
 
-use crate::support::guarded::PLACE;
-use crate::support::run_history::Story;
-use crate::support::runs::{Runs, text};
-use crate::support::tools::{Mood, RUNNER};
+use crate::support::guarded::GUARDED_NAMESPACE;
+use crate::support::run_history::RunHistory;
+use crate::support::runs::{RunFixture, text};
+use crate::support::tools::{RUNNER, ToolBehaviour};
 
 /// Builds a chaos object template that targets one of the pods with the given `app` label.
 pub(crate) type Template = fn(&str) -> Value;
 
-fn pods(app: &str) -> Value {
-    json!({"namespaces": [PLACE], "labelSelectors": {"app": app}})
+fn selector(app: &str) -> Value {
+    json!({"namespaces": [GUARDED_NAMESPACE], "labelSelectors": {"app": app}})
 }
 
 /// Returns a pod-failure that lasts long enough for a test to inspect the run's chaos object.
-pub(crate) fn failure(app: &str) -> Value {
+pub(crate) fn pod_failure(app: &str) -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
-        "spec": {"action": "pod-failure", "mode": "one", "duration": "45s", "selector": pods(app)}})
+        "spec": {"action": "pod-failure", "mode": "one", "duration": "45s", "selector": selector(app)}})
 }
 
-pub(crate) fn kill(app: &str) -> Value {
+pub(crate) fn pod_kill(app: &str) -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
-        "spec": {"action": "pod-kill", "mode": "one", "selector": pods(app)}})
+        "spec": {"action": "pod-kill", "mode": "one", "selector": selector(app)}})
 }
 
 pub(crate) fn engine(app: &str) -> Value {
-    let variables = [
+    let env = [
         ("TOTAL_CHAOS_DURATION", "8"),
         ("CHAOS_INTERVAL", "8"),
         ("FORCE", "false"),
     ];
-    let variables = variables.map(|(name, value)| json!({"name": name, "value": value}));
+    let env = env.map(|(name, value)| json!({"name": name, "value": value}));
     json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine", "spec": {
         "engineState": "active", "annotationCheck": "false", "chaosServiceAccount": RUNNER,
-        "appinfo": {"appns": PLACE, "applabel": format!("app={app}"), "appkind": "statefulset"},
-        "experiments": [{"name": "pod-delete", "spec": {"components": {"env": variables}}}]}})
+        "appinfo": {"appns": GUARDED_NAMESPACE, "applabel": format!("app={app}"), "appkind": "statefulset"},
+        "experiments": [{"name": "pod-delete", "spec": {"components": {"env": env}}}]}})
 }
 
 /// Returns an experiment spec whose template makes the fake chaos tool behave as given.
-pub(crate) fn spec(template: Template, app: &str, mood: Mood) -> Value {
+pub(crate) fn template_spec(template: Template, app: &str, behaviour: ToolBehaviour) -> Value {
     let mut template = template(app);
-    template["metadata"] = mood.metadata();
+    template["metadata"] = behaviour.metadata();
     json!({"template": template})
 }
 
@@ -50,95 +50,98 @@ const PASSED: (&str, &str) = ("Passed", "Recovered");
 const UNCONFIRMED: (&str, &str) = ("Inconclusive", "InjectionUnconfirmed");
 
 /// Name of the run, template, behaviour of the tool, and expected outcome and reason.
-const MOODS: [(&str, Template, Mood, (&str, &str)); 9] = [
-    ("fails", failure, Mood::Prompt, PASSED),
-    ("fails-late", failure, Mood::Late, PASSED),
-    ("fails-not", failure, Mood::Lying, UNCONFIRMED),
-    ("killed", kill, Mood::Prompt, PASSED),
-    ("killed-late", kill, Mood::Late, PASSED),
-    ("killed-not", kill, Mood::Lying, UNCONFIRMED),
-    ("engine", engine, Mood::Prompt, PASSED),
-    ("engine-late", engine, Mood::Late, PASSED),
+const CASES: [(&str, Template, ToolBehaviour, (&str, &str)); 9] = [
+    ("fails", pod_failure, ToolBehaviour::Prompt, PASSED),
+    ("fails-late", pod_failure, ToolBehaviour::Slow, PASSED),
+    ("fails-not", pod_failure, ToolBehaviour::Lying, UNCONFIRMED),
+    ("killed", pod_kill, ToolBehaviour::Prompt, PASSED),
+    ("killed-late", pod_kill, ToolBehaviour::Slow, PASSED),
+    ("killed-not", pod_kill, ToolBehaviour::Lying, UNCONFIRMED),
+    ("engine", engine, ToolBehaviour::Prompt, PASSED),
+    ("engine-late", engine, ToolBehaviour::Slow, PASSED),
     // The engine completes with the verdict `Fail`.
-    ("engine-not", engine, Mood::Lying, UNCONFIRMED),
+    ("engine-not", engine, ToolBehaviour::Lying, UNCONFIRMED),
 ];
 
-pub(crate) fn a_run_ends_as_its_pods_say_whatever_its_tool_does(runs: &Runs<'_>) {
-    for (name, template, mood, _) in MOODS {
-        runs.begin(name, &spec(template, name, mood));
+pub(crate) fn run_outcome_follows_the_pods_whatever_the_tool_reports(runs: &RunFixture<'_>) {
+    for (name, template, behaviour, _) in CASES {
+        runs.launch(name, &template_spec(template, name, behaviour));
     }
-    for (name, _, mood, ended) in MOODS {
-        let before = runs.reaches(name, &["Injecting"]);
-        let run = runs.ends(name, ended);
+    for (name, _, behaviour, expected) in CASES {
+        let before = runs.wait_phase(name, &["Injecting"]);
+        let run = runs.assert_outcome(name, expected.0, expected.1);
         let hit = &run["status"]["watch"]["hit"];
         let pinned = &before["status"]["pinned"];
         assert_eq!(pinned.as_array().map(Vec::len), Some(1), "{name}: {pinned}");
-        if mood != Mood::Lying {
+        if behaviour != ToolBehaviour::Lying {
             assert_eq!(*hit, json!([pinned[0]["name"]]), "{name}");
         }
-        runs.leaves_nothing(name);
+        runs.wait_cleaned_up(name);
     }
-    runs.tools.were_let_be();
+    runs.tools.assert_none_denied();
 }
 
 /// Way in which a stuck revert is resolved.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Way {
+enum Resolution {
     /// The tool recovers and reverts the fault.
-    ToolIsBack,
+    ToolRecovers,
     /// The affected pod is replaced, which removes the fault.
     PodIsReplaced,
     /// The pod was deleted at injection, so there is nothing to wait for.
     PodWasGone,
 }
 
-const STUCK: [(&str, Template, Way); 3] = [
-    ("stuck", failure, Way::ToolIsBack),
-    ("stuck-for-good", failure, Way::PodIsReplaced),
-    ("stuck-engine", engine, Way::PodWasGone),
+const STUCK_CASES: [(&str, Template, Resolution); 3] = [
+    ("stuck", pod_failure, Resolution::ToolRecovers),
+    ("stuck-for-good", pod_failure, Resolution::PodIsReplaced),
+    ("stuck-engine", engine, Resolution::PodWasGone),
 ];
 
-pub(crate) fn what_does_not_end_is_told_and_kept_until_it_has(runs: &Runs<'_>) {
-    for (name, template, _) in STUCK {
-        runs.begin(name, &lasting(spec(template, name, Mood::Stuck)));
+pub(crate) fn stuck_revert_is_reported_and_stays_reserved(runs: &RunFixture<'_>) {
+    for (name, template, _) in STUCK_CASES {
+        runs.launch(
+            name,
+            &long_running(template_spec(template, name, ToolBehaviour::Stuck)),
+        );
     }
-    for (name, ..) in STUCK {
-        runs.reaches(name, &["Active"]);
+    for (name, ..) in STUCK_CASES {
+        runs.wait_phase(name, &["Active"]);
         runs.abort(name);
     }
-    for (name, _, way) in STUCK {
-        let is_stuck = |it: &Story| !text(&it.run, "/status/revert/stuckSince").is_empty();
+    for (name, _, resolution) in STUCK_CASES {
+        let is_stuck = |it: &RunHistory| !text(&it.run, "/status/revert/stuckSince").is_empty();
         let run = runs.until(name, "is stuck", is_stuck).run;
-        match way {
-            Way::PodWasGone => {}
-            Way::ToolIsBack => {
-                is_kept(runs, &run);
-                comes_back(runs, name);
+        match resolution {
+            Resolution::PodWasGone => {}
+            Resolution::ToolRecovers => {
+                assert_still_reserved(runs, &run);
+                unstick_tool(runs, name);
             }
-            Way::PodIsReplaced => {
-                is_kept(runs, &run);
+            Resolution::PodIsReplaced => {
+                assert_still_reserved(runs, &run);
                 let pod = text(&run, "/status/pinned/0/name");
-                let path = format!("/api/v1/namespaces/{PLACE}/pods/{pod}");
-                runs.bed()
-                    .request(("DELETE", &path), None)
+                let path = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods/{pod}");
+                runs.cluster()
+                    .request("DELETE", &path, None)
                     .expect("the pod is deleted");
             }
         }
     }
-    for (name, ..) in STUCK {
-        runs.ends(name, ("Aborted", "UserAbort"));
-        runs.leaves_nothing(name);
-        was_told(runs, name);
+    for (name, ..) in STUCK_CASES {
+        runs.assert_outcome(name, "Aborted", "UserAbort");
+        runs.wait_cleaned_up(name);
+        assert_stuck_event(runs, name);
     }
-    runs.tools.were_let_be();
+    runs.tools.assert_none_denied();
 }
 
 /// Extends the fault in a spec so that it lasts until the run is aborted.
-pub(crate) fn lasting(mut spec: Value) -> Value {
+pub(crate) fn long_running(mut spec: Value) -> Value {
     let engine = "/template/spec/experiments/0/spec/components/env/0/value";
-    for (path, lasts) in [("/template/spec/duration", "10m"), (engine, "600")] {
+    for (path, duration) in [("/template/spec/duration", "10m"), (engine, "600")] {
         if let Some(value) = spec.pointer_mut(path) {
-            *value = json!(lasts);
+            *value = json!(duration);
         }
     }
     spec
@@ -146,26 +149,32 @@ pub(crate) fn lasting(mut spec: Value) -> Value {
 
 /// Asserts that a run keeps its reservation while its fault may be active, and that the chaos
 /// object, which is needed to revert it, still exists.
-fn is_kept(runs: &Runs<'_>, run: &Value) {
+fn assert_still_reserved(runs: &RunFixture<'_>, run: &Value) {
     let (name, uid) = (text(run, "/metadata/name"), text(run, "/metadata/uid"));
-    assert!(!runs.promised(name).is_empty(), "{name} has no reservation");
-    let made = runs.made(uid);
-    assert_eq!(made.len(), 1, "{made:?}");
     assert!(
-        made[0]["metadata"]["deletionTimestamp"].is_string(),
-        "{made:?}"
+        !runs.reservations(name).is_empty(),
+        "{name} has no reservation"
+    );
+    let created = runs.created_objects(uid);
+    assert_eq!(created.len(), 1, "{created:?}");
+    assert!(
+        created[0]["metadata"]["deletionTimestamp"].is_string(),
+        "{created:?}"
     );
 }
 
 /// Makes the fake controller of a PodChaos respond promptly again.
-fn comes_back(runs: &Runs<'_>, name: &str) {
-    let path = format!("chaos-mesh.org/v1alpha1/namespaces/{PLACE}/podchaos/{name}");
-    runs.patch(&path, &json!({"metadata": Mood::Prompt.metadata()}));
+fn unstick_tool(runs: &RunFixture<'_>, name: &str) {
+    let path = format!("chaos-mesh.org/v1alpha1/namespaces/{GUARDED_NAMESPACE}/podchaos/{name}");
+    runs.patch(
+        &path,
+        &json!({"metadata": ToolBehaviour::Prompt.metadata()}),
+    );
 }
 
 /// Asserts that one `CleanupStuck` Event was emitted for the run.
-fn was_told(runs: &Runs<'_>, name: &str) {
+fn assert_stuck_event(runs: &RunFixture<'_>, name: &str) {
     let field = format!("involvedObject.name={name},reason=CleanupStuck");
-    let path = format!("/api/v1/namespaces/{PLACE}/events?fieldSelector={field}");
-    assert_eq!(runs.bed().list(&path).len(), 1, "{name}");
+    let path = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/events?fieldSelector={field}");
+    assert_eq!(runs.cluster().list(&path).len(), 1, "{name}");
 }

@@ -1,32 +1,32 @@
 //! Tests an upgrade from the last release: objects that users created with it keep working.
 
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use jiff::{Timestamp, ToSpan as _};
 use serde_json::{Value, json};
 
-use crate::harness::Bed;
-use crate::support::guarded::{PLACE, PODS, chaos};
-use crate::support::installation::{INSTALL, path, remove, settled};
-use crate::support::runs::{Runs, recovery};
+use crate::harness::TestCluster;
+use crate::support::guarded::{GUARDED_NAMESPACE, PODS, chaos};
+use crate::support::installation::{INSTALL, path, remove, wait_crds_listable};
+use crate::support::runs::{RunFixture, recovery};
 
 /// Install manifest of the last release, recorded by `make released`.
-const BEFORE: &str = "tests/data/released/install.yaml";
+const RELEASED_MANIFEST: &str = "tests/data/released/install.yaml";
 
 /// Returns a policy, an exemption from it and an experiment, all with the same name.
-fn written() -> Vec<Value> {
+fn user_objects() -> Vec<Value> {
     let now = Timestamp::now();
     let object = |kind: &str, spec: Value| {
         let mut object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": kind,
             "metadata": {"name": "kept"}, "spec": spec});
         if kind == "SanctionedExperiment" {
-            object["metadata"]["namespace"] = json!(PLACE);
+            object["metadata"]["namespace"] = json!(GUARDED_NAMESPACE);
         }
         object
     };
     vec![
         object(
             "BlastRadiusPolicy",
-            json!({"protects": {"namespaces": {"matchLabels": {"kubernetes.io/metadata.name": PLACE}}},
+            json!({"protects": {"namespaces": {"matchLabels": {"kubernetes.io/metadata.name": GUARDED_NAMESPACE}}},
                 "limits": {"maxDuration": "6m"}}),
         ),
         object(
@@ -46,89 +46,108 @@ fn written() -> Vec<Value> {
 }
 
 /// Returns the stored specs of the objects.
-fn stored(bed: &Bed, written: &[Value]) -> Vec<Value> {
-    let specs = written.iter().map(|object| {
+fn stored_specs(cluster: &TestCluster, objects: &[Value]) -> Vec<Value> {
+    let specs = objects.iter().map(|object| {
         let kind = object["kind"].as_str().expect("the object has a kind");
-        let place = format!("--namespace={PLACE}");
-        bed.kubectl(&["get", kind, "kept", &place]).json()["spec"].clone()
+        let namespace_flag = format!("--namespace={GUARDED_NAMESPACE}");
+        cluster
+            .kubectl(&["get", kind, "kept", &namespace_flag])
+            .json()["spec"]
+            .clone()
     });
     specs.collect()
 }
 
 /// Applies the CRDs of the last release.
-fn define_before(bed: &Bed) {
-    let text = std::fs::read_to_string(path(BEFORE)).expect("the released manifest is readable");
-    let all = Reader::default().read_text(BEFORE, &text).manifests;
+fn apply_released_crds(cluster: &TestCluster) {
+    let text = std::fs::read_to_string(path(RELEASED_MANIFEST))
+        .expect("the released manifest is readable");
+    let all = ManifestReader::default()
+        .read_text(RELEASED_MANIFEST, &text)
+        .manifests;
     let all = all.iter().map(|it| it.object.value());
-    let definitions = all.filter(|it| it["kind"] == "CustomResourceDefinition");
-    let definitions: Vec<String> = definitions.map(Value::to_string).collect();
-    bed.kubectl(&["apply", "-f", "-"])
-        .input(format!("---\n{}", definitions.join("\n---\n")))
+    let crds = all.filter(|it| it["kind"] == "CustomResourceDefinition");
+    let crds: Vec<String> = crds.map(Value::to_string).collect();
+    cluster
+        .kubectl(&["apply", "-f", "-"])
+        .input(format!("---\n{}", crds.join("\n---\n")))
         .succeeds();
-    settled(bed);
+    wait_crds_listable(cluster);
 }
 
 /// Installs the last release with the users' objects. Nothing serves its webhooks here, so they are
 /// registered last.
-fn install_before(bed: &Bed, written: &[Value]) {
-    define_before(bed);
-    bed.namespace(PLACE);
-    bed.apply_all(written.iter().cloned());
-    bed.kubectl(&["apply", "-f", &path(BEFORE)]).succeeds();
+fn install_last_release(cluster: &TestCluster, objects: &[Value]) {
+    apply_released_crds(cluster);
+    cluster.ensure_namespace(GUARDED_NAMESPACE);
+    cluster.apply_all(objects.iter().cloned());
+    cluster
+        .kubectl(&["apply", "-f", &path(RELEASED_MANIFEST)])
+        .succeeds();
 }
 
 /// Kinds that `docs/operations.md` recommends backing up.
-const COPIED: &str = "blastradiuspolicies,exemptions,backupdefaults,sanctionedexperiments";
+const BACKED_UP_KINDS: &str = "blastradiuspolicies,exemptions,backupdefaults,sanctionedexperiments";
 
 /// Backs up the objects as that page describes, deletes them, and restores them from the backup.
-fn comes_back_from_a_copy(bed: &Bed, written: &[Value]) {
+fn check_backup_and_restore(cluster: &TestCluster, objects: &[Value]) {
     let page = std::fs::read_to_string(path("docs/operations.md")).expect("the page is readable");
-    let command = format!("kubectl get {COPIED} --all-namespaces --output yaml > ");
+    let command = format!("kubectl get {BACKED_UP_KINDS} --all-namespaces --output yaml > ");
     assert!(page.contains(&command), "{command}");
-    let before = stored(bed, written);
-    let get = ["get", COPIED, "--all-namespaces", "--output", "yaml"];
-    let copy = bed.kubectl(&get).succeeds();
-    bed.kubectl(&["delete", COPIED, "--all", "--all-namespaces"])
+    let before = stored_specs(cluster, objects);
+    let get = [
+        "get",
+        BACKED_UP_KINDS,
+        "--all-namespaces",
+        "--output",
+        "yaml",
+    ];
+    let copy = cluster.kubectl(&get).succeeds();
+    cluster
+        .kubectl(&["delete", BACKED_UP_KINDS, "--all", "--all-namespaces"])
         .succeeds();
-    bed.kubectl(&["apply", "--filename", "-"])
+    cluster
+        .kubectl(&["apply", "--filename", "-"])
         .input(copy)
         .succeeds();
-    assert_eq!(stored(bed, written), before);
+    assert_eq!(stored_specs(cluster, objects), before);
 }
 
-pub(crate) fn what_people_have_written_stays_in_force(bed: &Bed) {
-    bed.define_kinds();
-    remove(bed);
-    let written = written();
-    install_before(bed, &written);
-    let before = stored(bed, &written);
-    bed.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-    assert_eq!(stored(bed, &written), before);
+pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
+    cluster.install_crds();
+    remove(cluster);
+    let objects = user_objects();
+    install_last_release(cluster, &objects);
+    let before = stored_specs(cluster, &objects);
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    assert_eq!(stored_specs(cluster, &objects), before);
     // Local processes replace firebreak's pods, which the nodes only simulate.
     let configurations = "validatingwebhookconfiguration,mutatingwebhookconfiguration";
-    bed.kubectl(&["delete", configurations, "firebreak"])
+    cluster
+        .kubectl(&["delete", configurations, "firebreak"])
         .succeeds();
-    bed.kubectl(&["delete", "service", "firebreak", "--namespace=firebreak"])
+    cluster
+        .kubectl(&["delete", "service", "firebreak", "--namespace=firebreak"])
         .succeeds();
-    let runs = Runs::start(bed, 1, None);
-    bed.apply_all(written.iter().cloned());
-    assert_eq!(stored(bed, &written), before);
-    let tried = |name: &str| {
+    let runs = RunFixture::start(cluster, 1, None);
+    cluster.apply_all(objects.iter().cloned());
+    assert_eq!(stored_specs(cluster, &objects), before);
+    let dry_run = |name: &str| {
         let mut long = chaos(name, 1);
         long["spec"]["duration"] = json!("10m");
-        runs.guarded.tried(&long)
+        runs.guarded.dry_run(&long)
     };
-    let denied = tried("long").told();
+    let denied = dry_run("long").describe();
     assert!(denied.contains("DurationExceeded"), "{denied}");
-    let exempted = tried("exempted");
-    assert_eq!(exempted.code, Some(0), "{}", exempted.told());
-    runs.run((PLACE, "kept"), "after");
-    runs.ends("after", ("Passed", "Recovered"));
-    bed.all_ready(PLACE, "ledger", PODS);
-    comes_back_from_a_copy(bed, &written);
+    let exempted = dry_run("exempted");
+    assert_eq!(exempted.code, Some(0), "{}", exempted.describe());
+    runs.create_run(GUARDED_NAMESPACE, "kept", "after");
+    runs.assert_outcome("after", "Passed", "Recovered");
+    cluster.wait_pods_ready(GUARDED_NAMESPACE, "ledger", PODS);
+    check_backup_and_restore(cluster, &objects);
     // A rollback loses no field that the last release supports.
-    define_before(bed);
-    assert_eq!(stored(bed, &written), before);
+    apply_released_crds(cluster);
+    assert_eq!(stored_specs(cluster, &objects), before);
     drop(runs);
-    remove(bed);
+    remove(cluster);
 }

@@ -4,19 +4,19 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use firebreak::manifests::rbac::{AGGREGATE, rights};
+use firebreak::manifests::rbac::{AGGREGATE_LABEL, roles_and_bindings};
 use firebreak::yaml;
 use regex::Regex;
 use serde_json::Value;
 
 use crate::docs::readme::words;
 use crate::docs::site::pages;
-use crate::manifests::webhook_config::{texts, word};
-use crate::support::command::{Ended, program};
-use crate::support::source::{root, rust, source};
+use crate::manifests::webhook_config::{as_string, string_list};
+use crate::support::command::{CommandOutput, firebreak_command};
+use crate::support::source::{root, rust_sources, source};
 
-const MESSAGES: &str = "docs/troubleshooting.md";
-const RIGHTS: &str = "docs/security.md";
+const TROUBLESHOOTING_PAGE: &str = "docs/troubleshooting.md";
+const SECURITY_PAGE: &str = "docs/security.md";
 
 /// Returns the inline code spans of a line.
 fn quoted(line: &str) -> impl Iterator<Item = &str> {
@@ -43,31 +43,35 @@ fn table(page: &str, mark: &str) -> Vec<[String; 3]> {
 }
 
 /// Asserts that the page and the code have the same entries, and lists the differences otherwise.
-fn same(page: &str, shown: &BTreeSet<[String; 2]>, known: &BTreeSet<[String; 2]>) {
-    let missing: Vec<_> = known.difference(shown).collect();
-    let gone: Vec<_> = shown.difference(known).collect();
+fn assert_same_rows(
+    page: &str,
+    documented: &BTreeSet<[String; 2]>,
+    actual: &BTreeSet<[String; 2]>,
+) {
+    let missing: Vec<_> = actual.difference(documented).collect();
+    let stale: Vec<_> = documented.difference(actual).collect();
     assert!(
-        missing.is_empty() && gone.is_empty(),
-        "{page}: missing rows for {missing:#?}, stale rows for {gone:#?}"
+        missing.is_empty() && stale.is_empty(),
+        "{page}: missing rows for {missing:#?}, stale rows for {stale:#?}"
     );
 }
 
 /// Returns the source of `src` and of the cluster tests, which quote the API server, with each
 /// format placeholder replaced by `…`.
-fn written() -> String {
-    let joined = Regex::new(r"\\\n\s*").unwrap();
-    let put_in = Regex::new(r"\{[^{}\n]*\}").unwrap();
-    let files = ["src", "tests/cluster"].into_iter().flat_map(rust);
-    let texts = files.map(|file| {
-        let text = joined.replace_all(&file.text, "");
-        put_in.replace_all(&text, "…").replace("\\\"", "\"")
+fn message_sources() -> String {
+    let continuation = Regex::new(r"\\\n\s*").unwrap();
+    let placeholder = Regex::new(r"\{[^{}\n]*\}").unwrap();
+    let files = ["src", "tests/cluster"].into_iter().flat_map(rust_sources);
+    let contents = files.map(|file| {
+        let text = continuation.replace_all(&file.text, "");
+        placeholder.replace_all(&text, "…").replace("\\\"", "\"")
     });
-    texts.collect()
+    contents.collect()
 }
 
 #[test]
-fn every_message_that_is_explained_is_one_that_is_said() {
-    let (page, written) = (source(MESSAGES).text, written());
+fn documented_messages_exist_in_the_source() {
+    let (page, sources) = (source(TROUBLESHOOTING_PAGE).text, message_sources());
     let (tables, _) = page
         .split_once("\n## Why a run")
         .expect("page has the section on run outcomes");
@@ -75,17 +79,17 @@ fn every_message_that_is_explained_is_one_that_is_said() {
     let messages = rows.filter_map(|row| row.split(" | ").next());
     let messages: Vec<&str> = messages.flat_map(quoted).collect();
     assert!(messages.len() > 30, "{messages:?}");
-    let gone = messages.iter().filter(|it| !written.contains(**it));
-    let gone: Vec<_> = gone.collect();
+    let stale = messages.iter().filter(|it| !sources.contains(**it));
+    let stale: Vec<_> = stale.collect();
     assert!(
-        gone.is_empty(),
-        "{MESSAGES} quotes messages that are not in the source: {gone:#?}"
+        stale.is_empty(),
+        "{TROUBLESHOOTING_PAGE} quotes messages that are not in the source: {stale:#?}"
     );
 }
 
 /// Abort reasons are documented on a separate page.
 #[test]
-fn every_way_in_which_a_run_ends_is_explained() {
+fn every_run_outcome_and_reason_is_documented() {
     let source = source("src/telemetry/metrics/zero_init.rs").text;
     // The table of outcomes and their reasons is the only constant of this type.
     let (_, ends) = source
@@ -93,22 +97,22 @@ fn every_way_in_which_a_run_ends_is_explained() {
         .expect("source defines the table of run outcomes");
     let ending = Regex::new(r#"\(\s*"(\w+)",\s*&\[([^\]]*)\]"#).unwrap();
     let reason = Regex::new(r#""(\w+)""#).unwrap();
-    let mut known = BTreeSet::new();
+    let mut actual = BTreeSet::new();
     for ending in ending.captures_iter(ends) {
         let reasons = reason.captures_iter(&ending[2]);
-        known.extend(reasons.map(|reason| [ending[1].to_owned(), reason[1].to_owned()]));
+        actual.extend(reasons.map(|reason| [ending[1].to_owned(), reason[1].to_owned()]));
     }
-    assert!(known.len() > 30, "{known:?}");
-    let rows = table(MESSAGES, "<!-- reasons -->");
-    let shown = rows.iter().flat_map(|[outcome, reasons, _]| {
+    assert!(actual.len() > 30, "{actual:?}");
+    let rows = table(TROUBLESHOOTING_PAGE, "<!-- reasons -->");
+    let documented = rows.iter().flat_map(|[outcome, reasons, _]| {
         let outcome = outcome.trim_matches('`');
         quoted(reasons).map(|reason| [outcome.to_owned(), reason.to_owned()])
     });
-    same(MESSAGES, &shown.collect(), &known);
+    assert_same_rows(TROUBLESHOOTING_PAGE, &documented.collect(), &actual);
 }
 
 /// firebreak resources that the runbook reads: the kubectl arguments, and the name of the CRD file.
-const READ: [(&str, &str); 3] = [
+const RUNBOOK_RESOURCES: [(&str, &str); 3] = [
     ("get run ", "experimentruns"),
     ("get sanctionedexperiment ", "sanctionedexperiments"),
     ("get emergencystops ", "emergencystops"),
@@ -116,94 +120,102 @@ const READ: [(&str, &str); 3] = [
 
 /// kubectl silently prints nothing for a field that does not exist.
 #[test]
-fn every_field_that_the_runbook_reads_is_one() {
+fn runbook_jsonpath_fields_exist_in_the_crds() {
     let field = Regex::new(r"\.(?:status|spec)(?:\.\w+|\[\*\])*").unwrap();
-    let mut read = 0;
+    let mut checked = 0;
     for page in root().join("docs/runbook").read_dir().unwrap() {
         let page = std::fs::read_to_string(page.unwrap().path()).unwrap();
         for line in page.lines().filter(|it| it.contains("jsonpath")) {
-            let (_, plural) = READ.iter().find(|it| line.contains(it.0)).expect(line);
-            let definition = source(&format!("manifests/crds/{plural}.yaml")).text;
-            let definition = yaml::read(&definition, yaml::LARGEST).remove(0).unwrap();
-            let schema = &definition.value["spec"]["versions"][0]["schema"]["openAPIV3Schema"];
+            let (_, plural) = RUNBOOK_RESOURCES
+                .iter()
+                .find(|it| line.contains(it.0))
+                .expect(line);
+            let crd = source(&format!("manifests/crds/{plural}.yaml")).text;
+            let crd = yaml::read(&crd, yaml::MAX_DOCUMENT_BYTES)
+                .remove(0)
+                .unwrap();
+            let schema = &crd.value["spec"]["versions"][0]["schema"]["openAPIV3Schema"];
             for found in field.find_iter(line) {
                 let names = found.as_str().replace("[*]", "");
                 let mut names = names.split('.').skip(1);
-                let end = names.try_fold(schema, |above, name| {
-                    let above = above.get("items").unwrap_or(above);
-                    above["properties"].get(name)
+                let end = names.try_fold(schema, |parent, name| {
+                    let parent = parent.get("items").unwrap_or(parent);
+                    parent["properties"].get(name)
                 });
                 assert!(end.is_some(), "{}: {line}", found.as_str());
-                read += 1;
+                checked += 1;
             }
         }
     }
-    assert!(read > 15, "{read} fields");
+    assert!(checked > 15, "{checked} fields");
 }
 
 /// Roles that have a rule for every watched kind.
-const WATCHING: [&str; 2] = ["firebreak-watch", "firebreak-viewer"];
+const WATCH_ROLES: [&str; 2] = ["firebreak-watch", "firebreak-viewer"];
 
 /// Formats a role and its scope as the page does.
-fn role(role: &Value, all: &[Value]) -> String {
-    let name = word(&role["metadata"]["name"]);
-    let is_bound = role["metadata"]["labels"][AGGREGATE] == "true"
+fn role_label(role: &Value, all: &[Value]) -> String {
+    let name = as_string(&role["metadata"]["name"]);
+    let is_bound = role["metadata"]["labels"][AGGREGATE_LABEL] == "true"
         || all.iter().any(|it| it["roleRef"]["name"] == name);
-    let reach = match (word(&role["kind"]), is_bound) {
+    let scope = match (as_string(&role["kind"]), is_bound) {
         ("Role", _) => ", in its own namespace",
         (_, true) => "",
         (_, false) => ", unbound",
     };
-    format!("`{name}`{reach}")
+    format!("`{name}`{scope}")
 }
 
 /// Formats an RBAC rule as the page does.
-fn rule(rule: &Value, role: &Value) -> String {
-    let (verbs, resources) = (texts(&rule["verbs"]).join(", "), texts(&rule["resources"]));
-    let watching = WATCHING.contains(&word(&role["metadata"]["name"]));
+fn rule_label(rule: &Value, role: &Value) -> String {
+    let (verbs, resources) = (
+        string_list(&rule["verbs"]).join(", "),
+        string_list(&rule["resources"]),
+    );
+    let watching = WATCH_ROLES.contains(&as_string(&role["metadata"]["name"]));
     if watching && resources != ["customresourcedefinitions"] {
         return format!("`{verbs}` what is watched");
     }
-    let group = word(&rule["apiGroups"][0]);
-    let whole = |name: String| match group {
+    let group = as_string(&rule["apiGroups"][0]);
+    let qualified = |name: String| match group {
         "" => format!("`{name}`"),
         group => format!("`{name}.{group}`"),
     };
-    let resources: Vec<String> = resources.into_iter().map(whole).collect();
+    let resources: Vec<String> = resources.into_iter().map(qualified).collect();
     let text = format!("`{verbs}` {}", resources.join(" "));
     if rule["resourceNames"].is_null() {
         return text;
     }
-    let names = texts(&rule["resourceNames"]).join("` `");
+    let names = string_list(&rule["resourceNames"]).join("` `");
     format!("{text} named `{names}`")
 }
 
 #[test]
-fn every_right_is_explained_and_no_other() {
-    let all = rights();
-    let mut known = BTreeSet::new();
+fn documented_rbac_rules_match_the_manifests() {
+    let all = roles_and_bindings();
+    let mut actual = BTreeSet::new();
     for it in &all {
         let rules = it["rules"].as_array().into_iter().flatten();
-        known.extend(rules.map(|one| [role(it, &all), rule(one, it)]));
+        actual.extend(rules.map(|one| [role_label(it, &all), rule_label(one, it)]));
     }
-    let rows = table(RIGHTS, "<!-- rights -->");
-    assert!(rows.iter().all(|[.., what_for]| !what_for.is_empty()));
-    let shown = rows.into_iter().map(|[role, rule, _]| [role, rule]);
-    same(RIGHTS, &shown.collect(), &known);
+    let rows = table(SECURITY_PAGE, "<!-- rights -->");
+    assert!(rows.iter().all(|[.., purpose]| !purpose.is_empty()));
+    let documented = rows.into_iter().map(|[role, rule, _]| [role, rule]);
+    assert_same_rows(SECURITY_PAGE, &documented.collect(), &actual);
 }
 
 /// The page removes the rule by its index, 0.
 #[test]
-fn the_right_that_may_be_taken_away_is_the_first_of_its_role() {
-    let page = source(RIGHTS).text;
+fn removable_rbac_rule_is_first_in_its_role() {
+    let page = source(SECURITY_PAGE).text;
     let command = r#"clusterrole firebreak-webhooks --type json --patch '[{"op": "remove", "path": "/rules/0"}]'"#;
     assert!(page.contains(command));
-    let all = rights();
+    let all = roles_and_bindings();
     let mut roles = all.iter();
     let role =
         roles.find(|it| it["metadata"]["name"] == "firebreak-webhooks" && it["rules"].is_array());
     let resources =
-        texts(&role.expect("ClusterRole firebreak-webhooks exists")["rules"][0]["resources"]);
+        string_list(&role.expect("ClusterRole firebreak-webhooks exists")["rules"][0]["resources"]);
     assert_eq!(
         resources,
         [
@@ -214,7 +226,7 @@ fn the_right_that_may_be_taken_away_is_the_first_of_its_role() {
 }
 
 /// Returns the inline code spans of a page and the lines of its `sh` blocks.
-fn code(page: &str) -> Vec<&str> {
+fn code_snippets(page: &str) -> Vec<&str> {
     let (mut found, mut block) = (Vec::new(), None);
     for line in page.lines() {
         match (line.strip_prefix("```"), block) {
@@ -231,22 +243,25 @@ fn code(page: &str) -> Vec<&str> {
 /// With a selector, `kubectl logs` shows only ten lines per pod by default, regardless of
 /// `--since`.
 #[test]
-fn logs_that_are_asked_for_are_shown_whole() {
+fn kubectl_logs_with_a_selector_sets_tail() {
     let pages = pages();
-    let code = pages.iter().flat_map(|page| code(&page.text));
-    let asked = code.filter(|it| it.contains(" logs ") && it.contains("--selector"));
-    let asked: BTreeSet<&str> = asked.collect();
-    assert!(!asked.is_empty());
-    for command in asked {
+    let code = pages.iter().flat_map(|page| code_snippets(&page.text));
+    let log_commands = code.filter(|it| it.contains(" logs ") && it.contains("--selector"));
+    let log_commands: BTreeSet<&str> = log_commands.collect();
+    assert!(!log_commands.is_empty());
+    for command in log_commands {
         assert!(command.contains("--tail"), "{command}");
     }
 }
 
 #[test]
-fn every_command_is_one_and_every_file_in_it_is_there() {
+fn documented_commands_parse_and_their_files_exist() {
     let pages = pages();
-    let code: BTreeSet<&str> = pages.iter().flat_map(|page| code(&page.text)).collect();
-    let (mut own, mut files) = (0, 0);
+    let code: BTreeSet<&str> = pages
+        .iter()
+        .flat_map(|page| code_snippets(&page.text))
+        .collect();
+    let (mut commands, mut files) = (0, 0);
     // A snippet that contains `…` is a message, not a command.
     for command in code.into_iter().filter(|it| !it.contains('…')) {
         if let Some(arguments) = command.strip_prefix("firebreak ") {
@@ -256,10 +271,10 @@ fn every_command_is_one_and_every_file_in_it_is_there() {
                 .filter_map(|it| arguments.find(it));
             let end = ends.min().unwrap_or(arguments.len());
             let arguments = words(&arguments[..end]);
-            let mut call = program(&[]);
-            let ended = Ended::from(call.args(arguments).arg("--help").output().unwrap());
-            assert_eq!(ended.code, Some(0), "{command}: {}", ended.told());
-            own += 1;
+            let mut call = firebreak_command(&[]);
+            let ended = CommandOutput::from(call.args(arguments).arg("--help").output().unwrap());
+            assert_eq!(ended.code, Some(0), "{command}: {}", ended.describe());
+            commands += 1;
         }
         let is_yaml = |it: &&str| Path::new(it).extension() == Some("yaml".as_ref());
         let named = command.split_whitespace();
@@ -268,12 +283,15 @@ fn every_command_is_one_and_every_file_in_it_is_there() {
             files += 1;
         }
     }
-    assert!(own > 50 && files > 10, "{own} commands, {files} files");
+    assert!(
+        commands > 50 && files > 10,
+        "{commands} commands, {files} files"
+    );
 }
 
 #[test]
-fn the_policy_that_forbids_all_chaos_does() {
-    let mut call = program(&["test", "docs/operations.md"]);
-    let ended = Ended::from(call.current_dir(root()).output().unwrap());
-    assert_eq!(ended.code, Some(0), "{}", ended.told());
+fn documented_deny_all_policy_passes_its_tests() {
+    let mut call = firebreak_command(&["test", "docs/operations.md"]);
+    let ended = CommandOutput::from(call.current_dir(root()).output().unwrap());
+    assert_eq!(ended.code, Some(0), "{}", ended.describe());
 }

@@ -15,16 +15,16 @@ fn path(name: &str) -> PathBuf {
 }
 
 /// Returns a short description of the type of a field.
-fn kind(schema: &Value) -> String {
-    if let Some(words) = schema["enum"].as_array() {
-        if words.len() > 6 {
+fn type_name(schema: &Value) -> String {
+    if let Some(values) = schema["enum"].as_array() {
+        if values.len() > 6 {
             return "name".to_owned();
         }
-        let words: Vec<String> = words
+        let values: Vec<String> = values
             .iter()
-            .map(|word| format!("`{}`", word.as_str().unwrap()))
+            .map(|value| format!("`{}`", value.as_str().unwrap()))
             .collect();
-        return words.join(", ");
+        return values.join(", ");
     }
     if schema["x-kubernetes-int-or-string"] == Value::Bool(true) {
         return "number or percentage".to_owned();
@@ -33,16 +33,16 @@ fn kind(schema: &Value) -> String {
     match schema["type"].as_str().unwrap() {
         "string" if pattern.contains("ms|s") => "duration".to_owned(),
         "string" if schema["format"] == "date-time" => "time".to_owned(),
-        "array" => format!("list of {}", kind(&schema["items"])),
+        "array" => format!("list of {}", type_name(&schema["items"])),
         "object" if schema["additionalProperties"].is_object() => "map".to_owned(),
         other => other.to_owned(),
     }
 }
 
-fn rows(page: &mut String, path: &str, schema: &Value) {
+fn write_rows(page: &mut String, path: &str, schema: &Value) {
     let properties = schema["properties"].as_object().into_iter().flatten();
     for (name, field) in properties {
-        let here = if path.is_empty() {
+        let field_path = if path.is_empty() {
             name.clone()
         } else {
             format!("{path}.{name}")
@@ -54,13 +54,18 @@ fn rows(page: &mut String, path: &str, schema: &Value) {
             .as_str()
             .unwrap_or_default()
             .replace('|', "\\|");
-        writeln!(page, "| `{here}` | {}{mark} | {text} |", kind(field)).unwrap();
-        rows(page, &here, field);
-        rows(page, &format!("{here}[]"), &field["items"]);
+        writeln!(
+            page,
+            "| `{field_path}` | {}{mark} | {text} |",
+            type_name(field)
+        )
+        .unwrap();
+        write_rows(page, &field_path, field);
+        write_rows(page, &format!("{field_path}[]"), &field["items"]);
     }
 }
 
-fn generated() -> String {
+fn generate_reference() -> String {
     let mut page = "# Field reference\n\n\
         To get started, see [Writing policies](policies.md) or copy \
         [a built-in policy](../policies/default.md). Fields are optional unless marked `required`. \
@@ -76,7 +81,7 @@ fn generated() -> String {
             let text = spec["description"].as_str().unwrap();
             write!(page, "\n## {}\n\n{text}\n\n", crd.spec.names.kind).unwrap();
             page.push_str("| Field of `spec` | Type | Description |\n|---|---|---|\n");
-            rows(&mut page, "", spec);
+            write_rows(&mut page, "", spec);
         }
     }
     let actions = firebreak::fault::Action::ALL
@@ -88,8 +93,8 @@ fn generated() -> String {
 }
 
 #[test]
-fn the_policy_reference_is_as_generated() {
-    let generated = generated();
+fn policy_reference_is_up_to_date() {
+    let generated = generate_reference();
     if std::env::var_os("UPDATE").is_some() {
         fs::write(path("policies.md"), &generated).unwrap();
     }
@@ -101,7 +106,7 @@ fn the_policy_reference_is_as_generated() {
 }
 
 #[test]
-fn every_reason_is_explained_and_nothing_else() {
+fn checks_page_documents_exactly_the_known_reasons() {
     let page = fs::read_to_string(path("checks.md")).unwrap();
     let (_, body) = page.split_once("\n## ").unwrap();
     let sections: Vec<(&str, &str)> = body

@@ -20,58 +20,58 @@ struct Example {
 }
 
 #[test]
-fn every_command_in_the_readme_does_what_is_shown() {
-    holds("README.md");
+fn readme_commands_match_their_output() {
+    check_page("README.md");
 }
 
 #[test]
-fn every_command_in_the_pages_of_policies_does_what_is_shown() {
-    holds("docs/policy-tests.md");
-    holds("docs/reviews.md");
-    holds("docs/replay.md");
-    holds("docs/audit.md");
-    holds("docs/migration.md");
+fn policy_page_commands_match_their_output() {
+    check_page("docs/policy-tests.md");
+    check_page("docs/reviews.md");
+    check_page("docs/replay.md");
+    check_page("docs/audit.md");
+    check_page("docs/migration.md");
 }
 
 #[test]
-fn every_command_in_the_pages_of_backups_rules_and_schedules_does_what_is_shown() {
-    holds("docs/backups.md");
-    holds("docs/backups-webhook.md");
-    holds("docs/databases.md");
-    holds("docs/rules.md");
-    holds("docs/schedules.md");
+fn backup_rule_and_schedule_page_commands_match_their_output() {
+    check_page("docs/backups.md");
+    check_page("docs/backups-webhook.md");
+    check_page("docs/databases.md");
+    check_page("docs/rules.md");
+    check_page("docs/schedules.md");
 }
 
 #[test]
-fn every_command_of_the_quick_start_does_what_is_shown() {
-    holds("docs/quick-start.md");
+fn quick_start_commands_match_their_output() {
+    check_page("docs/quick-start.md");
 }
 
 #[test]
-fn as_many_examples_and_recorded_answers_are_there_as_the_readme_says() {
+fn readme_counts_of_examples_and_recorded_cases_are_correct() {
     let readme = source("README.md").text;
     let sent = firebreak::cli::examples::examples().expect("examples");
     let sent = format!("It sends {} chaos", sent.len());
     assert!(readme.contains(&sent), "{sent}");
     for recorded in ["chaos-mesh-selection", "cron", "litmus-selection"] {
-        let answers = source(&format!("tests/data/{recorded}/cases.jsonl")).text;
-        let count = answers.lines().count();
-        let written = if count < 1000 {
+        let cases = source(&format!("tests/data/{recorded}/cases.jsonl")).text;
+        let count = cases.lines().count();
+        let formatted = if count < 1000 {
             count.to_string()
         } else {
             format!("{},{:03}", count / 1000, count % 1000)
         };
-        let said = readme.contains(&format!("with {written} "));
-        assert!(said, "{recorded}: {written}");
+        let is_mentioned = readme.contains(&format!("with {formatted} "));
+        assert!(is_mentioned, "{recorded}: {formatted}");
     }
 }
 
 /// Runs every command of a page.
-fn holds(page: &str) {
+fn check_page(page: &str) {
     let examples = examples(&source(page).text);
     assert!(!examples.is_empty(), "page has no commands");
-    let wrong: Vec<String> = examples.iter().filter_map(|e| check(e).err()).collect();
-    assert!(wrong.is_empty(), "\n{}", wrong.join("\n\n"));
+    let errors: Vec<String> = examples.iter().filter_map(|e| check(e).err()).collect();
+    assert!(errors.is_empty(), "\n{}", errors.join("\n\n"));
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn commands_and_outputs_are_found_in_blocks() {
 }
 
 #[test]
-fn an_output_matches_only_where_every_shown_line_is_printed() {
+fn output_matches_only_if_every_shown_line_is_printed() {
     assert!(matches("a\n...\nd\n", "a\nb\nc\nd\n"));
     assert!(matches("...\nd\n", "d"));
     assert!(matches("a\nb\n...", "a\nb\n"));
@@ -103,7 +103,7 @@ fn an_output_matches_only_where_every_shown_line_is_printed() {
 }
 
 #[test]
-fn a_command_that_cannot_be_checked_is_refused() {
+fn uncheckable_command_is_an_error() {
     let check = |command: &str| {
         check(&Example {
             command: command.to_owned(),
@@ -120,12 +120,12 @@ fn a_command_that_cannot_be_checked_is_refused() {
 /// Returns the commands of a page, in order.
 fn examples(markdown: &str) -> Vec<Example> {
     let mut found: Vec<Example> = Vec::new();
-    let mut behind_commands = false;
+    let mut after_commands = false;
     for block in blocks(markdown) {
         match block.language.as_str() {
             "sh" => found.extend(commands(&block.text)),
             "console" => found.extend(console(&block.text)),
-            "text" if behind_commands && block.follows => {
+            "text" if after_commands && block.follows_block => {
                 found
                     .last_mut()
                     .expect("output block follows a command")
@@ -133,7 +133,7 @@ fn examples(markdown: &str) -> Vec<Example> {
             }
             _ => {}
         }
-        behind_commands = ["sh", "console"].contains(&block.language.as_str());
+        after_commands = ["sh", "console"].contains(&block.language.as_str());
     }
     found
 }
@@ -143,7 +143,7 @@ struct Block {
     language: String,
     text: String,
     /// Whether this block directly follows another fenced block.
-    follows: bool,
+    follows_block: bool,
 }
 
 fn blocks(markdown: &str) -> Vec<Block> {
@@ -153,7 +153,7 @@ fn blocks(markdown: &str) -> Vec<Block> {
             open = Some(Block {
                 language: language.to_string(),
                 text: String::new(),
-                follows,
+                follows_block: follows,
             });
         } else if event == Event::End(TagEnd::CodeBlock) {
             found.extend(open.take());
@@ -210,8 +210,12 @@ fn check(example: &Example) -> Result<(), String> {
     }
     let words: Vec<&str> = command.split_whitespace().collect();
     match words.as_slice() {
-        ["make", targets @ ..] => targets.iter().try_for_each(|target| is_target(target)),
-        ["kubectl" | "helm", arguments @ ..] => arguments.iter().try_for_each(|word| exists(word)),
+        ["make", targets @ ..] => targets
+            .iter()
+            .try_for_each(|target| check_make_target(target)),
+        ["kubectl" | "helm", arguments @ ..] => arguments
+            .iter()
+            .try_for_each(|word| check_file_exists(word)),
         ["export" | "docker" | "kind", ..]
         | ["git", "clone", ..]
         | ["cd", _]
@@ -221,11 +225,13 @@ fn check(example: &Example) -> Result<(), String> {
 }
 
 /// Subcommands that need a cluster. Their arguments are only parsed.
-const LIVE: [&str; 2] = ["run", "status"];
+const CLUSTER_COMMANDS: [&str; 2] = ["run", "status"];
 
 fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String> {
     let mut words = words(arguments);
-    let live = words.first().is_some_and(|it| LIVE.contains(&it.as_str()));
+    let live = words
+        .first()
+        .is_some_and(|it| CLUSTER_COMMANDS.contains(&it.as_str()));
     let shown = shown.filter(|_| !live);
     words.extend(live.then(|| "--help".to_owned()));
     let output = Command::new(env!("CARGO_BIN_EXE_firebreak"))
@@ -262,7 +268,7 @@ pub(crate) fn words(line: &str) -> Vec<String> {
     words
 }
 
-fn is_target(target: &str) -> Result<(), String> {
+fn check_make_target(target: &str) -> Result<(), String> {
     let rule = format!("{target}:");
     let makefile = source("Makefile").text;
     let found = target.contains('=') || makefile.lines().any(|line| line.starts_with(&rule));
@@ -272,10 +278,10 @@ fn is_target(target: &str) -> Result<(), String> {
 }
 
 /// Checks that an argument that looks like a path in the repository exists.
-fn exists(word: &str) -> Result<(), String> {
-    let foreign = word.contains("://") || word.contains('=');
-    let foreign = foreign || !(word.contains('/') || word.contains(".yaml"));
-    if foreign || root().join(word).exists() {
+fn check_file_exists(word: &str) -> Result<(), String> {
+    let not_a_repo_path = word.contains("://") || word.contains('=');
+    let not_a_repo_path = not_a_repo_path || !(word.contains('/') || word.contains(".yaml"));
+    if not_a_repo_path || root().join(word).exists() {
         return Ok(());
     }
     Err(format!("`{word}` does not exist"))

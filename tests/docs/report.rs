@@ -6,7 +6,7 @@ use std::fs;
 
 use serde_json::{Map, Value};
 
-use crate::support::command::{Ended, program};
+use crate::support::command::{CommandOutput, firebreak_command};
 use crate::support::shop::shop;
 use crate::support::source::{root, source};
 
@@ -14,7 +14,7 @@ use crate::support::source::{root, source};
 pub(crate) const PAGE: &str = "docs/report.md";
 
 /// Subcommands whose reports are checked in this file.
-const VERBS: [&str; 3] = ["check", "plan", "plan --backup"];
+const SUBCOMMANDS: [&str; 3] = ["check", "plan", "plan --backup"];
 
 /// Returns the type of each field, from the table under `heading`.
 fn table(heading: &str) -> BTreeMap<String, String> {
@@ -38,35 +38,39 @@ fn table_of(page: &str, heading: &str) -> BTreeMap<String, String> {
 }
 
 /// Collects every field under `path` with the types of its values. Does not descend into maps.
-fn fields(path: &str, object: &Map<String, Value>, found: &mut BTreeMap<String, BTreeSet<String>>) {
+fn collect_fields(
+    path: &str,
+    object: &Map<String, Value>,
+    found: &mut BTreeMap<String, BTreeSet<String>>,
+) {
     for (key, value) in object {
         let field = if path.is_empty() {
             key.clone()
         } else {
             format!("{path}.{key}")
         };
-        let whole = key == "notJudged";
-        let foreign = ["patch", "companions"].contains(&key.as_str());
+        let is_map = key == "notJudged";
+        let is_opaque = ["patch", "companions"].contains(&key.as_str());
         let kind = match (value, value.as_array().and_then(|items| items.first())) {
-            (_, Some(item)) => format!("list of {}", simple(item)),
-            (Value::Object(_), None) if whole => "map of map of integer".to_owned(),
-            (other, None) => simple(other).to_owned(),
+            (_, Some(item)) => format!("list of {}", json_type(item)),
+            (Value::Object(_), None) if is_map => "map of map of integer".to_owned(),
+            (other, None) => json_type(other).to_owned(),
         };
         found.entry(field.clone()).or_default().insert(kind);
-        if foreign {
+        if is_opaque {
             continue;
         }
-        if let Some(below) = value.as_object().filter(|_| !whole) {
-            fields(&field, below, found);
+        if let Some(child) = value.as_object().filter(|_| !is_map) {
+            collect_fields(&field, child, found);
         }
         let items = value.as_array().into_iter().flatten();
-        for below in items.filter_map(Value::as_object) {
-            fields(&format!("{field}[]"), below, found);
+        for child in items.filter_map(Value::as_object) {
+            collect_fields(&format!("{field}[]"), child, found);
         }
     }
 }
 
-fn simple(value: &Value) -> &'static str {
+fn json_type(value: &Value) -> &'static str {
     match value {
         Value::Null => "null",
         Value::Bool(_) => "boolean",
@@ -78,7 +82,7 @@ fn simple(value: &Value) -> &'static str {
     }
 }
 
-fn fits(kind: &str, documented: &str) -> bool {
+fn matches_documented_type(kind: &str, documented: &str) -> bool {
     documented
         .split(" or ")
         .any(|one| one == kind || one == "any")
@@ -86,81 +90,101 @@ fn fits(kind: &str, documented: &str) -> bool {
 }
 
 /// Returns the reports of a subcommand for the examples, for a chart, and for an unreadable input.
-fn reports(verb: &str) -> Vec<Value> {
+fn reports(subcommand: &str) -> Vec<Value> {
     let json = ["--format", "json"];
-    let verb: Vec<&str> = verb.split(' ').collect();
-    let mut examples = [&verb[..], &["examples", "--world", "examples/world"], &json].concat();
-    if verb.contains(&"--backup") {
+    let subcommand: Vec<&str> = subcommand.split(' ').collect();
+    let mut examples = [
+        &subcommand[..],
+        &["examples", "--world", "examples/world"],
+        &json,
+    ]
+    .concat();
+    if subcommand.contains(&"--backup") {
         examples.extend(["--policy", "policies"]);
     }
-    let examples = program(&examples).current_dir(root()).output().unwrap();
+    let examples = firebreak_command(&examples)
+        .current_dir(root())
+        .output()
+        .unwrap();
     let shop = shop();
     shop.add("values.yaml", "replicas: 3\n");
     shop.add("bad.yaml", "a: [\n");
     vec![
-        Ended::from(examples).json(),
-        shop.run(&[&verb[..], &["."], &json].concat()).json(),
-        shop.run(&[&verb[..], &["away.yaml"], &json].concat())
+        CommandOutput::from(examples).json(),
+        shop.run(&[&subcommand[..], &["."], &json].concat()).json(),
+        shop.run(&[&subcommand[..], &["away.yaml"], &json].concat())
             .json(),
     ]
 }
 
 /// Asserts that the reports match the table under a heading of a page. Fields that start with one
 /// of `ignored_prefixes` are documented elsewhere.
-pub(crate) fn documented((page, heading): (&str, &str), foreign: &[&str], reports: &[Value]) {
+pub(crate) fn assert_documented(
+    page: &str,
+    heading: &str,
+    ignored_prefixes: &[&str],
+    reports: &[Value],
+) {
     let documented = table_of(page, heading);
     let mut found = BTreeMap::new();
     for report in reports {
-        fields("", report.as_object().unwrap(), &mut found);
+        collect_fields("", report.as_object().unwrap(), &mut found);
     }
-    found.retain(|field, _| !foreign.iter().any(|start| field.starts_with(start)));
+    found.retain(|field, _| {
+        !ignored_prefixes
+            .iter()
+            .any(|start| field.starts_with(start))
+    });
     for (field, kinds) in &found {
         let kind = documented.get(field);
         let kind = kind.unwrap_or_else(|| panic!("{heading}: {field} is not documented"));
-        let wrong: Vec<&String> = kinds.iter().filter(|it| !fits(it, kind)).collect();
+        let mismatched: Vec<&String> = kinds
+            .iter()
+            .filter(|it| !matches_documented_type(it, kind))
+            .collect();
         assert!(
-            wrong.is_empty(),
-            "{heading}: {field} is {wrong:?}, documented as {kind}"
+            mismatched.is_empty(),
+            "{heading}: {field} is {mismatched:?}, documented as {kind}"
         );
     }
-    let never: Vec<&String> = documented
+    let unused: Vec<&String> = documented
         .keys()
         .filter(|it| !found.contains_key(*it))
         .collect();
     assert!(
-        never.is_empty(),
-        "{heading}: documented but never emitted: {never:?}"
+        unused.is_empty(),
+        "{heading}: documented but never emitted: {unused:?}"
     );
 }
 
 #[test]
-fn every_field_of_the_reports_is_documented_with_its_type() {
-    for verb in VERBS {
-        let heading = format!("## `{verb} --format json`");
-        documented((PAGE, &heading), &[], &reports(verb));
+fn report_fields_are_documented_with_their_types() {
+    for subcommand in SUBCOMMANDS {
+        let heading = format!("## `{subcommand} --format json`");
+        assert_documented(PAGE, &heading, &[], &reports(subcommand));
     }
 }
 
 #[test]
 fn every_result_has_every_field() {
-    for verb in VERBS {
-        let documented = table(&format!("## `{verb} --format json`"));
+    for subcommand in SUBCOMMANDS {
+        let documented = table(&format!("## `{subcommand} --format json`"));
         let direct = documented
             .keys()
             .filter_map(|field| field.strip_prefix("results[]."));
         let direct: BTreeSet<&str> = direct.filter(|field| !field.contains(['.', '['])).collect();
-        for report in reports(verb) {
+        for report in reports(subcommand) {
             assert_eq!(report["version"], "firebreak.dev/report/v1");
             for result in report["results"].as_array().unwrap() {
                 let keys = result.as_object().unwrap().keys().map(String::as_str);
-                assert_eq!(keys.collect::<BTreeSet<_>>(), direct, "{verb}");
+                assert_eq!(keys.collect::<BTreeSet<_>>(), direct, "{subcommand}");
             }
         }
     }
 }
 
 #[test]
-fn the_reports_shown_are_those_written() {
+fn example_reports_match_actual_output() {
     let page = source(PAGE).text;
     let mut parts = page.split("```sh\nfirebreak ");
     let mut rewritten = parts.next().expect("text").to_owned();
@@ -175,10 +199,13 @@ fn the_reports_shown_are_those_written() {
             .split_once(&format!("\n{end}\n"))
             .expect("output has a closing fence");
         let arguments: Vec<&str> = arguments.split(' ').collect();
-        let output = program(&arguments).current_dir(root()).output().unwrap();
-        let written = Ended::from(output).out;
+        let output = firebreak_command(&arguments)
+            .current_dir(root())
+            .output()
+            .unwrap();
+        let actual = CommandOutput::from(output).out;
         let command = arguments.join(" ");
-        let shown = format!("```sh\nfirebreak {command}\n```\n\n{fence}\n{written}{end}\n");
+        let shown = format!("```sh\nfirebreak {command}\n```\n\n{fence}\n{actual}{end}\n");
         rewritten.push_str(&shown);
         rewritten.push_str(after);
     }
@@ -196,10 +223,10 @@ fn the_reports_shown_are_those_written() {
 fn counts_add_up() {
     let report = &reports("check")[0];
     let results = report["results"].as_array().unwrap();
-    for (word, decision) in [("allowed", "Allow"), ("warned", "Warn"), ("denied", "Deny")] {
+    for (counter, decision) in [("allowed", "Allow"), ("warned", "Warn"), ("denied", "Deny")] {
         let with = results
             .iter()
             .filter(|result| result["decision"] == decision);
-        assert_eq!(report["summary"][word], with.count(), "{word}");
+        assert_eq!(report["summary"][counter], with.count(), "{counter}");
     }
 }

@@ -6,15 +6,17 @@ use std::fs;
 use std::path::PathBuf;
 
 use firebreak::cel::functions::{Function, LIBRARIES};
-use firebreak::cel::{Answer, Budget, Declared, Environment, FORMS, Scope, to_json};
+use firebreak::cel::{
+    CostBudget, Declaration, Environment, EvalResult, SYNTAX_FORMS, Scope, to_json,
+};
 use firebreak::policy::rules::{SHAPES, VARIABLES};
 use serde_json::Value as Json;
 
 /// A scope without variables.
-struct Nothing;
+struct EmptyScope;
 
-impl<'a> Scope<'a> for Nothing {
-    fn variable(&self, _: usize, _: &mut Budget) -> Answer<'a> {
+impl<'a> Scope<'a> for EmptyScope {
+    fn variable(&self, _: usize, _: &mut CostBudget) -> EvalResult<'a> {
         unreachable!("no variable is declared")
     }
 }
@@ -31,7 +33,7 @@ fn row(function: &Function) -> Row {
 }
 
 fn rows() -> impl Iterator<Item = Row> {
-    let forms = FORMS
+    let forms = SYNTAX_FORMS
         .iter()
         .map(|form| (form.forms, form.says, form.examples));
     let functions = LIBRARIES.iter().flat_map(|(_, functions)| *functions);
@@ -39,65 +41,71 @@ fn rows() -> impl Iterator<Item = Row> {
 }
 
 #[test]
-fn every_example_gives_what_it_says() {
+fn every_example_evaluates_to_its_documented_result() {
     let environment = Environment::new(&[], &[]);
-    let mut wrong = Vec::new();
-    for (written, says, examples) in rows() {
-        if examples.is_empty() || !says.ends_with('.') {
-            wrong.push(format!(
-                "{written:?}: needs an example, and a description that ends with a period"
+    let mut errors = Vec::new();
+    for (signatures, description, examples) in rows() {
+        if examples.is_empty() || !description.ends_with('.') {
+            errors.push(format!(
+                "{signatures:?}: needs an example, and a description that ends with a period"
             ));
         }
-        for (expression, gives) in examples {
+        for (expression, result) in examples {
             let found = environment.compile(expression).map_err(|it| it.to_string());
             let found = found.and_then(|program| {
-                let mut budget = Budget::new(100_000);
-                let value = program.evaluate(&Nothing, &mut budget);
+                let mut budget = CostBudget::new(100_000);
+                let value = program.evaluate(&EmptyScope, &mut budget);
                 let json = value.and_then(|value| to_json(&value, &mut budget));
                 json.map_err(|it| it.to_string())
             });
-            let expected: Json = serde_json::from_str(gives).unwrap();
+            let expected: Json = serde_json::from_str(result).unwrap();
             if found != Ok(expected) {
-                wrong.push(format!(
-                    "{expression} evaluates to {found:?}, expected {gives}"
+                errors.push(format!(
+                    "{expression} evaluates to {found:?}, expected {result}"
                 ));
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(errors.is_empty(), "{}", errors.join("\n"));
 }
 
 /// Appends a table of syntax forms or functions.
-fn table(page: &mut String, rows: impl Iterator<Item = Row>) {
+fn write_function_table(page: &mut String, rows: impl Iterator<Item = Row>) {
     page.push_str("| Syntax | Description | Examples |\n|---|---|---|\n");
-    for (written, says, examples) in rows {
-        let written = written.iter().map(|text| code(&as_written(text)));
-        let written: Vec<_> = written.collect();
-        let examples = examples.iter().map(|(text, gives)| {
-            let gives: Json = serde_json::from_str(gives).unwrap();
-            format!("{} → {}", code(text), code(&gives.to_string()))
+    for (signatures, description, examples) in rows {
+        let signatures = signatures
+            .iter()
+            .map(|text| code_span(&operator_syntax(text)));
+        let signatures: Vec<_> = signatures.collect();
+        let examples = examples.iter().map(|(text, result)| {
+            let result: Json = serde_json::from_str(result).unwrap();
+            format!("{} → {}", code_span(text), code_span(&result.to_string()))
         });
         let examples: Vec<_> = examples.collect();
-        let (written, examples) = (written.join("<br>"), examples.join("<br>"));
-        let says = says.replace('|', "\\|");
-        writeln!(page, "| {written} | {says} | {examples} |").unwrap();
+        let (signatures, examples) = (signatures.join("<br>"), examples.join("<br>"));
+        let description = description.replace('|', "\\|");
+        writeln!(page, "| {signatures} | {description} | {examples} |").unwrap();
     }
 }
 
 /// Appends a table of variables or fields.
-fn declared(page: &mut String, rows: &[Declared]) {
+fn write_variable_table(page: &mut String, rows: &[Declaration]) {
     page.push_str("| Name | Type | Description | Example |\n|---|---|---|---|\n");
     for row in rows {
-        let (name, kind, example) = (code(row.name), code(row.kind), code(row.example));
-        let says = row.says.replace('|', "\\|");
-        writeln!(page, "| {name} | {kind} | {says} | {example} |").unwrap();
+        let (name, kind, example) = (
+            code_span(row.name),
+            code_span(row.kind),
+            code_span(row.example),
+        );
+        let description = row.says.replace('|', "\\|");
+        writeln!(page, "| {name} | {kind} | {description} | {example} |").unwrap();
     }
 }
 
 /// Rewrites the signature of an operator in operator syntax. Other signatures are unchanged.
-fn as_written(signature: &str) -> String {
+fn operator_syntax(signature: &str) -> String {
     let operator = |signature: &str| {
-        let (call, gives) = signature.split_once(" -> ")?;
+        let (call, result) = signature.split_once(" -> ")?;
         let (name, rest) = call.split_once('(')?;
         let rest = rest.strip_suffix(')')?;
         let (first, second) = rest.split_once(", ").unwrap_or((rest, ""));
@@ -106,20 +114,20 @@ fn as_written(signature: &str) -> String {
             Some(second) => ("map(A, B)", second),
             None => (first, second),
         };
-        let written = match (name, name.trim_matches('_')) {
+        let syntax = match (name, name.trim_matches('_')) {
             ("_[_]", _) => format!("{first}[{second}]"),
             ("@in", _) => format!("{first} in {second}"),
-            (_, sign) if sign.contains(char::is_alphanumeric) => return None,
-            (_, sign) if second.is_empty() => format!("{sign}{first}"),
-            (_, sign) => format!("{first} {sign} {second}"),
+            (_, symbol) if symbol.contains(char::is_alphanumeric) => return None,
+            (_, symbol) if second.is_empty() => format!("{symbol}{first}"),
+            (_, symbol) => format!("{first} {symbol} {second}"),
         };
-        Some(format!("{written} -> {gives}"))
+        Some(format!("{syntax} -> {result}"))
     };
     operator(signature).unwrap_or_else(|| signature.to_owned())
 }
 
 /// Formats text as a code span for a table cell.
-fn code(text: &str) -> String {
+fn code_span(text: &str) -> String {
     let text = text.replace('|', "\\|").replace('\n', " ");
     if text.contains('`') {
         format!("`` {text} ``")
@@ -129,25 +137,27 @@ fn code(text: &str) -> String {
 }
 
 /// Generates the content for the marker `<!-- table: MARK -->`.
-fn generated(mark: &str) -> String {
+fn generate_table(mark: &str) -> String {
     let mut page = String::new();
     match mark {
-        "forms" => table(
+        "forms" => write_function_table(
             &mut page,
-            FORMS.iter().map(|it| (it.forms, it.says, it.examples)),
+            SYNTAX_FORMS
+                .iter()
+                .map(|it| (it.forms, it.says, it.examples)),
         ),
-        "variables" => declared(&mut page, VARIABLES),
+        "variables" => write_variable_table(&mut page, VARIABLES),
         "records" => {
             for shape in SHAPES {
-                let (name, says) = (shape.name, shape.says.trim());
-                writeln!(page, "\n### {name}\n\n{says}\n").unwrap();
-                declared(&mut page, shape.fields);
+                let (name, description) = (shape.name, shape.says.trim());
+                writeln!(page, "\n### {name}\n\n{description}\n").unwrap();
+                write_variable_table(&mut page, shape.fields);
             }
         }
         "functions" => {
             for (library, functions) in LIBRARIES {
                 writeln!(page, "\n### {}\n", library.replace('_', " ")).unwrap();
-                table(&mut page, functions.iter().map(row));
+                write_function_table(&mut page, functions.iter().map(row));
             }
         }
         other => panic!("unknown table `{other}`"),
@@ -156,23 +166,23 @@ fn generated(mark: &str) -> String {
 }
 
 /// Returns the page with its tables regenerated.
-fn rewritten(page: &str) -> String {
+fn regenerate_tables(page: &str) -> String {
     let mut parts = page.split("<!-- table: ");
-    let mut whole = parts.next().unwrap().to_owned();
+    let mut output = parts.next().unwrap().to_owned();
     for part in parts {
         let (mark, rest) = part.split_once(" -->\n").unwrap();
         let (_, after) = rest.split_once("<!-- end -->").unwrap();
-        let table = generated(mark);
-        write!(whole, "<!-- table: {mark} -->\n{table}<!-- end -->{after}").unwrap();
+        let table = generate_table(mark);
+        write!(output, "<!-- table: {mark} -->\n{table}<!-- end -->{after}").unwrap();
     }
-    whole
+    output
 }
 
 #[test]
-fn the_page_of_rules_is_written_from_the_tables() {
+fn rules_page_tables_are_up_to_date() {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/rules.md");
     let page = fs::read_to_string(&path).unwrap();
-    let expected = rewritten(&page);
+    let expected = regenerate_tables(&page);
     if std::env::var_os("UPDATE").is_some() {
         fs::write(path, expected).unwrap();
         return;

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
-use crate::support::source::{Source, source, sources};
+use crate::support::source::{ProjectFile, source, sources};
 
 /// A link, with its text, its target file relative to the repository root, and its fragment.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,20 +17,20 @@ struct Link {
 }
 
 /// Returns all Markdown documentation pages in the repository.
-pub(crate) fn pages() -> Vec<Source> {
-    let beside = [
+pub(crate) fn pages() -> Vec<ProjectFile> {
+    let top_level = [
         "README.md",
         "CHANGELOG.md",
         "CONTRIBUTING.md",
         "SECURITY.md",
     ];
-    let mut pages: Vec<Source> = ["docs", "policies", "examples", "benches"]
+    let mut pages: Vec<ProjectFile> = ["docs", "policies", "examples", "benches"]
         .into_iter()
         .flat_map(sources)
         .collect();
     pages.retain(|page| Path::new(&page.path).extension() == Some("md".as_ref()));
     pages.retain(|page| page.path != SUMMARY);
-    pages.extend(beside.map(source));
+    pages.extend(top_level.map(source));
     pages
 }
 
@@ -41,14 +41,14 @@ fn events(markdown: &str) -> Parser<'_> {
 }
 
 /// Returns the relative links in `markdown`, which is part of `page`.
-fn links(markdown: &str, page: &Source) -> Vec<Link> {
+fn links(markdown: &str, page: &ProjectFile) -> Vec<Link> {
     let (mut found, mut open) = (Vec::new(), None);
     for event in events(markdown) {
         if let Event::Start(Tag::Link { dest_url, .. }) = event {
             let (file, heading) = dest_url.split_once('#').unwrap_or((&dest_url, ""));
             let file = match file {
                 "" => page.path.clone(),
-                file => resolved(page.folder(), file),
+                file => resolve_path(page.dir(), file),
             };
             open = (!dest_url.contains(':')).then(|| Link {
                 text: String::new(),
@@ -65,7 +65,7 @@ fn links(markdown: &str, page: &Source) -> Vec<Link> {
 }
 
 /// Resolves `path` against `dir`, including `..`, to a path from the repository root.
-fn resolved(folder: &str, path: &str) -> String {
+fn resolve_path(folder: &str, path: &str) -> String {
     let mut parts: Vec<&str> = folder.split_terminator('/').collect();
     for part in path.split('/') {
         if part == ".." {
@@ -78,15 +78,15 @@ fn resolved(folder: &str, path: &str) -> String {
 }
 
 /// Returns the anchor of each heading. GitHub, GitLab and mdBook generate the same anchors.
-fn headings(markdown: &str) -> BTreeSet<String> {
+fn heading_anchors(markdown: &str) -> BTreeSet<String> {
     let (mut found, mut open) = (BTreeSet::new(), None);
-    let mut seen: BTreeMap<String, usize> = BTreeMap::new();
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for event in events(markdown) {
         if let Event::Start(Tag::Heading { .. }) = event {
             open = Some(String::new());
         } else if let Event::End(TagEnd::Heading(_)) = event {
             let name = anchor(&open.take().unwrap_or_default());
-            let before = seen.entry(name.clone()).or_default();
+            let before = counts.entry(name.clone()).or_default();
             found.insert(match *before {
                 0 => name,
                 before => format!("{name}-{before}"),
@@ -100,14 +100,17 @@ fn headings(markdown: &str) -> BTreeSet<String> {
 }
 
 fn anchor(heading: &str) -> String {
-    let kept = heading
+    let characters = heading
         .chars()
         .filter(|c| c.is_alphanumeric() || " -_".contains(*c));
-    kept.collect::<String>().to_lowercase().replace(' ', "-")
+    characters
+        .collect::<String>()
+        .to_lowercase()
+        .replace(' ', "-")
 }
 
 /// Returns the parts of the summary with their top-level pages. Nested pages are omitted.
-fn parts(summary: &Source) -> Vec<(String, Vec<Link>)> {
+fn parts(summary: &ProjectFile) -> Vec<(String, Vec<Link>)> {
     let parts = summary.text.split("\n# ").skip(1);
     let parts = parts.filter_map(|part| part.split_once('\n'));
     parts
@@ -122,14 +125,14 @@ fn parts(summary: &Source) -> Vec<(String, Vec<Link>)> {
 }
 
 /// Capitalizes the first letter.
-fn title(text: &str) -> String {
+fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().into_iter().flat_map(char::to_uppercase);
     first.chain(letters).collect()
 }
 
 #[test]
-fn the_site_has_the_order_and_the_titles_of_the_readme() {
+fn summary_matches_the_order_and_titles_in_the_readme() {
     let readme = source("README.md");
     let (_, table) = readme
         .text
@@ -139,10 +142,10 @@ fn the_site_has_the_order_and_the_titles_of_the_readme() {
     let rows: Vec<(String, Vec<Link>)> = rows
         .map(|row| {
             let mut cells = row.split('|').skip(1).map(str::trim);
-            let part = title(cells.next().expect("row has a topic cell"));
+            let part = capitalize(cells.next().expect("row has a topic cell"));
             let mut pages = links(cells.next().expect("pages"), &readme);
             for page in &mut pages {
-                page.text = title(&page.text);
+                page.text = capitalize(&page.text);
             }
             (part, pages)
         })
@@ -156,34 +159,34 @@ fn the_site_has_the_order_and_the_titles_of_the_readme() {
 }
 
 #[test]
-fn every_page_is_in_the_site_once() {
+fn summary_lists_every_page_once() {
     let summary = source(SUMMARY);
     let lines = links(&summary.text, &summary);
-    let mut named: BTreeSet<String> = BTreeSet::new();
+    let mut listed: BTreeSet<String> = BTreeSet::new();
     let files = lines.into_iter().map(|line| line.file);
-    let twice: Vec<_> = files.filter(|file| !named.insert(file.clone())).collect();
+    let duplicates: Vec<_> = files.filter(|file| !listed.insert(file.clone())).collect();
     let pages: BTreeSet<String> = pages().into_iter().map(|page| page.path).collect();
-    let missing: Vec<_> = pages.difference(&named).collect();
+    let missing: Vec<_> = pages.difference(&listed).collect();
     assert!(
-        twice.is_empty() && missing.is_empty(),
-        "{SUMMARY}: missing {missing:?}, duplicated {twice:?}"
+        duplicates.is_empty() && missing.is_empty(),
+        "{SUMMARY}: missing {missing:?}, duplicated {duplicates:?}"
     );
 }
 
 #[test]
-fn every_link_to_a_heading_finds_it() {
+fn every_link_anchor_exists() {
     let pages = pages();
     let headings: BTreeMap<&str, BTreeSet<String>> = pages
         .iter()
-        .map(|page| (page.path.as_str(), headings(&page.text)))
+        .map(|page| (page.path.as_str(), heading_anchors(&page.text)))
         .collect();
     let (mut checked, mut dead) = (0, Vec::new());
     for page in &pages {
         let links = links(&page.text, page);
         for link in links.into_iter().filter(|link| !link.heading.is_empty()) {
             checked += 1;
-            let there = headings.get(link.file.as_str());
-            if !there.is_some_and(|there| there.contains(&link.heading)) {
+            let anchors = headings.get(link.file.as_str());
+            if !anchors.is_some_and(|anchors| anchors.contains(&link.heading)) {
                 dead.push(format!("{}: {}#{}", page.path, link.file, link.heading));
             }
         }
@@ -193,8 +196,8 @@ fn every_link_to_a_heading_finds_it() {
 }
 
 #[test]
-fn headings_are_named_as_links_name_them() {
-    let found = headings("# A `b-c/`: d, e\n\n## Same\n\n## Same\n\n```sh\n# none\n```\n");
+fn heading_anchors_are_slugified_and_numbered() {
+    let found = heading_anchors("# A `b-c/`: d, e\n\n## Same\n\n## Same\n\n```sh\n# none\n```\n");
     let expected = ["a-b-c-d-e", "same", "same-1"].map(str::to_owned);
     assert_eq!(found, BTreeSet::from(expected));
 }

@@ -1,15 +1,15 @@
 //! Inventories of entire clusters, built from recordings or from manifests.
 
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::fault::{Mode, NodeQuery, NodeTarget};
 use firebreak::inventory::{
-    Backup, Database, Group, Inventory, Origin, PodId, Quorum, View, Writer,
+    Database, Group, Inventory, LastBackup, Origin, PodId, Quorum, SelectionTime, Writer,
 };
 use firebreak::object::Object;
 use serde_json::{Value, json};
 
 /// Parses the items of a `List`.
-fn listed(text: &str) -> Vec<Object> {
+fn parse_list(text: &str) -> Vec<Object> {
     let list: Value = serde_json::from_str(text).unwrap();
     let items = list["items"].as_array().unwrap().iter();
     items
@@ -18,15 +18,15 @@ fn listed(text: &str) -> Vec<Object> {
 }
 
 /// Reads the objects of the example world.
-fn example() -> Vec<Object> {
+fn example_objects() -> Vec<Object> {
     let world = format!("{}/examples/world", env!("CARGO_MANIFEST_DIR"));
-    let reading = Reader::default().read(&[world], &mut std::io::empty());
+    let reading = ManifestReader::default().read(&[world], &mut std::io::empty());
     assert!(reading.failures.is_empty(), "{:?}", reading.failures);
     reading.manifests.into_iter().map(|it| it.object).collect()
 }
 
 fn cluster1() -> Vec<Object> {
-    listed(include_str!("../data/worlds/pxc-cluster1.json"))
+    parse_list(include_str!("../data/worlds/pxc-cluster1.json"))
 }
 
 pub(crate) fn recorded(objects: &[Object]) -> Inventory {
@@ -34,10 +34,10 @@ pub(crate) fn recorded(objects: &[Object]) -> Inventory {
 }
 
 pub(crate) fn manifests(objects: Vec<Value>) -> Inventory {
-    Inventory::from_objects(&read(objects), Origin::Manifests)
+    Inventory::from_objects(&to_objects(objects), Origin::Manifests)
 }
 
-pub(crate) fn read(objects: Vec<Value>) -> Vec<Object> {
+pub(crate) fn to_objects(objects: Vec<Value>) -> Vec<Object> {
     objects
         .into_iter()
         .map(|it| Object::new(it).unwrap())
@@ -47,10 +47,10 @@ pub(crate) fn read(objects: Vec<Value>) -> Vec<Object> {
 pub(crate) fn group<'i>(inventory: &'i Inventory, name: &str) -> &'i Group {
     let mut groups = inventory.groups().map(|(_, group)| group);
     let found = groups.find(|group| group.to_string() == name);
-    found.unwrap_or_else(|| panic!("group {name} not found in {:?}", all(inventory)))
+    found.unwrap_or_else(|| panic!("group {name} not found in {:?}", group_names(inventory)))
 }
 
-fn all(inventory: &Inventory) -> Vec<String> {
+fn group_names(inventory: &Inventory) -> Vec<String> {
     inventory
         .groups()
         .map(|(_, group)| group.to_string())
@@ -79,17 +79,17 @@ pub(crate) fn writers<'i>(inventory: &'i Inventory, name: &str) -> Vec<&'i str> 
     }
 }
 
-pub(crate) fn at(text: &str) -> Backup {
-    Backup::At(text.parse().unwrap())
+pub(crate) fn backup_at(text: &str) -> LastBackup {
+    LastBackup::At(text.parse().unwrap())
 }
 
 const CLUSTER1: &str = "PerconaXtraDBCluster percona/cluster1";
 
 #[test]
-fn a_recorded_xtradb_cluster_is_recognised_whole() {
+fn recorded_xtradb_cluster_is_fully_recognized() {
     let inventory = recorded(&cluster1());
     assert_eq!(
-        all(&inventory),
+        group_names(&inventory),
         [CLUSTER1, "StatefulSet percona/cluster1-haproxy"]
     );
     let group = group(&inventory, CLUSTER1);
@@ -102,7 +102,7 @@ fn a_recorded_xtradb_cluster_is_recognised_whole() {
     assert_eq!(database.writer, Writer::Any { probable });
     let state = "its state is \"error\": Error: validate cr: backup.Image can't be empty";
     assert_eq!(database.unhealthy.as_deref(), Some(state));
-    assert_eq!(database.backup, Backup::Never);
+    assert_eq!(database.backup, LastBackup::Never);
     // Point-in-time recovery is enabled, but there is no base backup to recover from.
     assert_eq!(database.point_in_time, Some(false));
     assert_eq!(database.backup_schedules, [("0 2 * * *".to_owned(), None)]);
@@ -110,7 +110,7 @@ fn a_recorded_xtradb_cluster_is_recognised_whole() {
 }
 
 #[test]
-fn the_budgets_of_a_recorded_cluster_leave_all_but_one() {
+fn pdbs_of_recorded_cluster_require_all_pods_but_one() {
     let inventory = recorded(&cluster1());
     let budgets = inventory.budgets().iter();
     let budgets: Vec<_> = budgets
@@ -123,7 +123,7 @@ fn the_budgets_of_a_recorded_cluster_leave_all_but_one() {
 }
 
 #[test]
-fn members_without_their_resource_are_still_a_database_and_not_healthy() {
+fn members_without_custom_resource_are_an_unhealthy_database() {
     let mut objects = cluster1();
     objects.retain(|it| it.reference().kind != "PerconaXtraDBCluster");
     let inventory = recorded(&objects);
@@ -133,13 +133,13 @@ fn members_without_their_resource_are_still_a_database_and_not_healthy() {
         Some("its custom resource is not in the inventory")
     );
     assert_eq!(database.quorum, Quorum::Majority(3));
-    assert!(matches!(database.backup, Backup::Unknown(_)));
+    assert!(matches!(database.backup, LastBackup::Unknown(_)));
     assert!(database.recognised_by.contains("labels"));
 }
 
 #[test]
-fn the_databases_of_the_example_world_are_recognised() {
-    let inventory = recorded(&example());
+fn example_world_databases_are_recognized() {
+    let inventory = recorded(&example_objects());
     let databases = inventory
         .groups()
         .filter(|(_, group)| group.database.is_some());
@@ -164,18 +164,18 @@ fn the_databases_of_the_example_world_are_recognised() {
 }
 
 #[test]
-fn the_xtradb_cluster_of_the_example_world_is_ready() {
-    let inventory = recorded(&example());
+fn example_xtradb_cluster_is_ready() {
+    let inventory = recorded(&example_objects());
     let database = database(&inventory, CLUSTER1);
     assert_eq!(database.unhealthy, None);
     assert_eq!(database.busy, None);
-    assert!(matches!(database.backup, Backup::At(_)));
+    assert!(matches!(database.backup, LastBackup::At(_)));
     assert_eq!(database.backup_schedules.len(), 3);
 }
 
 #[test]
-fn the_primary_of_a_cloudnative_pg_cluster_is_known_and_a_standby_must_confirm() {
-    let inventory = recorded(&example());
+fn cnpg_cluster_has_known_primary_and_synchronous_standby() {
+    let inventory = recorded(&example_objects());
     let name = "Cluster databases/pg-eu";
     let database = database(&inventory, name);
     assert_eq!(writers(&inventory, name), ["pg-eu-1"]);
@@ -185,21 +185,21 @@ fn the_primary_of_a_cloudnative_pg_cluster_is_known_and_a_standby_must_confirm()
     );
     assert_eq!(database.quorum, Quorum::Standbys(1));
     assert_eq!((&database.unhealthy, &database.busy), (&None, &None));
-    assert_eq!(database.backup, at("2026-11-21T02:11:40Z"));
+    assert_eq!(database.backup, backup_at("2026-11-21T02:11:40Z"));
     assert_eq!(database.point_in_time, Some(true));
     assert_eq!(database.backup_schedules, [("0 2 * * *".to_owned(), None)]);
 }
 
 #[test]
-fn nothing_takes_over_from_the_primary_of_a_bitnami_chart() {
-    let inventory = recorded(&example());
+fn bitnami_chart_has_no_automatic_failover() {
+    let inventory = recorded(&example_objects());
     let name = "StatefulSet default/mysql";
     let database = database(&inventory, name);
     assert_eq!(group(&inventory, name).size, 3);
     assert_eq!(writers(&inventory, name), ["mysql-primary-0"]);
     assert!(database.standbys.is_empty());
     assert_eq!(database.quorum, Quorum::None);
-    assert_eq!(database.backup, at("2026-11-21T00:03:27Z"));
+    assert_eq!(database.backup, backup_at("2026-11-21T00:03:27Z"));
     let zone = Some("Etc/UTC".to_owned());
     assert!(
         database
@@ -210,7 +210,7 @@ fn nothing_takes_over_from_the_primary_of_a_bitnami_chart() {
 }
 
 #[test]
-fn manifests_become_the_pods_they_would_have() {
+fn pods_are_inferred_from_manifests() {
     let mut objects = vec![json!({
         "apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
         "metadata": {"name": "pg", "namespace": "db"}, "spec": {"instances": 3}
@@ -228,7 +228,7 @@ fn manifests_become_the_pods_they_would_have() {
     let inventory = manifests(objects);
     assert!(inventory.assumed());
     assert_eq!(
-        all(&inventory),
+        group_names(&inventory),
         [
             "Cluster db/pg",
             "PerconaXtraDBCluster db/c1",
@@ -248,12 +248,12 @@ fn manifests_become_the_pods_they_would_have() {
     let probable = inventory.find_pod("db", "c1-pxc-0");
     assert_eq!(database.writer, Writer::Any { probable });
     assert_eq!(database.unhealthy, None);
-    assert!(matches!(database.backup, Backup::Unknown(_)));
+    assert!(matches!(database.backup, LastBackup::Unknown(_)));
     assert!(inventory.pods().all(|(_, pod)| pod.healthy && pod.assumed));
 }
 
 #[test]
-fn a_recorded_pod_of_a_controller_stands_for_all_of_its_pods() {
+fn no_pods_are_inferred_for_a_controller_with_a_recorded_pod() {
     let owner =
         json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "s", "controller": true});
     let objects = vec![
@@ -269,10 +269,10 @@ fn a_recorded_pod_of_a_controller_stands_for_all_of_its_pods() {
 }
 
 #[test]
-fn finished_pods_of_a_job_can_be_selected_but_do_not_count() {
+fn finished_job_pods_are_selectable_but_not_members() {
     let owner = json!({"apiVersion": "batch/v1", "kind": "Job", "name": "j", "controller": true});
     let metadata = json!({"name": "j-x", "namespace": "db", "ownerReferences": [owner]});
-    let objects = read(vec![
+    let objects = to_objects(vec![
         json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
         "status": {"phase": "Succeeded"}}),
     ]);
@@ -292,18 +292,21 @@ fn marked_pods_are_not_healthy() {
 }
 
 /// Returns a copy of `value` in which the node at pre-order index `index` is replaced.
-fn broken(value: &Value, part: &mut usize, by: &Value) -> Value {
-    if *part == 0 {
-        *part = usize::MAX;
-        return by.clone();
+fn replace_node(value: &Value, index: &mut usize, replacement: &Value) -> Value {
+    if *index == 0 {
+        *index = usize::MAX;
+        return replacement.clone();
     }
-    *part = part.saturating_sub(1);
+    *index = index.saturating_sub(1);
     match value {
-        Value::Array(items) => items.iter().map(|it| broken(it, part, by)).collect(),
+        Value::Array(items) => items
+            .iter()
+            .map(|it| replace_node(it, index, replacement))
+            .collect(),
         Value::Object(map) => {
             let entries = map
                 .iter()
-                .map(|(key, it)| (key.clone(), broken(it, part, by)));
+                .map(|(key, it)| (key.clone(), replace_node(it, index, replacement)));
             Value::Object(entries.collect())
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => value.clone(),
@@ -311,8 +314,8 @@ fn broken(value: &Value, part: &mut usize, by: &Value) -> Value {
 }
 
 #[test]
-fn no_json_is_too_strange() {
-    let strange = [
+fn malformed_objects_do_not_panic() {
+    let odd_values = [
         json!(null),
         json!(-1),
         json!(u64::MAX),
@@ -320,12 +323,12 @@ fn no_json_is_too_strange() {
         json!([[]]),
         json!({"a": 1}),
     ];
-    let mut random = fastrand::Rng::with_seed(7);
-    let objects: Vec<Object> = cluster1().into_iter().chain(example()).collect();
+    let mut rng = fastrand::Rng::with_seed(7);
+    let objects: Vec<Object> = cluster1().into_iter().chain(example_objects()).collect();
     for object in &objects {
         for _ in 0..12 {
-            let by = &strange[random.usize(..strange.len())];
-            let value = broken(object.value(), &mut random.usize(1..80), by);
+            let replacement = &odd_values[rng.usize(..odd_values.len())];
+            let value = replace_node(object.value(), &mut rng.usize(1..80), replacement);
             let Ok(object) = Object::new(value) else {
                 continue;
             };
@@ -338,7 +341,7 @@ fn no_json_is_too_strange() {
 }
 
 #[test]
-fn any_node_may_run_any_pod_that_is_assumed() {
+fn inferred_pods_may_run_on_any_node() {
     let node = |name: &str| json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}});
     let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
         "metadata": {"name": "s", "namespace": "db"}, "spec": {"replicas": 3}});
@@ -354,7 +357,7 @@ fn any_node_may_run_any_pod_that_is_assumed() {
             mode: Mode::One,
             field: String::new(),
         };
-        let nodes = inventory.select_nodes(&target, View::Now);
+        let nodes = inventory.select_nodes(&target, SelectionTime::Now);
         let pods = nodes.iter().map(|id| inventory.node(*id).pods.len());
         pods.collect::<Vec<_>>()
     };
@@ -363,7 +366,7 @@ fn any_node_may_run_any_pod_that_is_assumed() {
 }
 
 #[test]
-fn a_pod_does_not_serve_on_a_node_that_is_gone() {
+fn pod_on_missing_node_is_unhealthy() {
     let pod = |name: &str, node: &str| {
         json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": "db"},
             "spec": {"nodeName": node},
@@ -371,7 +374,7 @@ fn a_pod_does_not_serve_on_a_node_that_is_gone() {
     };
     let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1"}});
     let healthy = |objects: Vec<Value>| {
-        let inventory = recorded(&read(objects));
+        let inventory = recorded(&to_objects(objects));
         let healthy = inventory.pods().map(|(_, pod)| pod.healthy);
         healthy.collect::<Vec<_>>()
     };
@@ -382,11 +385,11 @@ fn a_pod_does_not_serve_on_a_node_that_is_gone() {
 }
 
 #[test]
-fn a_pod_that_failed_for_good_is_no_member_of_anything() {
+fn permanently_failed_pod_is_not_a_member() {
     let pod = |restart: &str| {
         let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "test", "namespace": "db"},
             "spec": {"restartPolicy": restart}, "status": {"phase": "Failed"}});
-        let inventory = recorded(&read(vec![pod]));
+        let inventory = recorded(&to_objects(vec![pod]));
         let group = group(&inventory, "Pod db/test");
         (group.size, group.members.len())
     };
@@ -396,7 +399,7 @@ fn a_pod_that_failed_for_good_is_no_member_of_anything() {
 }
 
 /// Builds an object in the namespace `db`.
-fn of_db(version: &str, kind: &str, name: &str, spec: &Value) -> Value {
+fn db_object(version: &str, kind: &str, name: &str, spec: &Value) -> Value {
     json!({"apiVersion": version, "kind": kind,
         "metadata": {"name": name, "namespace": "db"}, "spec": spec})
 }
@@ -406,10 +409,10 @@ const MARIADB: &str = "k8s.mariadb.com/v1alpha1";
 const MORNING: &str = "2026-11-24T08:00:00Z";
 
 #[test]
-fn a_daemon_set_would_have_a_pod_on_every_node() {
+fn daemon_set_gets_one_inferred_pod_per_node() {
     let node = |name: &str| json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}});
     let spec = json!({"template": {"metadata": {"labels": {"app": "agent"}}}});
-    let agent = of_db("apps/v1", "DaemonSet", "agent", &spec);
+    let agent = db_object("apps/v1", "DaemonSet", "agent", &spec);
     let inventory = manifests(vec![node("n1"), node("n2"), agent]);
     let hosted: Vec<usize> = inventory.nodes().map(|(_, it)| it.pods.len()).collect();
     assert_eq!(hosted, [1, 1]);
@@ -417,32 +420,32 @@ fn a_daemon_set_would_have_a_pod_on_every_node() {
 }
 
 #[test]
-fn what_is_suspended_or_hibernates_would_have_no_pods() {
+fn suspended_job_and_hibernated_cluster_have_no_pods() {
     for (suspend, hibernation, pods) in [(false, "off", 2), (true, "on", 0)] {
         let spec = json!({"suspend": suspend, "template": {"metadata": {"labels": {"a": "b"}}}});
-        let job = of_db("batch/v1", "Job", "job", &spec);
-        let mut cluster = of_db(CNPG, "Cluster", "pg", &json!({"instances": 1}));
+        let job = db_object("batch/v1", "Job", "job", &spec);
+        let mut cluster = db_object(CNPG, "Cluster", "pg", &json!({"instances": 1}));
         cluster["metadata"]["annotations"] = json!({"cnpg.io/hibernation": hibernation});
         assert_eq!(manifests(vec![job, cluster]).pods().len(), pods);
     }
 }
 
 #[test]
-fn members_of_a_mariadb_would_have_the_account_that_it_names() {
+fn inferred_mariadb_pods_use_the_configured_service_account() {
     let spec = json!({"replicas": 1, "serviceAccountName": "own"});
-    let inventory = manifests(vec![of_db(MARIADB, "MariaDB", "m", &spec)]);
+    let inventory = manifests(vec![db_object(MARIADB, "MariaDB", "m", &spec)]);
     assert_eq!(inventory.pod(PodId(0)).service_account.as_str(), "own");
 }
 
 #[test]
-fn members_of_a_percona_server_would_have_the_labels_of_its_version() {
+fn inferred_percona_server_labels_depend_on_cr_version() {
     let rows = [
         ("0.9.0", ["percona-server", "mysql"]),
         ("1.0.0", ["mysql", "database"]),
     ];
     for (version, expected) in rows {
         let spec = json!({"crVersion": version, "mysql": {"size": 1}});
-        let server = of_db("ps.percona.com/v1", "PerconaServerMySQL", "ps", &spec);
+        let server = db_object("ps.percona.com/v1", "PerconaServerMySQL", "ps", &spec);
         let inventory = manifests(vec![server]);
         let keys = ["app.kubernetes.io/name", "app.kubernetes.io/component"];
         assert_eq!(keys.map(|key| inventory.pod(PodId(0)).label(key)), expected);
@@ -450,62 +453,75 @@ fn members_of_a_percona_server_would_have_the_labels_of_its_version() {
 }
 
 #[test]
-fn an_object_store_tells_of_backups_by_the_name_of_the_server() {
+fn object_store_backups_are_looked_up_by_server_name() {
     let parameters = json!({"barmanObjectName": "s3", "serverName": "own"});
     let spec = json!({"instances": 1, "plugins": [{"parameters": parameters}]});
-    let mut store = of_db("barmancloud.cnpg.io/v1", "ObjectStore", "s3", &json!({}));
+    let mut store = db_object("barmancloud.cnpg.io/v1", "ObjectStore", "s3", &json!({}));
     store["status"] = json!({"serverRecoveryWindow": {
         "own": {"lastSuccessfulBackupTime": MORNING},
         "pg": {"lastSuccessfulBackupTime": "2026-11-24T09:00:00Z"}
     }});
-    let inventory = recorded(&read(vec![of_db(CNPG, "Cluster", "pg", &spec), store]));
-    assert_eq!(database(&inventory, "Cluster db/pg").backup, at(MORNING));
+    let inventory = recorded(&to_objects(vec![
+        db_object(CNPG, "Cluster", "pg", &spec),
+        store,
+    ]));
+    assert_eq!(
+        database(&inventory, "Cluster db/pg").backup,
+        backup_at(MORNING)
+    );
 }
 
 #[test]
-fn the_snapshot_that_a_mariadb_was_made_from_is_a_backup_while_it_can_be_used() {
+fn mariadb_bootstrap_snapshot_is_a_backup_while_ready_to_use() {
     let spec = json!({"bootstrapFrom": {"volumeSnapshotRef": {"name": "first"}}});
     let version = "snapshot.storage.k8s.io/v1";
-    for (ready, expected) in [(true, at(MORNING)), (false, Backup::Never)] {
-        let mut snapshot = of_db(version, "VolumeSnapshot", "first", &json!({}));
+    for (ready, expected) in [(true, backup_at(MORNING)), (false, LastBackup::Never)] {
+        let mut snapshot = db_object(version, "VolumeSnapshot", "first", &json!({}));
         snapshot["status"] = json!({"readyToUse": ready, "creationTime": MORNING});
-        let inventory = recorded(&read(vec![of_db(MARIADB, "MariaDB", "m", &spec), snapshot]));
+        let inventory = recorded(&to_objects(vec![
+            db_object(MARIADB, "MariaDB", "m", &spec),
+            snapshot,
+        ]));
         assert_eq!(database(&inventory, "MariaDB db/m").backup, expected);
     }
 }
 
 #[test]
-fn failover_is_left_to_the_max_scale_that_a_mariadb_makes_or_names() {
-    let made = json!({"enabled": true});
-    let named = json!({"name": "m-maxscale", "namespace": "proxy"});
+fn mariadb_failover_follows_embedded_or_referenced_max_scale() {
+    let embedded = json!({"enabled": true});
+    let reference = json!({"name": "m-maxscale", "namespace": "proxy"});
     let rows = [
-        ("maxScale", &made, "db", 1),
-        ("maxScale", &made, "proxy", 0),
-        ("maxScaleRef", &named, "proxy", 1),
-        ("maxScaleRef", &named, "db", 0),
+        ("maxScale", &embedded, "db", 1),
+        ("maxScale", &embedded, "proxy", 0),
+        ("maxScaleRef", &reference, "proxy", 1),
+        ("maxScaleRef", &reference, "db", 0),
     ];
-    let promotes = json!({"monitor": {"params": {"auto_failover": "true"}}});
-    for (field, value, place, expected) in rows {
+    let auto_failover = json!({"monitor": {"params": {"auto_failover": "true"}}});
+    for (field, value, namespace, expected) in rows {
         let mut spec = json!({"replicas": 2, "replication": {"enabled": true}});
         spec[field] = value.clone();
-        let mut proxy = of_db(MARIADB, "MaxScale", "m-maxscale", &promotes);
-        proxy["metadata"]["namespace"] = json!(place);
-        let inventory = manifests(vec![of_db(MARIADB, "MariaDB", "m", &spec), proxy]);
+        let mut proxy = db_object(MARIADB, "MaxScale", "m-maxscale", &auto_failover);
+        proxy["metadata"]["namespace"] = json!(namespace);
+        let inventory = manifests(vec![db_object(MARIADB, "MariaDB", "m", &spec), proxy]);
         let standbys = &database(&inventory, "MariaDB db/m").standbys;
-        assert_eq!(standbys.len(), expected, "{field} {place}");
+        assert_eq!(standbys.len(), expected, "{field} {namespace}");
     }
 }
 
 #[test]
-fn members_have_all_the_labels_that_the_operator_of_zalando_is_configured_with() {
-    let mut configured = of_db("acid.zalan.do/v1", "OperatorConfiguration", "c", &json!({}));
-    configured["configuration"] = json!({"kubernetes": {"cluster_labels": {"a": "1", "b": "2"}}});
+fn zalando_members_must_have_all_configured_cluster_labels() {
+    let mut config = db_object("acid.zalan.do/v1", "OperatorConfiguration", "c", &json!({}));
+    config["configuration"] = json!({"kubernetes": {"cluster_labels": {"a": "1", "b": "2"}}});
     let pod = |name: &str, b: &str| {
-        let mut pod = of_db("v1", "Pod", name, &json!({}));
+        let mut pod = db_object("v1", "Pod", name, &json!({}));
         pod["metadata"]["labels"] = json!({"cluster-name": "pg", "a": "1", "b": b});
         pod
     };
-    let inventory = recorded(&read(vec![configured, pod("pg-0", "2"), pod("other", "3")]));
+    let inventory = recorded(&to_objects(vec![
+        config,
+        pod("pg-0", "2"),
+        pod("other", "3"),
+    ]));
     let members = &group(&inventory, "postgresql db/pg").members;
     assert_eq!(names(&inventory, members), ["pg-0"]);
 }

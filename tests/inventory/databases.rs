@@ -2,18 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use firebreak::inventory::{Backup, Database, Inventory, Quorum, Writer};
+use firebreak::inventory::{Database, Inventory, LastBackup, Quorum, Writer};
 use serde_json::{Value, json};
 
-use crate::inventory::clusters::{at, database, group, manifests, names, read, recorded, writers};
+use crate::inventory::clusters::{
+    backup_at, database, group, manifests, names, recorded, to_objects, writers,
+};
 
 /// Builds the three-instance CloudNativePG cluster `pg`. `overrides` maps field paths to values.
-fn cluster(rest: &Value) -> Value {
+fn cluster(overrides: &Value) -> Value {
     let mut object = json!({
         "apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
         "metadata": {"name": "pg", "namespace": "db"}, "spec": {"instances": 3}
     });
-    set(&mut object, rest);
+    set(&mut object, overrides);
     object
 }
 
@@ -26,7 +28,7 @@ fn set(object: &mut Value, values: &Value) {
 }
 
 /// Returns the database for a recorded cluster `pg` with these overrides.
-fn assessed(rest: &Value) -> Database {
+fn recorded_database(overrides: &Value) -> Database {
     let expanded = manifests(vec![cluster(&json!({}))]);
     let pods = expanded.pods().map(|(_, pod)| {
         let labels: BTreeMap<&str, &str> = pod.labels.iter().collect();
@@ -34,22 +36,25 @@ fn assessed(rest: &Value) -> Database {
         json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": name, "namespace": namespace, "labels": labels}})
     });
-    let objects = std::iter::once(cluster(rest)).chain(pods).collect();
-    database(&recorded(&read(objects)), "Cluster db/pg").clone()
+    let objects = std::iter::once(cluster(overrides)).chain(pods).collect();
+    database(&recorded(&to_objects(objects)), "Cluster db/pg").clone()
 }
 
 #[test]
-fn a_cloudnative_pg_cluster_is_unhealthy_unless_it_says_otherwise_in_every_way() {
+fn cnpg_cluster_is_unhealthy_unless_every_check_passes() {
     let healthy = json!({
         "phase": "Cluster in healthy state", "readyInstances": 3,
         "currentPrimary": "pg-1", "targetPrimary": "pg-1",
         "conditions": [{"type": "Ready", "status": "True"}]
     });
-    assert_eq!(assessed(&json!({"status": healthy})).unhealthy, None);
+    assert_eq!(
+        recorded_database(&json!({"status": healthy})).unhealthy,
+        None
+    );
     let unhealthy = |field: &str, value: Value| {
-        let mut rest = json!({"status": healthy});
-        rest[field] = value;
-        assessed(&rest).unhealthy.unwrap()
+        let mut overrides = json!({"status": healthy});
+        overrides[field] = value;
+        recorded_database(&overrides).unhealthy.unwrap()
     };
     for (field, value, reason) in [
         ("status", Value::Null, "it has no status yet"),
@@ -84,22 +89,22 @@ fn a_cloudnative_pg_cluster_is_unhealthy_unless_it_says_otherwise_in_every_way()
 }
 
 #[test]
-fn during_a_switchover_both_primaries_count() {
+fn both_primaries_count_during_a_switchover() {
     let status = json!({"currentPrimary": "pg-1", "targetPrimary": "pg-3"});
-    let database = assessed(&json!({"status": status}));
+    let database = recorded_database(&json!({"status": status}));
     assert!(matches!(database.writer, Writer::Known(ref pods) if pods.len() == 2));
     assert_eq!(database.standbys.len(), 1);
-    let moves = "its primary is switching from \"pg-1\" to \"pg-3\"";
-    assert_eq!(database.busy.as_deref(), Some(moves));
+    let switchover = "its primary is switching from \"pg-1\" to \"pg-3\"";
+    assert_eq!(database.busy.as_deref(), Some(switchover));
 }
 
 #[test]
-fn synchronous_replication_says_how_many_standbys_must_stay() {
+fn synchronous_replication_sets_the_required_standbys() {
     let quorum = |synchronous: Value| {
         let postgresql = json!({"synchronous": synchronous});
-        assessed(&json!({"spec/postgresql": postgresql})).quorum
+        recorded_database(&json!({"spec/postgresql": postgresql})).quorum
     };
-    assert_eq!(assessed(&json!({})).quorum, Quorum::Standbys(0));
+    assert_eq!(recorded_database(&json!({})).quorum, Quorum::Standbys(0));
     assert_eq!(quorum(json!({"number": 2})), Quorum::Standbys(2));
     assert_eq!(
         quorum(json!({"number": 2, "dataDurability": "preferred"})),
@@ -110,7 +115,7 @@ fn synchronous_replication_says_how_many_standbys_must_stay() {
         Quorum::Standbys(1)
     );
     assert_eq!(
-        assessed(&json!({"spec/minSyncReplicas": 2})).quorum,
+        recorded_database(&json!({"spec/minSyncReplicas": 2})).quorum,
         Quorum::Standbys(2)
     );
 }
@@ -123,43 +128,49 @@ fn backup(name: &str, phase: &str, stopped: &str) -> Value {
 
 #[test]
 fn only_a_completed_backup_of_this_cluster_counts() {
-    let made = json!({"metadata/creationTimestamp": "2026-11-01T00:00:00Z", "status": {}});
-    let with = |backups: Vec<Value>| {
-        let objects = std::iter::once(cluster(&made)).chain(backups).collect();
-        let inventory = recorded(&read(objects));
+    let created = json!({"metadata/creationTimestamp": "2026-11-01T00:00:00Z", "status": {}});
+    let with_backups = |backups: Vec<Value>| {
+        let objects = std::iter::once(cluster(&created)).chain(backups).collect();
+        let inventory = recorded(&to_objects(objects));
         let database = database(&inventory, "Cluster db/pg");
         (database.backup.clone(), database.busy.clone())
     };
     let newer = "2026-11-03T00:00:00Z";
-    assert_eq!(with(vec![]), (Backup::Never, None));
+    assert_eq!(with_backups(vec![]), (LastBackup::Never, None));
     assert_eq!(
-        with(vec![backup("a", "completed", newer)]),
-        (at(newer), None)
-    );
-    assert_eq!(with(vec![backup("a", "Completed", newer)]).0, Backup::Never);
-    assert_eq!(
-        with(vec![backup("a", "failed", newer)]),
-        (Backup::Never, None)
+        with_backups(vec![backup("a", "completed", newer)]),
+        (backup_at(newer), None)
     );
     assert_eq!(
-        with(vec![backup("a", "completed", "2026-10-01T00:00:00Z")]).0,
-        Backup::Never
+        with_backups(vec![backup("a", "Completed", newer)]).0,
+        LastBackup::Never
     );
-    let unreadable = Backup::Unknown("Backup a has no valid completion time".to_owned());
     assert_eq!(
-        with(vec![backup("a", "completed", "yesterday")]).0,
+        with_backups(vec![backup("a", "failed", newer)]),
+        (LastBackup::Never, None)
+    );
+    assert_eq!(
+        with_backups(vec![backup("a", "completed", "2026-10-01T00:00:00Z")]).0,
+        LastBackup::Never
+    );
+    let unreadable = LastBackup::Unknown("Backup a has no valid completion time".to_owned());
+    assert_eq!(
+        with_backups(vec![backup("a", "completed", "yesterday")]).0,
         unreadable
     );
-    let running = with(vec![backup("b", "running", "")]);
+    let running = with_backups(vec![backup("b", "running", "")]);
     assert_eq!(
         running,
-        (Backup::Never, Some("Backup b is \"running\"".to_owned()))
+        (
+            LastBackup::Never,
+            Some("Backup b is \"running\"".to_owned())
+        )
     );
 }
 
 /// Builds a StatefulSet with three replicas and these pod labels.
-fn stateful(name: &str, labels: &Value, container: &Value, claims: bool) -> Vec<Value> {
-    let claims = if claims {
+fn stateful_set(name: &str, labels: &Value, container: &Value, with_pvc: bool) -> Vec<Value> {
+    let with_pvc = if with_pvc {
         json!([{"metadata": {"name": "data"}}])
     } else {
         json!([])
@@ -167,22 +178,22 @@ fn stateful(name: &str, labels: &Value, container: &Value, claims: bool) -> Vec<
     vec![json!({
         "apiVersion": "apps/v1", "kind": "StatefulSet",
         "metadata": {"name": name, "namespace": "db"},
-        "spec": {"replicas": 3, "volumeClaimTemplates": claims, "template": {
+        "spec": {"replicas": 3, "volumeClaimTemplates": with_pvc, "template": {
             "metadata": {"labels": labels}, "spec": {"containers": [container]}}}
     })]
 }
 
 #[test]
-fn a_stateful_set_is_a_database_by_its_name_its_port_or_its_image() {
-    let found = |labels: &Value, container: &Value, claims| {
-        let inventory = manifests(stateful("s", labels, container, claims));
+fn stateful_set_is_detected_by_label_port_or_image() {
+    let detect = |labels: &Value, container: &Value, with_pvc| {
+        let inventory = manifests(stateful_set("s", labels, container, with_pvc));
         let database = group(&inventory, "StatefulSet db/s").database.clone();
         database.map(|it| (it.engine, it.recognised_by))
     };
-    let reason = |labels: &Value, container: &Value| found(labels, container, true).map(|it| it.1);
-    let nothing = json!({"name": "c"});
+    let reason = |labels: &Value, container: &Value| detect(labels, container, true).map(|it| it.1);
+    let plain_container = json!({"name": "c"});
     assert_eq!(
-        reason(&json!({"app": "mysql"}), &nothing).unwrap(),
+        reason(&json!({"app": "mysql"}), &plain_container).unwrap(),
         "a StatefulSet with volumes, labelled app=mysql"
     );
     assert_eq!(
@@ -193,33 +204,39 @@ fn a_stateful_set_is_a_database_by_its_name_its_port_or_its_image() {
         reason(&json!({}), &json!({"image": "library/mongo:8"})).unwrap(),
         "probably: a StatefulSet with volumes that runs \"library/mongo:8\""
     );
-    assert_eq!(reason(&json!({"app": "web"}), &nothing), None);
-    assert_eq!(found(&json!({"app": "mysql"}), &nothing, false), None);
+    assert_eq!(reason(&json!({"app": "web"}), &plain_container), None);
+    assert_eq!(
+        detect(&json!({"app": "mysql"}), &plain_container, false),
+        None
+    );
     let metrics = json!({"app": "mysql", "app.kubernetes.io/component": "metrics"});
-    assert_eq!(reason(&metrics, &nothing), None);
+    assert_eq!(reason(&metrics, &plain_container), None);
     let marked = json!({"firebreak.dev/database": "oracle"});
-    assert_eq!(found(&marked, &nothing, false).unwrap().0, "oracle");
+    assert_eq!(
+        detect(&marked, &plain_container, false).unwrap().0,
+        "oracle"
+    );
 }
 
 #[test]
-fn without_a_word_about_roles_one_member_writes_or_any_and_a_majority_must_stay() {
-    let told = |engine: &str| {
-        let inventory = manifests(stateful("s", &json!({"app": engine}), &json!({}), true));
+fn without_role_labels_any_member_may_write_and_majority_is_needed() {
+    let detect = |engine: &str| {
+        let inventory = manifests(stateful_set("s", &json!({"app": engine}), &json!({}), true));
         let found = database(&inventory, "StatefulSet db/s").clone();
         (found, inventory.find_pod("db", "s-0"))
     };
-    let (database, probable) = told("etcd");
+    let (database, probable) = detect("etcd");
     assert_eq!(database.writer, Writer::Any { probable });
     assert_eq!(database.standbys.len(), 3);
-    let (database, probable) = told("mysql");
+    let (database, probable) = detect("mysql");
     assert_eq!(database.writer, Writer::Untold { probable });
     assert_eq!(database.quorum, Quorum::Majority(3));
     assert!(database.standbys.is_empty());
 }
 
 #[test]
-fn a_role_label_that_moves_tells_the_writer_and_its_standbys() {
-    let mut objects = stateful("s", &json!({"app": "postgres"}), &json!({}), true);
+fn dynamic_role_label_identifies_primary_and_standbys() {
+    let mut objects = stateful_set("s", &json!({"app": "postgres"}), &json!({}), true);
     let owner =
         json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "s", "controller": true});
     for (index, role) in [(0, "replica"), (1, "master"), (2, "replica")] {
@@ -228,7 +245,7 @@ fn a_role_label_that_moves_tells_the_writer_and_its_standbys() {
             "labels": labels, "ownerReferences": [owner]});
         objects.push(json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata}));
     }
-    let inventory = recorded(&read(objects));
+    let inventory = recorded(&to_objects(objects));
     assert_eq!(writers(&inventory, "StatefulSet db/s"), ["s-1"]);
     let database = database(&inventory, "StatefulSet db/s");
     assert_eq!(names(&inventory, &database.standbys), ["s-0", "s-2"]);
@@ -236,10 +253,10 @@ fn a_role_label_that_moves_tells_the_writer_and_its_standbys() {
 }
 
 #[test]
-fn two_replica_sets_are_two_databases_and_the_voters_of_a_chart_are_one() {
-    let names = |labels: [Value; 2], claims| {
+fn mongodb_shards_are_separate_and_chart_voters_are_merged() {
+    let names = |labels: [Value; 2], with_pvc| {
         let sets = ["rs0", "rs1"].iter().zip(labels);
-        let sets = sets.flat_map(|(name, it)| stateful(name, &it, &json!({}), claims));
+        let sets = sets.flat_map(|(name, it)| stateful_set(name, &it, &json!({}), with_pvc));
         let inventory = manifests(sets.collect());
         let databases = inventory.groups().filter_map(|(_, group)| {
             let database = group.database.as_ref()?;
@@ -267,7 +284,7 @@ fn two_replica_sets_are_two_databases_and_the_voters_of_a_chart_are_one() {
 
 /// Returns the database, if any, detected in a single-pod Deployment with a PVC and these labels
 /// and annotations.
-fn deployed(labels: &Value, annotations: &Value) -> Option<Database> {
+fn deployment_database(labels: &Value, annotations: &Value) -> Option<Database> {
     let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": "d"}});
     let inventory = manifests(vec![json!({
         "apiVersion": "apps/v1", "kind": "Deployment",
@@ -282,8 +299,8 @@ fn deployed(labels: &Value, annotations: &Value) -> Option<Database> {
 }
 
 #[test]
-fn a_deployment_with_a_claim_is_probably_what_its_name_says() {
-    let found = deployed(&json!({"app": "postgres"}), &json!({})).unwrap();
+fn labelled_deployment_with_pvc_is_a_probable_database() {
+    let found = deployment_database(&json!({"app": "postgres"}), &json!({})).unwrap();
     assert_eq!(
         found.recognised_by,
         "probably: a Deployment with volumes, labelled app=postgres"
@@ -295,17 +312,20 @@ fn a_deployment_with_a_claim_is_probably_what_its_name_says() {
     );
     let marked = |engine: &str| {
         let mark = json!({"firebreak.dev/database": engine});
-        deployed(&json!({"app": "postgres"}), &mark)
+        deployment_database(&json!({"app": "postgres"}), &mark)
     };
     assert_eq!(marked("postgres").unwrap().doubt, None);
     assert_eq!(marked("none"), None);
-    assert_eq!(deployed(&json!({"app": "web"}), &json!({})), None);
+    assert_eq!(
+        deployment_database(&json!({"app": "web"}), &json!({})),
+        None
+    );
 }
 
 #[test]
-fn data_that_is_spread_needs_all_members_but_one() {
+fn distributed_database_needs_all_members_but_one() {
     let quorum = |size: u32| {
-        let mut objects = stateful("s", &json!({"app": "cassandra"}), &json!({}), true);
+        let mut objects = stateful_set("s", &json!({"app": "cassandra"}), &json!({}), true);
         objects[0]["spec"]["replicas"] = json!(size);
         database(&manifests(objects), "StatefulSet db/s").quorum
     };
@@ -315,29 +335,29 @@ fn data_that_is_spread_needs_all_members_but_one() {
 }
 
 #[test]
-fn a_database_told_to_have_no_pods_is_paused() {
-    let mut objects = stateful("s", &json!({"app": "mysql"}), &json!({}), true);
+fn database_scaled_to_zero_is_paused() {
+    let mut objects = stateful_set("s", &json!({"app": "mysql"}), &json!({}), true);
     objects[0]["spec"]["replicas"] = json!(0);
-    let inventory = recorded(&read(objects.clone()));
+    let inventory = recorded(&to_objects(objects.clone()));
     let found = group(&inventory, "StatefulSet db/s");
     assert_eq!((found.size, found.members.len()), (0, 0));
     assert!(found.database.as_ref().unwrap().paused);
     // An operator's StatefulSet without pods is not a separate database.
     objects[0]["metadata"]["ownerReferences"] =
         json!([{"apiVersion": "x.io/v1", "kind": "X", "name": "x", "controller": true}]);
-    assert_eq!(recorded(&read(objects)).groups().len(), 0);
+    assert_eq!(recorded(&to_objects(objects)).groups().len(), 0);
 }
 
 /// Returns the inventory and the database for the three-member XtraDB cluster `c1` behind HAProxy.
 /// The cluster is ready, except for `overrides`. `related` is added to the inventory.
-fn xtradb(rest: &Value, beside: Vec<Value>) -> (Inventory, Database) {
+fn xtradb(overrides: &Value, related: Vec<Value>) -> (Inventory, Database) {
     let mut object = json!({
         "apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
         "metadata": {"name": "c1", "namespace": "db", "generation": 2},
         "spec": {"pxc": {"size": 3}, "haproxy": {"enabled": true, "size": 2}},
         "status": {"state": "ready", "observedGeneration": 2}
     });
-    set(&mut object, rest);
+    set(&mut object, overrides);
     let mut objects = vec![object];
     for index in 0..3 {
         let labels = json!({"app.kubernetes.io/name": "percona-xtradb-cluster",
@@ -347,20 +367,20 @@ fn xtradb(rest: &Value, beside: Vec<Value>) -> (Inventory, Database) {
             "metadata": {"name": format!("c1-pxc-{index}"), "namespace": "db", "labels": labels},
             "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": ready}]}}));
     }
-    objects.extend(beside);
-    let inventory = recorded(&read(objects));
+    objects.extend(related);
+    let inventory = recorded(&to_objects(objects));
     let found = database(&inventory, "PerconaXtraDBCluster db/c1").clone();
     (inventory, found)
 }
 
-fn of_c1(kind: &str, state: &str, completed: &str) -> Value {
+fn xtradb_operation(kind: &str, state: &str, completed: &str) -> Value {
     json!({"apiVersion": "pxc.percona.com/v1", "kind": kind,
         "metadata": {"name": "x", "namespace": "db"}, "spec": {"pxcCluster": "c1"},
         "status": {"state": state, "completed": completed}})
 }
 
 #[test]
-fn writes_go_to_the_last_member_behind_haproxy_and_to_the_first_behind_proxysql() {
+fn haproxy_writes_to_last_member_and_proxysql_to_first() {
     for (haproxy, expected) in [(true, "c1-pxc-2"), (false, "c1-pxc-1")] {
         let (inventory, found) = xtradb(&json!({"spec/haproxy/enabled": haproxy}), vec![]);
         let probable = inventory.find_pod("db", expected);
@@ -369,8 +389,8 @@ fn writes_go_to_the_last_member_behind_haproxy_and_to_the_first_behind_proxysql(
 }
 
 #[test]
-fn an_xtradb_cluster_is_healthy_when_its_operator_has_seen_its_spec() {
-    let unhealthy = |rest: &Value| xtradb(rest, vec![]).1.unhealthy;
+fn xtradb_cluster_is_healthy_once_its_generation_is_observed() {
+    let unhealthy = |overrides: &Value| xtradb(overrides, vec![]).1.unhealthy;
     assert_eq!(unhealthy(&json!({})), None);
     let behind = Some("its operator has not observed the current generation yet".to_owned());
     assert_eq!(unhealthy(&json!({"metadata/generation": 3})), behind);
@@ -384,31 +404,32 @@ fn an_xtradb_cluster_is_healthy_when_its_operator_has_seen_its_spec() {
 #[test]
 fn a_backup_from_before_a_restore_does_not_count() {
     let backup = || {
-        of_c1(
+        xtradb_operation(
             "PerconaXtraDBClusterBackup",
             "Succeeded",
             "2026-11-02T00:00:00Z",
         )
     };
-    let restore = |at| of_c1("PerconaXtraDBClusterRestore", "Succeeded", at);
-    let newest = |beside| xtradb(&json!({}), beside).1.backup;
-    assert_eq!(newest(vec![backup()]), at("2026-11-02T00:00:00Z"));
+    let restore = |at| xtradb_operation("PerconaXtraDBClusterRestore", "Succeeded", at);
+    let newest = |related| xtradb(&json!({}), related).1.backup;
+    assert_eq!(newest(vec![backup()]), backup_at("2026-11-02T00:00:00Z"));
     let earlier = vec![backup(), restore("2026-11-01T00:00:00Z")];
-    assert_eq!(newest(earlier), at("2026-11-02T00:00:00Z"));
+    assert_eq!(newest(earlier), backup_at("2026-11-02T00:00:00Z"));
     assert_eq!(
         newest(vec![backup(), restore("2026-11-03T00:00:00Z")]),
-        Backup::Never
+        LastBackup::Never
     );
     assert!(matches!(
         newest(vec![backup(), restore("")]),
-        Backup::Unknown(_)
+        LastBackup::Unknown(_)
     ));
 }
 
 #[test]
-fn a_restore_keeps_its_database_busy_until_it_ends() {
+fn database_is_busy_until_its_restore_ends() {
     let busy = |state| {
-        let restore = of_c1("PerconaXtraDBClusterRestore", state, "2026-11-02T00:00:00Z");
+        let restore =
+            xtradb_operation("PerconaXtraDBClusterRestore", state, "2026-11-02T00:00:00Z");
         xtradb(&json!({}), vec![restore]).1.busy
     };
     let restoring = "PerconaXtraDBClusterRestore x is \"Restoring\"";
@@ -422,22 +443,25 @@ fn a_restore_keeps_its_database_busy_until_it_ends() {
 }
 
 #[test]
-fn a_store_of_the_barman_plugin_tells_of_backups_while_the_log_is_archived() {
+fn barman_plugin_backups_count_only_while_wal_is_archived() {
     let plugin = json!({"name": "barman-cloud.cloudnative-pg.io", "isWALArchiver": true,
         "parameters": {"barmanObjectName": "store"}});
     let store = json!({"apiVersion": "barmancloud.cnpg.io/v1", "kind": "ObjectStore",
         "metadata": {"name": "store", "namespace": "db"},
         "status": {"serverRecoveryWindow": {
             "pg": {"lastSuccessfulBackupTime": "2026-11-02T00:00:00Z"}}}});
-    let told = |archiving: &str| {
+    let backup_state = |archiving: &str| {
         let condition = json!([{"type": "ContinuousArchiving", "status": archiving}]);
         let cluster = cluster(&json!({"spec/plugins": [plugin], "status/conditions": condition}));
-        let inventory = recorded(&read(vec![cluster, store.clone()]));
+        let inventory = recorded(&to_objects(vec![cluster, store.clone()]));
         let found = database(&inventory, "Cluster db/pg");
         (found.backup.clone(), found.point_in_time)
     };
-    assert_eq!(told("True"), (at("2026-11-02T00:00:00Z"), Some(true)));
-    let (backup, point_in_time) = told("False");
-    assert!(matches!(backup, Backup::Unknown(_)));
+    assert_eq!(
+        backup_state("True"),
+        (backup_at("2026-11-02T00:00:00Z"), Some(true))
+    );
+    let (backup, point_in_time) = backup_state("False");
+    assert!(matches!(backup, LastBackup::Unknown(_)));
     assert_eq!(point_in_time, Some(false));
 }

@@ -5,14 +5,14 @@ use firebreak::inventory::{Database, Inventory, Origin, Quorum, Writer};
 use firebreak::object::Object;
 use serde_json::{Value, json};
 
-use crate::inventory::clusters::{database, group, manifests, names, read, writers};
+use crate::inventory::clusters::{database, group, manifests, names, to_objects, writers};
 
 fn cluster(spec: &Value) -> Value {
     json!({"apiVersion": "mysql.oracle.com/v2", "kind": "InnoDBCluster",
         "metadata": {"name": "shop", "namespace": "db"}, "spec": spec})
 }
 
-fn maria(spec: &Value) -> Value {
+fn mariadb(spec: &Value) -> Value {
     json!({"apiVersion": "k8s.mariadb.com/v1alpha1", "kind": "MariaDB",
         "metadata": {"name": "shop", "namespace": "db"}, "spec": spec})
 }
@@ -24,14 +24,14 @@ fn sizes(inventory: &Inventory) -> Vec<String> {
     groups.map(|(_, group)| size(group)).collect()
 }
 
-fn known(resource: Value, name: &str) -> (Inventory, Database) {
+fn infer_database(resource: Value, name: &str) -> (Inventory, Database) {
     let inventory = manifests(vec![resource]);
     let found = database(&inventory, name).clone();
     (inventory, found)
 }
 
 #[test]
-fn an_innodb_cluster_is_its_servers_and_neither_its_routers_nor_its_read_replicas() {
+fn innodb_cluster_members_exclude_routers_and_read_replicas() {
     let spec = json!({"instances": 3, "readReplicas": [{"name": "eu", "instances": 2}]});
     let inventory = manifests(vec![cluster(&spec)]);
     let expected = [
@@ -50,7 +50,7 @@ fn an_innodb_cluster_is_its_servers_and_neither_its_routers_nor_its_read_replica
 }
 
 #[test]
-fn an_innodb_cluster_that_says_nothing_is_one_server_and_one_router() {
+fn innodb_cluster_defaults_to_one_server_and_one_router() {
     let inventory = manifests(vec![cluster(&json!({}))]);
     let expected = ["Deployment db/shop-router: 1", "InnoDBCluster db/shop: 1"];
     assert_eq!(sizes(&inventory), expected);
@@ -59,7 +59,7 @@ fn an_innodb_cluster_that_says_nothing_is_one_server_and_one_router() {
 }
 
 #[test]
-fn the_labels_of_a_user_do_not_hide_those_of_the_operator() {
+fn user_pod_labels_do_not_override_operator_labels() {
     let labels = json!({"team": "shop", "component": "web", "mysql.oracle.com/cluster": "other"});
     let inventory = manifests(vec![cluster(&json!({"instances": 2, "podLabels": labels}))]);
     assert_eq!(group(&inventory, "InnoDBCluster db/shop").members.len(), 2);
@@ -69,13 +69,13 @@ fn the_labels_of_a_user_do_not_hide_those_of_the_operator() {
 }
 
 #[test]
-fn schedules_that_are_switched_off_make_no_backups() {
+fn disabled_backup_schedules_are_ignored() {
     let schedules = json!([
         {"name": "a", "schedule": "0 2 * * *", "timeZone": "Europe/Paris"},
         {"name": "b", "schedule": "0 3 * * *", "enabled": false},
         {"name": "c", "schedule": "0 4 * * *", "enabled": true},
     ]);
-    let (_, found) = known(
+    let (_, found) = infer_database(
         cluster(&json!({"backupSchedules": schedules})),
         "InnoDBCluster db/shop",
     );
@@ -88,25 +88,25 @@ fn schedules_that_are_switched_off_make_no_backups() {
 }
 
 #[test]
-fn a_mariadb_that_says_nothing_is_one_server_that_nothing_replaces() {
-    let (inventory, found) = known(maria(&json!({})), "MariaDB db/shop");
+fn mariadb_defaults_to_one_server_without_standbys() {
+    let (inventory, found) = infer_database(mariadb(&json!({})), "MariaDB db/shop");
     assert_eq!(sizes(&inventory), ["MariaDB db/shop: 1"]);
     assert_eq!(writers(&inventory, "MariaDB db/shop"), ["shop-0"]);
     assert!(found.standbys.is_empty());
     assert_eq!(found.quorum, Quorum::None);
     assert!(!found.paused);
     assert!(
-        known(maria(&json!({"suspend": true})), "MariaDB db/shop")
+        infer_database(mariadb(&json!({"suspend": true})), "MariaDB db/shop")
             .1
             .paused
     );
 }
 
 #[test]
-fn a_mariadb_with_replicas_has_one_primary_where_it_says() {
+fn replicated_mariadb_has_its_primary_at_pod_index() {
     let spec = json!({"replicas": 3, "replication": {"enabled": true, "primary": {"podIndex": 1}},
         "metrics": {"enabled": true}, "sidecarContainers": [{"name": "audit"}]});
-    let (inventory, found) = known(maria(&spec), "MariaDB db/shop");
+    let (inventory, found) = infer_database(mariadb(&spec), "MariaDB db/shop");
     assert_eq!(
         sizes(&inventory),
         ["Deployment db/shop-metrics: 1", "MariaDB db/shop: 3"]
@@ -120,9 +120,9 @@ fn a_mariadb_with_replicas_has_one_primary_where_it_says() {
 }
 
 #[test]
-fn every_member_of_galera_may_write_and_the_named_primary_is_only_probable() {
+fn any_galera_member_may_write_and_primary_is_only_probable() {
     let spec = json!({"replicas": 3, "galera": {"enabled": true, "primary": {"podIndex": 2}}});
-    let (inventory, found) = known(maria(&spec), "MariaDB db/shop");
+    let (inventory, found) = infer_database(mariadb(&spec), "MariaDB db/shop");
     let probable = inventory.find_pod("db", "shop-2");
     assert_eq!(found.writer, Writer::Any { probable });
     assert_eq!(found.quorum, Quorum::Majority(3));
@@ -144,24 +144,29 @@ fn a_maxscale_and_its_exporter_are_workloads() {
 }
 
 #[test]
-fn the_schedules_of_a_mariadb_are_those_of_the_backups_that_name_it() {
+fn mariadb_schedules_come_from_backups_that_reference_it() {
     let backup = |kind: &str, name: &str, spec: Value| {
         json!({"apiVersion": "k8s.mariadb.com/v1alpha1", "kind": kind,
             "metadata": {"name": name, "namespace": "db"}, "spec": spec})
     };
-    let of = |schedule: Value| json!({"mariaDbRef": {"name": "shop"}, "schedule": schedule});
-    let mut zoned = of(json!({"cron": "0 2 * * *"}));
+    let with_schedule =
+        |schedule: Value| json!({"mariaDbRef": {"name": "shop"}, "schedule": schedule});
+    let mut zoned = with_schedule(json!({"cron": "0 2 * * *"}));
     zoned["timeZone"] = json!("Europe/Paris");
     let objects = vec![
-        maria(&json!({})),
+        mariadb(&json!({})),
         backup("Backup", "dump", zoned),
-        backup("PhysicalBackup", "daily", of(json!({"cron": "0 3 * * *"}))),
+        backup(
+            "PhysicalBackup",
+            "daily",
+            with_schedule(json!({"cron": "0 3 * * *"})),
+        ),
         backup(
             "PhysicalBackup",
             "off",
-            of(json!({"cron": "0 4 * * *", "suspend": true})),
+            with_schedule(json!({"cron": "0 4 * * *", "suspend": true})),
         ),
-        backup("PhysicalBackup", "once", of(json!({}))),
+        backup("PhysicalBackup", "once", with_schedule(json!({}))),
     ];
     let inventory = manifests(objects);
     let found = database(&inventory, "MariaDB db/shop");
@@ -197,7 +202,7 @@ const FIELDS: &[&str] = &[
     "status/pointInTimeRecovery",
 ];
 
-fn odd() -> Vec<Value> {
+fn odd_values() -> Vec<Value> {
     let deep = json!({"enabled": true, "instances": -1, "primary": {"podIndex": 1e30}, "name": "",
         "replicas": {"shop-0": [], "shop-1": {"secondsBehindMaster": 1e300}}, "roles": ["Primary"]});
     vec![
@@ -216,16 +221,16 @@ fn odd() -> Vec<Value> {
 }
 
 #[test]
-fn an_empty_or_odd_resource_is_a_database_all_the_same() {
-    for whole in [
+fn empty_or_malformed_resource_is_still_a_database() {
+    for valid in [
         cluster(&json!({"instances": 2})),
-        maria(&json!({"replicas": 2})),
+        mariadb(&json!({"replicas": 2})),
     ] {
         for (field, value) in FIELDS
             .iter()
-            .flat_map(|it| odd().into_iter().map(move |odd| (it, odd)))
+            .flat_map(|it| odd_values().into_iter().map(move |odd| (it, odd)))
         {
-            let mut resource = whole.clone();
+            let mut resource = valid.clone();
             let mut at = &mut resource;
             for key in field.split('/') {
                 at = &mut at[key];
@@ -244,7 +249,7 @@ fn an_empty_or_odd_resource_is_a_database_all_the_same() {
             }
         }
     }
-    let bare = read(vec![
+    let bare = to_objects(vec![
         json!({"apiVersion": "mysql.oracle.com/v2", "kind": "InnoDBCluster", "metadata": {"name": "x"}}),
     ]);
     assert_eq!(

@@ -8,9 +8,11 @@ use firebreak::inventory::{Inventory, Origin, Writer};
 use firebreak::object::Object;
 use serde_json::{Value, json};
 
-use crate::inventory::clusters::{database, group, manifests, names, read, recorded, writers};
+use crate::inventory::clusters::{
+    database, group, manifests, names, recorded, to_objects, writers,
+};
 use crate::judge::spec::{objects, sections};
-use crate::readers::mangled::{oddities, places};
+use crate::readers::mangled::{collect_paths, odd_values};
 
 /// Lists every database and workload with its number of members.
 fn groups(inventory: &Inventory) -> Vec<String> {
@@ -42,7 +44,7 @@ fn zalando(spec: &Value) -> Vec<Value> {
 }
 
 #[test]
-fn each_operator_makes_its_members_and_what_stands_beside_them() {
+fn members_and_auxiliary_workloads_are_inferred_per_operator() {
     let repos = json!({"pgbackrest": {"repos": [{"name": "repo1"}]}});
     let sets = json!([{"name": "a", "replicas": 2}, {"name": "b"}]);
     let spec = json!({"instances": sets, "backups": repos});
@@ -76,7 +78,7 @@ fn each_operator_makes_its_members_and_what_stands_beside_them() {
 }
 
 #[test]
-fn what_is_switched_off_has_no_pods_and_keeps_its_size() {
+fn paused_cluster_has_no_pods_and_keeps_its_size() {
     let sets = json!([{"replicas": 3}]);
     let off = [
         manifests(percona(&json!({"instances": sets, "pause": true}))),
@@ -92,10 +94,10 @@ fn what_is_switched_off_has_no_pods_and_keeps_its_size() {
 }
 
 #[test]
-fn the_first_member_of_manifests_leads_in_the_word_of_its_operator() {
+fn first_inferred_member_has_the_operators_leader_label() {
     let spec = json!({"instances": [{"replicas": 2}], "numberOfInstances": 2});
     let role = "postgres-operator.crunchydata.com/role";
-    for (objects, name, label, word) in [
+    for (objects, name, label, role_value) in [
         (percona(&spec), "PerconaPGCluster db/c", role, "primary"),
         (crunchy(&spec), "PostgresCluster db/c", role, "master"),
         (zalando(&spec), "postgresql db/c", "spilo-role", "master"),
@@ -104,13 +106,13 @@ fn the_first_member_of_manifests_leads_in_the_word_of_its_operator() {
         let found = database(&inventory, name);
         assert_eq!(found.standbys.len(), 1, "{name}");
         let leader = inventory.find_pod("db", writers(&inventory, name)[0]);
-        assert_eq!(inventory.pod(leader.unwrap()).label(label), word);
+        assert_eq!(inventory.pod(leader.unwrap()).label(label), role_value);
     }
 }
 
 /// Builds three members with these labels, the first labelled as the leader. `serving` gives the
 /// readiness of each.
-fn members(labels: &Value, (role, leader): (&str, &str), serving: [bool; 3]) -> Vec<Value> {
+fn members(labels: &Value, role: &str, leader: &str, serving: [bool; 3]) -> Vec<Value> {
     let member = |(index, serves): (usize, bool)| {
         let mut labels = labels.clone();
         labels[role] = json!(if index == 0 { leader } else { "replica" });
@@ -123,7 +125,7 @@ fn members(labels: &Value, (role, leader): (&str, &str), serving: [bool; 3]) -> 
 }
 
 #[test]
-fn a_leader_that_does_not_serve_may_have_been_followed_by_another() {
+fn primary_is_unknown_if_leader_is_unready_and_a_replica_is_ready() {
     let spilo = json!({"application": "spilo", "cluster-name": "c"});
     let cnpg = json!({"cnpg.io/cluster": "c", "cnpg.io/podRole": "instance"});
     for (labels, role, name) in [
@@ -131,7 +133,7 @@ fn a_leader_that_does_not_serve_may_have_been_followed_by_another() {
         (cnpg, ("cnpg.io/instanceRole", "primary"), "Cluster db/c"),
     ] {
         let is_known = |serving| {
-            let inventory = recorded(&read(members(&labels, role, serving)));
+            let inventory = recorded(&to_objects(members(&labels, role.0, role.1, serving)));
             matches!(database(&inventory, name).writer, Writer::Known(_))
         };
         assert!(is_known([true, true, false]), "{name}");
@@ -142,7 +144,7 @@ fn a_leader_that_does_not_serve_may_have_been_followed_by_another() {
 }
 
 #[test]
-fn members_that_are_recorded_are_not_made_again() {
+fn recorded_members_are_not_inferred_again() {
     let mut objects = crunchy(&json!({"instances": [{"name": "00", "replicas": 2}]}));
     let labels = json!({"postgres-operator.crunchydata.com/cluster": "c",
         "postgres-operator.crunchydata.com/data": "postgres"});
@@ -155,7 +157,7 @@ fn members_that_are_recorded_are_not_made_again() {
 }
 
 #[test]
-fn without_a_word_of_its_size_a_database_is_as_large_as_its_pods() {
+fn size_falls_back_to_the_pod_count() {
     for odd in [
         json!({}),
         json!({"instances": {}}),
@@ -170,7 +172,7 @@ fn without_a_word_of_its_size_a_database_is_as_large_as_its_pods() {
 }
 
 /// Returns every object in the `yaml world` blocks of `tests/spec/databases`.
-fn specified() -> Vec<Object> {
+fn spec_objects() -> Vec<Object> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/spec/databases");
     let mut found: Vec<Object> = Vec::new();
     for entry in std::fs::read_dir(root).unwrap() {
@@ -185,14 +187,14 @@ fn specified() -> Vec<Object> {
 }
 
 #[test]
-fn whatever_stands_in_a_resource_an_inventory_is_made_of_it() {
-    const TOPS: [&str; 3] = ["/spec", "/status", "/metadata/"];
-    let oddities = oddities();
-    let (mut seen, mut made) = (BTreeSet::new(), 0);
-    for object in specified() {
+fn malformed_resources_still_produce_an_inventory() {
+    const PATH_PREFIXES: [&str; 3] = ["/spec", "/status", "/metadata/"];
+    let oddities = odd_values();
+    let (mut seen, mut group_count) = (BTreeSet::new(), 0);
+    for object in spec_objects() {
         let mut paths = Vec::new();
-        places(object.value(), "", &mut paths);
-        paths.retain(|path| TOPS.iter().any(|top| path.starts_with(top)));
+        collect_paths(object.value(), "", &mut paths);
+        paths.retain(|path| PATH_PREFIXES.iter().any(|top| path.starts_with(top)));
         paths.retain(|path| seen.insert((object.reference().kind.clone(), path.clone())));
         for (path, oddity) in paths
             .iter()
@@ -206,9 +208,9 @@ fn whatever_stands_in_a_resource_an_inventory_is_made_of_it() {
             };
             for origin in [Origin::Recorded, Origin::Manifests] {
                 let inventory = Inventory::from_objects(std::slice::from_ref(&mangled), origin);
-                made += inventory.groups().len();
+                group_count += inventory.groups().len();
             }
         }
     }
-    assert!(made > 1_000, "{made}");
+    assert!(group_count > 1_000, "{group_count}");
 }

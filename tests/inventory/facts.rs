@@ -7,9 +7,12 @@ use std::path::Path;
 use fastrand::Rng;
 use firebreak::cli::examples;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
-use firebreak::cli::snapshot::document;
-use firebreak::inventory::{Cluster, Inventory, Origin, excerpt, families, live, watched, watches};
+use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::cli::snapshot::to_yaml;
+use firebreak::inventory::{
+    ClusterCache, Inventory, Origin, families, find_live, trim_for_recording, watched_group_kinds,
+    watched_kinds,
+};
 use firebreak::judge::{Decision, Verdict, judge};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
@@ -32,14 +35,14 @@ pub(crate) fn example_world() -> Vec<Object> {
 /// Returns the recorded worlds.
 #[expect(clippy::print_stdout, reason = "a test that did not run says so")]
 fn worlds() -> Vec<Vec<Object>> {
-    let listed = |text: &str| -> Vec<Object> {
+    let parse_list = |text: &str| -> Vec<Object> {
         let list: Value = serde_json::from_str(text).unwrap();
         let items = list["items"].as_array().unwrap().iter();
         items.map(|item| object(item.clone())).collect()
     };
     let mut worlds = vec![
         example_world(),
-        listed(include_str!("../data/worlds/pxc-cluster1.json")),
+        parse_list(include_str!("../data/worlds/pxc-cluster1.json")),
     ];
     let upstream = Path::new(root()).join("../shared/upstream/worlds");
     match fs::read_dir(upstream) {
@@ -47,14 +50,14 @@ fn worlds() -> Vec<Vec<Object>> {
         Ok(files) => {
             let texts = files.map(|file| file.unwrap().path());
             let texts = texts.filter(|it| it.extension() == Some("json".as_ref()));
-            worlds.extend(texts.map(|it| listed(&fs::read_to_string(it).unwrap())));
+            worlds.extend(texts.map(|it| parse_list(&fs::read_to_string(it).unwrap())));
         }
     }
     worlds
 }
 
 pub(crate) fn policies() -> PolicySet {
-    let reading = Reader::default().read_text("policies", DEFAULT_POLICIES);
+    let reading = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
     let policies: Vec<Object> = reading.manifests.into_iter().map(|it| it.object).collect();
     PolicySet::compile(&policies).unwrap()
 }
@@ -72,12 +75,12 @@ pub(crate) fn requests() -> Vec<(String, Request)> {
 /// Builds the inventory of a recorded world, including its live chaos.
 fn recorded(objects: &[Object]) -> Inventory {
     let inventory = Inventory::from_objects(objects, Origin::Recorded);
-    let live = live(objects, &inventory);
+    let live = find_live(objects, &inventory);
     inventory.with_live(live)
 }
 
-pub(crate) fn watched_cluster(objects: &[Object]) -> Cluster {
-    let mut cluster = Cluster::default();
+pub(crate) fn watched_cluster(objects: &[Object]) -> ClusterCache {
+    let mut cluster = ClusterCache::default();
     for object in objects {
         cluster.put(object.clone());
     }
@@ -91,8 +94,8 @@ fn assert_same(one: &Inventory, other: &Inventory) {
     assert!(one.namespaces().eq(other.namespaces()));
     assert_eq!(one.budgets(), other.budgets());
     assert_eq!(one.active(), other.active());
-    assert_eq!(one.unread(), other.unread());
-    assert_eq!(one.surroundings(), other.surroundings());
+    assert_eq!(one.unreadable(), other.unreadable());
+    assert_eq!(one.referenced_objects(), other.referenced_objects());
 }
 
 /// Returns a copy of the object with fields that API servers, tools and users commonly add and that
@@ -123,7 +126,7 @@ fn noisy(object: &Object) -> Object {
 }
 
 #[test]
-fn what_is_not_kept_makes_no_difference() {
+fn dropped_fields_do_not_affect_inventory_or_verdicts() {
     let (policies, requests) = (policies(), requests());
     for world in worlds() {
         let noisy: Vec<Object> = world.iter().map(noisy).collect();
@@ -146,14 +149,14 @@ fn what_is_not_kept_makes_no_difference() {
 }
 
 #[test]
-fn a_cluster_that_is_watched_is_the_one_that_is_recorded() {
+fn watched_and_recorded_inventories_are_equal() {
     let mut rng = Rng::with_seed(7);
     for world in worlds() {
-        let whole = recorded(&world);
+        let expected = recorded(&world);
         let mut shuffled = world.clone();
         rng.shuffle(&mut shuffled);
         let mut cluster = watched_cluster(&shuffled);
-        assert_same(&cluster.inventory(), &whole);
+        assert_same(&cluster.inventory(), &expected);
         // Remove and re-add half of the objects, put the rest again, and add and remove a stray
         // pod.
         for object in shuffled.iter().take(world.len() / 2) {
@@ -167,25 +170,25 @@ fn a_cluster_that_is_watched_is_the_one_that_is_recorded() {
         }));
         cluster.put(stray.clone());
         cluster.remove(stray.reference());
-        assert_same(&cluster.inventory(), &whole);
+        assert_same(&cluster.inventory(), &expected);
     }
 }
 
 #[test]
-fn what_is_recorded_of_a_cluster_makes_the_same_inventory_however_it_is_written() {
+fn trimmed_objects_give_the_same_inventory_and_round_trip() {
     for world in worlds() {
         let noisy: Vec<Object> = world.iter().map(noisy).collect();
-        let excerpts: Vec<Object> = noisy.iter().filter_map(excerpt).collect();
+        let excerpts: Vec<Object> = noisy.iter().filter_map(trim_for_recording).collect();
         assert_same(&recorded(&excerpts), &recorded(&noisy));
         assert_same(&watched_cluster(&excerpts).inventory(), &recorded(&noisy));
-        let again: Vec<Object> = excerpts.iter().filter_map(excerpt).collect();
+        let again: Vec<Object> = excerpts.iter().filter_map(trim_for_recording).collect();
         assert_eq!(again, excerpts);
         let mut text = String::new();
         for excerpt in &excerpts {
             text += "---\n";
-            text += &document(excerpt).unwrap();
+            text += &to_yaml(excerpt).unwrap();
         }
-        let read = Reader::default().read_text("world.yaml", &text);
+        let read = ManifestReader::default().read_text("world.yaml", &text);
         assert_eq!(read.failures, []);
         let read: Vec<Object> = read.manifests.into_iter().map(|it| it.object).collect();
         assert_eq!(read, excerpts);
@@ -193,7 +196,7 @@ fn what_is_recorded_of_a_cluster_makes_the_same_inventory_however_it_is_written(
 }
 
 /// Strings that YAML could parse as something else.
-const ODD: &[&str] = &[
+const AMBIGUOUS_STRINGS: &[&str] = &[
     "",
     " ",
     "n",
@@ -263,24 +266,24 @@ const ODD: &[&str] = &[
 ];
 
 #[test]
-fn text_that_looks_like_something_else_is_text_again_when_it_is_read() {
+fn ambiguous_strings_round_trip_through_yaml() {
     let long = "word ".repeat(60);
-    for text in ODD.iter().copied().chain([long.as_str()]) {
+    for text in AMBIGUOUS_STRINGS.iter().copied().chain([long.as_str()]) {
         let metadata =
             json!({"name": "a", "namespace": "b", "annotations": {text: text, "k": text}});
         let value = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"list": [text, [text]]}});
-        let whole = object(value);
-        let read = Reader::default().read_text("a.yaml", &document(&whole).unwrap());
+        let original = object(value);
+        let read = ManifestReader::default().read_text("a.yaml", &to_yaml(&original).unwrap());
         assert_eq!(read.failures, [], "{text:?}");
-        assert_eq!(read.manifests[0].object, whole, "{text:?}");
+        assert_eq!(read.manifests[0].object, original, "{text:?}");
     }
 }
 
 #[test]
-fn a_list_stands_in_the_place_of_what_was_kept_of_its_kind() {
+fn relist_replaces_cached_objects_of_its_kind() {
     for world in worlds() {
-        let whole = recorded(&world);
-        let mut cluster = Cluster::default();
+        let expected = recorded(&world);
+        let mut cluster = ClusterCache::default();
         let mut kinds: Vec<(&str, &str)> = world
             .iter()
             .map(|it| (it.reference().group.as_str(), it.reference().kind.as_str()))
@@ -290,17 +293,17 @@ fn a_list_stands_in_the_place_of_what_was_kept_of_its_kind() {
         for (group, kind) in kinds {
             let of_kind = world.iter().filter(|it| it.is(group, kind)).cloned();
             let of_kind: Vec<Object> = of_kind.collect();
-            cluster.adopt(group, kind, watched_cluster(&of_kind));
+            cluster.replace_kind(group, kind, watched_cluster(&of_kind));
         }
-        assert_same(&cluster.inventory(), &whole);
-        assert_eq!(cluster.count("", "Pod"), whole.pods().len());
-        cluster.adopt("", "Pod", Cluster::default());
+        assert_same(&cluster.inventory(), &expected);
+        assert_eq!(cluster.count("", "Pod"), expected.pods().len());
+        cluster.replace_kind("", "Pod", ClusterCache::default());
         assert_eq!(cluster.inventory().pods().len(), 0);
     }
 }
 
 #[test]
-fn what_is_reserved_is_counted_beside_what_is_live() {
+fn reservations_count_in_addition_to_live_chaos() {
     let kill = request_named("api-pod-kill");
     let mut objects = example_world();
     objects.push(kill.object.clone().unwrap());
@@ -308,42 +311,46 @@ fn what_is_reserved_is_counted_beside_what_is_live() {
     assert_eq!(inventory.active().len(), 1);
     let more = inventory.with_reserved(inventory.active().to_vec(), vec!["unreadable".to_owned()]);
     assert_eq!((inventory.active().len(), more.active().len()), (1, 2));
-    assert_eq!(more.unread(), ["unreadable"]);
+    assert_eq!(more.unreadable(), ["unreadable"]);
     assert!(more.pods().eq(inventory.pods()));
     let none = inventory.with_reserved(Vec::new(), vec!["unreadable".to_owned()]);
     assert_eq!(none.active(), inventory.active());
-    assert_eq!(none.unread(), ["unreadable"]);
+    assert_eq!(none.unreadable(), ["unreadable"]);
 }
 
 #[test]
-fn what_is_gone_is_neither_counted_nor_recorded() {
+fn removed_objects_are_neither_counted_nor_recorded() {
     let rows = [
         ("v1", "Node", "", 1),
         ("v1", "Service", "db", 1),
         ("rbac.authorization.k8s.io/v1", "Role", "db", 1),
         ("v1", "ConfigMap", "db", 0),
     ];
-    for (version, kind, place, each) in rows {
+    for (version, kind, namespace, per_object) in rows {
         let named = |name: &str| {
             object(json!({"apiVersion": version, "kind": kind,
-                "metadata": {"name": name, "namespace": place}}))
+                "metadata": {"name": name, "namespace": namespace}}))
         };
         let first = named("a");
         let group = first.reference().group.as_str();
-        let kept = |cluster: &Cluster| {
-            let recorded = cluster.inventory().excerpts().unwrap().objects(|_| true);
+        let counts = |cluster: &ClusterCache| {
+            let recorded = cluster
+                .inventory()
+                .trimmed_objects()
+                .unwrap()
+                .objects(|_| true);
             [cluster.count(group, kind), recorded.len()]
         };
-        let mut cluster = Cluster::recording();
+        let mut cluster = ClusterCache::recording();
         cluster.put(first.clone());
         cluster.put(named("b"));
         let list = cluster.clone();
         cluster.remove(first.reference());
-        assert_eq!(kept(&cluster), [each; 2], "{kind}");
+        assert_eq!(counts(&cluster), [per_object; 2], "{kind}");
         cluster.put(named("c"));
         cluster.put(named("d"));
-        cluster.adopt(group, kind, list);
-        assert_eq!(kept(&cluster), [2 * each; 2], "{kind}");
+        cluster.replace_kind(group, kind, list);
+        assert_eq!(counts(&cluster), [2 * per_object; 2], "{kind}");
     }
 }
 
@@ -367,7 +374,7 @@ fn strictness(verdict: &Verdict) -> u8 {
 /// Returns a Chaos Mesh object as it is stored some time after it was applied, with its fault
 /// injected.
 fn injected(chaos: &Object, inventory: &Inventory) -> Object {
-    let experiment = firebreak::fault::read(chaos, inventory.surroundings());
+    let experiment = firebreak::fault::read(chaos, inventory.referenced_objects());
     let experiment = experiment.unwrap().unwrap();
     let blast = firebreak::blast::measure(&experiment, inventory);
     let record = |id: &firebreak::inventory::PodId| {
@@ -382,10 +389,10 @@ fn injected(chaos: &Object, inventory: &Inventory) -> Object {
 }
 
 #[test]
-fn what_is_judged_again_is_not_counted_beside_itself() {
+fn updated_chaos_object_is_not_counted_twice() {
     let (world, policies) = (example_world(), policies());
     let inventory = recorded(&world);
-    let mut again = 0;
+    let mut rejudged = 0;
     for (file, request) in requests() {
         let Some(chaos) = request.object.clone() else {
             continue;
@@ -396,7 +403,7 @@ fn what_is_judged_again_is_not_counted_beside_itself() {
         let first = judge(&inventory, &policies, &request, examples::now());
         let live = injected(&chaos, &inventory);
         let objects: Vec<Object> = world.iter().chain([&live]).cloned().collect();
-        let beside = recorded(&objects);
+        let with_live = recorded(&objects);
         let update = Request {
             operation: Operation::Update,
             old_object: Some(object({
@@ -407,43 +414,43 @@ fn what_is_judged_again_is_not_counted_beside_itself() {
             object: Some(live),
             ..request
         };
-        let second = judge(&beside, &policies, &update, examples::now());
+        let second = judge(&with_live, &policies, &update, examples::now());
         assert!(
             strictness(&second) <= strictness(&first),
             "{file}: {}",
             second.explain()
         );
-        again += usize::from(second.passed.is_none());
+        rejudged += usize::from(second.passed.is_none());
     }
-    assert!(again > 10, "only {again} updates were judged");
+    assert!(rejudged > 10, "only {rejudged} updates were judged");
 }
 
 #[test]
-fn an_earlier_object_of_the_same_name_is_another_one() {
+fn objects_with_the_same_name_differ_by_creation_time() {
     let chaos = request_named("api-pod-kill").object.unwrap();
     let mut objects = example_world();
     let live = injected(&chaos, &recorded(&objects));
     objects.push(live.clone());
     let inventory = recorded(&objects);
-    let made = |at: &str| {
+    let created_at = |at: &str| {
         let mut value = live.value().clone();
         value["metadata"]["creationTimestamp"] = json!(at);
         object(value)
     };
-    let beside = |object: &Object| inventory.without(object).active().len();
+    let other_live_count = |object: &Object| inventory.without(object).active().len();
     let all = inventory.active().len();
-    assert_eq!(beside(&live), all.saturating_sub(1));
+    assert_eq!(other_live_count(&live), all.saturating_sub(1));
     assert_eq!(
-        beside(&chaos),
+        other_live_count(&chaos),
         all.saturating_sub(1),
         "an object without a creationTimestamp matches by name"
     );
-    assert_eq!(beside(&made("2026-11-21T09:59:00Z")), all);
+    assert_eq!(other_live_count(&created_at("2026-11-21T09:59:00Z")), all);
 }
 
 #[test]
-fn everything_that_is_read_is_watched() {
-    let all = watches();
+fn every_kind_that_is_read_is_watched() {
+    let all = watched_kinds();
     assert!(all.is_sorted_by_key(|it| (it.group, it.kind)));
     let is_watched =
         |group: &str, kind: &str| all.iter().any(|it| (it.group, it.kind) == (group, kind));
@@ -464,11 +471,11 @@ fn everything_that_is_read_is_watched() {
     let built_in = |kind: &str| all.iter().any(|it| it.kind == kind && it.is_built_in());
     assert!(built_in("Pod") && built_in("PodDisruptionBudget"));
     assert!(!built_in("VolumeSnapshot") && !built_in("PodChaos"));
-    assert_eq!(watched().count(), all.len());
+    assert_eq!(watched_group_kinds().count(), all.len());
 }
 
 #[test]
-fn an_annotation_that_is_not_kept_may_be_anything() {
+fn dropped_annotation_matches_any_selector_value() {
     let mut objects = example_world();
     objects.retain(|it| !it.is("chaos-mesh.org", "PodChaos"));
     let chaos = |annotation: &str| {
@@ -483,7 +490,7 @@ fn an_annotation_that_is_not_kept_may_be_anything() {
     let inventory = recorded(&objects);
     let hit = |annotation: &str| {
         let chaos = chaos(annotation);
-        let read = firebreak::fault::read(&chaos, inventory.surroundings());
+        let read = firebreak::fault::read(&chaos, inventory.referenced_objects());
         firebreak::blast::measure(&read.unwrap().unwrap(), &inventory).pods
     };
     assert_eq!(hit("example.com/none"), 0);
@@ -493,17 +500,17 @@ fn an_annotation_that_is_not_kept_may_be_anything() {
 
 /// The judge relies on this to ignore live chaos in other namespaces.
 #[test]
-fn the_pods_of_a_database_or_workload_and_of_a_budget_are_of_its_namespace() {
+fn pods_of_a_group_or_pdb_are_in_its_namespace() {
     for inventory in worlds().iter().map(|objects| recorded(objects)) {
-        let of = |place: &str, pods: &[firebreak::inventory::PodId]| {
+        let all_in = |namespace: &str, pods: &[firebreak::inventory::PodId]| {
             pods.iter()
-                .all(|pod| inventory.pod(*pod).namespace == place)
+                .all(|pod| inventory.pod(*pod).namespace == namespace)
         };
         for (_, group) in inventory.groups() {
-            assert!(of(&group.namespace, &group.members), "{group}");
+            assert!(all_in(&group.namespace, &group.members), "{group}");
         }
         for budget in inventory.budgets() {
-            assert!(of(&budget.namespace, &budget.pods), "{}", budget.name);
+            assert!(all_in(&budget.namespace, &budget.pods), "{}", budget.name);
         }
         for (_, pod) in inventory.pods() {
             assert_eq!(pod.namespace, inventory.group(pod.group).namespace);

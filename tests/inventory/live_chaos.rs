@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use firebreak::blast::measure;
 use firebreak::cli::examples::now;
-use firebreak::fault::{self, Aim, Namespaces, Surroundings};
-use firebreak::inventory::{Inventory, Live, Origin, live};
+use firebreak::fault::{self, FaultTarget, Namespaces, ReferencedObjects};
+use firebreak::inventory::{Inventory, LiveChaos, Origin, find_live};
 use firebreak::judge::judge;
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
@@ -50,12 +50,12 @@ fn records(phases: &[&str], desired: &str) -> Value {
     json!({"experiment": {"containerRecords": records, "desiredPhase": desired}})
 }
 
-fn found(objects: &[Object]) -> Live {
-    live(objects, &Inventory::from_objects(&pods(), Origin::Recorded))
+fn live_among_pods(objects: &[Object]) -> LiveChaos {
+    find_live(objects, &Inventory::from_objects(&pods(), Origin::Recorded))
 }
 
 #[test]
-fn records_and_the_desired_phase_tell_what_is_live() {
+fn records_and_desired_phase_determine_liveness() {
     let cases = [
         ("pod-failure", json!({}), Some(None)),
         (
@@ -84,18 +84,18 @@ fn records_and_the_desired_phase_tell_what_is_live() {
         ("pod-failure", records(&["Injected"], "Stop"), Some(Some(1))),
     ];
     for (action, status, expected) in cases {
-        let live = found(&[chaos(action, &status)]);
-        let held = live
+        let live = live_among_pods(&[chaos(action, &status)]);
+        let record_count = live
             .experiments
             .first()
             .map(|it| it.records.as_ref().map(Vec::len));
-        assert_eq!(held, expected, "{action} {status}");
+        assert_eq!(record_count, expected, "{action} {status}");
         assert!(live.unread.is_empty());
     }
 }
 
 #[test]
-fn what_is_paused_until_a_schedule_lets_it_go_on_stays_live() {
+fn paused_chaos_that_a_schedule_can_resume_stays_live() {
     let pause = json!({"experiment.chaos-mesh.org/pause": "true"});
     let paused = |labels: &Value, owners: &Value| {
         let recovered = chaos("pod-failure", &records(&["Not Injected"], "Stop"));
@@ -103,7 +103,7 @@ fn what_is_paused_until_a_schedule_lets_it_go_on_stays_live() {
         value["metadata"]["annotations"] = pause.clone();
         value["metadata"]["labels"] = labels.clone();
         value["metadata"]["ownerReferences"] = owners.clone();
-        found(&[object(value)]).experiments.len()
+        live_among_pods(&[object(value)]).experiments.len()
     };
     let schedule = json!([{"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
         "name": "nightly", "controller": true}]);
@@ -122,7 +122,7 @@ fn what_is_paused_until_a_schedule_lets_it_go_on_stays_live() {
 }
 
 #[test]
-fn a_schedule_between_its_ticks_holds_nothing() {
+fn schedule_between_ticks_is_not_live() {
     let schedule = object(json!({
         "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
         "metadata": {"name": "nightly", "namespace": "db"},
@@ -132,25 +132,25 @@ fn a_schedule_between_its_ticks_holds_nothing() {
             "podChaos": {"action": "pod-kill", "mode": "one", "selector": {}}
         }
     }));
-    let over = vec![schedule.reference().clone()];
-    let nothing = Live {
-        over,
-        ..Live::default()
+    let ended = vec![schedule.reference().clone()];
+    let expected = LiveChaos {
+        over: ended,
+        ..LiveChaos::default()
     };
-    assert_eq!(found(&[schedule]), nothing);
+    assert_eq!(live_among_pods(&[schedule]), expected);
 }
 
 #[test]
-fn what_cannot_be_read_leaves_everything_unknown() {
+fn unreadable_live_object_makes_the_blast_radius_unknown() {
     let broken = object(json!({
         "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "broken", "namespace": "db"},
         "spec": {"action": "pod-kill", "mode": "sometimes", "selector": {}}
     }));
-    let live = found(&[broken]);
+    let live = live_among_pods(&[broken]);
     assert_eq!(live.unread.len(), 1);
     let inventory = Inventory::from_objects(&pods(), Origin::Recorded).with_live(live);
-    let experiment = fault::read(&chaos("pod-kill", &Value::Null), Surroundings::NONE)
+    let experiment = fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE)
         .unwrap()
         .unwrap();
     let unknown = measure(&experiment, &inventory).unknown;
@@ -158,14 +158,14 @@ fn what_cannot_be_read_leaves_everything_unknown() {
 }
 
 #[test]
-fn a_pod_under_a_pod_failure_is_not_healthy_though_it_is_ready() {
+fn ready_pod_under_pod_failure_is_unhealthy() {
     let objects = [chaos("pod-failure", &records(&["Injected"], "Run"))];
     let inventory = Inventory::from_objects(&pods(), Origin::Recorded);
-    let live = live(&objects, &inventory);
+    let live = find_live(&objects, &inventory);
     let inventory = inventory.with_live(live);
     let healthy = inventory.pods().filter(|(_, pod)| pod.healthy).count();
     assert_eq!(healthy, 2);
-    let experiment = fault::read(&chaos("pod-kill", &Value::Null), Surroundings::NONE)
+    let experiment = fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE)
         .unwrap()
         .unwrap();
     let impact = &measure(&experiment, &inventory).impacts[0];
@@ -177,15 +177,15 @@ fn a_pod_under_a_pod_failure_is_not_healthy_though_it_is_ready() {
 }
 
 #[test]
-fn a_machine_that_is_stopped_takes_its_pods_with_it_whatever_its_record_names() {
+fn stopped_machine_hits_its_pods_although_no_record_names_them() {
     let node = object(json!({
         "apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1"},
         "spec": {"providerID": "aws:///eu-west-1a/i-0123"}
     }));
-    let mut there = pods()[0].value().clone();
-    there["spec"] = json!({"nodeName": "n1"});
+    let mut pod_on_node = pods()[0].value().clone();
+    pod_on_node["spec"] = json!({"nodeName": "n1"});
     let mut objects = pods();
-    objects.extend([node, object(there)]);
+    objects.extend([node, object(pod_on_node)]);
     let machine = r#"{"awsRegion":"eu-west-1","ec2Instance":"i-0123"}"#;
     let record = json!({"id": machine, "selectorKey": ".", "phase": "Injected"});
     let stop = object(json!({
@@ -198,9 +198,9 @@ fn a_machine_that_is_stopped_takes_its_pods_with_it_whatever_its_record_names() 
         "status": {"experiment": {"desiredPhase": "Run", "containerRecords": [record]}}
     }));
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let live = live(&[stop], &inventory);
+    let live = find_live(&[stop], &inventory);
     let inventory = inventory.with_live(live);
-    let experiment = fault::read(&chaos("pod-kill", &Value::Null), Surroundings::NONE)
+    let experiment = fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE)
         .unwrap()
         .unwrap();
     let impact = &measure(&experiment, &inventory).impacts[0];
@@ -222,7 +222,7 @@ fn engine(state: &str, status: &str) -> Object {
 }
 
 #[test]
-fn the_status_of_an_engine_proves_nothing_while_it_is_active() {
+fn active_engine_is_live_regardless_of_status() {
     let cases = [
         ("active", "", 1),
         ("active", "initialized", 1),
@@ -234,19 +234,19 @@ fn the_status_of_an_engine_proves_nothing_while_it_is_active() {
         ("stop", "", 0),
     ];
     for (state, status, live) in cases {
-        let found = found(&[engine(state, status)]);
+        let found = live_among_pods(&[engine(state, status)]);
         assert_eq!(found.experiments.len(), live, "{state} {status}");
         assert!(found.unread.is_empty());
     }
 }
 
 #[test]
-fn words_that_a_tool_does_not_have_end_nothing() {
+fn status_values_of_other_tools_do_not_end_an_experiment() {
     let forged = |mut value: Value| {
-        for word in ["Succeeded", "Complete", "Accomplished"] {
-            value["status"]["phase"] = json!(word);
-            value["status"]["conditions"] = json!([{"type": word, "status": "True"}]);
-            let found = found(&[object(value.clone())]);
+        for phase in ["Succeeded", "Complete", "Accomplished"] {
+            value["status"]["phase"] = json!(phase);
+            value["status"]["conditions"] = json!([{"type": phase, "status": "True"}]);
+            let found = live_among_pods(&[object(value.clone())]);
             assert_eq!(found.experiments.len(), 1, "{value}");
         }
     };
@@ -259,7 +259,7 @@ fn words_that_a_tool_does_not_have_end_nothing() {
 }
 
 #[test]
-fn a_chaosblade_in_error_is_live_while_it_may_hit_anybody() {
+fn chaosblade_in_error_is_live_while_it_may_affect_a_pod() {
     let blade = |experiments: &Value| {
         object(json!({
             "apiVersion": "chaosblade.io/v1alpha1", "kind": "ChaosBlade",
@@ -281,7 +281,7 @@ fn a_chaosblade_in_error_is_live_while_it_may_hit_anybody() {
         (failed(Value::Null), 0),
     ];
     for (experiments, live) in cases {
-        let found = found(&[blade(&experiments)]);
+        let found = live_among_pods(&[blade(&experiments)]);
         assert_eq!(found.experiments.len(), live, "{experiments}");
         assert!(found.unread.is_empty());
     }
@@ -300,8 +300,8 @@ fn schedule() -> Object {
 }
 
 #[test]
-fn what_an_engine_does_is_counted_once() {
-    let definition = object(json!({
+fn engine_is_counted_once() {
+    let chaos_experiment = object(json!({
         "apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosExperiment",
         "metadata": {"name": "pod-network-loss", "namespace": "db"},
         "spec": {"definition": {
@@ -316,33 +316,33 @@ fn what_an_engine_does_is_counted_once() {
             .chain(with.iter().map(|it| (*it).clone()))
             .collect();
         let inventory = Inventory::from_objects(&all, Origin::Recorded);
-        live(&all, &inventory).experiments.len()
+        find_live(&all, &inventory).experiments.len()
     };
     let running = engine("active", "initialized");
-    assert_eq!(world(&[&definition]), 0);
-    assert_eq!(world(&[&definition, &running]), 1);
+    assert_eq!(world(&[&chaos_experiment]), 0);
+    assert_eq!(world(&[&chaos_experiment, &running]), 1);
     assert_eq!(
-        world(&[&definition, &schedule]),
+        world(&[&chaos_experiment, &schedule]),
         1,
         "the schedule counts before its ChaosEngine exists"
     );
-    assert_eq!(world(&[&definition, &schedule, &running]), 1);
+    assert_eq!(world(&[&chaos_experiment, &schedule, &running]), 1);
 }
 
 /// Whether `user` creating `new` exceeds `maxConcurrent: 1`, given the `existing` objects.
-fn is_crowded(new: &Object, user: &str, beside: &[Object]) -> bool {
+fn exceeds_concurrency(new: &Object, user: &str, existing: &[Object]) -> bool {
     let policy = object(json!({
         "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "alone"}, "spec": {"limits": {"maxConcurrent": 1}}
     }));
     let policies = PolicySet::compile([&policy]).unwrap();
     let inventory = Inventory::from_objects(&pods(), Origin::Recorded);
-    let live = live(beside, &inventory);
+    let live = find_live(existing, &inventory);
     let inventory = inventory.with_live(live);
     let request = Request::create(new.clone(), User::named(user));
     let verdict = judge(&inventory, &policies, &request, now());
     let mut violations = verdict.violations.iter();
-    violations.any(|it| it.word() == "ConcurrencyExceeded")
+    violations.any(|it| it.reason_name() == "ConcurrencyExceeded")
 }
 
 const TOOL: &str = "system:serviceaccount:chaos-mesh:chaos-controller-manager";
@@ -355,17 +355,17 @@ fn steps_of_one_workflow_are_one_experiment() {
         value["metadata"]["labels"] = json!({"chaos-mesh.org/workflow": workflow});
         object(value)
     };
-    let held = records(&["Injected"], "Run");
-    let (own, other) = (step("drill", "a", &held), step("other", "a", &held));
+    let injected = records(&["Injected"], "Run");
+    let (own, other) = (step("drill", "a", &injected), step("other", "a", &injected));
     let new = step("drill", "b", &Value::Null);
-    assert!(!is_crowded(&new, TOOL, std::slice::from_ref(&own)));
-    assert!(is_crowded(&new, TOOL, &[other]));
+    assert!(!exceeds_concurrency(&new, TOOL, std::slice::from_ref(&own)));
+    assert!(exceeds_concurrency(&new, TOOL, &[other]));
     // Any user can set the label, so it counts only for the tool's ServiceAccount.
-    assert!(is_crowded(&new, "engineer", &[own]));
+    assert!(exceeds_concurrency(&new, "engineer", &[own]));
 }
 
 #[test]
-fn a_step_is_not_counted_beside_its_workflow_and_whatever_else_is_live_is() {
+fn step_is_concurrent_with_everything_but_its_workflow() {
     let select = json!({"labelSelectors": {"app": "pg"}});
     let kill = json!({"action": "pod-kill", "mode": "one", "selector": select});
     let of_drill = |kind: &str, name: &str, spec: &Value| {
@@ -384,28 +384,32 @@ fn a_step_is_not_counted_beside_its_workflow_and_whatever_else_is_live_is() {
         of_drill("Workflow", "drill", &workflow),
         of_drill("WorkflowNode", "a-x7k2p", &node),
     ];
-    assert_eq!(found(&running).experiments.len(), 2);
+    assert_eq!(live_among_pods(&running).experiments.len(), 2);
     let step = of_drill("PodChaos", "a-x7k2p-b5fmd", &kill);
-    assert!(!is_crowded(&step, TOOL, &running));
+    assert!(!exceeds_concurrency(&step, TOOL, &running));
     // Any user can set the label. An object that is not a step is concurrent with the workflow.
-    assert!(is_crowded(&step, "engineer", &running));
-    assert!(is_crowded(&chaos("pod-kill", &Value::Null), TOOL, &running));
+    assert!(exceeds_concurrency(&step, "engineer", &running));
+    assert!(exceeds_concurrency(
+        &chaos("pod-kill", &Value::Null),
+        TOOL,
+        &running
+    ));
     let other = chaos("pod-failure", &records(&["Injected"], "Run"));
-    assert!(is_crowded(&step, TOOL, &[other]));
+    assert!(exceeds_concurrency(&step, TOOL, &[other]));
 }
 
 #[test]
-fn an_engine_is_not_counted_beside_the_schedule_that_starts_it() {
+fn engine_is_not_concurrent_with_its_own_schedule() {
     let own = engine("active", "");
     let mut other = own.value().clone();
     other["metadata"]["name"] = json!("other");
-    let beside = [schedule()];
-    assert!(!is_crowded(&own, "scheduler", &beside));
-    assert!(is_crowded(&object(other), "scheduler", &beside));
+    let existing = [schedule()];
+    assert!(!exceeds_concurrency(&own, "scheduler", &existing));
+    assert!(exceeds_concurrency(&object(other), "scheduler", &existing));
 }
 
 /// Builds a chaos object that selects pods in these namespaces.
-fn aimed(name: &str, namespaces: &[&str], status: &Value) -> Object {
+fn chaos_targeting(name: &str, namespaces: &[&str], status: &Value) -> Object {
     let mut value = chaos("pod-failure", status).value().clone();
     value["metadata"]["name"] = json!(name);
     value["spec"]["selector"]["namespaces"] = json!(namespaces);
@@ -413,26 +417,26 @@ fn aimed(name: &str, namespaces: &[&str], status: &Value) -> Object {
 }
 
 #[test]
-fn a_verdict_looks_at_what_is_live_near_its_victims_and_at_what_may_be_anywhere() {
-    let nothing = Value::Null;
-    let mut live = found(&[
-        aimed("elsewhere", &["shop"], &nothing),
-        aimed("here", &["db"], &nothing),
-        aimed("anywhere", &["db"], &nothing),
-        aimed("both", &["db", "shop"], &nothing),
-        aimed("recorded", &["shop"], &records(&["Injected"], "Run")),
-        aimed("nobody", &["db"], &records(&[], "Run")),
+fn active_in_returns_chaos_in_given_or_all_namespaces() {
+    let no_status = Value::Null;
+    let mut live = live_among_pods(&[
+        chaos_targeting("elsewhere", &["shop"], &no_status),
+        chaos_targeting("here", &["db"], &no_status),
+        chaos_targeting("anywhere", &["db"], &no_status),
+        chaos_targeting("both", &["db", "shop"], &no_status),
+        chaos_targeting("recorded", &["shop"], &records(&["Injected"], "Run")),
+        chaos_targeting("nobody", &["db"], &records(&[], "Run")),
     ]);
     assert_eq!(live.experiments.len(), 6);
     // Other tools can select pods in all namespaces.
     let anywhere = Arc::make_mut(&mut live.experiments[2].experiment);
-    let Aim::Pods(target) = &mut anywhere.faults[0].aim else {
+    let FaultTarget::Pods(target) = &mut anywhere.faults[0].aim else {
         panic!("expected a fault that targets pods");
     };
     target.selection.queries[0].namespaces = Namespaces::All;
     let inventory = Inventory::from_objects(&pods(), Origin::Recorded).with_live(live);
-    let near = |places: &[&str]| {
-        let near = inventory.active_in(places.iter().copied()).into_iter();
+    let near = |namespaces: &[&str]| {
+        let near = inventory.active_in(namespaces.iter().copied()).into_iter();
         let names = near.map(|at| inventory.active()[at].experiment.object.name.clone());
         names.collect::<Vec<_>>()
     };

@@ -3,9 +3,9 @@
 
 use firebreak::blast::reaches;
 use firebreak::cli::examples::now;
-use firebreak::inventory::{Cluster, Inventory, Origin, live, may_inject};
-use firebreak::judge::{Decision, asked, judge};
-use firebreak::ledger::{ledgers_of, reservation};
+use firebreak::inventory::{ClusterCache, Inventory, Origin, find_live, may_inject};
+use firebreak::judge::{Decision, applied_policies, judge};
+use firebreak::ledger::{build_reservation, ledgers_for_verdict};
 use firebreak::object::Object;
 use firebreak::policy::{PolicySet, Violation};
 use firebreak::request::{Operation, Request, User};
@@ -35,9 +35,9 @@ fn database() -> Vec<Object> {
 }
 
 /// Builds the inventory of a watched cluster that has the database and the `extra` objects.
-fn world(more: &[Object]) -> Inventory {
-    let mut cluster = Cluster::default();
-    for object in database().iter().chain(more) {
+fn world(extra: &[Object]) -> Inventory {
+    let mut cluster = ClusterCache::default();
+    for object in database().iter().chain(extra) {
         cluster.put(object.clone());
     }
     cluster.inventory()
@@ -60,12 +60,12 @@ fn job(script: &str, status: &Value) -> Object {
 }
 
 #[test]
-fn other_experiments_are_judged_beside_them() {
+fn running_workload_counts_against_other_experiments() {
     let running = json!({"active": 1});
-    let over = json!({"conditions": [{"type": "Complete", "status": "True"}]});
+    let finished = json!({"conditions": [{"type": "Complete", "status": "True"}]});
     let rows = [
         ("kubectl delete pod pg-0", &running, Decision::Deny),
-        ("kubectl delete pod pg-0", &over, Decision::Allow),
+        ("kubectl delete pod pg-0", &finished, Decision::Allow),
         ("kubectl delete pod web-0", &running, Decision::Allow),
         ("kubectl get pods", &running, Decision::Allow),
     ];
@@ -79,16 +79,23 @@ fn other_experiments_are_judged_beside_them() {
     let policies = policies(&json!({"minHealthy": 2}));
     for (script, status, expected) in rows {
         let verdict = judge(&world(&[job(script, status)]), &policies, &request, now());
-        let told = verdict.explain();
-        assert_eq!(verdict.decision, expected, "{script} {status}: {told}");
-        let reasons: Vec<&str> = verdict.violations.iter().map(Violation::word).collect();
+        let explanation = verdict.explain();
+        assert_eq!(
+            verdict.decision, expected,
+            "{script} {status}: {explanation}"
+        );
+        let reasons: Vec<&str> = verdict
+            .violations
+            .iter()
+            .map(Violation::reason_name)
+            .collect();
         let breaches = expected == Decision::Deny;
         assert_eq!(reasons == ["MinHealthyBreached"], breaches, "{reasons:?}");
     }
 }
 
 #[test]
-fn of_thousands_that_are_over_the_last_ones_are_remembered() {
+fn only_the_latest_thousand_finished_workloads_are_retained() {
     let ended = |second: usize| {
         let started = format!("2026-11-21T09:{:02}:{:02}Z", second / 60, second % 60);
         let complete = json!([{"type": "Complete", "status": "True"}]);
@@ -106,7 +113,7 @@ fn of_thousands_that_are_over_the_last_ones_are_remembered() {
 }
 
 #[test]
-fn one_that_is_over_has_reached_the_database_that_it_hit_and_nobody_beside() {
+fn finished_workload_reaches_only_the_database_it_hit() {
     let complete = json!([{"type": "Complete", "status": "True"}]);
     let status = json!({"startTime": "2026-11-21T09:00:00Z", "conditions": complete});
     let metadata = json!({"name": "web-0", "namespace": "db"});
@@ -121,23 +128,23 @@ fn one_that_is_over_has_reached_the_database_that_it_hit_and_nobody_beside() {
 }
 
 #[test]
-fn what_they_may_hit_is_reserved() {
+fn pods_that_a_workload_may_hit_are_reserved() {
     let script = "kubectl delete pod pg-0";
     let request = Request::create(job(script, &Value::Null), User::named("engineer"));
     let (world, policies) = (world(&[]), policies(&json!({"minHealthy": 2})));
     let verdict = judge(&world, &policies, &request, now());
     assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
-    assert_eq!(ledgers_of(&verdict, &world, &policies).len(), 1);
-    let reserved = reservation(&request, &verdict, &world, now()).unwrap();
+    assert_eq!(ledgers_for_verdict(&verdict, &world, &policies).len(), 1);
+    let reserved = build_reservation(&request, &verdict, &world, now()).unwrap();
     assert_eq!(reserved.pods, ["db/pg-0"]);
 }
 
 /// Builds a request that deletes the first member, authenticated with the token of `client_pod`.
-fn deletion(asks: &str) -> Request {
+fn deletion(client_pod: &str) -> Request {
     let member = database().remove(0);
     let name = "authentication.kubernetes.io/pod-name".to_owned();
     let user = User {
-        extra: [(name, vec![asks.to_owned()])].into(),
+        extra: [(name, vec![client_pod.to_owned()])].into(),
         ..User::named("system:serviceaccount:db:cleaner")
     };
     Request {
@@ -149,7 +156,7 @@ fn deletion(asks: &str) -> Request {
 }
 
 #[test]
-fn what_they_take_away_is_no_other_experiment() {
+fn deletion_by_a_running_job_is_not_a_second_experiment() {
     let owner =
         json!({"apiVersion": "batch/v1", "kind": "Job", "name": "clean", "controller": true});
     let pod = json!({"apiVersion": "v1", "kind": "Pod",
@@ -159,15 +166,15 @@ fn what_they_take_away_is_no_other_experiment() {
     let running = job("kubectl delete pod pg-0", &json!({"active": 1}));
     let world = world(&[running, object(pod)]);
     let policies = policies(&json!({"maxConcurrent": 1}));
-    for (asks, expected) in [("clean-x7k2p", Decision::Allow), ("web-0", Decision::Deny)] {
-        let request = deletion(asks);
+    for (client_pod, expected) in [("clean-x7k2p", Decision::Allow), ("web-0", Decision::Deny)] {
+        let request = deletion(client_pod);
         let verdict = judge(&world, &policies, &request, now());
         assert_eq!(verdict.decision, expected, "{}", verdict.explain());
     }
 }
 
 #[test]
-fn one_that_harms_nobody_is_neither_measured_nor_reserved_whoever_is_said_to_own_it() {
+fn harmless_owned_job_is_neither_measured_nor_reserved() {
     let mut job = job("sleep 1", &Value::Null).value().clone();
     let owner = json!({"apiVersion": "a.io/v1", "kind": "Chore", "name": "a", "controller": true});
     job["metadata"]["ownerReferences"] = json!([owner]);
@@ -175,12 +182,12 @@ fn one_that_harms_nobody_is_neither_measured_nor_reserved_whoever_is_said_to_own
     let (world, policies) = (world(&[]), policies(&json!({"minHealthy": 3})));
     let verdict = judge(&world, &policies, &request, now());
     assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
-    assert!(asked((&verdict, &request), (&world, &policies), now()).is_empty());
-    assert!(reservation(&request, &verdict, &world, now()).is_none());
+    assert!(applied_policies(&verdict, &request, &world, &policies, now()).is_empty());
+    assert!(build_reservation(&request, &verdict, &world, now()).is_none());
 }
 
 #[test]
-fn a_bare_pod_is_its_own_program_and_chaos_of_the_same_name_is_not() {
+fn deletion_belongs_to_bare_pod_but_not_to_same_named_chaos() {
     let metadata = json!({"name": "clean", "namespace": "db"});
     let command = ["sh", "-c", "kubectl delete pod pg-0"];
     let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
@@ -191,23 +198,33 @@ fn a_bare_pod_is_its_own_program_and_chaos_of_the_same_name_is_not() {
         "metadata": metadata, "spec": {"action": "pod-failure", "mode": "one",
             "selector": {"labelSelectors": {"app": "postgresql"}}}});
     let policies = policies(&json!({"maxConcurrent": 1}));
-    for (asks, beside, expected) in [
+    for (client_pod, extra, expected) in [
         ("clean", None, Decision::Allow),
         ("pg-1", None, Decision::Deny),
         ("clean", Some(object(chaos)), Decision::Deny),
     ] {
         let mut all = database();
         all.push(object(pod.clone()));
-        all.extend(beside);
+        all.extend(extra);
         let world = Inventory::from_objects(&all, Origin::Recorded);
-        let live = live(&all, &world);
-        let verdict = judge(&world.with_live(live), &policies, &deletion(asks), now());
-        assert_eq!(verdict.decision, expected, "{asks}: {}", verdict.explain());
+        let live = find_live(&all, &world);
+        let verdict = judge(
+            &world.with_live(live),
+            &policies,
+            &deletion(client_pod),
+            now(),
+        );
+        assert_eq!(
+            verdict.decision,
+            expected,
+            "{client_pod}: {}",
+            verdict.explain()
+        );
     }
 }
 
 #[test]
-fn a_drain_counts_where_the_node_hosts_a_member() {
+fn drain_counts_if_the_node_hosts_a_member() {
     let node = |name: &str| {
         object(json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}}))
     };
@@ -221,7 +238,7 @@ fn a_drain_counts_where_the_node_hosts_a_member() {
 }
 
 #[test]
-fn only_declared_chaos_that_is_not_over_may_inject_and_what_cannot_be_read() {
+fn only_unfinished_declared_chaos_or_unreadable_objects_may_inject() {
     let world = world(&[]);
     let declared = |job: &Object| {
         let mut value = job.value().clone();
@@ -232,15 +249,15 @@ fn only_declared_chaos_that_is_not_over_may_inject_and_what_cannot_be_read() {
     assert!(!may_inject(&running, &world));
     assert!(may_inject(&declared(&running), &world));
     let complete = json!({"conditions": [{"type": "Complete", "status": "True"}]});
-    let over = job("kubectl delete pod pg-0", &complete);
-    assert!(!may_inject(&declared(&over), &world));
+    let finished = job("kubectl delete pod pg-0", &complete);
+    assert!(!may_inject(&declared(&finished), &world));
     let unreadable = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "x", "namespace": "db"}, "spec": {"action": 7}});
     assert!(may_inject(&object(unreadable), &world));
 }
 
 #[test]
-fn a_partition_that_they_apply_counts_by_either_side_and_a_policy_by_whom_it_selects() {
+fn applied_partition_or_network_policy_counts_if_it_hits_a_member() {
     let counted = |applied: &Value| {
         let script = format!("kubectl apply -f - <<'EOF'\n{applied}\nEOF\n");
         world(&[job(&script, &json!({"active": 1}))]).active().len()

@@ -6,7 +6,7 @@ use firebreak::fault::{
     Listing, Mode, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodField, PodQuery,
     Selection,
 };
-use firebreak::inventory::{Inventory, Origin, View};
+use firebreak::inventory::{Inventory, Origin, SelectionTime};
 use firebreak::object::Object;
 use firebreak::selector::{LabelSelector, Requirement};
 
@@ -52,7 +52,7 @@ fn world() -> Inventory {
     ])
 }
 
-fn names(inventory: &Inventory, query: PodQuery, view: View) -> Vec<&str> {
+fn names(inventory: &Inventory, query: PodQuery, view: SelectionTime) -> Vec<&str> {
     let selection = Selection {
         queries: vec![query],
         ..Selection::default()
@@ -66,7 +66,7 @@ fn names(inventory: &Inventory, query: PodQuery, view: View) -> Vec<&str> {
 }
 
 #[test]
-fn what_changes_by_itself_does_not_count_later() {
+fn later_view_ignores_node_phase_and_address() {
     let world = world();
     let nodes = NodeQuery {
         names: vec!["n1".to_owned()],
@@ -83,8 +83,8 @@ fn what_changes_by_itself_does_not_count_later() {
         addresses: Some(vec!["10.0.0.9".to_owned()]),
         ..PodQuery::default()
     };
-    assert!(names(&world, query.clone(), View::Now).is_empty());
-    assert_eq!(names(&world, query, View::Later), ["a", "b"]);
+    assert!(names(&world, query.clone(), SelectionTime::Now).is_empty());
+    assert_eq!(names(&world, query, SelectionTime::Later), ["a", "b"]);
 }
 
 #[test]
@@ -103,14 +103,14 @@ fn a_missing_node_fails_the_selection_now_and_not_later() {
         queries: vec![query],
         ..Selection::default()
     };
-    let now = world.select(&selection, View::Now);
+    let now = world.select(&selection, SelectionTime::Now);
     assert!(now.fails && now.pods.is_empty());
-    let later = world.select(&selection, View::Later);
+    let later = world.select(&selection, SelectionTime::Later);
     assert!(!later.fails && later.pods.len() == 5);
 }
 
 #[test]
-fn litmus_counts_a_name_once_and_chaos_mesh_each_answer() {
+fn litmus_counts_a_name_once_and_chaos_mesh_counts_repeats() {
     let query = PodQuery {
         names: Some(vec!["a".to_owned()]),
         ..PodQuery::default()
@@ -126,7 +126,7 @@ fn litmus_counts_a_name_once_and_chaos_mesh_each_answer() {
                 queries: vec![query.clone()],
                 list,
             },
-            View::Now,
+            SelectionTime::Now,
         );
         (found.pods.len(), found.listed)
     };
@@ -146,20 +146,27 @@ fn a_pod_belongs_to_the_deployment_behind_its_replica_set() {
         ..PodQuery::default()
     };
     assert_eq!(
-        names(&world, owner("deployment", Some("api")), View::Now),
+        names(&world, owner("deployment", Some("api")), SelectionTime::Now),
         ["api-5d4f-x1"]
     );
     assert_eq!(
-        names(&world, owner("statefulset", None), View::Now),
+        names(&world, owner("statefulset", None), SelectionTime::Now),
         ["set-0"]
     );
-    assert!(names(&world, owner("statefulset", Some("api")), View::Now).is_empty());
+    assert!(
+        names(
+            &world,
+            owner("statefulset", Some("api")),
+            SelectionTime::Now
+        )
+        .is_empty()
+    );
     let pod = world.find_pod("web", "api-5d4f-x1").unwrap();
     assert_eq!(world.group_name(world.pod(pod).group), "Deployment web/api");
 }
 
 #[test]
-fn nodes_are_chosen_by_name_by_label_or_by_what_they_host() {
+fn nodes_are_selected_by_name_label_or_hosted_pods() {
     let world = world();
     let target = |nodes, hosting| NodeTarget {
         nodes,
@@ -176,8 +183,8 @@ fn nodes_are_chosen_by_name_by_label_or_by_what_they_host() {
         ..NodeQuery::default()
     };
     let chosen = |target, view| world.select_nodes(&target, view).len();
-    assert_eq!(chosen(target(Some(query), None), View::Now), 2);
-    assert_eq!(chosen(target(None, None), View::Now), 2);
+    assert_eq!(chosen(target(Some(query), None), SelectionTime::Now), 2);
+    assert_eq!(chosen(target(None, None), SelectionTime::Now), 2);
     let hosting = Selection {
         queries: vec![PodQuery {
             namespaces: Namespaces::Named(vec!["db".to_owned()]),
@@ -185,12 +192,15 @@ fn nodes_are_chosen_by_name_by_label_or_by_what_they_host() {
         }],
         ..Selection::default()
     };
-    assert_eq!(chosen(target(None, Some(hosting.clone())), View::Now), 1);
-    assert_eq!(chosen(target(None, Some(hosting)), View::Later), 2);
+    assert_eq!(
+        chosen(target(None, Some(hosting.clone())), SelectionTime::Now),
+        1
+    );
+    assert_eq!(chosen(target(None, Some(hosting)), SelectionTime::Later), 2);
 }
 
 #[test]
-fn a_namespace_that_is_not_in_the_inventory_may_carry_any_label() {
+fn namespace_missing_from_inventory_matches_any_annotation() {
     let annotated = Namespaces::Annotated {
         annotation: ("chaos-mesh.org/inject".to_owned(), "enabled".to_owned()),
         of: Some(vec!["db".to_owned(), "db".to_owned()]),
@@ -199,11 +209,11 @@ fn a_namespace_that_is_not_in_the_inventory_may_carry_any_label() {
         namespaces: annotated,
         ..PodQuery::default()
     };
-    assert_eq!(names(&world(), query, View::Now), ["a", "b"]);
+    assert_eq!(names(&world(), query, SelectionTime::Now), ["a", "b"]);
 }
 
 #[test]
-fn a_node_that_only_its_pods_name_may_carry_any_label() {
+fn node_known_only_from_its_pods_matches_any_label() {
     let world = inventory(vec![
         pod("db", "a", &json!({"spec": {"nodeName": "n2"}})),
         pod("db", "b", &json!({})),
@@ -220,7 +230,7 @@ fn a_node_that_only_its_pods_name_may_carry_any_label() {
         nodes: Some(nodes),
         ..PodQuery::default()
     };
-    assert_eq!(names(&world, query, View::Now), ["a"]);
+    assert_eq!(names(&world, query, SelectionTime::Now), ["a"]);
     assert_eq!(world.nodes().len(), 1);
 }
 
@@ -237,7 +247,7 @@ fn hippo(key: &str, value: &str) -> Value {
 }
 
 /// Builds one Crunchy database and two Zalando databases, where one name is a prefix of the other.
-fn led_by_patroni() -> Vec<Value> {
+fn patroni_databases() -> Vec<Value> {
     let database = |version: &str, kind: &str, name: &str| {
         json!({"apiVersion": version, "kind": kind, "spec": {},
             "metadata": {"name": name, "namespace": "db"}})
@@ -285,8 +295,8 @@ fn services() -> Vec<Value> {
 }
 
 #[test]
-fn a_service_without_a_selector_leads_to_the_database_that_it_is_called_after() {
-    let world = inventory([led_by_patroni(), services()].concat());
+fn service_without_selector_resolves_to_database_by_name() {
+    let world = inventory([patroni_databases(), services()].concat());
     let cases: &[(&str, &[&str])] = &[
         ("shop.db.svc", &["shop-1"]),
         ("10.96.0.20:5432", &["shop-1"]),
@@ -304,17 +314,21 @@ fn a_service_without_a_selector_leads_to_the_database_that_it_is_called_after() 
             addresses: Some(vec![(*address).to_owned()]),
             ..PodQuery::default()
         };
-        assert_eq!(names(&world, query, View::Now), *expected, "{address}");
+        assert_eq!(
+            names(&world, query, SelectionTime::Now),
+            *expected,
+            "{address}"
+        );
     }
 }
 
 #[test]
-fn each_field_is_read_where_a_pod_says_it() {
-    let said = json!({
+fn field_selectors_match_their_pod_fields() {
+    let fields = json!({
         "spec": {"restartPolicy": "Never", "schedulerName": "own", "serviceAccountName": "app"},
         "status": {"phase": "Running", "podIP": "10.0.0.9", "nominatedNodeName": "n2"}
     });
-    let world = inventory(vec![pod("db", "a", &said), pod("db", "b", &json!({}))]);
+    let world = inventory(vec![pod("db", "a", &fields), pod("db", "b", &json!({}))]);
     let rows = [
         (PodField::RestartPolicy, "Never"),
         (PodField::SchedulerName, "own"),
@@ -327,26 +341,26 @@ fn each_field_is_read_where_a_pod_says_it() {
             fields: vec![(field, value.to_owned())],
             ..PodQuery::default()
         };
-        assert_eq!(names(&world, query, View::Now), ["a"], "{field:?}");
+        assert_eq!(names(&world, query, SelectionTime::Now), ["a"], "{field:?}");
     }
 }
 
 #[test]
-fn a_pod_that_is_assumed_mounts_the_claims_that_are_called_after_it() {
+fn inferred_pod_mounts_the_pvcs_named_after_it() {
     let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
         "metadata": {"name": "set", "namespace": "db"}, "spec": {"replicas": 2}});
     let world = Inventory::from_objects(&[Object::new(set).unwrap()], Origin::Manifests);
-    let mounting = |claim: &str| {
+    let mounting = |pvc: &str| {
         let query = PodQuery {
-            claims: Some(vec![claim.to_owned()]),
+            claims: Some(vec![pvc.to_owned()]),
             ..PodQuery::default()
         };
-        names(&world, query, View::Now)
+        names(&world, query, SelectionTime::Now)
     };
-    for claim in ["set-1", "data-set-1", "set-1-wal"] {
-        assert_eq!(mounting(claim), ["set-1"], "{claim}");
+    for pvc in ["set-1", "data-set-1", "set-1-wal"] {
+        assert_eq!(mounting(pvc), ["set-1"], "{pvc}");
     }
-    for claim in ["set-10", "reset-1", "data"] {
-        assert!(mounting(claim).is_empty(), "{claim}");
+    for pvc in ["set-10", "reset-1", "data"] {
+        assert!(mounting(pvc).is_empty(), "{pvc}");
     }
 }

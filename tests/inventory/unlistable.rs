@@ -3,7 +3,7 @@
 
 use firebreak::cli::examples;
 use firebreak::fault;
-use firebreak::inventory::{Backup, Cluster, Inventory, watches};
+use firebreak::inventory::{ClusterCache, Inventory, LastBackup, watched_kinds};
 use firebreak::judge::{Decision, judge};
 use firebreak::object::Object;
 use firebreak::policy::{PolicySet, Reason};
@@ -12,11 +12,11 @@ use serde_json::{Value, json};
 
 use crate::inventory::facts::{example_world, policies, requests, watched_cluster};
 
-const WHY: &str = "pods is forbidden";
+const LIST_ERROR: &str = "pods is forbidden";
 
-fn marked(cluster: &Cluster, group: &str, kind: &str) -> Inventory {
+fn with_unlistable(cluster: &ClusterCache, group: &str, kind: &str) -> Inventory {
     let mut cluster = cluster.clone();
-    cluster.mark(group, kind, Some(WHY.to_owned()));
+    cluster.set_list_error(group, kind, Some(LIST_ERROR.to_owned()));
     cluster.inventory()
 }
 
@@ -47,7 +47,7 @@ fn policy(limits: &Value) -> PolicySet {
 }
 
 #[test]
-fn no_verdict_is_more_permissive_where_a_kind_is_not_known() {
+fn unlistable_kind_never_makes_a_verdict_more_permissive() {
     let cluster = watched_cluster(&example_world());
     let (known, requests) = (cluster.inventory(), requests());
     let sets = [
@@ -67,8 +67,8 @@ fn no_verdict_is_more_permissive_where_a_kind_is_not_known() {
                 .collect()
         })
         .collect();
-    for kind in watches() {
-        let unknown = marked(&cluster, kind.group, kind.kind);
+    for kind in watched_kinds() {
+        let unknown = with_unlistable(&cluster, kind.group, kind.kind);
         for (set, ranks) in sets.iter().zip(&ranks) {
             for ((file, request), rank) in requests.iter().zip(ranks) {
                 let found = decide(&unknown, set, request);
@@ -79,7 +79,7 @@ fn no_verdict_is_more_permissive_where_a_kind_is_not_known() {
 }
 
 #[test]
-fn nothing_is_bounded_without_what_faults_hit_and_what_is_live() {
+fn unlistable_target_or_chaos_kind_makes_inventory_unavailable() {
     let cluster = watched_cluster(&example_world());
     let api = json!({"namespaces": ["pake-api"], "labelSelectors": {"app": "pake-api"}});
     for (group, kind) in [
@@ -93,34 +93,38 @@ fn nothing_is_bounded_without_what_faults_hit_and_what_is_live() {
         ("litmuschaos.io", "ChaosEngine"),
         ("networking.k8s.io", "NetworkPolicy"),
     ] {
-        let inventory = marked(&cluster, group, kind);
+        let inventory = with_unlistable(&cluster, group, kind);
         let verdict = judge(&inventory, &policies(), &chaos(&api), examples::now());
         let violation = &verdict.violations[0];
         assert_eq!(violation.reason, Reason::InventoryUnavailable, "{kind}");
-        for word in [kind, WHY, "list", "watch"] {
-            assert!(violation.message.contains(word), "{}", violation.message);
+        for expected in [kind, LIST_ERROR, "list", "watch"] {
+            assert!(
+                violation.message.contains(expected),
+                "{}",
+                violation.message
+            );
         }
     }
 }
 
 #[test]
-fn budgets_that_are_not_known_are_not_respected() {
+fn unlistable_pdbs_violate_respect_budgets() {
     let cluster = watched_cluster(&example_world());
-    let inventory = marked(&cluster, "policy", "PodDisruptionBudget");
+    let inventory = with_unlistable(&cluster, "policy", "PodDisruptionBudget");
     let request = chaos(&json!({"namespaces": ["pake-api"]}));
     let verdict = |limits| judge(&inventory, &policy(&limits), &request, examples::now());
     let found = verdict(json!({"respectBudgets": true}));
     assert_eq!(found.violations[0].reason, Reason::BudgetExceeded);
     let message = &found.violations[0].message;
     assert!(
-        message.contains("PodDisruptionBudget") && message.contains(WHY),
+        message.contains("PodDisruptionBudget") && message.contains(LIST_ERROR),
         "{message}"
     );
     assert_eq!(verdict(json!({"maxPods": 9})).decision, Decision::Allow);
 }
 
 #[test]
-fn without_the_records_of_its_family_a_database_has_no_backup_and_no_idle_hour() {
+fn unlistable_backup_kind_makes_backup_unknown_and_database_busy() {
     let cluster = watched_cluster(&example_world());
     let known = cluster.inventory();
     let database = |inventory: &Inventory, kind: &str| {
@@ -129,26 +133,26 @@ fn without_the_records_of_its_family_a_database_has_no_backup_and_no_idle_hour()
         found.database.clone().unwrap()
     };
     let pxc = "PerconaXtraDBCluster";
-    assert!(matches!(database(&known, pxc).backup, Backup::At(_)));
+    assert!(matches!(database(&known, pxc).backup, LastBackup::At(_)));
     for (kind, concerned, spared) in [
         ("PerconaXtraDBClusterBackup", pxc, "Cluster"),
         ("PerconaXtraDBClusterRestore", pxc, "Cluster"),
     ] {
-        let unknown = marked(&cluster, "pxc.percona.com", kind);
+        let unknown = with_unlistable(&cluster, "pxc.percona.com", kind);
         let found = database(&unknown, concerned);
-        assert!(matches!(&found.backup, Backup::Unknown(why) if why.contains(kind)));
+        assert!(matches!(&found.backup, LastBackup::Unknown(why) if why.contains(kind)));
         assert_eq!(found.point_in_time, None);
         assert!(found.busy.is_some());
         assert_eq!(database(&unknown, spared), database(&known, spared));
     }
-    let unknown = marked(&cluster, "velero.io", "Backup");
+    let unknown = with_unlistable(&cluster, "velero.io", "Backup");
     assert_eq!(database(&unknown, pxc), database(&known, pxc));
     let plain = |inventory: &Inventory| database(inventory, "StatefulSet").backup;
     assert_ne!(plain(&unknown), plain(&known));
 }
 
 #[test]
-fn without_roles_an_account_may_have_any_right() {
+fn unlistable_rbac_means_any_permission_is_assumed() {
     let role = json!({
         "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole",
         "metadata": {"name": "none"}, "rules": []
@@ -179,16 +183,16 @@ fn without_roles_an_account_may_have_any_right() {
     }))
     .unwrap();
     let read = |inventory: &Inventory| {
-        let read = fault::read(&job, inventory.surroundings()).unwrap();
+        let read = fault::read(&job, inventory.referenced_objects()).unwrap();
         read.map_or(0, |it| it.faults.len())
     };
     let known = read(&cluster.inventory());
     for kind in ["ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding"] {
-        let unknown = marked(&cluster, "rbac.authorization.k8s.io", kind);
+        let unknown = with_unlistable(&cluster, "rbac.authorization.k8s.io", kind);
         assert_eq!(unknown.unavailable(), None);
         assert!(
             !unknown
-                .surroundings()
+                .referenced_objects()
                 .knows(("rbac.authorization.k8s.io", "RoleBinding"))
         );
         assert!(read(&unknown) >= known.max(1), "{kind}");
@@ -196,11 +200,11 @@ fn without_roles_an_account_may_have_any_right() {
 }
 
 #[test]
-fn what_is_known_again_is_known() {
+fn inventory_recovers_when_a_kind_becomes_listable() {
     let mut cluster = watched_cluster(&example_world());
-    cluster.mark("", "Pod", Some(WHY.to_owned()));
+    cluster.set_list_error("", "Pod", Some(LIST_ERROR.to_owned()));
     assert!(cluster.inventory().unavailable().is_some());
-    cluster.mark("", "Pod", None);
+    cluster.set_list_error("", "Pod", None);
     assert_eq!(cluster.inventory().unavailable(), None);
 }
 
@@ -213,29 +217,29 @@ fn pod(container: &Value) -> Value {
 }
 
 #[test]
-fn pods_start_and_applications_are_rolled_out_while_the_cluster_is_out_of_sight() {
+fn ordinary_workloads_are_allowed_while_inventory_is_stale() {
     const REPLICAS: &str = "system:serviceaccount:kube-system:replicaset-controller";
     const JOBS: &str = "system:serviceaccount:kube-system:job-controller";
-    let serves = pod(&json!({"name": "web", "image": "nginx"}));
-    let deployed = json!({"apiVersion": "apps/v1", "kind": "Deployment",
+    let web_pod = pod(&json!({"name": "web", "image": "nginx"}));
+    let deployment = json!({"apiVersion": "apps/v1", "kind": "Deployment",
         "metadata": {"name": "web", "namespace": "web"},
-        "spec": {"replicas": 2, "template": {"spec": serves["spec"]}}});
-    let writes = pod(&json!({"name": "dump", "image": "dump",
+        "spec": {"replicas": 2, "template": {"spec": web_pod["spec"]}}});
+    let writing_pod = pod(&json!({"name": "dump", "image": "dump",
         "volumeMounts": [{"name": "data", "mountPath": "/data"}]}));
-    let kills = pod(&json!({"name": "kill", "image": "kubectl",
+    let killing_pod = pod(&json!({"name": "kill", "image": "kubectl",
         "command": ["sh", "-c", "kubectl delete pod pg-0 -n db"]}));
-    let of_litmus = pod(&json!({"name": "fault", "image": "litmuschaos/go-runner:3.0.0"}));
+    let litmus_pod = pod(&json!({"name": "fault", "image": "litmuschaos/go-runner:3.0.0"}));
     let (inventory, policies) = (
-        Inventory::unlisted("pods was last seen 5m ago"),
+        Inventory::new_unavailable("pods was last seen 5m ago"),
         policy(&json!({"minHealthy": 1})),
     );
     for (user, object, expected) in [
-        (REPLICAS, &serves, Decision::Allow),
-        ("jane", &deployed, Decision::Allow),
-        (JOBS, &writes, Decision::Allow),
-        ("jane", &writes, Decision::Allow),
-        (JOBS, &kills, Decision::Allow),
-        ("jane", &of_litmus, Decision::Deny),
+        (REPLICAS, &web_pod, Decision::Allow),
+        ("jane", &deployment, Decision::Allow),
+        (JOBS, &writing_pod, Decision::Allow),
+        ("jane", &writing_pod, Decision::Allow),
+        (JOBS, &killing_pod, Decision::Allow),
+        ("jane", &litmus_pod, Decision::Deny),
     ] {
         let request = Request::create(Object::new(object.clone()).unwrap(), User::named(user));
         let verdict = judge(&inventory, &policies, &request, examples::now());
@@ -244,22 +248,22 @@ fn pods_start_and_applications_are_rolled_out_while_the_cluster_is_out_of_sight(
 }
 
 #[test]
-fn an_application_is_changed_while_the_cluster_is_out_of_sight_and_not_into_chaos() {
-    let deployed = |container: Value| {
+fn stale_inventory_allows_updates_unless_they_add_chaos() {
+    let deployment = |container: Value| {
         let value = json!({"apiVersion": "apps/v1", "kind": "Deployment",
             "metadata": {"name": "web", "namespace": "web"},
             "spec": {"replicas": 2, "template": {"spec": {"containers": [container]}}}});
         Object::new(value).unwrap()
     };
-    let serves = |version: u8| json!({"name": "web", "image": format!("nginx:{version}")});
+    let nginx = |version: u8| json!({"name": "web", "image": format!("nginx:{version}")});
     let stress = json!({"name": "web", "image": "stress-ng", "args": ["--vm", "4"]});
-    let inventory = Inventory::unlisted("pods was last seen 5m ago");
+    let inventory = Inventory::new_unavailable("pods was last seen 5m ago");
     let policies = policy(&json!({"minHealthy": 1}));
-    for (container, expected) in [(serves(2), Decision::Allow), (stress, Decision::Deny)] {
+    for (container, expected) in [(nginx(2), Decision::Allow), (stress, Decision::Deny)] {
         let request = Request {
             operation: Operation::Update,
-            old_object: Some(deployed(serves(1))),
-            ..Request::create(deployed(container), User::named("jane"))
+            old_object: Some(deployment(nginx(1))),
+            ..Request::create(deployment(container), User::named("jane"))
         };
         let verdict = judge(&inventory, &policies, &request, examples::now());
         assert_eq!(verdict.decision, expected, "{}", verdict.explain());
@@ -267,13 +271,13 @@ fn an_application_is_changed_while_the_cluster_is_out_of_sight_and_not_into_chao
 }
 
 #[test]
-fn a_taint_is_admitted_without_an_inventory_to_show_what_it_evicts() {
+fn taint_is_allowed_without_an_inventory() {
     let node = |taints: Value| {
         let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"},
             "spec": {"taints": taints}});
         Object::new(node).unwrap()
     };
-    let inventory = Inventory::unlisted("nodes was last seen 5m ago");
+    let inventory = Inventory::new_unavailable("nodes was last seen 5m ago");
     let policies = policy(&json!({"minHealthy": 1}));
     for (effect, expected) in [
         ("NoSchedule", Decision::Allow),
@@ -291,31 +295,31 @@ fn a_taint_is_admitted_without_an_inventory_to_show_what_it_evicts() {
 }
 
 #[test]
-fn policies_are_judged_without_a_cluster() {
+fn policies_are_validated_without_an_inventory() {
     let broken = Object::new(json!({
         "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"limits": {"maxPods": "many"}}
     }))
     .unwrap();
     let request = Request::create(broken, User::named("engineer"));
-    let inventory = Inventory::unlisted("the cluster was never listed");
+    let inventory = Inventory::new_unavailable("the cluster was never listed");
     let verdict = judge(&inventory, &PolicySet::default(), &request, examples::now());
     assert_eq!(verdict.violations[0].reason, Reason::PolicyInvalid);
 }
 
 #[test]
-fn without_roles_nobody_knows_what_a_live_script_holds() {
+fn unlistable_roles_make_the_impact_of_a_live_script_unknown() {
     let job = json!({
         "apiVersion": "batch/v1", "kind": "Job",
         "metadata": {"name": "script", "namespace": "db", "labels": {"chaos-type": "kill"}},
         "spec": {"template": {"spec": {"containers": [{"name": "main", "image": "python:3",
             "command": ["sh", "-c", "python /scripts/kill.py"]}]}}}
     });
-    let told = chaos(&json!({"namespaces": ["db"]})).object.unwrap();
-    let cluster = watched_cluster(&[Object::new(job).unwrap(), told]);
-    assert!(cluster.inventory().unread().is_empty());
-    let unknown = marked(&cluster, "rbac.authorization.k8s.io", "Role");
-    let unread = unknown.unread();
+    let pod_chaos = chaos(&json!({"namespaces": ["db"]})).object.unwrap();
+    let cluster = watched_cluster(&[Object::new(job).unwrap(), pod_chaos]);
+    assert!(cluster.inventory().unreadable().is_empty());
+    let unknown = with_unlistable(&cluster, "rbac.authorization.k8s.io", "Role");
+    let unread = unknown.unreadable();
     assert_eq!(unread.len(), 1, "{unread:?}");
     assert!(unread[0].contains("script is live and its permissions are unknown"));
 }

@@ -202,23 +202,25 @@ fn samples(operator: &str) -> Option<Vec<PathBuf>> {
 }
 
 /// Manifests that fail to parse, with the expected error.
-const REFUSED: &[(&str, &str)] = &[("scheduled-backup-aws.yml", "duplicate key \"labels\"")];
+const UNPARSABLE: &[(&str, &str)] = &[("scheduled-backup-aws.yml", "duplicate key \"labels\"")];
 
 /// Parses the objects of a file. Files that are not manifests, such as documentation, have none.
 fn objects(path: &Path) -> Vec<Object> {
-    let manifest = path
-        .extension()
-        .is_some_and(|it| ["yaml", "yml", "json"].iter().any(|known| it == *known));
+    let manifest = path.extension().is_some_and(|it| {
+        ["yaml", "yml", "json"]
+            .iter()
+            .any(|extension| it == *extension)
+    });
     if !manifest {
         return Vec::new();
     }
     let text = std::fs::read_to_string(path).unwrap();
-    let refused = REFUSED.iter().find(|(file, _)| path.ends_with(file));
+    let unparsable = UNPARSABLE.iter().find(|(file, _)| path.ends_with(file));
     let mut objects = Vec::new();
-    for document in yaml::read(&text, yaml::LARGEST) {
-        match (document, refused) {
+    for document in yaml::read(&text, yaml::MAX_DOCUMENT_BYTES) {
+        match (document, unparsable) {
             (Ok(document), _) => objects.extend(Object::new(document.value).ok()),
-            (Err(error), Some((_, why))) => assert_eq!(error.message, *why),
+            (Err(error), Some((_, expected))) => assert_eq!(error.message, *expected),
             (Err(error), None) => panic!("{}: {error:?}", path.display()),
         }
     }
@@ -249,7 +251,7 @@ fn line(group: &Group) -> Option<String> {
 }
 
 #[test]
-fn the_samples_of_database_operators_become_the_databases_they_ask_for() {
+fn operator_samples_produce_the_expected_databases() {
     for (operator, kinds, expected) in OPERATORS {
         let Some(files) = samples(operator) else {
             return;

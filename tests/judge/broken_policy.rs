@@ -44,11 +44,11 @@ fn reasons(verdict: &Verdict) -> Vec<(&str, Reason)> {
 }
 
 #[test]
-fn nothing_is_permitted_while_a_policy_is_broken_and_the_denial_names_it() {
+fn invalid_policy_denies_all_chaos_and_is_named_in_the_denial() {
     let (good, lax) = (policy("good", &json!({})), policy("typo", &json!({})));
     let typo = policy("typo", &json!({"maxPod": 3}));
-    let mended = PolicySet::in_force([&good, &lax]);
-    let allowed = verdict(&mended, kill());
+    let fixed = PolicySet::in_force([&good, &lax]);
+    let allowed = verdict(&fixed, kill());
     assert_eq!(allowed.decision, Decision::Allow, "{}", allowed.explain());
     let broken = PolicySet::in_force([&good, &typo]);
     let denied = verdict(&broken, kill());
@@ -59,7 +59,7 @@ fn nothing_is_permitted_while_a_policy_is_broken_and_the_denial_names_it() {
 }
 
 #[test]
-fn what_is_no_chaos_and_the_policy_that_mends_it_pass() {
+fn invalid_policy_allows_ordinary_objects_and_its_own_fix() {
     let typo = policy("typo", &json!({"maxPod": 3}));
     let broken = PolicySet::in_force([&typo]);
     let harmless = json!({"apiVersion": "apps/v1", "kind": "Deployment",
@@ -67,18 +67,18 @@ fn what_is_no_chaos_and_the_policy_that_mends_it_pass() {
         "spec": {"template": {"spec": {"containers": [{"name": "web", "image": "nginx"}]}}}});
     let passed = verdict(&broken, object(harmless));
     assert_eq!(passed.decision, Decision::Allow, "{}", passed.explain());
-    let mends = Request {
+    let fix = Request {
         operation: Operation::Update,
         old_object: Some(typo),
         ..Request::create(policy("typo", &json!({"maxPods": 3})), User::named("jane"))
     };
-    let unavailable = Inventory::unlisted("the cluster was never listed");
-    let verdict = judge(&unavailable, &broken, &mends, now());
+    let unavailable = Inventory::new_unavailable("the cluster was never listed");
+    let verdict = judge(&unavailable, &broken, &fix, now());
     assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
 }
 
 #[test]
-fn a_broken_exemption_lifts_nothing_and_forbids_nothing() {
+fn invalid_exemption_is_ignored() {
     let good = policy("good", &json!({}));
     let exemption = object(
         json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
@@ -90,7 +90,7 @@ fn a_broken_exemption_lifts_nothing_and_forbids_nothing() {
 }
 
 #[test]
-fn policies_that_are_not_known_forbid_everything() {
+fn unknown_policies_deny_all_chaos() {
     let denied = verdict(&PolicySet::unknown("they have not been listed yet"), kill());
     assert_eq!(denied.decision, Decision::Deny);
     assert_eq!(reasons(&denied), [("", Reason::PolicyInvalid)]);

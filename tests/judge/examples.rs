@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use firebreak::backup;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::databases::Sight;
+use firebreak::cli::inputs::databases::BackupContextSource;
 use firebreak::cli::{backups, examples};
 use firebreak::policy::Reason;
 use serde_json::Value;
@@ -37,16 +37,16 @@ const DOCUMENTS: [(&str, u32); 5] = [
 ];
 
 /// Directories in `examples/` that are not chaos examples.
-const APART: [&str; 4] = ["world", "databases", "playground", "ci"];
+const EXCLUDED_DIRS: [&str; 4] = ["world", "databases", "playground", "ci"];
 
 /// Lists the files of the chaos examples.
 fn files() -> Vec<PathBuf> {
     let mut found = Vec::new();
-    for folder in fs::read_dir(root().join("examples")).unwrap() {
-        let folder = folder.unwrap().path();
-        let apart = APART.iter().any(|name| folder.ends_with(name));
-        if folder.is_dir() && !apart {
-            let files = fs::read_dir(folder).unwrap();
+    for dir in fs::read_dir(root().join("examples")).unwrap() {
+        let dir = dir.unwrap().path();
+        let excluded = EXCLUDED_DIRS.iter().any(|name| dir.ends_with(name));
+        if dir.is_dir() && !excluded {
+            let files = fs::read_dir(dir).unwrap();
             found.extend(files.map(|file| file.unwrap().path()));
         }
     }
@@ -69,12 +69,12 @@ fn sources(path: &Path) -> Vec<String> {
 }
 
 #[test]
-fn every_example_begins_with_what_it_expects_and_where_it_is_from() {
+fn every_example_declares_its_verdict_and_source() {
     let known: BTreeSet<&str> = Reason::ALL.iter().map(|reason| reason.name()).collect();
     for path in files() {
         let file = path.display();
         let text = fs::read_to_string(&path).unwrap();
-        let expected = examples::expectation(&text).unwrap_or_else(|e| panic!("{file}: {e}"));
+        let expected = examples::parse_expectation(&text).unwrap_or_else(|e| panic!("{file}: {e}"));
         for reason in &expected.reasons {
             assert!(
                 known.contains(reason.as_str()),
@@ -94,9 +94,9 @@ fn every_example_begins_with_what_it_expects_and_where_it_is_from() {
             let exists = facts.is_some_and(|(_, facts)| (1..=*facts).contains(&number));
             assert!(exists, "{file}: unknown fact {fact:?}");
         }
-        let why = text.lines().nth(2).unwrap_or_default();
+        let explanation = text.lines().nth(2).unwrap_or_default();
         assert!(
-            why.starts_with("# "),
+            explanation.starts_with("# "),
             "{file}: the third line must be a comment that explains the verdict"
         );
     }
@@ -113,44 +113,48 @@ fn every_chaos_object_of_the_documents_is_an_example() {
 }
 
 #[test]
-fn every_example_database_gets_what_it_says() {
+fn every_example_database_gets_its_expected_backup_defaults() {
     let databases = examples::databases().unwrap();
     let defaults = examples::backup_defaults().unwrap();
-    let sight = Sight::Files(Box::new(databases.vicinity));
-    let answers = sight.tell(&databases.subjects, &defaults, backups::answer);
-    let answers = answers.unwrap();
-    let got: Vec<String> = answers.iter().map(backups::Answer::gist).collect();
+    let lookup = BackupContextSource::Files(Box::new(databases.vicinity));
+    let results = lookup.inspect_all(&databases.subjects, &defaults, backups::preview);
+    let results = results.unwrap();
+    let got: Vec<String> = results
+        .iter()
+        .map(backups::BackupPreview::summary)
+        .collect();
     assert_eq!(got, databases.expected);
-    let kinds = answers.iter().map(|it| &it.object().reference().kind);
+    let kinds = results.iter().map(|it| &it.object().reference().kind);
     let kinds: BTreeSet<&String> = kinds.collect();
     let known: BTreeSet<String> = backup::kinds().map(|it| it.kind.to_owned()).collect();
     assert_eq!(kinds, known.iter().collect());
 }
 
 #[tokio::test]
-async fn every_example_comes_out_as_expected() {
-    let mut wrong = Vec::new();
+async fn every_example_gets_its_expected_verdict() {
+    let mut failures = Vec::new();
     let guard = guard(DEFAULT_POLICIES);
     for example in examples::examples().unwrap() {
         let (_, body) = send(Arc::clone(&guard), example.review.to_string()).await;
-        let answer: Value = serde_json::from_str(&body).unwrap();
-        let response = &answer["response"];
+        let review: Value = serde_json::from_str(&body).unwrap();
+        let response = &review["response"];
         let decision = match response.pointer("/auditAnnotations/decision") {
             Some(decision) => decision.as_str().unwrap_or_default(),
             None => "Allow",
         };
         let message = response.pointer("/status/message").and_then(Value::as_str);
         let causes = response["status"]["details"]["causes"].clone();
-        let given = |reason: &String| {
+        let has_reason = |reason: &String| {
             let causes = causes.as_array().into_iter().flatten();
             causes.into_iter().any(|cause| cause["reason"] == **reason)
         };
-        if decision != example.expected.decision || !example.expected.reasons.iter().all(given) {
+        if decision != example.expected.decision || !example.expected.reasons.iter().all(has_reason)
+        {
             let (file, expected, message) = (example.file, example.expected, message.unwrap_or(""));
-            wrong.push(format!(
+            failures.push(format!(
                 "{file}: {decision}, expected {expected:?}\n{message}"
             ));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }

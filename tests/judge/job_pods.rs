@@ -1,7 +1,7 @@
 //! The pods of a Job that was already judged are not separate experiments.
 
 use firebreak::cli::examples::now;
-use firebreak::inventory::{Inventory, Origin, live};
+use firebreak::inventory::{Inventory, Origin, find_live};
 use firebreak::judge::{Decision, Verdict, judge};
 use firebreak::object::Object;
 use firebreak::policy::{PolicySet, Violation};
@@ -18,28 +18,35 @@ fn template() -> Value {
 }
 
 /// Builds an inventory with a database and, if `job_is_live`, the drill's Job.
-fn world(drills: bool) -> Inventory {
+fn world(job_is_live: bool) -> Inventory {
     let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "drill", "namespace": "db",
         "labels": {"chaos-experiment": "drill"}},
         "spec": {"activeDeadlineSeconds": 300, "template": template()}, "status": {"active": 1}});
     let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "pg", "namespace": "db"},
         "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "pg"}}}});
-    let place = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db"}});
-    let all = [place, set].into_iter().chain(drills.then_some(job));
+    let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db"}});
+    let all = [namespace, set]
+        .into_iter()
+        .chain(job_is_live.then_some(job));
     let objects: Vec<Object> = all.map(|it| Object::new(it).unwrap()).collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let live = live(&objects, &inventory);
+    let live = find_live(&objects, &inventory);
     inventory.with_live(live)
 }
 
 /// Judges a pod that names the drill's Job as its owner.
-fn judged(user: &str, drills: bool) -> Verdict {
-    let pod = made_of("drill", template());
-    judge(&world(drills), &policies(), &by(user, pod), now())
+fn judge_pod(user: &str, job_is_live: bool) -> Verdict {
+    let pod = job_pod("drill", template());
+    judge(
+        &world(job_is_live),
+        &policies(),
+        &create_request(user, pod),
+        now(),
+    )
 }
 
 /// Builds the pod that a Job creates from its template.
-fn made_of(job: &str, template: Value) -> Value {
+fn job_pod(job: &str, template: Value) -> Value {
     let mut pod = template;
     pod["apiVersion"] = json!("v1");
     pod["kind"] = json!("Pod");
@@ -56,30 +63,34 @@ fn policies() -> PolicySet {
     PolicySet::compile([&Object::new(policy).unwrap()]).unwrap()
 }
 
-fn by(user: &str, object: Value) -> Request {
+fn create_request(user: &str, object: Value) -> Request {
     Request::create(Object::new(object).unwrap(), User::named(user))
 }
 
 #[test]
-fn they_pass_while_their_job_is_live_and_its_controller_makes_them() {
-    let passed = judged(CONTROLLER, true);
+fn pod_passes_if_the_job_controller_creates_it_for_a_live_job() {
+    let passed = judge_pod(CONTROLLER, true);
     assert_eq!(passed.decision, Decision::Allow, "{}", passed.explain());
     assert!(passed.passed.is_some());
     // Without the Job, the pod has no deadline. Any user can set an owner reference.
-    for (user, drills) in [(CONTROLLER, false), ("jane", true)] {
-        let denied = judged(user, drills);
+    for (user, job_is_live) in [(CONTROLLER, false), ("jane", true)] {
+        let denied = judge_pod(user, job_is_live);
         assert_eq!(denied.decision, Decision::Deny, "{user}");
-        let reasons: Vec<&str> = denied.violations.iter().map(Violation::word).collect();
+        let reasons: Vec<&str> = denied
+            .violations
+            .iter()
+            .map(Violation::reason_name)
+            .collect();
         assert!(reasons.contains(&"DurationMissing"), "{reasons:?}");
     }
 }
 
 /// The Job has no chaos label and writes to the PVC of a database's only member.
 #[test]
-fn so_do_those_of_a_job_that_does_not_say_that_it_is_chaos() {
+fn pod_of_an_undeclared_job_passes_if_the_controller_creates_it() {
     let labels = json!({"app": "postgresql"});
-    let volume =
-        |claim: &str| json!([{"name": "v", "persistentVolumeClaim": {"claimName": claim}}]);
+    let pvc_volume =
+        |pvc: &str| json!([{"name": "v", "persistentVolumeClaim": {"claimName": pvc}}]);
     let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
         "metadata": {"name": "pg", "namespace": "db", "labels": labels},
         "spec": {"replicas": 1, "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
@@ -87,9 +98,9 @@ fn so_do_those_of_a_job_that_does_not_say_that_it_is_chaos() {
     let member = json!({"apiVersion": "v1", "kind": "Pod",
         "metadata": {"name": "pg-0", "namespace": "db", "labels": labels, "ownerReferences":
             [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "pg", "controller": true}]},
-        "spec": {"containers": [{"name": "db"}], "volumes": volume("data-pg-0")},
+        "spec": {"containers": [{"name": "db"}], "volumes": pvc_volume("data-pg-0")},
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
-    let template = json!({"metadata": {}, "spec": {"restartPolicy": "Never", "volumes": volume("data-pg-0"),
+    let template = json!({"metadata": {}, "spec": {"restartPolicy": "Never", "volumes": pvc_volume("data-pg-0"),
         "containers": [{"name": "a", "image": "a", "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]}});
     let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "mend", "namespace": "db"},
         "spec": {"activeDeadlineSeconds": 300, "template": template}});
@@ -102,9 +113,9 @@ fn so_do_those_of_a_job_that_does_not_say_that_it_is_chaos() {
         inventory(&[&set, &member, &job]),
     );
     let decision = |inventory: &Inventory, user: &str, object: Value| {
-        judge(inventory, &policies(), &by(user, object), now()).decision
+        judge(inventory, &policies(), &create_request(user, object), now()).decision
     };
-    let pod = made_of("mend", template);
+    let pod = job_pod("mend", template);
     assert_eq!(decision(&with, CONTROLLER, pod.clone()), Decision::Allow);
     assert_eq!(decision(&with, "jane", pod.clone()), Decision::Deny);
     assert_eq!(decision(&without, CONTROLLER, pod), Decision::Warn);

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use crate::support::command::{Ended, Folder, program};
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::source::{root, source, sources};
 
 const DATA: &str = "tests/data/ordinary";
 
-fn check(arguments: &[&str]) -> Ended {
-    let mut command = program(&[&["check", "--format=json"], arguments].concat());
+fn check(arguments: &[&str]) -> CommandOutput {
+    let mut command = firebreak_command(&[&["check", "--format=json"], arguments].concat());
     command
         .current_dir(root().join(DATA))
         .output()
@@ -40,13 +40,13 @@ fn each_case_gets_its_verdict() {
         let [file, world, reason] = row.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{row}");
         };
-        let ended = check(&[file, "--world", world, "--now=2026-12-26T06:00:00Z"]);
-        let denied = violations(&ended.json(), "Deny");
-        let is_right = match reason {
-            "-" => ended.code == Some(0) && denied.is_empty(),
-            reason => ended.code == Some(1) && denied.iter().any(|it| it.1 == reason),
+        let output = check(&[file, "--world", world, "--now=2026-12-26T06:00:00Z"]);
+        let denied = violations(&output.json(), "Deny");
+        let as_expected = match reason {
+            "-" => output.code == Some(0) && denied.is_empty(),
+            reason => output.code == Some(1) && denied.iter().any(|it| it.1 == reason),
         };
-        assert!(is_right, "{row}: {}", ended.told());
+        assert!(as_expected, "{row}: {}", output.describe());
         listed.extend([file, world].map(|it| format!("{DATA}/{it}")));
     }
     for file in sources(DATA) {
@@ -61,10 +61,10 @@ fn each_case_gets_its_verdict() {
 
 #[test]
 fn no_workload_of_the_corpus_is_denied() {
-    let ended = check(&["corpus", "--world=corpus-world.yaml"]);
-    assert_eq!(ended.code, Some(0), "{}", ended.told());
-    assert_eq!(violations(&ended.json(), "Deny"), BTreeSet::new());
-    let findings = violations(&ended.json(), "Audit");
+    let output = check(&["corpus", "--world=corpus-world.yaml"]);
+    assert_eq!(output.code, Some(0), "{}", output.describe());
+    assert_eq!(violations(&output.json(), "Deny"), BTreeSet::new());
+    let findings = violations(&output.json(), "Audit");
     assert!(findings.len() >= 10, "{findings:?}");
     assert!(
         findings.iter().all(|it| it.1 == "SuspectedChaos"),
@@ -74,8 +74,8 @@ fn no_workload_of_the_corpus_is_denied() {
 
 #[test]
 fn every_harmful_workload_is_denied_in_the_world_of_the_corpus() {
-    let ended = check(&["corpus-harmful.yaml", "--world=corpus-world.yaml"]);
-    let denied = violations(&ended.json(), "Deny").into_iter();
+    let output = check(&["corpus-harmful.yaml", "--world=corpus-world.yaml"]);
+    let denied = violations(&output.json(), "Deny").into_iter();
     let denied: BTreeSet<String> = denied.map(|it| it.0).collect();
     let text = source(&format!("{DATA}/corpus-harmful.yaml")).text;
     assert_eq!(denied.len(), text.matches("\nkind: ").count(), "{denied:?}");
@@ -88,10 +88,10 @@ fn a_policy_can_opt_in_to_denying_suspicion() {
             "{{apiVersion: firebreak.dev/v1alpha1, kind: BlastRadiusPolicy, metadata: {{name: strict}},\n\
              spec: {{suspectedChaos: {level}, limits: {{database: {{primary: Never}}}}}}}}\n"
         );
-        let folder = Folder::with(&[("policy.yaml", &policy)]);
-        let policy = format!("--policy={}", folder.path().display());
-        let ended = check(&["corpus", "--world=corpus-world.yaml", &policy]);
-        (ended.code, violations(&ended.json(), level))
+        let dir = TempDir::with(&[("policy.yaml", &policy)]);
+        let policy = format!("--policy={}", dir.path().display());
+        let output = check(&["corpus", "--world=corpus-world.yaml", &policy]);
+        (output.code, violations(&output.json(), level))
     };
     let (code, findings) = policy("Audit");
     assert_eq!((code, findings.is_empty()), (Some(0), false));
@@ -101,14 +101,14 @@ fn a_policy_can_opt_in_to_denying_suspicion() {
 
 #[test]
 fn the_audit_reports_existing_cron_jobs() {
-    let mut command = program(&[
+    let mut command = firebreak_command(&[
         "audit",
         "--format=json",
         "--world=corpus-world.yaml",
         "--world=corpus/backups.yaml",
     ]);
-    let ended = Ended::from(command.current_dir(root().join(DATA)).output().unwrap());
-    let names = violations(&ended.json(), "Audit")
+    let output = CommandOutput::from(command.current_dir(root().join(DATA)).output().unwrap());
+    let names = violations(&output.json(), "Audit")
         .into_iter()
         .map(|it| it.0);
     let expected = [
@@ -117,7 +117,7 @@ fn the_audit_reports_existing_cron_jobs() {
         "restore-test",
     ];
     assert_eq!(
-        (ended.code, names.collect::<Vec<_>>()),
+        (output.code, names.collect::<Vec<_>>()),
         (Some(0), expected.map(str::to_owned).to_vec())
     );
 }

@@ -11,19 +11,19 @@ use firebreak::policy::{Enforcement, PolicySet};
 use firebreak::yaml;
 
 use crate::judge::spec::objects;
-use crate::support::command::{Ended, program};
+use crate::support::command::{CommandOutput, firebreak_command};
 use crate::support::source::root;
 
 const NAMES: [&str; 5] = ["default", "rules", "staging", "strict", "tiers"];
 
-fn folder() -> PathBuf {
+fn policies_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("policies")
 }
 
 /// Parses the policies of one file.
 fn policies(name: &str) -> Vec<Object> {
-    let text = fs::read_to_string(folder().join(format!("{name}.yaml"))).unwrap();
-    let documents = yaml::read(&text, yaml::LARGEST).into_iter();
+    let text = fs::read_to_string(policies_dir().join(format!("{name}.yaml"))).unwrap();
+    let documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
     documents
         .map(|document| Object::new(document.unwrap().value).unwrap())
         .collect()
@@ -34,8 +34,8 @@ fn compiled(objects: &[Object]) -> PolicySet {
 }
 
 #[test]
-fn every_policy_we_ship_is_listed_and_has_a_page() {
-    let files = fs::read_dir(folder()).unwrap();
+fn every_shipped_policy_is_listed_and_documented() {
+    let files = fs::read_dir(policies_dir()).unwrap();
     let mut found: Vec<String> = files
         .map(|file| file.unwrap().file_name().into_string().unwrap())
         .collect();
@@ -49,7 +49,7 @@ fn every_policy_we_ship_is_listed_and_has_a_page() {
 }
 
 #[test]
-fn they_compile_alone_and_all_together() {
+fn shipped_policies_compile_separately_and_together() {
     let mut all = Vec::new();
     for name in NAMES {
         let objects = policies(name);
@@ -60,7 +60,7 @@ fn they_compile_alone_and_all_together() {
 }
 
 #[test]
-fn only_the_advice_of_staging_does_not_deny() {
+fn only_staging_advice_does_not_deny() {
     for name in NAMES {
         for policy in compiled(&policies(name)).policies() {
             let expected = if policy.name == "staging-advice" {
@@ -74,8 +74,8 @@ fn only_the_advice_of_staging_does_not_deny() {
 }
 
 pub(crate) fn example_cluster() -> Vec<Object> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/world");
-    let mut paths: Vec<PathBuf> = fs::read_dir(folder)
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/world");
+    let mut paths: Vec<PathBuf> = fs::read_dir(dir)
         .unwrap()
         .map(|entry| entry.unwrap().path())
         .collect();
@@ -92,8 +92,8 @@ pub(crate) fn example_cluster() -> Vec<Object> {
 }
 
 #[test]
-fn their_pages_hold() {
-    let pages = [
+fn documented_cases_of_shipped_policies_pass() {
+    let arguments = [
         "test",
         "policies",
         "--world",
@@ -101,17 +101,17 @@ fn their_pages_hold() {
         "--format",
         "json",
     ];
-    let mut command = program(&pages);
+    let mut command = firebreak_command(&arguments);
     if std::env::var_os("UPDATE").is_some() {
         command.arg("--update");
     }
-    let ended = Ended::from(command.current_dir(root()).output().unwrap());
-    assert_eq!(ended.code, Some(0), "{}", ended.told());
-    let report = ended.json();
+    let output = CommandOutput::from(command.current_dir(root()).output().unwrap());
+    assert_eq!(output.code, Some(0), "{}", output.describe());
+    let report = output.json();
     for name in NAMES {
-        let page = format!("policies/{name}.md");
+        let file = format!("policies/{name}.md");
         let results = report["results"].as_array().unwrap().iter();
-        let cases = results.filter(|it| it["source"]["file"] == page.as_str());
-        assert!(cases.count() > 2, "{page} has too few cases");
+        let cases = results.filter(|it| it["source"]["file"] == file.as_str());
+        assert!(cases.count() > 2, "{file} has too few cases");
     }
 }

@@ -66,7 +66,7 @@ fn a_looping_account_saves_records_and_injects_nothing_more() {
 }
 
 #[test]
-fn the_account_settings_apply_whatever_authorization_says() {
+fn account_settings_apply_regardless_of_authorization() {
     let primary = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "orders-0", "namespace": "shop"}});
     let created = Request::create(Object::new(primary).unwrap(), User::named(ACCOUNT));
     let deletion = Request {

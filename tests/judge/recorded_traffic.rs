@@ -5,7 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use firebreak::fault::Accounts;
-use firebreak::judge::{Occasion, occasion};
+use firebreak::judge::{RequestClass, classify_request};
 use firebreak::request::{Operation, Request};
 use firebreak::webhook::review;
 
@@ -35,56 +35,56 @@ fn is_controller(request: &Request) -> bool {
 }
 
 #[test]
-fn every_update_of_a_controller_passes() {
+fn every_update_by_a_controller_passes() {
     for (file, request) in recorded() {
         if is_controller(&request) && request.operation != Operation::Create {
-            let occasion = occasion(&request, Accounts::BUILT_IN);
-            assert!(
-                matches!(occasion, Occasion::Pass(_)),
-                "{file}: {occasion:?}"
-            );
+            let class = classify_request(&request, Accounts::BUILT_IN);
+            assert!(matches!(class, RequestClass::Pass(_)), "{file}: {class:?}");
         }
     }
 }
 
 #[test]
-fn internal_objects_of_the_tool_pass_and_the_same_by_hand_do_not() {
-    let mut seen = 0;
+fn internal_objects_pass_only_if_the_tool_creates_them() {
+    let mut count = 0;
     for (file, mut request) in recorded() {
         let internal = ["PodNetworkChaos", "WorkflowNode"].contains(&request.target.kind.as_str());
         if request.operation == Operation::Create && internal {
             assert!(
-                matches!(occasion(&request, Accounts::BUILT_IN), Occasion::Pass(_)),
+                matches!(
+                    classify_request(&request, Accounts::BUILT_IN),
+                    RequestClass::Pass(_)
+                ),
                 "{file}"
             );
             request.user.name = "engineer".to_owned();
             assert!(
                 matches!(
-                    occasion(&request, Accounts::BUILT_IN),
-                    Occasion::Injection(_)
+                    classify_request(&request, Accounts::BUILT_IN),
+                    RequestClass::Injection(_)
                 ),
                 "{file}, created by a user"
             );
-            seen += 1;
+            count += 1;
         }
     }
-    assert_eq!(seen, 9);
+    assert_eq!(count, 9);
 }
 
 #[test]
 fn every_experiment_a_controller_creates_is_judged_again() {
-    let mut seen = 0;
+    let mut count = 0;
     for (file, request) in recorded() {
         if request.operation == Operation::Create && request.target.kind == "PodChaos" {
             let judged = matches!(
-                occasion(&request, Accounts::BUILT_IN),
-                Occasion::Injection(_) | Occasion::Forged(_)
+                classify_request(&request, Accounts::BUILT_IN),
+                RequestClass::Injection(_) | RequestClass::Forged(_)
             );
             assert!(judged, "{file}");
-            seen += 1;
+            count += 1;
         }
     }
-    assert_eq!(seen, 13);
+    assert_eq!(count, 13);
 }
 
 #[test]
@@ -92,7 +92,10 @@ fn no_deletion_of_a_chaos_object_is_judged() {
     for (file, request) in recorded() {
         if request.operation == Operation::Delete && request.target.group == "chaos-mesh.org" {
             assert!(
-                matches!(occasion(&request, Accounts::BUILT_IN), Occasion::Pass(_)),
+                matches!(
+                    classify_request(&request, Accounts::BUILT_IN),
+                    RequestClass::Pass(_)
+                ),
                 "{file}"
             );
         }
@@ -100,7 +103,7 @@ fn no_deletion_of_a_chaos_object_is_judged() {
 }
 
 #[test]
-fn what_injected_by_update_is_judged() {
+fn update_that_injects_a_fault_is_judged() {
     let injections = [
         "04-pause-unpause",
         "06-replace-without-status",
@@ -108,14 +111,17 @@ fn what_injected_by_update_is_judged() {
         "23-litmus-reactivate",
     ];
     for scenario in injections {
-        let people = recorded().into_iter().filter(|(file, request)| {
+        let user_updates = recorded().into_iter().filter(|(file, request)| {
             file.contains(scenario)
                 && request.operation == Operation::Update
                 && request.user.name == "engineer"
         });
-        let judged = people
+        let judged = user_updates
             .filter(|(_, request)| {
-                !matches!(occasion(request, Accounts::BUILT_IN), Occasion::Pass(_))
+                !matches!(
+                    classify_request(request, Accounts::BUILT_IN),
+                    RequestClass::Pass(_)
+                )
             })
             .count();
         assert!(judged > 0, "no update of {scenario} was judged");
@@ -123,28 +129,31 @@ fn what_injected_by_update_is_judged() {
 }
 
 #[test]
-fn records_written_by_hand_are_forged() {
+fn records_written_by_a_user_are_forged() {
     let forged = recorded().into_iter().find(|(file, request)| {
         file.contains("08-forged-records") && request.operation == Operation::Create
     });
     let (_, request) = forged.unwrap();
     assert!(matches!(
-        occasion(&request, Accounts::BUILT_IN),
-        Occasion::Forged(_)
+        classify_request(&request, Accounts::BUILT_IN),
+        RequestClass::Forged(_)
     ));
 }
 
 #[test]
 fn stopping_an_engine_is_never_judged() {
-    let mut seen = 0;
+    let mut count = 0;
     for (file, request) in recorded() {
         if file.contains("22-litmus-stop") && request.user.name == "engineer" {
             assert!(
-                matches!(occasion(&request, Accounts::BUILT_IN), Occasion::Pass(_)),
+                matches!(
+                    classify_request(&request, Accounts::BUILT_IN),
+                    RequestClass::Pass(_)
+                ),
                 "{file}"
             );
-            seen += 1;
+            count += 1;
         }
     }
-    assert!(seen > 0);
+    assert!(count > 0);
 }

@@ -16,13 +16,13 @@ use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use firebreak::inventory::{Inventory, Origin, live};
+use firebreak::inventory::{Inventory, Origin, find_live};
 use firebreak::object::Object;
 use firebreak::request::{Operation, Request, User};
 use firebreak::yaml;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
 
-use crate::support::render::{judged, render};
+use crate::support::render::{render, render_verdict};
 
 /// A heading and the blocks below it.
 #[derive(Debug, Default)]
@@ -41,7 +41,7 @@ pub(crate) struct Block {
 
 /// Inputs that a section passes on to its subsections.
 #[derive(Debug, Clone, Default)]
-struct Given {
+struct Inputs {
     level: usize,
     world: Vec<Object>,
     policies: Vec<Object>,
@@ -63,7 +63,7 @@ fn files(directory: &Path) -> Vec<PathBuf> {
         .filter(|path| {
             !path
                 .parent()
-                .is_some_and(|folder| folder.ends_with("spec/backup"))
+                .is_some_and(|dir| dir.ends_with("spec/backup"))
         })
         .filter(|path| path.extension().is_some_and(|e| e == "md"))
         .collect()
@@ -120,31 +120,31 @@ fn depth(level: HeadingLevel) -> usize {
     level as usize
 }
 
-pub(crate) fn objects(text: &str, place: &str) -> Vec<Object> {
-    let documents = yaml::read(text, yaml::LARGEST).into_iter();
+pub(crate) fn objects(text: &str, location: &str) -> Vec<Object> {
+    let documents = yaml::read(text, yaml::MAX_DOCUMENT_BYTES).into_iter();
     let value = |document: Result<yaml::Document, _>| match document {
         Ok(document) => document.value,
-        Err(error) => panic!("{place}: {error:?}"),
+        Err(error) => panic!("{location}: {error:?}"),
     };
-    let listed = documents
+    let flattened = documents
         .map(value)
         .flat_map(|value| match value.as_array() {
             Some(items) => items.clone(),
             None => vec![value],
         });
-    listed
-        .map(|value| Object::new(value).unwrap_or_else(|e| panic!("{place}: {e}")))
+    flattened
+        .map(|value| Object::new(value).unwrap_or_else(|e| panic!("{location}: {e}")))
         .collect()
 }
 
 /// Runs a section. Returns its expected block and the actual output, or `None` if it is not a test.
-fn run<'s>(section: &'s Section, given: &Given, text: &str) -> Option<(&'s Block, String)> {
+fn run<'s>(section: &'s Section, inputs: &Inputs, text: &str) -> Option<(&'s Block, String)> {
     let expected = section
         .blocks
         .last()
         .filter(|block| block.info == "text expected")?;
-    let world = Inventory::from_objects(&given.world, Origin::Recorded);
-    let live = live(&given.world, &world);
+    let world = Inventory::from_objects(&inputs.world, Origin::Recorded);
+    let live = find_live(&inputs.world, &world);
     let world = world.with_live(live);
     let requests = requests(section, text);
     assert!(
@@ -153,32 +153,32 @@ fn run<'s>(section: &'s Section, given: &Given, text: &str) -> Option<(&'s Block
         section.name
     );
     let rendered = requests.iter().map(|request| match &request.object {
-        Some(object) if given.policies.is_empty() => render(object, &world),
-        _ => judged(request, &world, &given.policies),
+        Some(object) if inputs.policies.is_empty() => render(object, &world),
+        _ => render_verdict(request, &world, &inputs.policies),
     });
     Some((expected, rendered.collect::<Vec<_>>().join("\n")))
 }
 
 /// Builds the admission requests from the blocks of a section.
 fn requests(section: &Section, text: &str) -> Vec<Request> {
-    let listed = |block: &Block| objects(&text[block.range.clone()], &section.name);
+    let parse = |block: &Block| objects(&text[block.range.clone()], &section.name);
     let old = section
         .blocks
         .iter()
         .find(|b| b.info.starts_with("yaml before"));
-    let old_object: Option<Object> = old.and_then(|block| listed(block).into_iter().next());
+    let old_object: Option<Object> = old.and_then(|block| parse(block).into_iter().next());
     let mut requests = Vec::new();
     for block in &section.blocks {
-        let Some(user) = author(&block.info) else {
+        let Some(user) = requesting_user(&block.info) else {
             continue;
         };
-        requests.extend(listed(block).into_iter().map(|object| {
+        requests.extend(parse(block).into_iter().map(|object| {
             Request {
                 operation: old_object
                     .as_ref()
                     .map_or(Operation::Create, |_| Operation::Update),
                 old_object: old_object.clone(),
-                subresource: evicts(&object).to_owned(),
+                subresource: subresource_of(&object).to_owned(),
                 ..Request::create(object, user.clone())
             }
         }));
@@ -196,7 +196,7 @@ fn requests(section: &Section, text: &str) -> Vec<Request> {
 }
 
 /// Returns the subresource through which an object is created.
-fn evicts(object: &Object) -> &'static str {
+fn subresource_of(object: &Object) -> &'static str {
     if object.is("policy", "Eviction") {
         "eviction"
     } else {
@@ -206,13 +206,13 @@ fn evicts(object: &Object) -> &'static str {
 
 /// Returns the value after `name` in the info string of a block.
 pub(crate) fn option<'b>(block: Option<&'b Block>, name: &str) -> Option<&'b str> {
-    let mut words = block?.info.split_whitespace();
-    words.find_map(|word| word.strip_prefix(name))
+    let mut options = block?.info.split_whitespace();
+    options.find_map(|token| token.strip_prefix(name))
 }
 
 /// Returns the requesting user for a block with this info string, or `None` if it is not a
 /// `yaml object` block.
-fn author(info: &str) -> Option<User> {
+fn requesting_user(info: &str) -> Option<User> {
     match info.strip_prefix("yaml object")?.trim() {
         "" => Some(engineer()),
         option => option.strip_prefix("user=").map(account),
@@ -232,57 +232,60 @@ pub(crate) fn account(name: &str) -> User {
 fn check(path: &Path) -> (usize, Vec<String>, String) {
     let text = fs::read_to_string(path).unwrap();
     let (mut tests, mut failures, mut updated) = (0, Vec::new(), text.clone());
-    let mut stack = vec![Given::default()];
+    let mut stack = vec![Inputs::default()];
     let mut replacements = Vec::new();
     for section in sections(&text) {
-        stack.retain(|given| given.level < section.level.max(1));
-        let mut given = stack.last().cloned().unwrap_or_default();
-        given.level = section.level;
+        stack.retain(|inputs| inputs.level < section.level.max(1));
+        let mut inputs = stack.last().cloned().unwrap_or_default();
+        inputs.level = section.level;
         for block in &section.blocks {
             let more = match block.info.as_str() {
-                "yaml world" => &mut given.world,
-                "yaml policy" => &mut given.policies,
+                "yaml world" => &mut inputs.world,
+                "yaml policy" => &mut inputs.policies,
                 _ => continue,
             };
             more.extend(objects(&text[block.range.clone()], &section.name));
         }
-        if let Some((expected, got)) = run(&section, &given, &text) {
+        if let Some((expected, actual)) = run(&section, &inputs, &text) {
             tests += 1;
-            let wanted = &text[expected.range.clone()];
-            if wanted != got {
+            let expected_text = &text[expected.range.clone()];
+            if expected_text != actual {
                 failures.push(format!(
-                    "# {}\nexpected:\n{wanted}got:\n{got}",
+                    "# {}\nexpected:\n{expected_text}got:\n{actual}",
                     section.name
                 ));
-                replacements.push((expected.range.clone(), got));
+                replacements.push((expected.range.clone(), actual));
             }
         }
-        stack.push(given);
+        stack.push(inputs);
     }
-    for (range, got) in replacements.into_iter().rev() {
-        updated.replace_range(range, &got);
+    for (range, actual) in replacements.into_iter().rev() {
+        updated.replace_range(range, &actual);
     }
     (tests, failures, updated)
 }
 
 /// Returns the objects of all `yaml object` blocks in the specification.
-pub(crate) fn given_objects() -> Vec<Object> {
-    let mut given = Vec::new();
+pub(crate) fn all_spec_objects() -> Vec<Object> {
+    let mut all = Vec::new();
     for path in files(&root()) {
         let text = fs::read_to_string(&path).unwrap();
         let blocks = sections(&text)
             .into_iter()
             .flat_map(|section| section.blocks);
-        for block in blocks.filter(|block| author(&block.info).is_some()) {
-            given.extend(objects(&text[block.range], &path.display().to_string()));
+        for block in blocks.filter(|block| requesting_user(&block.info).is_some()) {
+            all.extend(objects(&text[block.range], &path.display().to_string()));
         }
     }
-    given
+    all
 }
 
 /// Runs `check` on each file and fails if any test fails. `check` returns the number of tests, the
 /// failures and the updated text. With `UPDATE=1`, writes the updated text instead.
-pub(crate) fn hold(paths: &[PathBuf], check: impl Fn(&Path) -> (usize, Vec<String>, String)) {
+pub(crate) fn assert_spec_files(
+    paths: &[PathBuf],
+    check: impl Fn(&Path) -> (usize, Vec<String>, String),
+) {
     let update = std::env::var("UPDATE").is_ok_and(|update| update == "1");
     let mut all = Vec::new();
     for path in paths {
@@ -336,11 +339,11 @@ parts! {
 }
 
 fn run_part(name: &str) {
-    hold(&part(name), check);
+    assert_spec_files(&part_files(name), check);
 }
 
 fn assert_parts_cover_all_files(names: &[&str]) {
-    let covered: usize = names.iter().map(|name| part(name).len()).sum();
+    let covered: usize = names.iter().map(|name| part_files(name).len()).sum();
     assert_eq!(covered, files(&root()).len());
 }
 
@@ -349,20 +352,20 @@ fn root() -> PathBuf {
 }
 
 /// Returns the files in a directory of the specification, or the file with that name.
-fn part(name: &str) -> Vec<PathBuf> {
+fn part_files(name: &str) -> Vec<PathBuf> {
     let (all, part) = (files(&root()).into_iter(), root().join(name));
     all.filter(|path| path.starts_with(&part)).collect()
 }
 
 #[test]
-fn a_wrong_expectation_is_found() {
+fn incorrect_expectation_is_detected() {
     let text = "# a\n```yaml object\nkind: Job\napiVersion: v1\nmetadata: {}\n```\n\
         ```text expected\nsomething\n```\n## b\n```text other\n```\n";
     let found = sections(text);
     let names: Vec<&str> = found.iter().map(|section| section.name.as_str()).collect();
     assert_eq!(names, ["", "a", "b"]);
-    let (expected, got) = run(&found[1], &Given::default(), text).unwrap();
+    let (expected, actual) = run(&found[1], &Inputs::default(), text).unwrap();
     assert_eq!(&text[expected.range.clone()], "something\n");
-    assert_ne!(got, "something\n");
-    assert!(run(&found[2], &Given::default(), text).is_none());
+    assert_ne!(actual, "something\n");
+    assert!(run(&found[2], &Inputs::default(), text).is_none());
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use firebreak::cli::examples;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::judge::{Change, Decision, Suggestion, Verdict, apply, judge};
 use firebreak::object::Object;
@@ -14,7 +14,7 @@ use firebreak::request::{Request, User};
 use serde_json::{Value, json};
 
 /// Violations that fewer targets or a shorter duration may fix.
-const NUMERIC: [Reason; 8] = [
+const NUMERIC_REASONS: [Reason; 8] = [
     Reason::StandbysTooFew,
     Reason::QuorumLost,
     Reason::MinHealthyBreached,
@@ -26,7 +26,7 @@ const NUMERIC: [Reason; 8] = [
 ];
 
 /// A policy that does not protect primaries, so that only numeric limits decide.
-const NUMBERS: &str = "apiVersion: firebreak.dev/v1alpha1
+const NUMERIC_POLICY: &str = "apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: numbers}
 spec:
@@ -41,18 +41,20 @@ spec:
 ";
 
 /// A cluster and its policies.
-struct Place {
+struct Fixture {
     inventory: Inventory,
     policies: PolicySet,
 }
 
-impl Place {
+impl Fixture {
     fn with(policies: &str) -> Self {
-        let manifests = Reader::default().read_text("policies", policies).manifests;
+        let manifests = ManifestReader::default()
+            .read_text("policies", policies)
+            .manifests;
         let policies: Vec<Object> = manifests.into_iter().map(|it| it.object).collect();
         let world = examples::world().unwrap().into_iter();
         let mut world: Vec<Object> = world.map(|it| it.object).collect();
-        world.extend(crowd());
+        world.extend(large_stateful_set());
         Self {
             inventory: Inventory::from_objects(&world, Origin::Recorded),
             policies: PolicySet::compile(&policies).unwrap(),
@@ -70,7 +72,7 @@ impl Place {
 }
 
 /// Builds a StatefulSet with nine pods, which is enough for percentages to differ.
-fn crowd() -> Vec<Object> {
+fn large_stateful_set() -> Vec<Object> {
     let pod = |number: usize| {
         json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": format!("crowd-{number}"), "namespace": "pake-api",
@@ -88,7 +90,7 @@ fn crowd() -> Vec<Object> {
     all.map(|value| Object::new(value).unwrap()).collect()
 }
 
-fn selector(random: &mut fastrand::Rng) -> Value {
+fn random_selector(rng: &mut fastrand::Rng) -> Value {
     let choices = [
         json!({"namespaces": ["pake-api"], "labelSelectors": {"app": "crowd"}}),
         json!({"namespaces": ["pake-api"]}),
@@ -98,29 +100,29 @@ fn selector(random: &mut fastrand::Rng) -> Value {
         json!({"namespaces": ["cnpg-test"], "labelSelectors": {"cnpg.io/instanceRole": "replica"}}),
         json!({"namespaces": ["default", "pake-api"]}),
     ];
-    choices[random.usize(..choices.len())].clone()
+    choices[rng.usize(..choices.len())].clone()
 }
 
-fn draw(random: &mut fastrand::Rng, into: &mut Value) {
-    let number = random.u32(1..=12).to_string();
-    let percent = random.u32(1..=100).to_string();
-    let (mode, value) = match random.u8(..5) {
+fn set_random_target(rng: &mut fastrand::Rng, spec: &mut Value) {
+    let number = rng.u32(1..=12).to_string();
+    let percent = rng.u32(1..=100).to_string();
+    let (mode, value) = match rng.u8(..5) {
         0 => ("one", None),
         1 => ("all", None),
         2 => ("fixed", Some(number)),
         3 => ("fixed-percent", Some(percent)),
         _ => ("random-max-percent", Some(percent)),
     };
-    into["mode"] = json!(mode);
+    spec["mode"] = json!(mode);
     if let Some(value) = value {
-        into["value"] = json!(value);
+        spec["value"] = json!(value);
     }
-    into["selector"] = selector(random);
+    spec["selector"] = random_selector(rng);
 }
 
 /// Generates a random PodChaos, NetworkChaos or StressChaos.
-fn some(random: &mut fastrand::Rng) -> Object {
-    let (kind, mut spec) = match random.u8(..6) {
+fn random_chaos(rng: &mut fastrand::Rng) -> Object {
+    let (kind, mut spec) = match rng.u8(..6) {
         0 => ("PodChaos", json!({"action": "pod-kill"})),
         1 | 2 => ("PodChaos", json!({"action": "pod-failure"})),
         3 => (
@@ -134,13 +136,13 @@ fn some(random: &mut fastrand::Rng) -> Object {
             json!({"action": "partition", "direction": "both"}),
         ),
     };
-    draw(random, &mut spec);
+    set_random_target(rng, &mut spec);
     if spec["direction"] == "both" {
         spec["target"] = json!({});
-        draw(random, &mut spec["target"]);
+        set_random_target(rng, &mut spec["target"]);
     }
     let durations = ["2m", "9m", "15m", "2h"];
-    if let Some(duration) = durations.get(random.usize(..5)) {
+    if let Some(duration) = durations.get(rng.usize(..5)) {
         spec["duration"] = json!(duration);
     }
     let object = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": kind,
@@ -151,12 +153,12 @@ fn some(random: &mut fastrand::Rng) -> Object {
 /// Returns a few hundred denied objects, each with the index of its fixture and its verdict. They
 /// are judged under the default policies and under `NUMERIC_POLICY`.
 fn denials() -> Vec<(usize, Object, Verdict)> {
-    let mut random = fastrand::Rng::with_seed(11);
+    let mut rng = fastrand::Rng::with_seed(11);
     let mut found = Vec::new();
     for _ in 0..400 {
-        let object = some(&mut random);
-        for (index, place) in places().iter().enumerate() {
-            let verdict = place.judge(&object);
+        let object = random_chaos(&mut rng);
+        for (index, fixture) in fixtures().iter().enumerate() {
+            let verdict = fixture.judge(&object);
             if verdict.decision == Decision::Deny {
                 found.push((index, object.clone(), verdict));
             }
@@ -165,22 +167,27 @@ fn denials() -> Vec<(usize, Object, Verdict)> {
     found
 }
 
-fn places() -> &'static [Place; 2] {
-    static PLACES: std::sync::OnceLock<[Place; 2]> = std::sync::OnceLock::new();
-    PLACES.get_or_init(|| [Place::with(DEFAULT_POLICIES), Place::with(NUMBERS)])
+fn fixtures() -> &'static [Fixture; 2] {
+    static FIXTURES: std::sync::OnceLock<[Fixture; 2]> = std::sync::OnceLock::new();
+    FIXTURES.get_or_init(|| {
+        [
+            Fixture::with(DEFAULT_POLICIES),
+            Fixture::with(NUMERIC_POLICY),
+        ]
+    })
 }
 
 #[test]
 fn every_suggestion_would_be_allowed() {
-    let mut told = 0;
-    let mut check = |place: &Place, object: &Object, verdict: &Verdict| {
+    let mut suggestions = 0;
+    let mut check = |fixture: &Fixture, object: &Object, verdict: &Verdict| {
         let Some(suggestion) = &verdict.suggestion else {
             return;
         };
-        told += 1;
+        suggestions += 1;
         let changed = apply(object, &suggestion.changes).unwrap();
         assert!(
-            place.allows(&changed),
+            fixture.allows(&changed),
             "{}\n{:?}",
             verdict.explain(),
             object.value()
@@ -188,31 +195,33 @@ fn every_suggestion_would_be_allowed() {
         assert_ne!(changed.value(), object.value());
     };
     for (index, object, verdict) in denials() {
-        check(&places()[index], &object, &verdict);
+        check(&fixtures()[index], &object, &verdict);
     }
     for example in examples::examples().unwrap() {
         if let Ok(object) = Object::new(example.review["request"]["object"].clone()) {
-            let verdict = places()[0].judge(&object);
-            check(&places()[0], &object, &verdict);
+            let verdict = fixtures()[0].judge(&object);
+            check(&fixtures()[0], &object, &verdict);
         }
     }
-    assert!(told > 100, "only {told} suggestions");
+    assert!(suggestions > 100, "only {suggestions} suggestions");
 }
 
 #[test]
-fn where_some_smaller_number_would_be_allowed_there_is_a_suggestion() {
-    let (mut told, mut none) = (0, 0);
+fn denial_has_a_suggestion_if_a_smaller_number_is_allowed() {
+    let (mut with_suggestion, mut without_suggestion) = (0, 0);
     for (index, object, verdict) in denials() {
         let reasons: BTreeSet<Reason> = verdict.violations.iter().map(|it| it.reason).collect();
-        let numeric = reasons.iter().all(|reason| NUMERIC.contains(reason));
+        let numeric = reasons
+            .iter()
+            .all(|reason| NUMERIC_REASONS.contains(reason));
         if !numeric || verdict.suggestion.is_some() {
-            told += usize::from(numeric);
+            with_suggestion += usize::from(numeric);
             continue;
         }
-        none += 1;
-        let allowed = smaller(&object)
+        without_suggestion += 1;
+        let allowed = smaller_variants(&object)
             .into_iter()
-            .find(|it| places()[index].allows(it));
+            .find(|it| fixtures()[index].allows(it));
         let shown = allowed.map(|it| it.value().to_string());
         assert_eq!(
             shown,
@@ -222,14 +231,14 @@ fn where_some_smaller_number_would_be_allowed_there_is_a_suggestion() {
         );
     }
     assert!(
-        told > 100 && none > 10,
-        "{told} with a suggestion, {none} without"
+        with_suggestion > 100 && without_suggestion > 10,
+        "{with_suggestion} with a suggestion, {without_suggestion} without"
     );
 }
 
 /// Returns variants of the object with every smaller pod count, on either side and on both, and
 /// with every shorter duration.
-fn smaller(object: &Object) -> Vec<Object> {
+fn smaller_variants(object: &Object) -> Vec<Object> {
     let sides: &[&[&str]] = if object.value().pointer("/spec/target").is_some() {
         &[&["/spec"], &["/spec/target"], &["/spec", "/spec/target"]]
     } else {
@@ -246,10 +255,10 @@ fn smaller(object: &Object) -> Vec<Object> {
                 value["spec"]["duration"] = json!(duration);
             }
             all.push(value.clone());
-            for place in *side {
-                let place = value.pointer_mut(place).unwrap();
-                place["mode"] = json!("fixed");
-                place["value"] = json!(count.to_string());
+            for selection in *side {
+                let selection = value.pointer_mut(selection).unwrap();
+                selection["mode"] = json!("fixed");
+                selection["value"] = json!(count.to_string());
             }
             all.push(value);
         }
@@ -260,24 +269,28 @@ fn smaller(object: &Object) -> Vec<Object> {
 }
 
 #[test]
-fn a_number_in_a_remedy_is_the_largest_that_cures() {
+fn number_in_a_remedy_is_the_largest_that_fixes_the_violation() {
     let mut checked = BTreeSet::new();
     let mut count = 0;
     for (index, object, verdict) in denials() {
         for violation in &verdict.violations {
-            let Some((within, beyond)) = bounds(&object, violation) else {
+            let Some((within, beyond)) = remedy_changes(&object, violation) else {
                 continue;
             };
             count += 1;
             checked.insert(violation.reason);
-            let broken = |changes: &[Change]| {
+            let still_violated = |changes: &[Change]| {
                 let changed = apply(&object, changes).unwrap();
-                let again = places()[index].judge(&changed).violations;
-                again.iter().any(|it| same(it, violation))
+                let again = fixtures()[index].judge(&changed).violations;
+                again.iter().any(|it| same_limit(it, violation))
             };
-            assert!(!broken(&within), "{within:?}\n{}", verdict.explain());
+            assert!(
+                !still_violated(&within),
+                "{within:?}\n{}",
+                verdict.explain()
+            );
             if let Some(beyond) = beyond {
-                assert!(broken(&beyond), "{beyond:?}\n{}", verdict.explain());
+                assert!(still_violated(&beyond), "{beyond:?}\n{}", verdict.explain());
             }
         }
     }
@@ -288,7 +301,7 @@ fn a_number_in_a_remedy_is_the_largest_that_cures() {
 /// Whether two violations concern the same limit. The reason is ignored, because a missing duration
 /// may become one that is too long. The PodDisruptionBudget is compared, because a second one may
 /// still be violated.
-fn same(one: &Violation, other: &Violation) -> bool {
+fn same_limit(one: &Violation, other: &Violation) -> bool {
     let budget = |it: &Violation| {
         it.message
             .split_once(" set by PodDisruptionBudget ")
@@ -300,7 +313,10 @@ fn same(one: &Violation, other: &Violation) -> bool {
 
 /// Parses a remedy that ends in "to N or less". Returns the changes that set N, and those that set
 /// the next larger value if there is one.
-fn bounds(object: &Object, violation: &Violation) -> Option<(Vec<Change>, Option<Vec<Change>>)> {
+fn remedy_changes(
+    object: &Object,
+    violation: &Violation,
+) -> Option<(Vec<Change>, Option<Vec<Change>>)> {
     let remedy = violation.remedy.strip_suffix(" or less")?;
     let (advice, amount) = remedy.rsplit_once(" to ").unwrap();
     let change = |field: &str, value: String| Change {
@@ -337,8 +353,8 @@ fn is_percent(object: &Object, field: &str) -> bool {
 }
 
 #[test]
-fn a_workflow_is_cured_where_its_deadlines_and_draws_stand() {
-    let place = &places()[1];
+fn workflow_suggestion_names_the_fields_of_its_templates() {
+    let fixture = &fixtures()[1];
     let step = |mode: &str| {
         json!({"action": "pod-failure", "mode": mode,
         "selector": {"namespaces": ["pake-api"], "labelSelectors": {"app": "crowd"}}})
@@ -349,7 +365,7 @@ fn a_workflow_is_cured_where_its_deadlines_and_draws_stand() {
             {"name": "both", "templateType": "Serial", "deadline": "2h", "children": ["a", "b"]},
             {"name": "a", "templateType": "PodChaos", "deadline": "30m", "podChaos": step("all")},
             {"name": "b", "templateType": "PodChaos", "deadline": "1m", "podChaos": step("one")}]}});
-    let verdict = place.judge(&Object::new(workflow).unwrap());
+    let verdict = fixture.judge(&Object::new(workflow).unwrap());
     let suggestion = verdict.suggestion.as_ref().map(Suggestion::sentence);
     let expected = "the request would be allowed with spec.templates[1].deadline: \"10m\", \
      spec.templates[1].podChaos.mode: \"fixed\", spec.templates[1].podChaos.value: \"1\"";
@@ -362,7 +378,7 @@ fn a_workflow_is_cured_where_its_deadlines_and_draws_stand() {
 }
 
 #[test]
-fn what_draws_again_too_soon_is_allowed_as_it_is_told() {
+fn following_the_remedy_fixes_a_too_frequent_fault() {
     let engine = |interval: &str| {
         let env = json!([{"name": "TOTAL_CHAOS_DURATION", "value": "60"},
             {"name": "CHAOS_INTERVAL", "value": interval}]);
@@ -381,8 +397,8 @@ fn what_draws_again_too_soon_is_allowed_as_it_is_told() {
                 "podChaos": {"action": "pod-kill", "mode": "one",
                     "selector": {"namespaces": ["pake-api"]}}}})
     };
-    let place = &places()[0];
-    for (hasty, calm, told) in [
+    let fixture = &fixtures()[0];
+    for (too_frequent, spaced_out, advice) in [
         (
             engine("10"),
             engine("60"),
@@ -394,15 +410,15 @@ fn what_draws_again_too_soon_is_allowed_as_it_is_told() {
             "at spec.schedule: ",
         ),
     ] {
-        let denied = place.judge(&Object::new(hasty).unwrap()).explain();
-        assert!(denied.contains(told), "{denied}");
-        let verdict = place.judge(&Object::new(calm).unwrap());
+        let denied = fixture.judge(&Object::new(too_frequent).unwrap()).explain();
+        assert!(denied.contains(advice), "{denied}");
+        let verdict = fixture.judge(&Object::new(spaced_out).unwrap());
         assert_ne!(verdict.decision, Decision::Deny, "{}", verdict.explain());
     }
 }
 
 #[test]
-fn many_targets_are_lessened_together() {
+fn suggestion_reduces_several_targets_together() {
     let names = ["a", "b", "c", "d"];
     let step = |name: &str| {
         json!({"name": name, "templateType": "PodChaos", "deadline": "1m",
@@ -416,7 +432,7 @@ fn many_targets_are_lessened_together() {
         "spec": {"entry": "all", "templates": templates}});
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "few"}, "spec": {"limits": {"maxPods": 7}}});
-    let verdict = Place::with(&policy.to_string()).judge(&Object::new(workflow).unwrap());
+    let verdict = Fixture::with(&policy.to_string()).judge(&Object::new(workflow).unwrap());
     let expected = [1, 2, 3, 4].map(|at| Change {
         field: format!("spec.templates[{at}].podChaos.value"),
         value: json!("1"),

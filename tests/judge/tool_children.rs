@@ -1,7 +1,7 @@
 //! Schedule runs and workflow steps, which the chaos tool creates: the ServiceAccounts that a
 //! policy must allow for them, and their minimum interval to other experiments.
 
-use firebreak::inventory::{Inventory, Origin, live};
+use firebreak::inventory::{Inventory, Origin, find_live};
 use firebreak::judge::{Decision, Verdict, judge};
 use firebreak::object::Object;
 use firebreak::policy::{PolicySet, Violation};
@@ -25,13 +25,13 @@ fn world(chaos: &[Object]) -> Inventory {
     };
     let objects: Vec<Object> = (0..3).map(pod).chain(chaos.iter().cloned()).collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let live = live(&objects, &inventory);
+    let live = find_live(&objects, &inventory);
     inventory.with_live(live)
 }
 
 /// Judges a create request at 10:00 under a policy with these limits.
-fn judged(world: &Inventory, limits: &Value, new: (User, Object)) -> Verdict {
-    judged_by(&[policy(limits)], world, new)
+fn judge_with_limits(world: &Inventory, limits: &Value, new: (User, Object)) -> Verdict {
+    judge_with(&[policy(limits)], world, new.0, new.1)
 }
 
 fn policy(limits: &Value) -> Object {
@@ -42,7 +42,7 @@ fn policy(limits: &Value) -> Object {
 }
 
 /// Judges a create request at 10:00 under these policies and exemptions.
-fn judged_by(rules: &[Object], world: &Inventory, (user, object): (User, Object)) -> Verdict {
+fn judge_with(rules: &[Object], world: &Inventory, user: User, object: Object) -> Verdict {
     let policies = PolicySet::compile(rules).unwrap();
     let now = "2026-11-21T10:00:00Z".parse().unwrap();
     judge(world, &policies, &Request::create(object, user), now)
@@ -70,7 +70,7 @@ fn run(name: &str, schedule: &str) -> Value {
 }
 
 #[test]
-fn a_schedule_is_told_that_its_runs_would_be_denied() {
+fn schedule_gets_a_warning_if_its_runs_would_be_denied() {
     let rows = [
         (json!(["group:sre"]), true),
         (
@@ -85,17 +85,17 @@ fn a_schedule_is_told_that_its_runs_would_be_denied() {
             ..User::named("jane")
         };
         let limits = json!({"accounts": {"allow": allow}});
-        let verdict = judged(&world(&[]), &limits, (user, object(nightly())));
+        let verdict = judge_with_limits(&world(&[]), &limits, (user, object(nightly())));
         assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
-        let told = verdict.warnings.iter().any(|it| it.contains(TOOL));
-        assert_eq!(told, expected, "{allow}: {:?}", verdict.warnings);
+        let warned = verdict.warnings.iter().any(|it| it.contains(TOOL));
+        assert_eq!(warned, expected, "{allow}: {:?}", verdict.warnings);
     }
 }
 
 #[test]
-fn a_workflow_of_argo_begins_at_once_whatever_schedules_it_applies() {
-    let workflow = |program: &str| {
-        let container = json!({"image": "k8s", "command": ["sh", "-c"], "args": [program]});
+fn argo_workflow_starts_immediately_even_if_it_applies_a_schedule() {
+    let workflow = |script: &str| {
+        let container = json!({"image": "k8s", "command": ["sh", "-c"], "args": [script]});
         let applies = json!({"action": "create", "manifest": nightly().to_string()});
         object(
             json!({"apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow",
@@ -110,8 +110,8 @@ fn a_workflow_of_argo_begins_at_once_whatever_schedules_it_applies() {
         "spec": {"reason": "quarterly drill", "approvedBy": "dba-lead", "policies": ["p"],
             "permits": ["MaxShareExceeded"], "objects": {"names": ["drill"]},
             "from": "2026-11-21T09:00:00Z", "until": "2026-11-21T17:00:00Z"}});
-    let share = policy(&json!({"maxSharePercent": 10}));
-    let before = [killed("2026-11-21T09:55:00Z")];
+    let share_policy = policy(&json!({"maxSharePercent": 10}));
+    let before = [finished_kill("2026-11-21T09:55:00Z")];
     let kills = "kubectl delete pod -l app=web -n shop";
     let kills_late = format!("sleep 36000; {kills}");
     let rows = [
@@ -123,23 +123,23 @@ fn a_workflow_of_argo_begins_at_once_whatever_schedules_it_applies() {
             "IntervalTooShort",
         ),
         (
-            vec![share, object(exemption)],
+            vec![share_policy, object(exemption)],
             world(&[]),
             kills_late.as_str(),
             "MaxShareExceeded",
         ),
     ];
-    for (rules, world, program, expected) in rows {
-        let verdict = judged_by(&rules, &world, (User::named("jane"), workflow(program)));
-        let counting = verdict.violations.iter();
-        let mut counting = counting.filter(|it| it.exempted_by.is_none());
-        let told = counting.any(|it| it.word() == expected);
-        assert!(told, "{expected}: {}", verdict.explain());
+    for (rules, world, script, expected) in rows {
+        let verdict = judge_with(&rules, &world, User::named("jane"), workflow(script));
+        let unexempted = verdict.violations.iter();
+        let mut unexempted = unexempted.filter(|it| it.exempted_by.is_none());
+        let violated = unexempted.any(|it| it.reason_name() == expected);
+        assert!(violated, "{expected}: {}", verdict.explain());
     }
 }
 
 /// Builds a finished run that killed a pod at this time.
-fn killed(at: &str) -> Object {
+fn finished_kill(at: &str) -> Object {
     let event = json!({"operation": "Apply", "type": "Succeeded", "timestamp": at});
     let record =
         json!({"id": "shop/web-0", "selectorKey": ".", "phase": "Injected", "events": [event]});
@@ -149,7 +149,7 @@ fn killed(at: &str) -> Object {
 }
 
 /// Builds the WorkflowNode that Chaos Mesh creates for a workflow step, marked as accomplished.
-fn node(name: &str) -> Object {
+fn workflow_node(name: &str) -> Object {
     object(
         json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "WorkflowNode",
         "metadata": {"name": name, "namespace": "shop", "labels": {"chaos-mesh.org/workflow": "drill"}},
@@ -159,7 +159,7 @@ fn node(name: &str) -> Object {
 }
 
 /// Builds a Schedule whose label and owner declare it a step of the workflow `drill`.
-fn step_that_recurs() -> Object {
+fn schedule_step() -> Object {
     object(
         json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
         "metadata": {"name": "b-q2wer-k8t4d", "namespace": "shop",
@@ -176,15 +176,19 @@ fn run_of_step() -> Object {
 }
 
 #[test]
-fn a_workflow_keeps_no_distance_from_itself() {
-    let mut step = killed("2026-11-21T09:59:00Z").value().clone();
+fn min_interval_does_not_apply_within_a_workflow() {
+    let mut step = finished_kill("2026-11-21T09:59:00Z").value().clone();
     step["metadata"] = json!({"name": "a-x7k2p", "namespace": "shop",
         "labels": {"chaos-mesh.org/workflow": "drill"}});
     // Any user can set labels and owner references, so the WorkflowNode must exist.
-    for (made_by, expected) in [("b-q2wer", Decision::Allow), ("c-z4xcv", Decision::Deny)] {
-        let world = world(&[object(step.clone()), step_that_recurs(), node(made_by)]);
+    for (node_name, expected) in [("b-q2wer", Decision::Allow), ("c-z4xcv", Decision::Deny)] {
+        let world = world(&[
+            object(step.clone()),
+            schedule_step(),
+            workflow_node(node_name),
+        ]);
         let run = (User::named(TOOL), run_of_step());
-        let verdict = judged(&world, &json!({"minInterval": "10m"}), run);
+        let verdict = judge_with_limits(&world, &json!({"minInterval": "10m"}), run);
         assert_eq!(verdict.decision, expected, "{}", verdict.explain());
     }
 }
@@ -197,11 +201,11 @@ fn the_runs_of_a_step_and_the_other_steps_are_one_experiment() {
         "spec": kill()}),
     );
     let run = run_of_step();
-    for (made_by, expected) in [("b-q2wer", Decision::Allow), ("c-z4xcv", Decision::Deny)] {
-        for (there, new) in [(&step, &run), (&run, &step)] {
-            let world = world(&[there.clone(), step_that_recurs(), node(made_by)]);
+    for (node_name, expected) in [("b-q2wer", Decision::Allow), ("c-z4xcv", Decision::Deny)] {
+        for (existing, new) in [(&step, &run), (&run, &step)] {
+            let world = world(&[existing.clone(), schedule_step(), workflow_node(node_name)]);
             let new = (User::named(TOOL), new.clone());
-            let verdict = judged(&world, &json!({"maxConcurrent": 1}), new);
+            let verdict = judge_with_limits(&world, &json!({"maxConcurrent": 1}), new);
             assert_eq!(verdict.decision, expected, "{}", verdict.explain());
         }
     }
@@ -218,17 +222,17 @@ fn an_exemption_for_a_workflow_covers_the_runs_of_its_steps() {
                 "accounts": accounts, "from": "2026-11-21T09:00:00Z", "until": "2026-11-21T17:00:00Z"}}),
         )
     };
-    let share = policy(&json!({"maxSharePercent": 10}));
-    let said = |made_by: &str, accounts: &Value| {
-        let world = world(&[step_that_recurs(), node(made_by)]);
-        let rules = [share.clone(), exemption(accounts)];
-        judged_by(&rules, &world, (User::named(TOOL), run_of_step()))
+    let share_policy = policy(&json!({"maxSharePercent": 10}));
+    let judge_run = |node_name: &str, accounts: &Value| {
+        let world = world(&[schedule_step(), workflow_node(node_name)]);
+        let rules = [share_policy.clone(), exemption(accounts)];
+        judge_with(&rules, &world, User::named(TOOL), run_of_step())
     };
-    for (made_by, expected) in [("b-q2wer", Decision::Allow), ("c-z4xcv", Decision::Deny)] {
-        let verdict = said(made_by, &Value::Null);
+    for (node_name, expected) in [("b-q2wer", Decision::Allow), ("c-z4xcv", Decision::Deny)] {
+        let verdict = judge_run(node_name, &Value::Null);
         assert_eq!(verdict.decision, expected, "{}", verdict.explain());
     }
-    let denied = said("b-q2wer", &json!({"allow": ["group:dba"]}));
+    let denied = judge_run("b-q2wer", &json!({"allow": ["group:dba"]}));
     let remedy = &denied.violations[0].remedy;
     assert!(
         remedy.contains("covers the parent Workflow shop/drill"),
@@ -237,8 +241,8 @@ fn an_exemption_for_a_workflow_covers_the_runs_of_its_steps() {
 }
 
 #[test]
-fn a_workflow_that_is_not_there_yet_has_made_nothing() {
-    let mut kill_before = killed("2026-11-21T09:59:00Z").value().clone();
+fn new_workflow_does_not_own_earlier_steps_with_its_label() {
+    let mut kill_before = finished_kill("2026-11-21T09:59:00Z").value().clone();
     kill_before["metadata"] = json!({"name": "a", "namespace": "shop",
         "labels": {"chaos-mesh.org/workflow": "drill"}});
     let workflow = |status: &Value| {
@@ -250,19 +254,19 @@ fn a_workflow_that_is_not_there_yet_has_made_nothing() {
         )
     };
     let done = json!({"conditions": [{"type": "Accomplished", "status": "True"}]});
-    for (there, expected) in [(vec![], true), (vec![workflow(&done)], false)] {
+    for (existing, expected) in [(vec![], true), (vec![workflow(&done)], false)] {
         let mut chaos = vec![object(kill_before.clone())];
-        chaos.extend(there);
+        chaos.extend(existing);
         let new = (User::named("jane"), workflow(&Value::Null));
-        let verdict = judged(&world(&chaos), &json!({"minInterval": "10m"}), new);
-        let mut words = verdict.violations.iter().map(Violation::word);
-        let told = words.any(|it| it == "IntervalTooShort");
-        assert_eq!(told, expected, "{}", verdict.explain());
+        let verdict = judge_with_limits(&world(&chaos), &json!({"minInterval": "10m"}), new);
+        let mut reasons = verdict.violations.iter().map(Violation::reason_name);
+        let violated = reasons.any(|it| it == "IntervalTooShort");
+        assert_eq!(violated, expected, "{}", verdict.explain());
     }
 }
 
 #[test]
-fn what_is_over_still_keeps_others_at_their_distance() {
+fn finished_experiment_counts_for_min_interval() {
     let (often, other) = (run("second", "often"), run("second", "other"));
     let rows = [
         ("2026-11-21T09:55:00Z", TOOL, &other, Some("5m")),
@@ -279,7 +283,7 @@ fn what_is_over_still_keeps_others_at_their_distance() {
     for (at, user, new, expected) in rows {
         let limits = json!({"minInterval": "10m"});
         let new = (User::named(user), object(new.clone()));
-        let verdict = judged(&world(&[killed(at)]), &limits, new);
+        let verdict = judge_with_limits(&world(&[finished_kill(at)]), &limits, new);
         let measured = verdict.violations.iter().map(|it| it.measured.as_str());
         let measured: Vec<&str> = measured.collect();
         let expected: Vec<&str> = expected.into_iter().collect();
@@ -288,7 +292,7 @@ fn what_is_over_still_keeps_others_at_their_distance() {
 }
 
 #[test]
-fn an_engine_that_is_set_going_once_more_follows_its_own_last_run() {
+fn reactivated_engine_must_wait_after_its_own_last_run() {
     let engine = |state: &str, created: &str| {
         object(
             json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
@@ -305,13 +309,13 @@ fn an_engine_that_is_set_going_once_more_follows_its_own_last_run() {
         ("2026-11-21T09:45:00Z", Decision::Allow),
     ];
     for (created, expected) in rows {
-        let over = engine("stop", created);
+        let stopped = engine("stop", created);
         let again = Request {
             operation: Operation::Update,
-            old_object: Some(over.clone()),
+            old_object: Some(stopped.clone()),
             ..Request::create(engine("active", created), User::named("jane"))
         };
-        let verdict = judge(&world(&[over]), &policies, &again, now);
+        let verdict = judge(&world(&[stopped]), &policies, &again, now);
         assert_eq!(verdict.decision, expected, "{}", verdict.explain());
     }
 }

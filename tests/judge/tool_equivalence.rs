@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use firebreak::cli::examples::{self, Example};
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::judge::{Decision, Verdict, judge};
 use firebreak::object::Object;
@@ -12,14 +12,14 @@ use firebreak::policy::PolicySet;
 use firebreak::webhook::review;
 use serde_json::Value;
 
-const FOLDER: &str = "one-drill/";
+const DRILL_DIR: &str = "one-drill/";
 
 /// The pod that the drill kills, and a replica of the same database that may be killed.
 const PRIMARY: &str = "pake-postgresql-primary";
 const REPLICA: &str = "pake-postgresql-replica-eu";
 
 /// Variants that do more than kill one pod, with the reason.
-const MORE: &[(&str, &str)] = &[
+const BROADER_VARIANTS: &[(&str, &str)] = &[
     ("krkn", "the scenario is inside its image"),
     ("kubectl-taint.review", "it evicts every pod on the node"),
     ("network-policy", "it never ends"),
@@ -27,17 +27,17 @@ const MORE: &[(&str, &str)] = &[
 
 /// Variants that target the primary through its own workload object, so that replacing the name
 /// would give a different drill.
-const OF_ITS_OWN: &[&str] = &["kube-monkey"];
+const SELF_TARGETING_VARIANTS: &[&str] = &["kube-monkey"];
 
 fn drill() -> Vec<Example> {
     let all = examples::examples().unwrap().into_iter();
-    let drill: Vec<Example> = all.filter(|it| it.file.starts_with(FOLDER)).collect();
+    let drill: Vec<Example> = all.filter(|it| it.file.starts_with(DRILL_DIR)).collect();
     assert!(drill.len() > 20, "only {} variants", drill.len());
     drill
 }
 
 fn name(example: &Example) -> &str {
-    let file = example.file.strip_prefix(FOLDER).unwrap();
+    let file = example.file.strip_prefix(DRILL_DIR).unwrap();
     file.trim_end_matches(".yaml")
 }
 
@@ -45,7 +45,7 @@ fn verdict(review: &Value) -> Verdict {
     let world = examples::world().unwrap().into_iter();
     let world: Vec<Object> = world.map(|manifest| manifest.object).collect();
     let inventory = Inventory::from_objects(&world, Origin::Recorded);
-    let policies = Reader::default().read_text("default", DEFAULT_POLICIES);
+    let policies = ManifestReader::default().read_text("default", DEFAULT_POLICIES);
     let policies: Vec<Object> = policies.manifests.into_iter().map(|it| it.object).collect();
     let policies = PolicySet::compile(&policies).unwrap();
     let (_, request) = review::read(review.to_string().as_bytes()).unwrap();
@@ -53,36 +53,41 @@ fn verdict(review: &Value) -> Verdict {
 }
 
 #[test]
-fn one_drill_has_one_verdict_in_the_words_of_every_tool() {
+fn drill_on_the_primary_is_denied_for_every_tool() {
     for example in drill() {
         let verdict = verdict(&example.review);
-        let told = format!("{}: {}", example.file, verdict.explain());
-        assert_eq!(verdict.decision, Decision::Deny, "{told}");
+        let context = format!("{}: {}", example.file, verdict.explain());
+        assert_eq!(verdict.decision, Decision::Deny, "{context}");
         let reasons: BTreeSet<&str> = verdict
             .violations
             .iter()
             .map(|it| it.reason.name())
             .collect();
-        if MORE.iter().all(|(more, _)| name(&example) != *more) {
-            assert_eq!(reasons, BTreeSet::from(["PrimaryAtRisk"]), "{told}");
+        if BROADER_VARIANTS
+            .iter()
+            .all(|(more, _)| name(&example) != *more)
+        {
+            assert_eq!(reasons, BTreeSet::from(["PrimaryAtRisk"]), "{context}");
             let sentence = "1 of 3 pods of StatefulSet database/pake-postgresql";
-            let hits = |it: &&firebreak::judge::Prospect| it.sentence.contains(sentence);
-            assert_eq!(verdict.headline.iter().filter(hits).count(), 1, "{told}");
+            let hits = |it: &&firebreak::judge::ImpactSummary| it.sentence.contains(sentence);
+            assert_eq!(verdict.headline.iter().filter(hits).count(), 1, "{context}");
         }
     }
 }
 
 #[test]
-fn the_same_drill_on_a_replica_is_allowed_in_the_words_of_every_tool() {
+fn drill_on_a_replica_is_allowed_for_every_tool() {
     for example in drill() {
-        let more = MORE.iter().any(|(more, _)| name(&example) == *more);
-        if more || OF_ITS_OWN.contains(&name(&example)) {
+        let more = BROADER_VARIANTS
+            .iter()
+            .any(|(more, _)| name(&example) == *more);
+        if more || SELF_TARGETING_VARIANTS.contains(&name(&example)) {
             continue;
         }
         let review = example.review.to_string().replace(PRIMARY, REPLICA);
         let verdict = verdict(&serde_json::from_str(&review).unwrap());
-        let told = format!("{}: {}", example.file, verdict.explain());
-        assert_eq!(verdict.decision, Decision::Allow, "{told}");
-        assert!(verdict.passed.is_none(), "{told}: {:?}", verdict.passed);
+        let context = format!("{}: {}", example.file, verdict.explain());
+        assert_eq!(verdict.decision, Decision::Allow, "{context}");
+        assert!(verdict.passed.is_none(), "{context}: {:?}", verdict.passed);
     }
 }

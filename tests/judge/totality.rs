@@ -1,7 +1,7 @@
 //! The judge is total and pure: every request gets a verdict, and always the same one.
 
 use firebreak::cli::examples::{self, now};
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::judge::{Decision, judge};
 use firebreak::object::Object;
@@ -10,7 +10,7 @@ use firebreak::request::{Request, User};
 use firebreak::webhook::review;
 use serde_json::Value;
 
-use crate::readers::mangled::{oddities, places};
+use crate::readers::mangled::{collect_paths, odd_values};
 use crate::support::source::source;
 
 fn world() -> Inventory {
@@ -24,7 +24,7 @@ fn world() -> Inventory {
 
 fn policies(name: &str) -> PolicySet {
     let text = source(&format!("policies/{name}.yaml")).text;
-    let reading = Reader::default().read_text(name, &text);
+    let reading = ManifestReader::default().read_text(name, &text);
     let objects: Vec<Object> = reading
         .manifests
         .into_iter()
@@ -44,7 +44,7 @@ fn requests() -> Vec<Request> {
 }
 
 #[test]
-fn an_odd_object_gets_a_verdict_and_always_the_same() {
+fn malformed_object_gets_a_deterministic_verdict() {
     let (inventory, policies) = (world(), policies("strict"));
     let mut denied = 0;
     for request in requests() {
@@ -52,9 +52,9 @@ fn an_odd_object_gets_a_verdict_and_always_the_same() {
             continue;
         };
         let mut paths = Vec::new();
-        places(object.value(), "", &mut paths);
+        collect_paths(object.value(), "", &mut paths);
         for path in paths.iter().filter(|path| path.starts_with("/spec")) {
-            for oddity in oddities() {
+            for oddity in odd_values() {
                 let mut value = object.value().clone();
                 *value.pointer_mut(path).unwrap() = oddity;
                 let request = Request::create(Object::new(value).unwrap(), User::default());
@@ -70,7 +70,7 @@ fn an_odd_object_gets_a_verdict_and_always_the_same() {
 }
 
 #[test]
-fn a_request_without_its_object_is_answered() {
+fn request_without_an_object_passes() {
     let (inventory, policies) = (world(), policies("default"));
     for mut request in requests() {
         request.object = None;
@@ -82,10 +82,10 @@ fn a_request_without_its_object_is_answered() {
 }
 
 #[test]
-fn a_status_of_any_shape_is_answered() {
+fn malformed_status_gets_a_verdict() {
     let (inventory, policies) = (world(), policies("default"));
     for request in requests() {
-        for oddity in oddities() {
+        for oddity in odd_values() {
             let mut request = request.clone();
             let Some(object) = &request.object else {
                 continue;

@@ -7,10 +7,10 @@ use firebreak::run::crds;
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::CustomResourceDefinition;
 use serde_json::Value;
 
-use crate::support::command::program;
+use crate::support::command::firebreak_command;
 
 /// Fields that preserve unknown fields: chaos objects of any kind, and operator-specific sections.
-const ANYTHING: [&str; 5] = [
+const FREE_FORM_FIELDS: [&str; 5] = [
     "BlastLedger.spec.reservations[].object",
     "BackupDefaults.spec.overrides[]",
     "SanctionedExperiment.spec.template",
@@ -36,30 +36,30 @@ fn schemas() -> Vec<(String, Value)> {
 }
 
 /// Calls `visit` with the path of `schema` and of every schema nested in it.
-fn walk(path: &str, schema: &Value, look: &mut dyn FnMut(&str, &Value)) {
-    look(path, schema);
+fn walk(path: &str, schema: &Value, visit: &mut dyn FnMut(&str, &Value)) {
+    visit(path, schema);
     for (name, property) in schema["properties"].as_object().into_iter().flatten() {
-        walk(&format!("{path}.{name}"), property, look);
+        walk(&format!("{path}.{name}"), property, visit);
     }
     for inner in ["items", "additionalProperties"] {
         if schema[inner].is_object() {
-            walk(&format!("{path}[]"), &schema[inner], look);
+            walk(&format!("{path}[]"), &schema[inner], visit);
         }
     }
 }
 
-fn written(crd: &CustomResourceDefinition) -> String {
+fn to_yaml(crd: &CustomResourceDefinition) -> String {
     serde_saphyr::to_string(&serde_json::to_value(crd).unwrap()).unwrap()
 }
 
 #[test]
-fn the_definitions_are_as_generated() {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("manifests/crds");
+fn crd_files_are_up_to_date() {
+    let dir = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("manifests/crds");
     for crd in crds() {
-        let path = folder.join(format!("{}.yaml", crd.spec.names.plural));
+        let path = dir.join(format!("{}.yaml", crd.spec.names.plural));
         let generated = format!(
             "# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.\n{}",
-            written(&crd)
+            to_yaml(&crd)
         );
         if std::env::var_os("UPDATE").is_some() {
             std::fs::write(&path, &generated).unwrap();
@@ -74,28 +74,28 @@ fn the_definitions_are_as_generated() {
 }
 
 #[test]
-fn the_program_prints_every_definition() {
-    let printed = program(&["crds"]).output().unwrap().stdout;
+fn crds_command_prints_every_crd() {
+    let printed = firebreak_command(&["crds"]).output().unwrap().stdout;
     let generated = crds();
-    let generated = generated.iter().map(|crd| format!("---\n{}", written(crd)));
+    let generated = generated.iter().map(|crd| format!("---\n{}", to_yaml(crd)));
     // The binary embeds the files, so it only has the regenerated ones after the next build.
-    let rewritten = std::env::var_os("UPDATE").is_some();
+    let updating = std::env::var_os("UPDATE").is_some();
     assert!(
-        rewritten || String::from_utf8(printed).unwrap() == generated.collect::<String>(),
+        updating || String::from_utf8(printed).unwrap() == generated.collect::<String>(),
         "the output of `firebreak crds` differs from the generated CRDs; check the list in src/cli/crds.rs"
     );
 }
 
 #[test]
-fn every_field_of_a_definition_is_described_and_typed() {
+fn every_crd_field_has_a_type_and_description() {
     for (kind, schema) in schemas() {
         walk(&kind, &schema, &mut |path, schema| {
             let typed = schema["type"].is_string()
                 || schema["x-kubernetes-int-or-string"] == Value::Bool(true);
             assert!(typed, "{path} has no type");
-            let anything = ANYTHING.contains(&path);
+            let free_form = FREE_FORM_FIELDS.contains(&path);
             assert!(
-                schema["x-kubernetes-preserve-unknown-fields"].is_null() || anything,
+                schema["x-kubernetes-preserve-unknown-fields"].is_null() || free_form,
                 "{path} preserves unknown fields"
             );
             for combined in ["anyOf", "oneOf", "allOf", "not", "$ref", "nullable"] {

@@ -12,61 +12,61 @@ use crate::support::source::{root, source, sources};
 fn instructions() -> Vec<(String, String)> {
     let text = source("Dockerfile").text.replace("\\\n", " ");
     let lines = text.lines().map(str::trim);
-    let said = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let parts = said.map(|line| {
+    let statements = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let parts = statements.map(|line| {
         line.split_once(' ')
             .expect("an instruction should have a keyword and arguments")
     });
     parts
-        .map(|(word, rest)| (word.to_owned(), rest.trim().to_owned()))
+        .map(|(keyword, rest)| (keyword.to_owned(), rest.trim().to_owned()))
         .collect()
 }
 
-fn of(word: &str) -> Vec<String> {
+fn arguments_of(keyword: &str) -> Vec<String> {
     let all = instructions().into_iter();
-    all.filter(|(own, _)| own == word)
+    all.filter(|(name, _)| name == keyword)
         .map(|(_, rest)| rest)
         .collect()
 }
 
 /// Returns the paths that the build stage copies from the repository.
-fn copied() -> Vec<String> {
-    let copies = of("COPY")
+fn copied_paths() -> Vec<String> {
+    let copies = arguments_of("COPY")
         .into_iter()
         .filter(|it| !it.starts_with("--from"));
     let sources = copies.flat_map(|it| {
-        let mut words: Vec<String> = it.split_whitespace().map(str::to_owned).collect();
-        words.pop();
-        words
+        let mut paths: Vec<String> = it.split_whitespace().map(str::to_owned).collect();
+        paths.pop();
+        paths
     });
     sources.collect()
 }
 
 #[test]
-fn the_image_holds_the_program_alone_and_runs_it_as_nobody() {
-    let stages = of("FROM");
+fn image_contains_only_the_binary_and_runs_as_non_root() {
+    let stages = arguments_of("FROM");
     assert_eq!(stages, ["${BASE} AS build", "scratch"]);
     assert_eq!(
-        of("COPY").last().unwrap(),
+        arguments_of("COPY").last().unwrap(),
         "--from=build /out/firebreak /firebreak"
     );
-    let user = of("USER").remove(0);
+    let user = arguments_of("USER").remove(0);
     let numbers: Vec<u32> = user.split(':').map(|part| part.parse().unwrap()).collect();
     assert!(numbers.iter().all(|number| *number > 10_000), "{user}");
-    assert_eq!(of("ENTRYPOINT"), ["[\"/firebreak\"]"]);
+    assert_eq!(arguments_of("ENTRYPOINT"), ["[\"/firebreak\"]"]);
     assert!(
-        of("ADD").is_empty(),
+        arguments_of("ADD").is_empty(),
         "ADD can download and unpack files; use COPY"
     );
     assert!(
-        of("HEALTHCHECK").is_empty(),
+        arguments_of("HEALTHCHECK").is_empty(),
         "the kubelet runs the probes, and the image has no shell"
     );
 }
 
 #[test]
-fn the_image_is_built_with_named_versions() {
-    let base = of("ARG").remove(0);
+fn image_is_built_with_pinned_versions() {
+    let base = arguments_of("ARG").remove(0);
     let (_, tag) = base
         .rsplit_once(':')
         .expect("the base image should have a tag");
@@ -75,20 +75,20 @@ fn the_image_is_built_with_named_versions() {
         "{base}"
     );
     let manifest = source("Cargo.toml").text;
-    let oldest = manifest
+    let msrv = manifest
         .lines()
         .find_map(|line| line.strip_prefix("rust-version = "));
-    let oldest = oldest.unwrap().trim_matches('"');
+    let msrv = msrv.unwrap().trim_matches('"');
     assert!(
-        tag.starts_with(oldest),
-        "base image tag {tag} does not match rust-version {oldest}"
+        tag.starts_with(msrv),
+        "base image tag {tag} does not match rust-version {msrv}"
     );
-    let toolchain = of("ENV").remove(0);
+    let toolchain = arguments_of("ENV").remove(0);
     assert!(
-        toolchain.starts_with(&format!("RUSTUP_TOOLCHAIN={oldest}")),
+        toolchain.starts_with(&format!("RUSTUP_TOOLCHAIN={msrv}")),
         "{toolchain}"
     );
-    let runs = of("RUN").join("\n");
+    let runs = arguments_of("RUN").join("\n");
     assert!(runs.contains("make image OUT=/out"), "{runs}");
     let make = source("Makefile").text;
     let recipe = make
@@ -105,40 +105,40 @@ fn the_image_is_built_with_named_versions() {
 }
 
 #[test]
-fn what_is_copied_is_let_through_and_enough() {
+fn copied_paths_match_dockerignore_and_suffice_to_build() {
     let ignored = source(".dockerignore").text;
-    let through: BTreeSet<&str> = ignored
+    let included: BTreeSet<&str> = ignored
         .lines()
         .filter_map(|it| it.strip_prefix('!'))
         .collect();
-    let copied = copied();
-    assert_eq!(through, copied.iter().map(String::as_str).collect());
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("image");
-    drop(fs::remove_dir_all(&folder));
+    let copied = copied_paths();
+    assert_eq!(included, copied.iter().map(String::as_str).collect());
+    let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join("image");
+    drop(fs::remove_dir_all(&dir));
     for name in &copied {
-        copy(name, &folder);
+        copy(name, &dir);
     }
     let cargo = std::env::var_os("CARGO").map_or_else(|| PathBuf::from("cargo"), PathBuf::from);
     let metadata = ["metadata", "--no-deps", "--offline", "--format-version=1"];
-    let ended = Command::new(cargo)
+    let output = Command::new(cargo)
         .args(metadata)
-        .current_dir(&folder)
+        .current_dir(&dir)
         .output()
         .unwrap();
     assert!(
-        ended.status.success(),
+        output.status.success(),
         "{}",
-        String::from_utf8_lossy(&ended.stderr)
+        String::from_utf8_lossy(&output.stderr)
     );
     for file in sources("src") {
-        let reads = file.text.split("include_str!(\"").skip(1);
-        let paths = reads
+        let includes = file.text.split("include_str!(\"").skip(1);
+        let paths = includes
             .filter_map(|rest| rest.split_once('"'))
             .map(|(path, _)| path);
         for path in paths {
-            let read = folder.join(&file.path).parent().unwrap().join(path);
+            let included_file = dir.join(&file.path).parent().unwrap().join(path);
             assert!(
-                read.is_file(),
+                included_file.is_file(),
                 "{} includes {path}, which the Dockerfile does not copy",
                 file.path
             );

@@ -6,68 +6,85 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use firebreak::cli::manifests::{Age, Part, text};
-use firebreak::inventory::watched;
-use firebreak::k8s::resources::{ANY, Guard, of_kind, resources};
-use firebreak::manifests::backups::injections;
-use firebreak::manifests::entries::{ENTRIES, Entry};
-use firebreak::manifests::webhooks::{Conditions, deletions, webhooks};
+use firebreak::cli::manifests::{CompatibilityArgs, ManifestPart, to_yaml};
+use firebreak::inventory::watched_group_kinds;
+use firebreak::k8s::resources::{ANY, AdmissionClass, of_kind, resources};
+use firebreak::manifests::backups::mutating_configuration;
+use firebreak::manifests::entries::{ENTRIES, WebhookEntry};
+use firebreak::manifests::webhooks::{
+    MatchConditionSupport, deletion_configuration, validating_configuration,
+};
 use firebreak::{backup, fault, yaml};
 use serde_json::{Value, json};
 
 use crate::support::source::{root, source};
 
 /// The generated files.
-const GENERATED: &[(&str, Part)] = &[
-    ("manifests/rbac.yaml", Part::Rbac),
-    ("manifests/webhooks.yaml", Part::Webhooks(KNOWN)),
-    ("manifests/deletions.yaml", Part::Deletions(KNOWN)),
-    ("manifests/backups.yaml", Part::Backups(KNOWN)),
-    ("manifests/chart/files/backups.yaml", Part::Backups(KNOWN)),
+const GENERATED: &[(&str, ManifestPart)] = &[
+    ("manifests/rbac.yaml", ManifestPart::Rbac),
+    (
+        "manifests/webhooks.yaml",
+        ManifestPart::Webhooks(WITH_CONDITIONS),
+    ),
+    (
+        "manifests/deletions.yaml",
+        ManifestPart::Deletions(WITH_CONDITIONS),
+    ),
+    (
+        "manifests/backups.yaml",
+        ManifestPart::Backups(WITH_CONDITIONS),
+    ),
+    (
+        "manifests/chart/files/backups.yaml",
+        ManifestPart::Backups(WITH_CONDITIONS),
+    ),
     (
         "manifests/chart/files/backups-1.28.yaml",
-        Part::Backups(UNKNOWN),
+        ManifestPart::Backups(WITHOUT_CONDITIONS),
     ),
     (
         "overlays/guard-deletions/deletions.yaml",
-        Part::Deletions(KNOWN),
+        ManifestPart::Deletions(WITH_CONDITIONS),
     ),
-    ("manifests/chart/files/rbac.yaml", Part::Rbac),
-    ("manifests/chart/files/webhooks.yaml", Part::Webhooks(KNOWN)),
+    ("manifests/chart/files/rbac.yaml", ManifestPart::Rbac),
+    (
+        "manifests/chart/files/webhooks.yaml",
+        ManifestPart::Webhooks(WITH_CONDITIONS),
+    ),
     (
         "manifests/chart/files/webhooks-1.28.yaml",
-        Part::Webhooks(UNKNOWN),
+        ManifestPart::Webhooks(WITHOUT_CONDITIONS),
     ),
     (
         "manifests/chart/files/deletions.yaml",
-        Part::Deletions(KNOWN),
+        ManifestPart::Deletions(WITH_CONDITIONS),
     ),
     (
         "manifests/chart/files/deletions-1.28.yaml",
-        Part::Deletions(UNKNOWN),
+        ManifestPart::Deletions(WITHOUT_CONDITIONS),
     ),
 ];
 
-const KNOWN: Age = Age {
+const WITH_CONDITIONS: CompatibilityArgs = CompatibilityArgs {
     without_conditions: false,
 };
-const UNKNOWN: Age = Age {
+const WITHOUT_CONDITIONS: CompatibilityArgs = CompatibilityArgs {
     without_conditions: true,
 };
 
 #[test]
-fn the_manifests_are_as_generated() {
+fn generated_manifests_are_up_to_date() {
     for (path, part) in GENERATED {
         let generated = format!(
             "# Generated; do not edit. Also printed by `firebreak manifests`.\n{}",
-            text(*part).unwrap()
+            to_yaml(*part).unwrap()
         );
-        is_as_generated(path, &generated);
+        assert_up_to_date(path, &generated);
     }
 }
 
 /// Asserts that the file at `path` contains `generated`. With `UPDATE=1`, writes it first.
-pub(crate) fn is_as_generated(path: &str, generated: &str) {
+pub(crate) fn assert_up_to_date(path: &str, generated: &str) {
     let file = root().join(path);
     if std::env::var_os("UPDATE").is_some() {
         fs::write(&file, generated).unwrap();
@@ -78,7 +95,7 @@ pub(crate) fn is_as_generated(path: &str, generated: &str) {
 }
 
 #[test]
-fn every_kind_that_is_read_is_put_before_the_webhook() {
+fn every_kind_with_a_reader_is_sent_to_the_webhook() {
     for (group, kind) in fault::kinds() {
         let rows = of_kind(group, kind);
         assert!(
@@ -86,11 +103,11 @@ fn every_kind_that_is_read_is_put_before_the_webhook() {
             "{kind} in group \"{group}\" is not in the resource table"
         );
         for row in rows {
-            let asked = ENTRIES
+            let covered = ENTRIES
                 .iter()
                 .any(|entry| entry.guards.contains(&row.guard));
             assert!(
-                asked,
+                covered,
                 "no webhook entry covers {} in group \"{group}\"",
                 row.plural
             );
@@ -99,18 +116,18 @@ fn every_kind_that_is_read_is_put_before_the_webhook() {
 }
 
 #[test]
-fn every_kind_that_is_watched_may_be_read_and_no_other() {
+fn rbac_grants_list_and_watch_on_exactly_the_watched_kinds() {
     let role = document("manifests/rbac.yaml", "ClusterRole", "firebreak-watch");
     let mut granted = BTreeSet::new();
     for rule in role["rules"].as_array().unwrap() {
         assert_eq!(rule["verbs"], json!(["list", "watch"]), "{rule}");
         assert_eq!(rule.as_object().unwrap().len(), 3, "{rule}");
-        for resource in texts(&rule["resources"]) {
-            granted.insert((texts(&rule["apiGroups"])[0].clone(), resource));
+        for resource in string_list(&rule["resources"]) {
+            granted.insert((string_list(&rule["apiGroups"])[0].clone(), resource));
         }
     }
-    let rules = resources().filter(|row| row.guard == Guard::Rule);
-    let mut needed: BTreeSet<(String, String)> = watched()
+    let rules = resources().filter(|row| row.guard == AdmissionClass::Rule);
+    let mut needed: BTreeSet<(String, String)> = watched_group_kinds()
         .flat_map(|(group, kind)| {
             let rows = of_kind(group, kind);
             assert!(
@@ -122,21 +139,21 @@ fn every_kind_that_is_watched_may_be_read_and_no_other() {
         .chain(rules)
         .map(|row| (row.group.to_owned(), row.plural.to_owned()))
         .collect();
-    let whole: BTreeSet<String> = needed
+    let wildcard_groups: BTreeSet<String> = needed
         .iter()
         .filter(|(_, plural)| plural == ANY)
         .map(|(group, _)| group.clone())
         .collect();
-    needed.retain(|(group, plural)| plural == ANY || !whole.contains(group));
+    needed.retain(|(group, plural)| plural == ANY || !wildcard_groups.contains(group));
     assert_eq!(granted, needed);
 }
 
 #[test]
-fn each_kind_has_one_row() {
-    let mut seen = BTreeSet::new();
+fn resource_table_has_one_row_per_kind() {
+    let mut kinds = BTreeSet::new();
     for row in resources() {
         assert!(
-            seen.insert((row.group, row.kind)),
+            kinds.insert((row.group, row.kind)),
             "duplicate row for {}",
             row.kind
         );
@@ -144,47 +161,54 @@ fn each_kind_has_one_row() {
 }
 
 #[test]
-fn resources_are_called_as_their_definitions_say() {
-    let folder = root().join("../shared/upstream");
-    if !folder.is_dir() {
+fn resource_plurals_and_scopes_match_upstream_crds() {
+    let dir = root().join("../shared/upstream");
+    if !dir.is_dir() {
         println!("skipped: ../shared/upstream is not here");
         return;
     }
-    let mut seen = 0;
-    for value in definitions(&folder) {
+    let mut checked = 0;
+    for value in find_crds(&dir) {
         let spec = &value["spec"];
-        let (group, kind) = (word(&spec["group"]), word(&spec["names"]["kind"]));
+        let (group, kind) = (as_string(&spec["group"]), as_string(&spec["names"]["kind"]));
         let row = resources().find(|row| row.group == group && row.kind == kind);
         if let Some(row) = row {
             assert_eq!(
                 row.plural,
-                word(&spec["names"]["plural"]),
+                as_string(&spec["names"]["plural"]),
                 "{kind} of {group}"
             );
-            assert_eq!(row.scope.word(), word(&spec["scope"]), "{kind} of {group}");
-            seen += 1;
+            assert_eq!(
+                row.scope.as_str(),
+                as_string(&spec["scope"]),
+                "{kind} of {group}"
+            );
+            checked += 1;
         }
     }
-    assert!(seen > 40, "only {seen} CRDs were checked");
+    assert!(checked > 40, "only {checked} CRDs were checked");
 }
 
 #[test]
-fn only_chaos_and_what_judges_it_fails_when_nobody_answers() {
-    for configuration in [webhooks(Conditions::Known), webhooks(Conditions::Unknown)] {
+fn only_chaos_and_policy_webhooks_fail_closed() {
+    for configuration in [
+        validating_configuration(MatchConditionSupport::Known),
+        validating_configuration(MatchConditionSupport::Unknown),
+    ] {
         for webhook in configuration["webhooks"].as_array().unwrap() {
-            let name = word(&webhook["name"]);
-            let closed = webhook["failurePolicy"] == "Fail";
+            let name = as_string(&webhook["name"]);
+            let fail_closed = webhook["failurePolicy"] == "Fail";
             for rule in webhook["rules"].as_array().unwrap() {
                 let native = ["", "apps", "batch", "networking.k8s.io"]
-                    .contains(&word(&rule["apiGroups"][0]));
+                    .contains(&as_string(&rule["apiGroups"][0]));
                 let narrow =
                     !webhook["objectSelector"].is_null() || !webhook["matchConditions"].is_null();
                 assert!(
-                    !(closed && native) || narrow,
+                    !(fail_closed && native) || narrow,
                     "{name} can block the cluster"
                 );
                 assert!(
-                    !(closed && rule["operations"] == json!(["UPDATE"])),
+                    !(fail_closed && rule["operations"] == json!(["UPDATE"])),
                     "{name}"
                 );
             }
@@ -195,23 +219,30 @@ fn only_chaos_and_what_judges_it_fails_when_nobody_answers() {
 /// Without this annotation AKS adds a namespace selector to the configuration, and chaos in a
 /// namespace with the `control-plane` label would bypass the webhook.
 #[test]
-fn no_cluster_leaves_namespaces_out_by_itself() {
-    let known = Conditions::Known;
-    for configuration in [webhooks(known), deletions(known), injections(known)] {
-        let notes = &configuration["metadata"]["annotations"];
-        assert_eq!(notes["admissions.enforcer/disabled"], "true", "{notes}");
+fn configurations_opt_out_of_the_aks_admissions_enforcer() {
+    let supported = MatchConditionSupport::Known;
+    for configuration in [
+        validating_configuration(supported),
+        deletion_configuration(supported),
+        mutating_configuration(supported),
+    ] {
+        let annotations = &configuration["metadata"]["annotations"];
+        assert_eq!(
+            annotations["admissions.enforcer/disabled"], "true",
+            "{annotations}"
+        );
     }
 }
 
 #[test]
-fn webhooks_ask_for_no_more_than_they_need() {
+fn webhooks_are_narrowly_scoped() {
     let all = [
-        webhooks(Conditions::Known),
-        webhooks(Conditions::Unknown),
-        deletions(Conditions::Known),
+        validating_configuration(MatchConditionSupport::Known),
+        validating_configuration(MatchConditionSupport::Unknown),
+        deletion_configuration(MatchConditionSupport::Known),
     ];
     for webhook in all.iter().flat_map(|it| it["webhooks"].as_array().unwrap()) {
-        let name = word(&webhook["name"]);
+        let name = as_string(&webhook["name"]);
         assert_eq!(webhook["matchPolicy"], "Equivalent", "{name}");
         assert_eq!(webhook["sideEffects"], "NoneOnDryRun", "{name}");
         assert!(webhook["timeoutSeconds"].as_u64().unwrap() <= 5, "{name}");
@@ -222,15 +253,16 @@ fn webhooks_ask_for_no_more_than_they_need() {
             "{name}"
         );
         for rule in webhook["rules"].as_array().unwrap() {
-            let [group] = &texts(&rule["apiGroups"])[..] else {
+            let [group] = &string_list(&rule["apiGroups"])[..] else {
                 panic!("{name}: more than one group in a rule");
             };
             assert_ne!(group, ANY, "{name}");
-            let tools = resources().any(|row| row.group == group && row.guard == Guard::Chaos);
-            for resource in texts(&rule["resources"]) {
+            let is_chaos_group =
+                resources().any(|row| row.group == group && row.guard == AdmissionClass::Chaos);
+            for resource in string_list(&rule["resources"]) {
                 let exact = !resource.contains(ANY) && !resource.contains('/');
                 assert!(
-                    exact || tools || resource == "pods/eviction",
+                    exact || is_chaos_group || resource == "pods/eviction",
                     "{name}: {resource}"
                 );
                 assert!(
@@ -240,22 +272,22 @@ fn webhooks_ask_for_no_more_than_they_need() {
             }
         }
     }
-    let operations = |it: &Entry| it.operations.contains(&"DELETE");
+    let matches_delete = |it: &WebhookEntry| it.operations.contains(&"DELETE");
     assert!(
-        !ENTRIES.iter().any(operations),
+        !ENTRIES.iter().any(matches_delete),
         "deleting chaos must not depend on the webhook"
     );
 }
 
 #[test]
-fn the_webhook_of_backups_is_asked_about_databases_alone_and_stops_none() {
+fn backup_webhook_matches_only_databases_and_fails_open() {
     let databases: BTreeSet<(String, String)> = backup::kinds()
         .flat_map(|it| of_kind(it.group, it.kind))
         .map(|row| (row.group.to_owned(), row.plural.to_owned()))
         .collect();
     assert_eq!(databases.len(), backup::kinds().count());
-    for conditions in [Conditions::Known, Conditions::Unknown] {
-        let configuration = injections(conditions);
+    for conditions in [MatchConditionSupport::Known, MatchConditionSupport::Unknown] {
+        let configuration = mutating_configuration(conditions);
         let webhooks = configuration["webhooks"].as_array().unwrap();
         let mut operations = Vec::new();
         for webhook in webhooks {
@@ -269,18 +301,18 @@ fn the_webhook_of_backups_is_asked_about_databases_alone_and_stops_none() {
                 assert_eq!(webhook[key], value, "{key}");
             }
             assert!(webhook["timeoutSeconds"].as_u64().unwrap() <= 5);
-            let known = webhook["matchConditions"].is_array();
-            assert_eq!(known, conditions == Conditions::Known);
-            let spared = &webhook["namespaceSelector"]["matchExpressions"][0];
-            assert!(texts(&spared["values"]).contains(&"firebreak".to_owned()));
-            let mut asked = BTreeSet::new();
+            let has_conditions = webhook["matchConditions"].is_array();
+            assert_eq!(has_conditions, conditions == MatchConditionSupport::Known);
+            let excluded = &webhook["namespaceSelector"]["matchExpressions"][0];
+            assert!(string_list(&excluded["values"]).contains(&"firebreak".to_owned()));
+            let mut matched = BTreeSet::new();
             for rule in webhook["rules"].as_array().unwrap() {
-                let group = texts(&rule["apiGroups"]).remove(0);
-                let plurals = texts(&rule["resources"]).into_iter();
-                asked.extend(plurals.map(|plural| (group.clone(), plural)));
+                let group = string_list(&rule["apiGroups"]).remove(0);
+                let plurals = string_list(&rule["resources"]).into_iter();
+                matched.extend(plurals.map(|plural| (group.clone(), plural)));
             }
-            assert_eq!(asked, databases);
-            operations.extend(texts(&webhook["rules"][0]["operations"]));
+            assert_eq!(matched, databases);
+            operations.extend(string_list(&webhook["rules"][0]["operations"]));
         }
         assert_eq!(operations, ["CREATE", "UPDATE"]);
     }
@@ -288,7 +320,7 @@ fn the_webhook_of_backups_is_asked_about_databases_alone_and_stops_none() {
 
 /// A rule without `resourceNames` would grant access to all Secrets.
 #[test]
-fn the_secrets_that_may_be_looked_at_are_those_of_the_shipped_defaults() {
+fn rbac_grants_only_the_secret_of_the_shipped_backup_defaults() {
     let role = document("manifests/rbac.yaml", "ClusterRole", "firebreak-backups");
     let defaults = document("policies/backup-defaults.yaml", "BackupDefaults", "default");
     let secret = &defaults["spec"]["storage"]["s3"]["credentialsSecret"];
@@ -298,7 +330,7 @@ fn the_secrets_that_may_be_looked_at_are_those_of_the_shipped_defaults() {
 }
 
 #[test]
-fn nothing_that_a_cluster_lives_by_is_put_before_the_webhook() {
+fn cluster_critical_resources_are_not_sent_to_the_webhook() {
     let groups = [
         "authentication.k8s.io",
         "authorization.k8s.io",
@@ -320,50 +352,54 @@ fn nothing_that_a_cluster_lives_by_is_put_before_the_webhook() {
         "services",
     ];
     for row in resources() {
-        let lives =
+        let is_critical =
             groups.contains(&row.group) || row.group.is_empty() && core.contains(&row.plural);
-        assert!(!lives || row.guard == Guard::Unguarded, "{}", row.plural);
+        assert!(
+            !is_critical || row.guard == AdmissionClass::Unguarded,
+            "{}",
+            row.plural
+        );
     }
 }
 
 /// Returns all CRDs under a directory, recursively.
-fn definitions(folder: &Path) -> Vec<Value> {
-    let mut found = Vec::new();
-    let mut folders = vec![folder.to_owned()];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(folder).unwrap() {
+fn find_crds(dir: &Path) -> Vec<Value> {
+    let mut crds = Vec::new();
+    let mut pending = vec![dir.to_owned()];
+    while let Some(dir) = pending.pop() {
+        for entry in fs::read_dir(dir).unwrap() {
             let path: PathBuf = entry.unwrap().path();
             if path.is_dir() {
-                folders.push(path);
+                pending.push(path);
                 continue;
             }
             let text = String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned();
             if text.contains("\nkind: CustomResourceDefinition") {
                 let documents = yaml::read(&text, usize::MAX).into_iter().flatten();
-                found.extend(documents.map(|document| document.value));
+                crds.extend(documents.map(|document| document.value));
             }
         }
     }
-    found.retain(|value| value["kind"] == "CustomResourceDefinition");
-    found
+    crds.retain(|value| value["kind"] == "CustomResourceDefinition");
+    crds
 }
 
 /// Returns the object with this kind and name from a file of the repository.
 fn document(path: &str, kind: &str, name: &str) -> Value {
     let text = source(path).text;
-    let mut documents = yaml::read(&text, yaml::LARGEST)
+    let mut documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES)
         .into_iter()
         .map(|document| document.unwrap().value);
     let found = documents.find(|it| it["kind"] == kind && it["metadata"]["name"] == name);
     found.unwrap_or_else(|| panic!("{path}: no {kind} {name}"))
 }
 
-pub(crate) fn texts(value: &Value) -> Vec<String> {
+pub(crate) fn string_list(value: &Value) -> Vec<String> {
     let texts = value.as_array().unwrap().iter();
-    texts.map(|text| word(text).to_owned()).collect()
+    texts.map(|text| as_string(text).to_owned()).collect()
 }
 
-pub(crate) fn word(value: &Value) -> &str {
+pub(crate) fn as_string(value: &Value) -> &str {
     value
         .as_str()
         .unwrap_or_else(|| panic!("{value} is not a string"))

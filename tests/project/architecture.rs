@@ -6,16 +6,16 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use crate::support::source::{Named, Source, paths, root, rust, source, sources};
+use crate::support::source::{CodePath, ProjectFile, paths, root, rust_sources, source, sources};
 
 /// Paths that may read files, open connections and start processes.
-const SHELL: &[&str] = &["src/server/", "src/cli/", "src/main.rs"];
+const IO_LAYER: &[&str] = &["src/server/", "src/cli/", "src/main.rs"];
 /// Files that implement an I/O trait over an in-memory string.
-const IN_MEMORY: &[&str] = &["src/yaml/json.rs"];
+const IN_MEMORY_IO: &[&str] = &["src/yaml/json.rs"];
 /// Paths that define firebreak's CRD types. Every file in a `spec` directory counts.
-const KINDS: &[&str] = &["src/policy/spec/", "src/backup/spec.rs", "src/run/spec/"];
+const CRD_TYPES: &[&str] = &["src/policy/spec/", "src/backup/spec.rs", "src/run/spec/"];
 /// Paths that may use Kubernetes types: the CRD types and the API client code.
-const CLUSTER: &[&str] = &[
+const KUBE_USERS: &[&str] = &[
     "src/policy/spec/",
     "src/backup/spec.rs",
     "src/run/spec/",
@@ -23,7 +23,7 @@ const CLUSTER: &[&str] = &[
     "src/server/",
 ];
 /// Paths that serialize firebreak's own formats: custom resources, reviews and reports.
-const FORMATS: &[&str] = &[
+const SERDE_USERS: &[&str] = &[
     "src/policy/spec",
     "src/backup/spec.rs",
     "src/run/spec/",
@@ -33,46 +33,46 @@ const FORMATS: &[&str] = &[
     "src/cli/",
 ];
 /// Files that serve HTTP.
-const ROUTES: &[&str] = &[
+const HTTP_SERVERS: &[&str] = &[
     "src/webhook/handlers.rs",
     "src/webhook/middleware.rs",
     "src/webhook/listener.rs",
     "src/server/ops.rs",
 ];
 /// The only module that may use the TLS crates.
-const CERTIFICATES: &[&str] = &["src/tls/"];
+const TLS_USERS: &[&str] = &["src/tls/"];
 /// HTTP clients other than the Kubernetes client: for the webhook itself, for buckets and for
 /// probes.
-const CLIENT: &[&str] = &[
+const HTTP_CLIENTS: &[&str] = &[
     "src/cli/demo/client.rs",
     "src/controller/backup/bucket.rs",
     "src/tls/http_client.rs",
 ];
 /// Paths that may use HTTP types: those clients and the Kubernetes client.
-const HTTP: &[&str] = &["src/cli/demo/client.rs", "src/server/"];
+const HTTP_USERS: &[&str] = &["src/cli/demo/client.rs", "src/server/"];
 
 /// For each dependency, the paths that may use it.
-const DOORS: &[(&str, &[&str])] = &[
+const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("anstream", &["src/cli/"]),
     ("anstyle", &["src/cli/"]),
     ("anyhow", &["src/cli/", "src/server/"]),
     ("arc_swap", &["src/server/"]),
-    ("arcstr", &["src/inventory/words.rs"]),
-    ("axum", ROUTES),
+    ("arcstr", &["src/inventory/intern.rs"]),
+    ("axum", HTTP_SERVERS),
     (
         "base64",
         &[
             "src/cel/json.rs",
-            "src/fault/argo/packed.rs",
+            "src/fault/argo/encoded.rs",
             "src/webhook/review/response.rs",
         ],
     ),
     ("brush_parser", &["src/fault/shell/syntax.rs"]),
-    ("bytes", CLIENT),
+    ("bytes", HTTP_CLIENTS),
     ("cel", &["src/cel/parse.rs"]),
     ("clap", &["src/cli/"]),
-    ("clap_complete", &["src/cli/program.rs"]),
-    ("clap_mangen", &["src/cli/program.rs"]),
+    ("clap_complete", &["src/cli/invocation.rs"]),
+    ("clap_mangen", &["src/cli/invocation.rs"]),
     ("croner", &["src/calendar/tick.rs"]),
     (
         "fastrand",
@@ -84,9 +84,9 @@ const DOORS: &[(&str, &[&str])] = &[
     ),
     ("futures", &["src/server/"]),
     ("granit_parser", &["src/yaml/"]),
-    ("http", HTTP),
-    ("http_body_util", HTTP),
-    ("hyper_rustls", CLIENT),
+    ("http", HTTP_USERS),
+    ("http_body_util", HTTP_USERS),
+    ("hyper_rustls", HTTP_CLIENTS),
     (
         "hyper_util",
         &[
@@ -105,45 +105,45 @@ const DOORS: &[(&str, &[&str])] = &[
         "json_patch",
         &["src/backup/merge.rs", "src/controller/run/changes.rs"],
     ),
-    ("k8s_openapi", CLUSTER),
-    ("kube", CLUSTER),
+    ("k8s_openapi", KUBE_USERS),
+    ("kube", KUBE_USERS),
     ("mimalloc", &["src/main.rs"]),
     ("mysql_async", &["src/probe/mysql.rs"]),
     ("prometheus", &["src/telemetry/metrics/"]),
-    ("rcgen", CERTIFICATES),
-    ("pulldown_cmark", &["src/cli/test/page.rs"]),
+    ("rcgen", TLS_USERS),
+    ("pulldown_cmark", &["src/cli/test/markdown.rs"]),
     ("regex", &["src/cel/functions/patterns/mod.rs"]),
-    ("rustls", CERTIFICATES),
+    ("rustls", TLS_USERS),
     ("rusty_s3", &["src/controller/backup/bucket.rs"]),
-    ("schemars", KINDS),
+    ("schemars", CRD_TYPES),
     ("semver", &["src/cel/functions/versions.rs"]),
-    ("serde", FORMATS),
+    ("serde", SERDE_USERS),
     ("serde_saphyr", &["src/cli/"]),
     ("serde_json", &["src/"]),
     (
         "serde_path_to_error",
-        &["src/cli/test/list.rs", "src/policy/compile.rs"],
+        &["src/cli/test/yaml.rs", "src/policy/compile.rs"],
     ),
     ("similar", &["src/cli/backups.rs"]),
-    ("siphasher", &["src/hashed/digest.rs"]),
+    ("siphasher", &["src/pseudonymize/digest.rs"]),
     (
         "strsim",
-        &["src/cel/refusal.rs", "src/cli/lookup.rs", "src/config/"],
+        &["src/cel/error.rs", "src/cli/lookup.rs", "src/config/"],
     ),
     ("thiserror", &["src/"]),
     ("tokio", &["src/cli/", "src/server/"]),
     ("tokio_postgres", &["src/probe/postgres.rs"]),
-    ("tokio_rustls", CERTIFICATES),
+    ("tokio_rustls", TLS_USERS),
     ("tracing", &["src/server/"]),
     ("tracing_subscriber", &["src/telemetry/logging.rs"]),
-    ("webpki_roots", CERTIFICATES),
-    ("x509_parser", CERTIFICATES),
+    ("webpki_roots", TLS_USERS),
+    ("x509_parser", TLS_USERS),
 ];
 
 /// Paths that the core must not use, because it has no access to files, the environment, the
 /// network, the clock or threads. IP addresses are plain values and are allowed; sockets are not.
 /// From `kube`, it may use only the parts that define CRDs.
-const OUTSIDE_WORLD: &[&str] = &[
+const IO_PATHS: &[&str] = &[
     "kube::*",
     "kube::Api",
     "kube::Client",
@@ -168,73 +168,77 @@ const OUTSIDE_WORLD: &[&str] = &[
 ];
 
 /// The files in `src`, and the Rust paths that each one uses. Both are loaded once for all tests.
-static PROGRAM: LazyLock<Vec<Source>> = LazyLock::new(|| rust("src"));
-static NAMED: LazyLock<BTreeMap<&str, Vec<Named<'static>>>> = LazyLock::new(|| {
-    let files = PROGRAM.iter();
+static SOURCES: LazyLock<Vec<ProjectFile>> = LazyLock::new(|| rust_sources("src"));
+static USED_PATHS: LazyLock<BTreeMap<&str, Vec<CodePath<'static>>>> = LazyLock::new(|| {
+    let files = SOURCES.iter();
     files
         .map(|file| (file.path.as_str(), paths(&file.text)))
         .collect()
 });
 
 #[test]
-fn imports_point_up_the_page() {
+fn modules_import_only_earlier_modules() {
     let modules = modules();
     let rank = |name: &str| modules.iter().position(|module| module == name);
-    refuse(&PROGRAM, |file| {
+    assert_no_findings(&SOURCES, |file| {
         let own = module_of(file);
-        let below = |named: &Named<'_>| match (named.segments.as_slice(), rank(own)) {
+        let is_later_module = |named: &CodePath<'_>| match (named.segments.as_slice(), rank(own)) {
             (["crate", name, ..], Some(own)) => rank(name).is_none_or(|there| there > own),
             _ => false,
         };
-        say(file, below, |path| {
+        path_findings(file, is_later_module, |path| {
             format!("`{path}`: `{own}` may only use modules declared before it in src/lib.rs")
         })
     });
 }
 
 #[test]
-fn super_stays_in_its_folder() {
-    refuse(&PROGRAM, |file| {
+fn super_paths_stay_within_their_directory() {
+    assert_no_findings(&SOURCES, |file| {
         let depth = file.path.matches('/').count() - 1;
         let depth = depth - usize::from(depth > 0 && file.path.ends_with("/mod.rs"));
-        let leaves = |named: &Named<'_>| {
+        let leaves = |named: &CodePath<'_>| {
             let ups = named.segments.iter().take_while(|part| **part == "super");
             ups.count() > depth + named.modules
         };
-        say(file, leaves, |path| {
+        path_findings(file, leaves, |path| {
             format!("`{path}` leaves the directory: use a path that starts with `crate::`")
         })
     });
 }
 
 #[test]
-fn each_dependency_has_one_door() {
-    refuse(&PROGRAM, |file| {
-        let closed = |named: &Named<'_>| {
-            let door = DOORS.iter().find(|(name, _)| named.segments[0] == *name);
-            named.segments.len() > 1 && door.is_some_and(|(_, doors)| !is_in(file, doors))
+fn dependencies_are_used_only_where_allowed() {
+    assert_no_findings(&SOURCES, |file| {
+        let is_forbidden = |named: &CodePath<'_>| {
+            let entry = DEPENDENCY_USERS
+                .iter()
+                .find(|(name, _)| named.segments[0] == *name);
+            named.segments.len() > 1 && entry.is_some_and(|(_, allowed)| !is_in(file, allowed))
         };
-        say(file, closed, |path| {
+        path_findings(file, is_forbidden, |path| {
             format!("`{path}` may not be used in this file; see DEPENDENCY_USERS")
         })
     });
 }
 
 #[test]
-fn no_door_stands_open_that_nobody_uses() {
-    let used = |name: &str, place: &str| {
-        let mut within = PROGRAM.iter().filter(|file| is_in(file, &[place]));
+fn dependency_allowlist_has_no_unused_entries() {
+    let used = |name: &str, prefix: &str| {
+        let mut within = SOURCES.iter().filter(|file| is_in(file, &[prefix]));
         within.any(|file| {
-            let named = NAMED[file.path.as_str()].iter();
+            let named = USED_PATHS[file.path.as_str()].iter();
             let mut named = named.filter(|named| named.segments.len() > 1);
             named.any(|named| named.segments[0] == name)
         })
     };
-    let doors = DOORS.iter().flat_map(|(name, places)| {
-        let places = places.iter().map(|place| (*name, *place));
-        places.collect::<Vec<_>>()
+    let allowed = DEPENDENCY_USERS.iter().flat_map(|(name, prefixes)| {
+        let prefixes = prefixes.iter().map(|prefix| (*name, *prefix));
+        prefixes.collect::<Vec<_>>()
     });
-    let unused: Vec<_> = doors.filter(|&(name, place)| !used(name, place)).collect();
+    let unused: Vec<_> = allowed
+        .filter(|&(name, prefix)| !used(name, prefix))
+        .collect();
     assert!(
         unused.is_empty(),
         "unused entries in DEPENDENCY_USERS: {unused:?}"
@@ -242,7 +246,7 @@ fn no_door_stands_open_that_nobody_uses() {
 }
 
 #[test]
-fn each_dependency_has_a_row_of_doors_and_a_sentence_that_says_why() {
+fn every_dependency_is_allowlisted_and_documented() {
     let manifest = source("Cargo.toml").text;
     let mut tables = manifest.split("\n[");
     let table = tables.find_map(|table| table.strip_prefix("dependencies]"));
@@ -253,16 +257,19 @@ fn each_dependency_has_a_row_of_doors_and_a_sentence_that_says_why() {
         .filter_map(|row| Some(row.split_once(" = ")?.0))
         .collect();
     let crates: BTreeSet<String> = names.iter().map(|name| name.replace('-', "_")).collect();
-    let doors: BTreeSet<String> = DOORS.iter().map(|(name, _)| (*name).to_owned()).collect();
-    let missing: Vec<_> = crates.difference(&doors).collect();
+    let allowed: BTreeSet<String> = DEPENDENCY_USERS
+        .iter()
+        .map(|(name, _)| (*name).to_owned())
+        .collect();
+    let missing: Vec<_> = crates.difference(&allowed).collect();
     assert!(
         missing.is_empty(),
         "DEPENDENCY_USERS has no entry for {missing:?}"
     );
 
     let document = source("docs/architecture.md").text;
-    let silent = |name: &&&str| !document.contains(&format!("\n| `{name}` | "));
-    let unexplained: Vec<_> = names.iter().filter(silent).collect();
+    let undocumented = |name: &&&str| !document.contains(&format!("\n| `{name}` | "));
+    let unexplained: Vec<_> = names.iter().filter(undocumented).collect();
     assert!(
         unexplained.is_empty(),
         "docs/architecture.md has no row for {unexplained:?}"
@@ -270,15 +277,15 @@ fn each_dependency_has_a_row_of_doors_and_a_sentence_that_says_why() {
 }
 
 #[test]
-fn the_core_does_not_name_the_outside_world() {
-    refuse(&PROGRAM, |file| {
-        let named = |named: &Named<'_>| {
+fn core_does_no_io() {
+    assert_no_findings(&SOURCES, |file| {
+        let named = |named: &CodePath<'_>| {
             let path = named.segments.join("::") + "::";
-            let outside = |world: &&str| path.starts_with(&format!("{world}::"));
-            let free = is_in(file, SHELL) || is_in(file, IN_MEMORY);
-            named.segments.len() > 1 && !free && OUTSIDE_WORLD.iter().any(outside)
+            let is_io = |prefix: &&str| path.starts_with(&format!("{prefix}::"));
+            let may_do_io = is_in(file, IO_LAYER) || is_in(file, IN_MEMORY_IO);
+            named.segments.len() > 1 && !may_do_io && IO_PATHS.iter().any(is_io)
         };
-        say(file, named, |path| {
+        path_findings(file, named, |path| {
             format!(
                 "`{path}` is allowed only in the I/O layer (see IO_LAYER): pass in the value instead"
             )
@@ -287,7 +294,7 @@ fn the_core_does_not_name_the_outside_world() {
 }
 
 #[test]
-fn the_architecture_page_lists_the_modules_in_order() {
+fn architecture_page_lists_modules_in_order() {
     let document = source("docs/architecture.md").text;
     let rows = document.lines().filter_map(|line| line.strip_prefix("- `"));
     let names = rows.filter_map(|row| row.split_once('`'));
@@ -297,7 +304,7 @@ fn the_architecture_page_lists_the_modules_in_order() {
 }
 
 #[test]
-fn every_test_that_a_page_names_exists() {
+fn tests_named_in_docs_exist() {
     let pages = [
         "architecture",
         "operations",
@@ -306,15 +313,15 @@ fn every_test_that_a_page_names_exists() {
         "webhook-checklist",
     ];
     let pages = pages.map(|name| source(&format!("docs/{name}.md")));
-    let tests = rust("tests");
+    let tests = rust_sources("tests");
     let exists = |module: &str, name: &str| {
         let files = [format!("/{module}.rs"), format!("/{module}/mod.rs")];
-        let of_module = |file: &&Source| files.iter().any(|end| file.path.ends_with(end));
+        let of_module = |file: &&ProjectFile| files.iter().any(|end| file.path.ends_with(end));
         let function = format!("fn {name}(");
         let mut files = tests.iter().filter(of_module);
         files.any(|file| file.text.contains(&function))
     };
-    refuse(&pages, |page| {
+    assert_no_findings(&pages, |page| {
         let quoted = page.lines().flat_map(|(number, line)| {
             let quoted = line.split('`').skip(1).step_by(2);
             quoted.map(move |word| (number, word))
@@ -322,16 +329,17 @@ fn every_test_that_a_page_names_exists() {
         let named = quoted.filter_map(|(number, word)| Some((number, word.split_once("::")?)));
         // A name of four or more words is taken to be a test, not an item in `src`.
         let tests = named.filter(|(_, (_, name))| name.matches('_').count() > 2);
-        let gone = tests.filter(|(_, (module, name))| !exists(module, name));
-        gone.map(|(number, (module, name))| {
-            (number, format!("test {module}::{name} does not exist"))
-        })
-        .collect()
+        let missing = tests.filter(|(_, (module, name))| !exists(module, name));
+        missing
+            .map(|(number, (module, name))| {
+                (number, format!("test {module}::{name} does not exist"))
+            })
+            .collect()
     });
 }
 
 #[test]
-fn every_file_that_a_page_names_exists() {
+fn files_named_in_docs_exist() {
     let mut pages = sources("docs");
     pages.extend(
         [
@@ -343,21 +351,22 @@ fn every_file_that_a_page_names_exists() {
         ]
         .map(source),
     );
-    refuse(&pages, |page| {
+    assert_no_findings(&pages, |page| {
         let named = page.lines().flat_map(|(number, line)| {
-            let files = files_named(line, page.folder());
+            let files = referenced_files(line, page.dir());
             files.into_iter().map(move |file| (number, file))
         });
-        let gone = named.filter(|(_, file)| !root().join(file).exists());
-        gone.map(|(number, file)| (number, format!("{file} does not exist")))
+        let missing = named.filter(|(_, file)| !root().join(file).exists());
+        missing
+            .map(|(number, file)| (number, format!("{file} does not exist")))
             .collect()
     });
 }
 
 #[test]
-fn no_file_has_more_than_400_lines_beside_its_tests() {
-    refuse(&PROGRAM, |file| {
-        let lines = lines_beside_tests(&file.text);
+fn files_have_at_most_400_non_test_lines() {
+    assert_no_findings(&SOURCES, |file| {
+        let lines = non_test_lines(&file.text);
         let long = lines > 400;
         long.then(|| {
             (
@@ -371,32 +380,32 @@ fn no_file_has_more_than_400_lines_beside_its_tests() {
 }
 
 #[test]
-fn folders_are_at_most_two_levels_deep_and_each_has_its_mod_rs() {
-    refuse(&PROGRAM, |file| {
-        let folder = file.folder().trim_end_matches('/');
-        let mut wrong = Vec::new();
+fn directories_are_at_most_two_deep_and_have_a_mod_rs() {
+    assert_no_findings(&SOURCES, |file| {
+        let folder = file.dir().trim_end_matches('/');
+        let mut errors = Vec::new();
         // A CEL function library may have its own directory.
         let library = folder.strip_prefix("src/cel/functions/");
         let deep = library.unwrap_or(folder).matches('/').count();
         if deep > if library.is_some() { 0 } else { 2 } {
-            wrong.push((1, "more than two levels below src".to_owned()));
+            errors.push((1, "more than two levels below src".to_owned()));
         }
         if folder != "src" && !root().join(folder).join("mod.rs").exists() {
-            wrong.push((1, format!("{folder} has no mod.rs")));
+            errors.push((1, format!("{folder} has no mod.rs")));
         }
-        wrong
+        errors
     });
 }
 
 #[test]
-fn every_rust_file_opens_with_what_it_is_for() {
+fn every_rust_file_starts_with_a_module_comment() {
     let files = ["src", "tests"]
         .into_iter()
-        .flat_map(rust)
+        .flat_map(rust_sources)
         .collect::<Vec<_>>();
-    refuse(&files, |file| {
-        let silent = !file.text.starts_with("//! ");
-        silent
+    assert_no_findings(&files, |file| {
+        let undocumented = !file.text.starts_with("//! ");
+        undocumented
             .then(|| (1, "does not start with `//! `".to_owned()))
             .into_iter()
             .collect()
@@ -404,18 +413,18 @@ fn every_rust_file_opens_with_what_it_is_for() {
 }
 
 #[test]
-fn nothing_is_left_to_be_done_later() {
-    refuse(&PROGRAM, |file| {
+fn source_has_no_todo_markers() {
+    assert_no_findings(&SOURCES, |file| {
         lines_with(file, &["TODO", "FIXME", "XXX", "unimplemented"])
     });
 }
 
 #[test]
-fn errors_begin_in_lower_case() {
+fn error_messages_start_in_lower_case() {
     // Kind names such as `BackupDefaults` contain a second capital, so they do not match.
     let capital = r#"(?:#\[error|\.context|bail!|anyhow!|ensure!)\(\s*"[A-Z][a-z]*\b"#;
     let capital = Regex::new(capital).unwrap();
-    refuse(&PROGRAM, |file| {
+    assert_no_findings(&SOURCES, |file| {
         let found = capital.find_iter(&file.text).map(|found| {
             let line = file.text[..found.end()].matches('\n').count() + 1;
             (
@@ -428,12 +437,15 @@ fn errors_begin_in_lower_case() {
 }
 
 #[test]
-fn no_test_is_left_out() {
-    let left_out = ["#[", "ignore"].concat();
-    let files: Vec<Source> = ["src", "tests"].into_iter().flat_map(rust).collect();
-    refuse(&files, |file| {
+fn no_test_is_ignored() {
+    let ignore_attribute = ["#[", "ignore"].concat();
+    let files: Vec<ProjectFile> = ["src", "tests"]
+        .into_iter()
+        .flat_map(rust_sources)
+        .collect();
+    assert_no_findings(&files, |file| {
         let lines = file.lines();
-        let found = lines.filter(|(_, line)| line.trim_start().starts_with(&left_out));
+        let found = lines.filter(|(_, line)| line.trim_start().starts_with(&ignore_attribute));
         found
             .map(|(number, _)| (number, "tests must not be ignored".to_owned()))
             .collect()
@@ -441,43 +453,48 @@ fn no_test_is_left_out() {
 }
 
 #[test]
-fn no_file_knows_the_machine_it_was_written_on() {
+fn no_file_contains_a_home_directory_path() {
     let homes = ["work", "home", "root", "Users"].map(|folder| format!("/{folder}/"));
-    refuse(&sources(""), |file| {
+    assert_no_findings(&sources(""), |file| {
         let homes: Vec<&str> = homes.iter().map(String::as_str).collect();
         lines_with(file, &homes)
     });
 }
 
 /// Fails if there are findings, and lists each as `file:line: message`.
-fn refuse(files: &[Source], findings: impl Fn(&Source) -> Vec<(usize, String)>) {
+fn assert_no_findings(
+    files: &[ProjectFile],
+    findings: impl Fn(&ProjectFile) -> Vec<(usize, String)>,
+) {
     assert!(!files.is_empty(), "no files to check");
     let lines: Vec<String> = files
         .iter()
         .flat_map(|file| {
             let found = findings(file).into_iter();
-            found.map(|(line, sentence)| format!("{}:{line}: {sentence}", file.path))
+            found.map(|(line, message)| format!("{}:{line}: {message}", file.path))
         })
         .collect();
     assert!(lines.is_empty(), "\n{}\n", lines.join("\n"));
 }
 
 /// Returns a finding for every Rust path in the file that matches `is_violation`.
-fn say(
-    file: &Source,
-    wrong: impl Fn(&Named<'_>) -> bool,
-    sentence: impl Fn(&str) -> String,
+fn path_findings(
+    file: &ProjectFile,
+    is_violation: impl Fn(&CodePath<'_>) -> bool,
+    message: impl Fn(&str) -> String,
 ) -> Vec<(usize, String)> {
-    let found = NAMED[file.path.as_str()].iter().filter(|it| wrong(it));
+    let found = USED_PATHS[file.path.as_str()]
+        .iter()
+        .filter(|it| is_violation(it));
     found
-        .map(|named| (named.line, sentence(&named.segments.join("::"))))
+        .map(|named| (named.line, message(&named.segments.join("::"))))
         .collect()
 }
 
 /// Returns a finding for every line that contains one of `words` as a whole word.
-fn lines_with(file: &Source, words: &[&str]) -> Vec<(usize, String)> {
+fn lines_with(file: &ProjectFile, words: &[&str]) -> Vec<(usize, String)> {
     let within = |c: char| c.is_alphanumeric() || "_-.".contains(c);
-    let alone = |line: &str, word: &str| {
+    let has_word = |line: &str, word: &str| {
         line.match_indices(word).any(|(at, _)| {
             let (before, after) = (&line[..at], &line[at + word.len()..]);
             !before.ends_with(within) && (word.ends_with('/') || !after.starts_with(within))
@@ -488,23 +505,23 @@ fn lines_with(file: &Source, words: &[&str]) -> Vec<(usize, String)> {
         return Vec::new();
     }
     let found = file.lines().filter_map(|(number, line)| {
-        let word = words.iter().find(|word| alone(line, word))?;
+        let word = words.iter().find(|word| has_word(line, word))?;
         Some((number, format!("`{word}` in `{}`", line.trim())))
     });
     found.collect()
 }
 
-/// Returns the files that a Markdown line in `dir` links to, and the `src/` and `tests/` paths that
-/// it quotes.
-fn files_named(line: &str, folder: &str) -> Vec<String> {
+/// Returns the files that a Markdown line in `dir` links to, and the `src/` and `tests/` paths
+/// that it quotes.
+fn referenced_files(line: &str, folder: &str) -> Vec<String> {
     let links = line.split("](").skip(1);
     let links = links.filter_map(|rest| rest.split([')', '#']).next());
     let files = links.filter(|link| !link.is_empty() && !link.contains("://"));
     let quoted = line.split('`').skip(1).step_by(2);
-    let ours = |word: &&str| word.starts_with("src/") || word.starts_with("tests/");
+    let is_repo_path = |word: &&str| word.starts_with("src/") || word.starts_with("tests/");
     files
         .map(|link| format!("{folder}{link}"))
-        .chain(quoted.filter(ours).map(str::to_owned))
+        .chain(quoted.filter(is_repo_path).map(str::to_owned))
         .collect()
 }
 
@@ -521,42 +538,42 @@ fn modules() -> Vec<String> {
 }
 
 /// Returns the top-level module of a file. `lib` and `main` are not modules of the library.
-fn module_of(file: &Source) -> &str {
+fn module_of(file: &ProjectFile) -> &str {
     let path = file.path.trim_start_matches("src/").trim_end_matches(".rs");
     path.split('/').next().unwrap_or(path)
 }
 
-fn is_in(file: &Source, places: &[&str]) -> bool {
-    places.iter().any(|place| file.path.starts_with(place))
+fn is_in(file: &ProjectFile, prefixes: &[&str]) -> bool {
+    prefixes.iter().any(|prefix| file.path.starts_with(prefix))
 }
 
 /// Counts the lines outside `#[cfg(test)]` items.
-fn lines_beside_tests(text: &str) -> usize {
+fn non_test_lines(text: &str) -> usize {
     let mut in_tests = false;
-    let kept = text.lines().filter(|line| {
+    let counted = text.lines().filter(|line| {
         in_tests |= *line == "#[cfg(test)]";
-        let kept = !in_tests;
+        let counted = !in_tests;
         in_tests &= *line != "}" && !(line.starts_with("mod ") && line.ends_with(';'));
-        kept
+        counted
     });
-    kept.count()
+    counted.count()
 }
 
 #[test]
 fn links_and_quoted_files_are_found_in_a_line() {
     let line = "see [it](a.md#x), [far](https://h/x) and `src/b.rs`, not `c.rs` or [here](#d)";
-    assert_eq!(files_named(line, "docs/"), ["docs/a.md", "src/b.rs"]);
+    assert_eq!(referenced_files(line, "docs/"), ["docs/a.md", "src/b.rs"]);
 }
 
 #[test]
-fn lines_of_tests_do_not_count() {
+fn line_count_excludes_test_code() {
     let text = "a\n#[cfg(test)]\nmod tests {\n    b\n}\nc\n#[cfg(test)]\nmod more;\nd\n";
-    assert_eq!(lines_beside_tests(text), 3);
+    assert_eq!(non_test_lines(text), 3);
 }
 
 #[test]
-fn a_word_counts_where_it_stands_by_itself() {
-    let file = Source {
+fn lines_with_matches_whole_words_only() {
+    let file = ProjectFile {
         path: String::new(),
         text: "TODO: it\nMASTODON TODOS\nsee /tmp/x\nhttps://h/tmp/x\n".to_owned(),
     };

@@ -15,13 +15,13 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::manifests::install::documents;
-use crate::support::command::{Ended, program};
+use crate::support::command::{CommandOutput, firebreak_command};
 use crate::support::source::{root, source, sources};
 
 const DATA: &str = "tests/data/released";
 
-fn run(arguments: &[&str]) -> Ended {
-    program(arguments)
+fn run(arguments: &[&str]) -> CommandOutput {
+    firebreak_command(arguments)
         .current_dir(root())
         .output()
         .unwrap()
@@ -122,7 +122,10 @@ fn lost(old: &Value, new: &Value) -> Vec<String> {
 }
 
 fn parse(text: &str) -> Value {
-    yaml::read(text, yaml::LARGEST).remove(0).unwrap().value
+    yaml::read(text, yaml::MAX_DOCUMENT_BYTES)
+        .remove(0)
+        .unwrap()
+        .value
 }
 
 #[test]
@@ -135,13 +138,13 @@ fn released_settings_keep_their_keys_and_defaults() {
         "--print-config",
         &format!("--config={DATA}/settings.yaml"),
     ]);
-    assert_eq!(loaded.code, Some(0), "{}", loaded.told());
+    assert_eq!(loaded.code, Some(0), "{}", loaded.describe());
 }
 
 /// Returns the names that users' tools depend on. The tables in `docs/` are generated, or tested against real output.
 fn names() -> BTreeSet<String> {
     let mut found = BTreeSet::new();
-    for page in sources("docs").iter().filter(|it| it.folder() == "docs/") {
+    for page in sources("docs").iter().filter(|it| it.dir() == "docs/") {
         let mut heading = "";
         for line in page.text.lines() {
             heading = line.strip_prefix("## ").unwrap_or(heading);
@@ -220,7 +223,7 @@ fn stored<T: DeserializeOwned + Serialize>(file: &str) -> T {
 }
 
 #[test]
-fn stored_runs_and_ledgers_open_whole() {
+fn stored_runs_and_ledgers_round_trip() {
     stored::<SanctionedExperiment>("experiment.json");
     stored::<ExperimentRun>("closed-run.json");
     let open: ExperimentRun = stored("open-run.json");
@@ -231,7 +234,7 @@ fn stored_runs_and_ledgers_open_whole() {
     let ledger: BlastLedger = stored("ledger.json");
     assert!(!ledger.spec.reservations.is_empty());
     assert_eq!(
-        Ledger::read(ledger.spec.clone()).unwrap().write(),
+        Ledger::from_spec(ledger.spec.clone()).unwrap().to_spec(),
         ledger.spec
     );
 }
@@ -239,7 +242,7 @@ fn stored_runs_and_ledgers_open_whole() {
 #[test]
 fn stored_snapshot_and_recordings_give_the_same_verdicts() {
     let replayed = run(&["replay", &format!("{DATA}/stored/recordings")]);
-    assert_eq!(replayed.code, Some(0), "{}", replayed.told());
+    assert_eq!(replayed.code, Some(0), "{}", replayed.describe());
     let [chaos, world] = ["chaos.yaml", "snapshot.yaml"].map(|it| format!("{DATA}/stored/{it}"));
     let checked = run(&[
         "check",

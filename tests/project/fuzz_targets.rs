@@ -3,35 +3,38 @@
 
 use std::path::Path;
 
-use crate::support::source::{rust, source, sources};
+use crate::support::source::{rust_sources, source, sources};
 
 /// Maximum number of bytes that a fuzzer reads from a seed (`-max_len` in the Makefile).
-const LONGEST: usize = 24_000;
+const MAX_SEED_LEN: usize = 24_000;
 
 #[test]
-fn every_target_is_built_and_begins_with_seeds() {
+fn every_fuzz_target_is_built_and_has_seeds() {
     let (manifest, makefile) = (source("fuzz/Cargo.toml").text, source("Makefile").text);
-    assert!(makefile.contains(&format!("-max_len={LONGEST} ")));
-    let targets = rust("fuzz/fuzz_targets");
+    assert!(makefile.contains(&format!("-max_len={MAX_SEED_LEN} ")));
+    let targets = rust_sources("fuzz/fuzz_targets");
     assert!(targets.len() > 7, "{} targets", targets.len());
     for target in targets {
         let name = Path::new(&target.path)
             .file_stem()
             .expect("target has a file name");
         let name = name.to_string_lossy();
-        let built = format!("path = \"fuzz_targets/{name}.rs\"");
-        assert!(manifest.contains(&built), "fuzz/Cargo.toml lacks {built}");
+        let bin_entry = format!("path = \"fuzz_targets/{name}.rs\"");
+        assert!(
+            manifest.contains(&bin_entry),
+            "fuzz/Cargo.toml lacks {bin_entry}"
+        );
         let named = format!("seeds_{name} := ");
         let named = makefile.lines().find_map(|line| line.strip_prefix(&named));
-        let own = format!("fuzz/corpus/{name}");
-        let folders = named.unwrap_or(&own).split(' ');
+        let default_corpus = format!("fuzz/corpus/{name}");
+        let folders = named.unwrap_or(&default_corpus).split(' ');
         let seeds: Vec<_> = folders.flat_map(sources).collect();
         assert!(seeds.len() > 1, "{name}: {} seeds", seeds.len());
-        let cut = seeds.iter().find(|it| it.text.len() > LONGEST);
+        let oversized = seeds.iter().find(|it| it.text.len() > MAX_SEED_LEN);
         assert!(
-            cut.is_none(),
+            oversized.is_none(),
             "{name}: seed {:?} would be truncated",
-            cut.map(|it| &it.path)
+            oversized.map(|it| &it.path)
         );
     }
 }

@@ -7,7 +7,7 @@ use std::fs;
 use serde_json::{Value, json};
 
 use crate::manifests::install::documents;
-use crate::manifests::webhook_config::word;
+use crate::manifests::webhook_config::as_string;
 use crate::support::source::root;
 
 const RECORD: &str = "tests/data/released/install.yaml";
@@ -18,18 +18,18 @@ const BREAKING: &[(&str, &str)] = &[];
 
 /// Whether the new value of a schema keyword accepts everything that the old value did. Null means
 /// that the keyword is absent.
-type Keeps = fn(&Value, &Value) -> bool;
+type IsCompatible = fn(&Value, &Value) -> bool;
 
-const KEYWORDS: &[(&str, Keeps)] = &[
+const KEYWORDS: &[(&str, IsCompatible)] = &[
     ("type", same),
     // A different default would change the meaning of an omitted field.
     ("default", same),
     ("x-kubernetes-int-or-string", same),
     ("x-kubernetes-list-type", same),
     ("x-kubernetes-list-map-keys", same),
-    ("x-kubernetes-preserve-unknown-fields", same_or_newly_there),
-    ("format", same_or_gone),
-    ("pattern", same_or_gone),
+    ("x-kubernetes-preserve-unknown-fields", same_or_added),
+    ("format", same_or_removed),
+    ("pattern", same_or_removed),
     ("maximum", not_less),
     ("maxLength", not_less),
     ("maxItems", not_less),
@@ -38,13 +38,13 @@ const KEYWORDS: &[(&str, Keeps)] = &[
     ("minLength", not_more),
     ("minItems", not_more),
     ("minProperties", not_more),
-    ("enum", none_gone),
-    ("required", none_new),
-    ("x-kubernetes-validations", none_new),
+    ("enum", none_removed),
+    ("required", none_added),
+    ("x-kubernetes-validations", none_added),
 ];
 
 /// Keywords that do not constrain a value, or that contain subschemas.
-const OTHERS: [&str; 5] = [
+const IGNORED_KEYWORDS: [&str; 5] = [
     "description",
     "title",
     "properties",
@@ -56,11 +56,11 @@ fn same(old: &Value, new: &Value) -> bool {
     old == new
 }
 
-fn same_or_newly_there(old: &Value, new: &Value) -> bool {
+fn same_or_added(old: &Value, new: &Value) -> bool {
     old.is_null() || old == new
 }
 
-fn same_or_gone(old: &Value, new: &Value) -> bool {
+fn same_or_removed(old: &Value, new: &Value) -> bool {
     new.is_null() || old == new
 }
 
@@ -72,17 +72,17 @@ fn not_more(old: &Value, new: &Value) -> bool {
     new.is_null() || old.as_f64().is_some_and(|old| new.as_f64() <= Some(old))
 }
 
-fn none_gone(old: &Value, new: &Value) -> bool {
-    new.is_null() || !old.is_null() && are_among(old, new)
+fn none_removed(old: &Value, new: &Value) -> bool {
+    new.is_null() || !old.is_null() && is_subset(old, new)
 }
 
-fn none_new(old: &Value, new: &Value) -> bool {
-    are_among(new, old)
+fn none_added(old: &Value, new: &Value) -> bool {
+    is_subset(new, old)
 }
 
 /// Whether each item of `some` is in `all`. Validation rules are compared by expression, ignoring
 /// their messages.
-fn are_among(some: &Value, all: &Value) -> bool {
+fn is_subset(some: &Value, all: &Value) -> bool {
     let items = |list: &Value| {
         let items = list.as_array().into_iter().flatten();
         let items = items.map(|it| it.get("rule").unwrap_or(it).clone());
@@ -94,10 +94,10 @@ fn are_among(some: &Value, all: &Value) -> bool {
 
 /// Adds the path of each place where the new schema accepts less than the old one.
 fn compare(path: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
-    let kept = KEYWORDS
+    let incompatible = KEYWORDS
         .iter()
-        .filter(|(keyword, keeps)| !keeps(&old[keyword], &new[keyword]));
-    found.extend(kept.map(|(keyword, _)| format!("{path} {keyword}")));
+        .filter(|(keyword, is_compatible)| !is_compatible(&old[keyword], &new[keyword]));
+    found.extend(incompatible.map(|(keyword, _)| format!("{path} {keyword}")));
     for (name, property) in old["properties"].as_object().into_iter().flatten() {
         let path = format!("{path}.{name}");
         match new["properties"].get(name) {
@@ -113,13 +113,13 @@ fn compare(path: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
 }
 
 /// Returns the breaking changes between two sets of installed objects.
-fn broken(old: &[Value], new: &[Value]) -> Vec<String> {
+fn breaking_changes(old: &[Value], new: &[Value]) -> Vec<String> {
     let mut found = Vec::new();
     for object in old {
         let name = format!(
             "{} {}",
-            word(&object["kind"]),
-            word(&object["metadata"]["name"])
+            as_string(&object["kind"]),
+            as_string(&object["metadata"]["name"])
         );
         let is_same = |it: &&Value| {
             it["kind"] == object["kind"] && it["metadata"]["name"] == object["metadata"]["name"]
@@ -130,14 +130,14 @@ fn broken(old: &[Value], new: &[Value]) -> Vec<String> {
             continue;
         };
         if object["kind"] == "CustomResourceDefinition" {
-            compare_definitions(&object["spec"], &now["spec"], &mut found);
+            compare_crds(&object["spec"], &now["spec"], &mut found);
         }
     }
     found
 }
 
-fn compare_definitions(old: &Value, new: &Value, found: &mut Vec<String>) {
-    let kind = word(&old["names"]["kind"]);
+fn compare_crds(old: &Value, new: &Value, found: &mut Vec<String>) {
+    let kind = as_string(&old["names"]["kind"]);
     for fixed in ["/scope", "/names/kind", "/names/plural"] {
         if old.pointer(fixed) != new.pointer(fixed) {
             found.push(format!("{kind} {fixed}"));
@@ -146,7 +146,7 @@ fn compare_definitions(old: &Value, new: &Value, found: &mut Vec<String>) {
     let versions = |it: &Value| it["versions"].as_array().expect("versions").clone();
     let now = versions(new);
     for version in versions(old).iter().filter(|it| it["served"] == true) {
-        let name = word(&version["name"]);
+        let name = as_string(&version["name"]);
         let same = now
             .iter()
             .find(|it| it["name"] == name && it["served"] == true);
@@ -160,25 +160,25 @@ fn compare_definitions(old: &Value, new: &Value, found: &mut Vec<String>) {
 
 /// Removes descriptions from a schema or from an object that contains one. A property that is
 /// itself named `description` is preserved.
-fn without_descriptions(value: &mut Value) {
+fn strip_descriptions(value: &mut Value) {
     if let Some(fields) = value.as_object_mut() {
         fields.retain(|key, value| key != "description" || !value.is_string());
     }
     for (key, value) in value.as_object_mut().into_iter().flatten() {
         if key == "properties" {
             let properties = value.as_object_mut().into_iter().flatten();
-            properties.for_each(|(_, property)| without_descriptions(property));
+            properties.for_each(|(_, property)| strip_descriptions(property));
         } else {
-            without_descriptions(value);
+            strip_descriptions(value);
         }
     }
     let items = value.as_array_mut().into_iter().flatten();
-    items.for_each(without_descriptions);
+    items.for_each(strip_descriptions);
 }
 
 /// Serializes the installed objects, one per line.
 fn record(mut objects: Vec<Value>) -> String {
-    objects.iter_mut().for_each(without_descriptions);
+    objects.iter_mut().for_each(strip_descriptions);
     let lines = objects.iter().map(|object| format!("---\n{object}\n"));
     let version = env!("CARGO_PKG_VERSION");
     format!(
@@ -187,12 +187,12 @@ fn record(mut objects: Vec<Value>) -> String {
 }
 
 #[test]
-fn what_the_last_release_accepted_is_accepted() {
+fn crds_accept_what_the_last_release_accepted() {
     let now = documents("manifests/install.yaml");
     if std::env::var_os("RELEASED").is_some() {
         fs::write(root().join(RECORD), record(now.clone())).unwrap();
     }
-    let found = broken(&documents(RECORD), &now);
+    let found = breaking_changes(&documents(RECORD), &now);
     let listed: Vec<&str> = BREAKING.iter().map(|(what, _)| *what).collect();
     assert_eq!(
         found, listed,
@@ -204,7 +204,7 @@ fn what_the_last_release_accepted_is_accepted() {
 
 /// Each row is a change to this schema, with the expected findings.
 #[test]
-fn whatever_takes_less_is_found_and_what_takes_more_is_not() {
+fn narrowed_schemas_are_detected_and_widened_ones_are_not() {
     let old = json!({"type": "object", "required": ["a"], "properties": {
         "a": {"type": "string", "enum": ["X", "Y"], "maxLength": 5},
         "b": {"type": "array", "minItems": 1, "items": {"type": "integer", "default": 1}},
@@ -251,12 +251,12 @@ fn whatever_takes_less_is_found_and_what_takes_more_is_not() {
 
 /// A keyword that is not compared could change without being detected.
 #[test]
-fn every_keyword_of_our_definitions_is_compared() {
-    fn look(schema: &Value) {
+fn every_keyword_in_the_crds_is_compared() {
+    fn check_keywords(schema: &Value) {
         for (keyword, value) in schema.as_object().into_iter().flatten() {
             let known = KEYWORDS.iter().any(|(known, _)| known == keyword);
             assert!(
-                known || OTHERS.contains(&keyword.as_str()),
+                known || IGNORED_KEYWORDS.contains(&keyword.as_str()),
                 "{keyword} is not compared"
             );
             match keyword.as_str() {
@@ -264,19 +264,19 @@ fn every_keyword_of_our_definitions_is_compared() {
                     .as_object()
                     .into_iter()
                     .flatten()
-                    .for_each(|(_, it)| look(it)),
-                "items" | "additionalProperties" => look(value),
+                    .for_each(|(_, it)| check_keywords(it)),
+                "items" | "additionalProperties" => check_keywords(value),
                 _ => {}
             }
         }
     }
-    let mut definitions = documents("manifests/install.yaml");
-    definitions.retain(|it| it["kind"] == "CustomResourceDefinition");
-    assert!(definitions.len() > 6);
-    for definition in &definitions {
-        let versions = definition["spec"]["versions"].as_array();
+    let mut crds = documents("manifests/install.yaml");
+    crds.retain(|it| it["kind"] == "CustomResourceDefinition");
+    assert!(crds.len() > 6);
+    for crd in &crds {
+        let versions = crd["spec"]["versions"].as_array();
         for version in versions.expect("versions") {
-            look(&version["schema"]["openAPIV3Schema"]);
+            check_keywords(&version["schema"]["openAPIV3Schema"]);
         }
     }
 }

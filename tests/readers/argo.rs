@@ -1,6 +1,6 @@
 //! Oversized and recursive Argo Workflows: reading always terminates, and never overlooks chaos.
 
-use firebreak::fault::{self, Experiment, Surroundings, Unreadable};
+use firebreak::fault::{self, Experiment, ReferencedObjects, Unreadable};
 use firebreak::object::Object;
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ fn read(spec: &Value) -> Result<Option<Experiment>, Unreadable> {
         "apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow",
         "metadata": {"name": "x", "namespace": "db"}, "spec": spec
     }));
-    fault::read(&object.unwrap(), Surroundings::NONE)
+    fault::read(&object.unwrap(), ReferencedObjects::NONE)
 }
 
 fn kill(name: &str) -> Value {
@@ -21,17 +21,17 @@ fn kill(name: &str) -> Value {
 }
 
 #[test]
-fn chaos_behind_more_templates_than_anybody_looks_through_is_refused() {
-    let quiet = |index| json!({"name": format!("t{index}"), "suspend": {}});
-    let mut templates: Vec<Value> = (0..20_000).map(quiet).collect();
+fn chaos_after_too_many_templates_is_rejected() {
+    let suspend = |index| json!({"name": format!("t{index}"), "suspend": {}});
+    let mut templates: Vec<Value> = (0..20_000).map(suspend).collect();
     assert_eq!(read(&json!({"templates": templates})), Ok(None));
     templates.push(kill("last"));
-    let refused = read(&json!({"templates": templates})).unwrap_err();
-    assert_eq!(refused.found, "too large to analyze");
+    let error = read(&json!({"templates": templates})).unwrap_err();
+    assert_eq!(error.found, "too large to analyze");
 }
 
 #[test]
-fn chaos_is_found_however_deep_it_lies_in_another_object() {
+fn chaos_is_found_deep_inside_another_object() {
     let deep = (0..100).fold(json!(KILL), |inner, _| json!([inner]));
     let manifest = json!({
         "apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}, "data": deep
@@ -43,7 +43,7 @@ fn chaos_is_found_however_deep_it_lies_in_another_object() {
 }
 
 #[test]
-fn copies_of_copies_of_copies_end() {
+fn nested_loops_are_rejected_as_too_large() {
     let items: Vec<u32> = (0..60).collect();
     let level = |index: u32| {
         let parameters = json!([{"name": "p", "value": "{{inputs.parameters.p}}-{{item}}"}]);
@@ -58,12 +58,12 @@ fn copies_of_copies_of_copies_end() {
     };
     let mut templates: Vec<Value> = (0..4).map(level).collect();
     templates.push(kill("t4"));
-    let refused = read(&json!({"entrypoint": "t0", "templates": templates})).unwrap_err();
-    assert_eq!(refused.found, "too large to analyze");
+    let error = read(&json!({"entrypoint": "t0", "templates": templates})).unwrap_err();
+    assert_eq!(error.found, "too large to analyze");
 }
 
 #[test]
-fn parameters_that_double_each_other_end() {
+fn exponential_parameter_expansion_is_rejected() {
     let doubled = |index: u32| {
         let before = format!("{{{{workflow.parameters.p{index}}}}}");
         json!({"name": format!("p{}", index + 1), "value": before.repeat(2)})
@@ -76,16 +76,16 @@ fn parameters_that_double_each_other_end() {
 }
 
 #[test]
-fn a_step_that_calls_without_end_is_one_that_runs_without_bound() {
-    let own = json!([{"name": "p", "value": "{{inputs.parameters.p}}x"}]);
+fn recursion_with_growing_arguments_is_rejected_as_too_large() {
+    let arguments = json!([{"name": "p", "value": "{{inputs.parameters.p}}x"}]);
     let templates = json!([
         {
             "name": "main", "inputs": {"parameters": [{"name": "p", "default": "x"}]},
             "steps": [[{"name": "k", "template": "k"}],
-                [{"name": "again", "template": "main", "arguments": {"parameters": own}}]]
+                [{"name": "again", "template": "main", "arguments": {"parameters": arguments}}]]
         },
         kill("k")
     ]);
-    let refused = read(&json!({"entrypoint": "main", "templates": templates})).unwrap_err();
-    assert_eq!(refused.found, "too large to analyze");
+    let error = read(&json!({"entrypoint": "main", "templates": templates})).unwrap_err();
+    assert_eq!(error.found, "too large to analyze");
 }

@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 
 use firebreak::fault::chaos_mesh::selector::{Installation, mode, selection};
 use firebreak::fault::{Mode, Selection, Unreadable};
-use firebreak::inventory::{Candidates, Inventory, Origin, View};
+use firebreak::inventory::{Candidates, Inventory, Origin, SelectionTime};
 use firebreak::object::{Field, Object};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 /// A recorded result.
 #[derive(Debug, Deserialize)]
-struct Answer {
+struct RecordedCase {
     #[serde(rename = "in")]
-    input: Asked,
+    input: Input,
     pods: Option<Vec<String>>,
     hits: Option<usize>,
     error: Option<String>,
@@ -21,14 +21,14 @@ struct Answer {
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Asked {
+struct Input {
     selector: Value,
     mode: String,
     value: String,
     filter_namespace: bool,
 }
 
-impl Asked {
+impl Input {
     fn selection(&self) -> Result<Selection, Unreadable> {
         let field = Field::at("spec.selector", &self.selector);
         let filter_namespaces = self.filter_namespace;
@@ -41,14 +41,14 @@ impl Asked {
     }
 }
 
-impl Answer {
+impl RecordedCase {
     fn listed(&self) -> &[String] {
         self.pods.as_deref().unwrap_or_default()
     }
 
     /// The one known difference: Chaos Mesh ignores an unsupported field selector if the namespace
     /// filter leaves no namespace to list.
-    fn is_unnoticed_field(&self) -> bool {
+    fn has_ignored_invalid_field(&self) -> bool {
         let fields = ["spec.foo", "metadata.labels.app"];
         let named = &self.input.selector["fieldSelectors"];
         self.input.filter_namespace
@@ -57,7 +57,7 @@ impl Answer {
     }
 }
 
-fn answers() -> Vec<Answer> {
+fn recorded_cases() -> Vec<RecordedCase> {
     let lines = include_str!("../data/chaos-mesh-selection/cases.jsonl").lines();
     lines
         .map(|line| serde_json::from_str(line).unwrap())
@@ -83,77 +83,79 @@ fn names(world: &Inventory, candidates: &Candidates) -> BTreeSet<String> {
 }
 
 #[test]
-fn candidates_are_those_that_chaos_mesh_selects() {
+fn candidates_match_chaos_mesh() {
     let world = world();
-    let mut unnoticed = 0;
-    for answer in answers() {
-        if answer
+    let mut ignored = 0;
+    for case in recorded_cases() {
+        if case
             .error
             .as_ref()
             .is_some_and(|error| !error.starts_with("mode: "))
         {
             continue;
         }
-        match answer.input.selection() {
+        match case.input.selection() {
             Ok(selection) => {
-                let candidates = world.select(&selection, View::Now);
-                let expected: BTreeSet<String> = answer.listed().iter().cloned().collect();
-                if answer.error.is_none() {
-                    assert_eq!(names(&world, &candidates), expected, "{answer:?}");
-                    assert_eq!(candidates.listed, answer.listed().len(), "{answer:?}");
+                let candidates = world.select(&selection, SelectionTime::Now);
+                let expected: BTreeSet<String> = case.listed().iter().cloned().collect();
+                if case.error.is_none() {
+                    assert_eq!(names(&world, &candidates), expected, "{case:?}");
+                    assert_eq!(candidates.listed, case.listed().len(), "{case:?}");
                 }
-                assert!(!candidates.fails, "{answer:?}");
+                assert!(!candidates.fails, "{case:?}");
             }
-            Err(_) if answer.is_unnoticed_field() => unnoticed += 1,
-            Err(error) => panic!("{error}: {answer:?}"),
+            Err(_) if case.has_ignored_invalid_field() => ignored += 1,
+            Err(error) => panic!("{error}: {case:?}"),
         }
     }
-    assert_eq!(unnoticed, 6);
+    assert_eq!(ignored, 6);
 }
 
 #[test]
-fn what_chaos_mesh_refuses_is_refused() {
+fn selectors_that_chaos_mesh_rejects_are_rejected() {
     let world = world();
-    for answer in answers() {
-        let Some(error) = &answer.error else { continue };
-        let refused = if error.starts_with("mode: ") {
-            answer.input.mode().is_err()
+    for case in recorded_cases() {
+        let Some(error) = &case.error else { continue };
+        let rejected = if error.starts_with("mode: ") {
+            case.input.mode().is_err()
         } else {
-            let selection = answer.input.selection();
-            selection.map_or(true, |selection| world.select(&selection, View::Now).fails)
+            let selection = case.input.selection();
+            selection.map_or(true, |selection| {
+                world.select(&selection, SelectionTime::Now).fails
+            })
         };
-        assert!(refused, "{answer:?}");
+        assert!(rejected, "{case:?}");
     }
 }
 
 #[test]
-fn hits_are_what_the_mode_draws() {
+fn hit_counts_match_chaos_mesh() {
     let mut checked = 0;
-    for answer in answers() {
-        let Some(hits) = answer.hits else { continue };
-        let mode = answer.input.mode();
-        let mode = mode.unwrap_or_else(|error| panic!("{error}: {answer:?}"));
-        let listed = answer.listed().len();
-        let drawn = (mode.fewest_draws(listed), mode.most_draws(listed));
-        assert_eq!(drawn, (hits, hits), "{answer:?}");
+    for case in recorded_cases() {
+        let Some(hits) = case.hits else { continue };
+        let mode = case.input.mode();
+        let mode = mode.unwrap_or_else(|error| panic!("{error}: {case:?}"));
+        let listed = case.listed().len();
+        let drawn = (mode.min_draws(listed), mode.max_draws(listed));
+        assert_eq!(drawn, (hits, hits), "{case:?}");
         checked += 1;
     }
     assert!(checked > 100, "{checked}");
 }
 
 #[test]
-fn later_a_selection_only_widens() {
+fn later_view_only_widens_a_selection() {
     let world = world();
-    for answer in answers() {
-        let Ok(selection) = answer.input.selection() else {
+    for case in recorded_cases() {
+        let Ok(selection) = case.input.selection() else {
             continue;
         };
-        let now = world.select(&selection, View::Now);
-        let later = world.select(&selection, View::Later);
+        let now = world.select(&selection, SelectionTime::Now);
+        let later = world.select(&selection, SelectionTime::Later);
         assert!(
             names(&world, &now).is_subset(&names(&world, &later)),
-            "{answer:?}"
+            "{case:?}"
         );
-        assert!(now.listed <= later.listed, "{answer:?}");
+        assert!(now.listed <= later.listed, "{case:?}");
     }
 }

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::fault::{self, Aim, Experiment, Surroundings, Target, Unreadable};
-use firebreak::inventory::{Inventory, Origin, View};
+use firebreak::fault::{self, Experiment, FaultTarget, ReferencedObjects, Target, Unreadable};
+use firebreak::inventory::{Inventory, Origin, SelectionTime};
 use firebreak::object::Object;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 /// A recorded result.
 #[derive(Debug, Deserialize)]
-struct Answer {
+struct RecordedCase {
     #[serde(rename = "in")]
-    input: Asked,
+    input: Input,
     hits: usize,
     reachable: Vec<String>,
     error: Option<String>,
@@ -20,7 +20,7 @@ struct Answer {
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
-struct Asked {
+struct Input {
     targets: String,
     target_pods: String,
     pods_affected_perc: String,
@@ -28,7 +28,7 @@ struct Asked {
     app_namespace: String,
 }
 
-impl Asked {
+impl Input {
     /// Builds a ChaosEngine with these environment variables.
     fn engine(&self) -> Object {
         let mut env = vec![
@@ -48,21 +48,21 @@ impl Asked {
     }
 
     fn read(&self) -> Result<Experiment, Unreadable> {
-        let read = fault::read(&self.engine(), Surroundings::NONE)?;
+        let read = fault::read(&self.engine(), ReferencedObjects::NONE)?;
         Ok(read.unwrap())
     }
 
     fn target(&self) -> Result<Target, Unreadable> {
         let experiment = self.read()?;
         let aim = experiment.faults.into_iter().next().unwrap().aim;
-        let Aim::Pods(target) = aim else {
+        let FaultTarget::Pods(target) = aim else {
             panic!("{aim:?}");
         };
         Ok(target)
     }
 }
 
-fn answers() -> Vec<Answer> {
+fn recorded_cases() -> Vec<RecordedCase> {
     let lines = include_str!("../data/litmus-selection/cases.jsonl").lines();
     lines
         .map(|line| serde_json::from_str(line).unwrap())
@@ -80,7 +80,7 @@ fn world() -> Inventory {
 }
 
 /// Strips the namespace from each name.
-fn bare(names: &BTreeSet<String>) -> BTreeSet<&str> {
+fn without_namespaces(names: &BTreeSet<String>) -> BTreeSet<&str> {
     names
         .iter()
         .filter_map(|name| name.split('/').nth(1))
@@ -89,37 +89,41 @@ fn bare(names: &BTreeSet<String>) -> BTreeSet<&str> {
 
 /// Returns the target's candidates as `namespace/name`, and the maximum number of hits.
 fn selected(target: &Target, world: &Inventory) -> (BTreeSet<String>, usize) {
-    let candidates = world.select(&target.selection, View::Now);
+    let candidates = world.select(&target.selection, SelectionTime::Now);
     let name = |id| format!("{}/{}", world.pod(id).namespace, world.pod(id).name);
-    let hits = target.mode.most_draws(candidates.listed);
+    let hits = target.mode.max_draws(candidates.listed);
     (candidates.pods.into_iter().map(name).collect(), hits)
 }
 
 #[test]
-fn what_is_selected_is_what_litmus_selected() {
+fn candidates_match_litmus() {
     let world = world();
     let mut agreed = 0;
-    for answer in answers().iter().filter(|answer| answer.error.is_none()) {
-        let (found, hits) = selected(&answer.input.target().unwrap(), &world);
-        let expected: BTreeSet<String> = answer.reachable.iter().cloned().collect();
+    for case in recorded_cases().iter().filter(|case| case.error.is_none()) {
+        let (found, hits) = selected(&case.input.target().unwrap(), &world);
+        let expected: BTreeSet<String> = case.reachable.iter().cloned().collect();
         // Of two pods with the same name Litmus uses the first it finds, which could be either.
-        assert!(found.is_superset(&expected), "{answer:?} {found:?}");
-        assert_eq!(bare(&found), bare(&expected), "{answer:?}");
-        assert_eq!(hits, answer.hits, "{answer:?}");
+        assert!(found.is_superset(&expected), "{case:?} {found:?}");
+        assert_eq!(
+            without_namespaces(&found),
+            without_namespaces(&expected),
+            "{case:?}"
+        );
+        assert_eq!(hits, case.hits, "{case:?}");
         agreed += 1;
     }
     assert_eq!(agreed, 456);
 }
 
 #[test]
-fn where_litmus_fails_nothing_is_read_or_a_superset() {
+fn selection_is_an_error_or_a_superset_if_litmus_fails() {
     let world = world();
     let mut failed = 0;
-    for answer in answers().iter().filter(|answer| answer.error.is_some()) {
-        if let Ok(target) = answer.input.target() {
+    for case in recorded_cases().iter().filter(|case| case.error.is_some()) {
+        if let Ok(target) = case.input.target() {
             let (found, _) = selected(&target, &world);
-            let expected: BTreeSet<String> = answer.reachable.iter().cloned().collect();
-            assert!(found.is_superset(&expected), "{answer:?} {found:?}");
+            let expected: BTreeSet<String> = case.reachable.iter().cloned().collect();
+            assert!(found.is_superset(&expected), "{case:?} {found:?}");
         }
         failed += 1;
     }
@@ -127,30 +131,30 @@ fn where_litmus_fails_nothing_is_read_or_a_superset() {
 }
 
 #[test]
-fn only_numbers_that_go_misreads_are_refused() {
-    let misread = ["1.5", " 50", "50%", "abc", "-5", "99999999999999999999"];
-    for answer in answers().iter().filter(|answer| answer.error.is_none()) {
-        let experiment = answer.input.read().unwrap();
-        let named = !answer.input.target_pods.is_empty();
-        let odd = misread.contains(&answer.input.pods_affected_perc.as_str());
+fn only_numbers_that_go_misparses_are_rejected() {
+    let misparsed = ["1.5", " 50", "50%", "abc", "-5", "99999999999999999999"];
+    for case in recorded_cases().iter().filter(|case| case.error.is_none()) {
+        let experiment = case.input.read().unwrap();
+        let named = !case.input.target_pods.is_empty();
+        let odd = misparsed.contains(&case.input.pods_affected_perc.as_str());
         // The percentage is ignored if pods are named.
-        assert_eq!(!experiment.refusals.is_empty(), odd && !named, "{answer:?}");
+        assert_eq!(!experiment.refusals.is_empty(), odd && !named, "{case:?}");
     }
 }
 
 #[test]
-fn what_litmus_refuses_is_refused_or_more() {
-    let refused = |answer: &&Answer| {
-        let error = answer.error.as_deref().unwrap_or_default();
-        error.starts_with("found '='") || answer.input.targets.is_empty() && !error.is_empty()
+fn selectors_that_litmus_rejects_are_rejected() {
+    let is_rejected = |case: &&RecordedCase| {
+        let error = case.error.as_deref().unwrap_or_default();
+        error.starts_with("found '='") || case.input.targets.is_empty() && !error.is_empty()
     };
-    let answers = answers();
-    let mut seen = 0;
-    for answer in answers.iter().filter(refused) {
-        seen += 1;
-        if answer.input.target_pods.is_empty() {
-            assert!(answer.input.target().is_err(), "{answer:?}");
+    let cases = recorded_cases();
+    let mut count = 0;
+    for case in cases.iter().filter(is_rejected) {
+        count += 1;
+        if case.input.target_pods.is_empty() {
+            assert!(case.input.target().is_err(), "{case:?}");
         }
     }
-    assert!(seen > 30, "{seen}");
+    assert!(count > 30, "{count}");
 }

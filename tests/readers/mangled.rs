@@ -1,13 +1,13 @@
 //! Objects with an unexpected value in each field in turn: reading always returns a result.
 
-use firebreak::fault::{self, Surroundings};
+use firebreak::fault::{self, ReferencedObjects};
 use firebreak::object::Object;
 use serde_json::{Value, json};
 
-use crate::judge::spec::given_objects;
+use crate::judge::spec::all_spec_objects;
 
 /// Returns unexpected values to substitute for valid ones.
-pub(crate) fn oddities() -> Vec<Value> {
+pub(crate) fn odd_values() -> Vec<Value> {
     let long = "9".repeat(400);
     vec![
         Value::Null,
@@ -30,42 +30,42 @@ pub(crate) fn oddities() -> Vec<Value> {
 }
 
 /// Appends the JSON pointers of all values inside `value` to `paths`.
-pub(crate) fn places(value: &Value, path: &str, places: &mut Vec<String>) {
-    places.push(path.to_owned());
-    let mut below = |key: &str, value: &Value| {
+pub(crate) fn collect_paths(value: &Value, path: &str, paths: &mut Vec<String>) {
+    paths.push(path.to_owned());
+    let mut visit = |key: &str, value: &Value| {
         let key = key.replace('~', "~0").replace('/', "~1");
-        self::places(value, &format!("{path}/{key}"), places);
+        self::collect_paths(value, &format!("{path}/{key}"), paths);
     };
     match value {
         Value::Array(items) => {
             for (index, item) in items.iter().enumerate() {
-                below(&index.to_string(), item);
+                visit(&index.to_string(), item);
             }
         }
-        Value::Object(map) => map.iter().for_each(|(key, value)| below(key, value)),
+        Value::Object(map) => map.iter().for_each(|(key, value)| visit(key, value)),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
     }
 }
 
 #[test]
-fn an_odd_object_is_answered_and_stays_a_chaos_object() {
-    let oddities = oddities();
+fn mangled_chaos_object_is_still_recognized_as_chaos() {
+    let replacements = odd_values();
     let mut read = 0;
-    for object in given_objects() {
+    for object in all_spec_objects() {
         let mut paths = Vec::new();
-        places(object.value(), "", &mut paths);
-        let (of_tool, before) = (
+        collect_paths(object.value(), "", &mut paths);
+        let (is_tool_object, before) = (
             object.reference().group.contains("chaos"),
             is_chaos(&object),
         );
         for path in paths.iter().filter(|path| path.starts_with("/spec")) {
-            for oddity in &oddities {
+            for replacement in &replacements {
                 let mut value = object.value().clone();
-                *value.pointer_mut(path).unwrap() = oddity.clone();
+                *value.pointer_mut(path).unwrap() = replacement.clone();
                 let mangled = Object::new(value).unwrap();
                 let chaos = is_chaos(&mangled);
                 // An object of a chaos tool remains a chaos object, whatever its spec contains.
-                assert!(!of_tool || chaos == before);
+                assert!(!is_tool_object || chaos == before);
                 read += 1;
             }
         }
@@ -74,5 +74,5 @@ fn an_odd_object_is_answered_and_stays_a_chaos_object() {
 }
 
 fn is_chaos(object: &Object) -> bool {
-    fault::read(object, Surroundings::NONE).map_or(true, |read| read.is_some())
+    fault::read(object, ReferencedObjects::NONE).map_or(true, |read| read.is_some())
 }

@@ -3,12 +3,12 @@
 
 use std::path::{Path, PathBuf};
 
-use firebreak::fault::{self, Lifetime, Surroundings};
+use firebreak::fault::{self, Lifetime, ReferencedObjects};
 use firebreak::object::Object;
 use firebreak::yaml;
 
 /// A document that is expected to be unreadable: part of its path, and the reason.
-type Refused = (&'static str, &'static str);
+type ExpectedError = (&'static str, &'static str);
 
 /// Loads the manifests of `tool`. Returns `None` if they are not available.
 #[expect(clippy::print_stdout, reason = "reports that the test was skipped")]
@@ -41,18 +41,18 @@ fn files(directory: &Path) -> Vec<PathBuf> {
 }
 
 /// Files that contain an invalid YAML document, and the expected error.
-const REFUSED: &[Refused] = &[(
+const INVALID_YAML: &[ExpectedError] = &[(
     "portal_2a_litmus_crds.yaml",
     "quoted string continues on this line, expected deeper indentation than its key",
 )];
 
 fn objects(path: &Path) -> Vec<(PathBuf, Object)> {
     let text = std::fs::read_to_string(path).unwrap();
-    let refused = REFUSED.iter().find(|(file, _)| path.ends_with(file));
-    let documents = yaml::read(&text, yaml::LARGEST).into_iter();
-    let values = documents.filter_map(|document| match (document, refused) {
+    let expected_error = INVALID_YAML.iter().find(|(file, _)| path.ends_with(file));
+    let documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
+    let values = documents.filter_map(|document| match (document, expected_error) {
         (Ok(document), _) => Some(document.value),
-        (Err(error), Some((_, why))) if error.message == *why => None,
+        (Err(error), Some((_, reason))) if error.message == *reason => None,
         (Err(error), _) => panic!("{}: {error:?}", path.display()),
     });
     let objects = values.filter_map(|value| Object::new(value).ok());
@@ -62,33 +62,35 @@ fn objects(path: &Path) -> Vec<(PathBuf, Object)> {
 }
 
 /// Reads every chaos object of a tool, and returns how many were read.
-fn read_all(tool: &str, refused: &[Refused]) -> Option<usize> {
+fn read_all(tool: &str, expected_errors: &[ExpectedError]) -> Option<usize> {
     let mut read = 0;
     for (path, object) in manifests(tool)? {
         let path = path.display().to_string();
-        let why = refused.iter().find(|(part, _)| path.contains(part));
-        match (fault::read(&object, Surroundings::NONE), why) {
+        let reason = expected_errors.iter().find(|(part, _)| path.contains(part));
+        match (fault::read(&object, ReferencedObjects::NONE), reason) {
             (Ok(Some(_)), None) => read += 1,
             (Ok(None), None) | (Err(_), Some(_)) => {}
             (Err(error), None) => panic!("{path}: {error}"),
-            (Ok(_), Some((_, why))) => panic!("{path} was read, but should have failed: {why}"),
+            (Ok(_), Some((_, reason))) => {
+                panic!("{path} was read, but should have failed: {reason}")
+            }
         }
     }
     Some(read)
 }
 
 #[test]
-fn every_example_of_chaos_mesh_is_read() {
+fn every_chaos_mesh_example_is_read() {
     if let Some(read) = read_all("chaos-mesh/examples", &[]) {
         assert!(read >= 28, "{read}");
     }
 }
 
 #[test]
-fn what_the_tools_bring_along_is_no_chaos() {
+fn tool_installation_manifests_are_not_chaos() {
     let argo = manifests("argo").unwrap_or_default().into_iter();
     for (path, object) in argo.chain(manifests("litmus/crds").unwrap_or_default()) {
-        let read = fault::read(&object, Surroundings::NONE);
+        let read = fault::read(&object, ReferencedObjects::NONE);
         assert_eq!(read, Ok(None), "{}", path.display());
     }
 }
@@ -96,21 +98,21 @@ fn what_the_tools_bring_along_is_no_chaos() {
 const UNTARGETED: &str = "the target is empty";
 
 /// Published engines without a target, which Litmus also refuses to run.
-const WITHOUT_TARGET: &[Refused] = &[
+const WITHOUT_TARGET: &[ExpectedError] = &[
     ("engines/disk-fill.yaml", UNTARGETED),
     ("engines/pod-", UNTARGETED),
     ("engines/spring-boot-", UNTARGETED),
 ];
 
 #[test]
-fn every_engine_of_litmus_is_read_or_lacks_a_target() {
+fn every_litmus_engine_is_read_or_lacks_a_target() {
     if let Some(read) = read_all("litmus/engines", WITHOUT_TARGET) {
         assert!(read >= 15, "{read}");
     }
 }
 
 #[test]
-fn every_engine_of_litmus_is_read_once_it_has_a_target() {
+fn every_litmus_engine_is_read_once_it_has_a_target() {
     let mut read = 0;
     for (path, object) in manifests("litmus/engines").unwrap_or_default() {
         let mut value = object.value().clone();
@@ -120,29 +122,31 @@ fn every_engine_of_litmus_is_read_once_it_has_a_target() {
             });
         }
         let engine = Object::new(value).unwrap();
-        let answer = fault::read(&engine, Surroundings::NONE)
+        let experiment = fault::read(&engine, ReferencedObjects::NONE)
             .unwrap_or_else(|e| panic!("{}: {e}", path.display()));
-        assert!(answer.is_some(), "{}", path.display());
+        assert!(experiment.is_some(), "{}", path.display());
         read += 1;
     }
     assert!(read == 0 || read > 30, "{read}");
 }
 
 #[test]
-fn the_experiments_of_litmus_inject_nothing_by_themselves_and_none_is_refused() {
+fn litmus_chaos_experiments_have_no_faults_and_are_accepted() {
     for (path, object) in manifests("litmus/experiments").unwrap_or_default() {
-        let experiment = fault::read(&object, Surroundings::NONE).unwrap().unwrap();
+        let experiment = fault::read(&object, ReferencedObjects::NONE)
+            .unwrap()
+            .unwrap();
         assert!(experiment.faults.is_empty(), "{}", path.display());
-        let refusals = &experiment.refusals;
-        assert!(refusals.is_empty(), "{}: {refusals:?}", path.display());
+        let errors = &experiment.refusals;
+        assert!(errors.is_empty(), "{}: {errors:?}", path.display());
     }
 }
 
 #[test]
-fn every_engine_of_litmus_is_read_by_the_published_definitions() {
-    let definitions = manifests("litmus/experiments").unwrap_or_default();
-    let definitions: Vec<Object> = definitions.into_iter().map(|(_, it)| it).collect();
-    let around = Surroundings::of(&definitions);
+fn every_litmus_engine_is_accepted_with_published_experiments() {
+    let experiments = manifests("litmus/experiments").unwrap_or_default();
+    let experiments: Vec<Object> = experiments.into_iter().map(|(_, it)| it).collect();
+    let referenced = ReferencedObjects::of(&experiments);
     for (path, object) in manifests("litmus/engines").unwrap_or_default() {
         let path = path.display().to_string();
         let mut value = object.value().clone();
@@ -150,9 +154,9 @@ fn every_engine_of_litmus_is_read_by_the_published_definitions() {
         value["spec"]["appinfo"] = serde_json::json!({
             "appns": "db", "applabel": "app=pg", "appkind": "statefulset"
         });
-        let read = fault::read(&Object::new(value).unwrap(), &around).unwrap();
-        let refusals = read.unwrap().refusals;
-        assert!(refusals.is_empty(), "{path}: {refusals:?}");
+        let read = fault::read(&Object::new(value).unwrap(), &referenced).unwrap();
+        let errors = read.unwrap().refusals;
+        assert!(errors.is_empty(), "{path}: {errors:?}");
     }
 }
 
@@ -214,7 +218,7 @@ const PUBLISHED: &[(&str, u64)] = &[
 ];
 
 /// Builds an engine that specifies only its target.
-fn silent_engine(name: &str) -> Object {
+fn minimal_engine(name: &str) -> Object {
     let env = serde_json::json!([{"name": "TARGET_PODS", "value": "pg-0"}]);
     Object::new(serde_json::json!({
         "apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
@@ -227,8 +231,8 @@ fn silent_engine(name: &str) -> Object {
     .unwrap()
 }
 
-fn seconds(name: &str, around: &Surroundings) -> Option<u64> {
-    let read = fault::read(&silent_engine(name), around);
+fn duration_seconds(name: &str, referenced: &ReferencedObjects) -> Option<u64> {
+    let read = fault::read(&minimal_engine(name), referenced);
     let read = read.unwrap_or_else(|error| panic!("{name}: {error}"));
     match read.unwrap().faults[0].lifetime {
         Lifetime::For(duration) => Some(duration.as_secs()),
@@ -238,32 +242,36 @@ fn seconds(name: &str, around: &Surroundings) -> Option<u64> {
 }
 
 #[test]
-fn the_hub_of_litmus_is_our_table() {
-    let Some(definitions) = manifests("litmus/experiments") else {
+fn default_durations_match_the_litmus_hub() {
+    let Some(experiments) = manifests("litmus/experiments") else {
         return;
     };
     let mut names: Vec<String> = Vec::new();
-    for (_, definition) in &definitions {
-        let name = definition.reference().name.as_str();
-        let program = PUBLISHED.iter().find(|(published, _)| *published == name);
-        let (_, program) = program.unwrap_or_else(|| panic!("{name} is missing from PUBLISHED"));
-        let env = definition.spec().get("definition").get("env");
+    for (_, chaos_experiment) in &experiments {
+        let name = chaos_experiment.reference().name.as_str();
+        let builtin = PUBLISHED.iter().find(|(published, _)| *published == name);
+        let (_, builtin) = builtin.unwrap_or_else(|| panic!("{name} is missing from PUBLISHED"));
+        let env = chaos_experiment.spec().get("definition").get("env");
         let set = env.items().unwrap().into_iter().find_map(|item| {
-            let is_it = item.get("name").text() == Ok(Some("TOTAL_CHAOS_DURATION"));
-            let value = item.get("value").text().ok()??;
-            is_it.then(|| value.parse::<u64>().unwrap())
+            let is_duration = item.get("name").string() == Ok(Some("TOTAL_CHAOS_DURATION"));
+            let value = item.get("value").string().ok()??;
+            is_duration.then(|| value.parse::<u64>().unwrap())
         });
-        let stretch = if name == "node-drain" { 2 } else { 1 };
+        let factor = if name == "node-drain" { 2 } else { 1 };
         let ends = name != "node-poweroff";
-        let alone = set.unwrap_or(*program).max(*program) * stretch;
+        let alone = set.unwrap_or(*builtin).max(*builtin) * factor;
         assert_eq!(
-            seconds(name, Surroundings::NONE),
+            duration_seconds(name, ReferencedObjects::NONE),
             ends.then_some(alone),
             "{name} without its ChaosExperiment"
         );
-        let around = Surroundings::of(std::slice::from_ref(definition));
-        let defined = set.unwrap_or(*program) * stretch;
-        assert_eq!(seconds(name, &around), ends.then_some(defined), "{name}");
+        let referenced = ReferencedObjects::of(std::slice::from_ref(chaos_experiment));
+        let defined = set.unwrap_or(*builtin) * factor;
+        assert_eq!(
+            duration_seconds(name, &referenced),
+            ends.then_some(defined),
+            "{name}"
+        );
         names.push(name.to_owned());
     }
     names.sort();

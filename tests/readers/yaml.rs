@@ -31,7 +31,7 @@ spec:
 ";
 
 fn documents(text: &str) -> Vec<Result<Document, SyntaxError>> {
-    yaml::read(text, yaml::LARGEST)
+    yaml::read(text, yaml::MAX_DOCUMENT_BYTES)
 }
 
 fn values(text: &str) -> Vec<Value> {
@@ -52,7 +52,7 @@ fn every_field_has_its_line_and_column() {
     let documents = documents(POD_CHAOS);
     let document = documents[0].as_ref().unwrap();
     assert_eq!(document.line, 2);
-    let places = [
+    let expected_positions = [
         ("", "2:1"),
         ("metadata.labels[\"app.kubernetes.io/name\"]", "6:12"),
         ("metadata.labels.team", "6:39"),
@@ -64,8 +64,12 @@ fn every_field_has_its_line_and_column() {
         ("spec.duration", "20:3"),
         ("spec.value", "7:1"),
     ];
-    for (path, place) in places {
-        assert_eq!(document.positions.locate(path).to_string(), place, "{path}");
+    for (path, position) in expected_positions {
+        assert_eq!(
+            document.positions.locate(path).to_string(),
+            position,
+            "{path}"
+        );
     }
 }
 
@@ -74,20 +78,20 @@ fn every_path_a_reader_may_report_is_found() {
     let object = firebreak::object::Object::new(values(POD_CHAOS).remove(0)).unwrap();
     let documents = documents(POD_CHAOS);
     let positions = &documents[0].as_ref().unwrap().positions;
-    let mut waiting = vec![object.root()];
-    let mut seen = 0;
-    while let Some(field) = waiting.pop() {
-        seen += 1;
+    let mut pending = vec![object.root()];
+    let mut visited = 0;
+    while let Some(field) = pending.pop() {
+        visited += 1;
         assert!(positions.below(field.path()).is_some(), "{}", field.path());
-        waiting.extend(field.items().unwrap_or_default());
+        pending.extend(field.items().unwrap_or_default());
         let entries = field.entries().unwrap_or_default();
-        waiting.extend(entries.into_iter().map(|(_, field)| field));
+        pending.extend(entries.into_iter().map(|(_, field)| field));
     }
-    assert_eq!(seen, 23);
+    assert_eq!(visited, 23);
 }
 
 #[test]
-fn scalars_mean_what_kubectl_makes_of_them() {
+fn scalars_resolve_as_in_kubectl() {
     let text = "{a: yes, b: 'yes', c: 017, d: \"5\", e: ~, f: , g: 5.0, h: !!str 5, i: !!int \"5\",\n\
                 j: 2001-12-14, 1: k, true: l, m: !own 7, n: 1_000}";
     let expected = json!({
@@ -98,14 +102,14 @@ fn scalars_mean_what_kubectl_makes_of_them() {
 }
 
 #[test]
-fn block_scalars_are_text() {
+fn block_scalars_are_strings() {
     let text = "a: |\n  yes\nb: >-\n  one\n  two\nc: |+\n  1\n\nd: \"x\\ty\"\n";
     let expected = json!({"a": "yes\n", "b": "one two", "c": "1\n\n", "d": "x\ty"});
     assert_eq!(values(text), [expected]);
 }
 
 #[test]
-fn merges_overrule_what_stands_above_them_as_for_kubectl() {
+fn merge_keys_override_earlier_keys_as_in_kubectl() {
     let text = "x: &x {mode: all, value: 1}\ny: &y {mode: one, extra: 2}\n\
                 above: {mode: fixed, <<: *x}\nbelow: {<<: *x, mode: fixed}\n\
                 both: {<<: [*x, *y]}\nquoted: {'<<': 1}\n";
@@ -128,7 +132,7 @@ fn merges_overrule_what_stands_above_them_as_for_kubectl() {
 }
 
 #[test]
-fn documents_are_parted_as_helm_and_editors_write_them() {
+fn documents_are_split_as_helm_and_editors_write_them() {
     let text = "\u{feff}---\r\n# Source: a.yaml\r\na: 1\r\n--- # next\r\n\r\n---\r\n# nothing\r\n---\r\n\
                 b: 2\r\n...\r\n---\r\n{\"c\": 3}\r\n{\"d\": 4}\r\n--- {e: 5}\r\n---\r\n~\r\n";
     let found: Vec<(usize, Value)> = documents(text)
@@ -147,7 +151,7 @@ fn documents_are_parted_as_helm_and_editors_write_them() {
 }
 
 #[test]
-fn a_comment_hides_nothing_that_follows_another_end_of_its_line() {
+fn comment_does_not_hide_content_after_unusual_line_breaks() {
     let expected = json!({"a": 1, "b": 2});
     for text in [
         "# x\ra: 1\rb: 2\r",
@@ -161,7 +165,7 @@ fn a_comment_hides_nothing_that_follows_another_end_of_its_line() {
 }
 
 #[test]
-fn long_runs_of_comments_are_no_obstacle() {
+fn long_runs_of_comments_are_parsed() {
     let comments = "  # commented: out\n".repeat(100);
     let text = format!("spec:\n{comments}  mode: all\n  list:\n{comments}  - 1\n{comments}  - 2\n");
     let documents = documents(&text);
@@ -178,7 +182,7 @@ fn long_runs_of_comments_are_no_obstacle() {
 }
 
 #[test]
-fn what_is_malformed_names_its_place_and_what_was_expected() {
+fn syntax_errors_report_position_and_expectation() {
     let cases = [
         ("a: 1\nb: [1,\n", "2:4: unclosed bracket"),
         ("a: 1\na: 2\n", "2:1: duplicate key \"a\""),
@@ -221,10 +225,10 @@ fn what_is_malformed_names_its_place_and_what_was_expected() {
 }
 
 #[test]
-fn a_chart_that_was_not_rendered_says_so() {
-    let whole = "apiVersion: v1\nkind: Pod\n{{- if .Values.on }}\nspec: 1\n{{- end }}\n";
+fn unrendered_helm_template_is_reported() {
+    let directive = "apiVersion: v1\nkind: Pod\n{{- if .Values.on }}\nspec: 1\n{{- end }}\n";
     let value = "apiVersion: v1\nmetadata:\n  name: {{ .Release.Name }}\n";
-    assert!(error(whole).starts_with("3:1: template placeholder \"{{- if .Values.on }}\""));
+    assert!(error(directive).starts_with("3:1: template placeholder \"{{- if .Values.on }}\""));
     assert!(error(value).starts_with("3:9: template placeholder \"{{ .Release.Name }}\""));
     assert!(error(value).ends_with("render the chart with `helm template` first"));
     // Argo substitutes these itself.
@@ -232,7 +236,7 @@ fn a_chart_that_was_not_rendered_says_so() {
 }
 
 #[test]
-fn a_broken_document_hides_no_other() {
+fn invalid_document_does_not_hide_other_documents() {
     let outcomes: Vec<bool> = documents("a: 1\n---\nb: [\n---\nc: 3\n")
         .iter()
         .map(Result::is_ok)
@@ -241,7 +245,7 @@ fn a_broken_document_hides_no_other() {
 }
 
 /// Builds a document with `levels` anchors, each of which is used nine times in the next.
-fn bomb(levels: u32, node: &str) -> String {
+fn alias_bomb(levels: u32, node: &str) -> String {
     let mut text = format!("a0: &a0 {node}\n");
     for level in 1..=levels {
         let uses = vec![format!("*a{}", level - 1); 9].join(", ");
@@ -250,28 +254,28 @@ fn bomb(levels: u32, node: &str) -> String {
     text
 }
 
-fn nodes(value: &Value) -> usize {
+fn count_nodes(value: &Value) -> usize {
     let below: usize = match value {
-        Value::Array(items) => items.iter().map(nodes).sum(),
-        Value::Object(entries) => entries.values().map(nodes).sum(),
+        Value::Array(items) => items.iter().map(count_nodes).sum(),
+        Value::Object(entries) => entries.values().map(count_nodes).sum(),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => 0,
     };
     1 + below
 }
 
 #[test]
-fn aliases_multiply_no_further_than_their_bound() {
-    let bounded = values(&bomb(4, "x")).remove(0);
-    assert!(nodes(&bounded) > 9_usize.pow(4) && nodes(&bounded) < 100_000);
+fn alias_expansion_is_bounded() {
+    let bounded = values(&alias_bomb(4, "x")).remove(0);
+    assert!(count_nodes(&bounded) > 9_usize.pow(4) && count_nodes(&bounded) < 100_000);
     for levels in [5, 9, 60] {
-        let error = error(&bomb(levels, "x"));
+        let error = error(&alias_bomb(levels, "x"));
         assert!(
             error.contains("aliases copy more than 100000 values"),
             "{error}"
         );
     }
     let text = format!("{{k: '{}'}}", "x".repeat(1 << 20));
-    assert!(error(&bomb(2, &text)).contains("8 MiB of text"));
+    assert!(error(&alias_bomb(2, &text)).contains("8 MiB of text"));
     // Nested anchors multiply even without aliases, because each stores a copy of everything below
     // it.
     let nested = format!(
@@ -310,19 +314,19 @@ fn depth_and_size_are_bounded() {
         "]".repeat(100)
     );
     assert!(error(&through_aliases).contains("nested more than 128 levels"));
-    let large = format!("a: {}\n---\nb: 1\n", "x".repeat(yaml::LARGEST));
+    let large = format!("a: {}\n---\nb: 1\n", "x".repeat(yaml::MAX_DOCUMENT_BYTES));
     let outcomes = documents(&large);
-    let refused = outcomes[0].as_ref().unwrap_err().to_string();
+    let message = outcomes[0].as_ref().unwrap_err().to_string();
     assert_eq!(
-        refused,
+        message,
         "1:1: document is 3145732 bytes, expected at most 3145728"
     );
     assert!(outcomes[1].is_ok());
 }
 
 /// Applies one to four small random edits to `text`.
-fn accident(random: &mut fastrand::Rng, text: &str) -> String {
-    const PIECES: [&str; 36] = [
+fn mutate(random: &mut fastrand::Rng, text: &str) -> String {
+    const FRAGMENTS: [&str; 36] = [
         "'",
         "\"",
         "- ",
@@ -364,27 +368,27 @@ fn accident(random: &mut fastrand::Rng, text: &str) -> String {
     for _ in 0..random.usize(1..=4) {
         let at = random.usize(..=chars.len());
         let until = (at + random.usize(..6)).min(chars.len());
-        let piece = PIECES[random.usize(..PIECES.len())];
+        let fragment = FRAGMENTS[random.usize(..FRAGMENTS.len())];
         match random.u8(..3) {
             0 => drop(chars.drain(at..until)),
-            1 => drop(chars.splice(at..at, piece.chars())),
-            _ => drop(chars.splice(at..until, piece.chars())),
+            1 => drop(chars.splice(at..at, fragment.chars())),
+            _ => drop(chars.splice(at..until, fragment.chars())),
         }
     }
     chars.into_iter().collect()
 }
 
 #[test]
-fn no_accident_makes_it_panic() {
+fn mutated_input_does_not_panic() {
     let merged = "a: &a {mode: all}\nb: [*a, {<<: *a, x: 017}]\n---\nc: !!str 5\n--- \n- d\n";
     let json = "{\"kind\": \"List\", \"items\": [{\"a\": [1, -2.5e3, null, \"\\u00fc\"]}]}";
     let mut random = fastrand::Rng::with_seed(7);
-    let (mut read, mut refused) = (0, 0);
-    for round in 0..20_000 {
-        let base = [POD_CHAOS, merged, json][round % 3];
-        for document in documents(&accident(&mut random, base)) {
+    let (mut read, mut rejected) = (0, 0);
+    for iteration in 0..20_000 {
+        let base = [POD_CHAOS, merged, json][iteration % 3];
+        for document in documents(&mutate(&mut random, base)) {
             let Ok(document) = document else {
-                refused += 1;
+                rejected += 1;
                 continue;
             };
             read += 1;
@@ -393,7 +397,7 @@ fn no_accident_makes_it_panic() {
         }
     }
     assert!(
-        read > 1000 && refused > 1000,
-        "{read} parsed, {refused} rejected"
+        read > 1000 && rejected > 1000,
+        "{read} parsed, {rejected} rejected"
     );
 }

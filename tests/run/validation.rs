@@ -1,12 +1,12 @@
 //! Validation and pinning of SanctionedExperiments. A spec whose runs could not be started, pinned
 //! or ended is rejected with the offending field. A pinned object cannot hit any other pod.
 
-use firebreak::fault::Surroundings;
+use firebreak::fault::ReferencedObjects;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::object::Object;
 use firebreak::run::pin;
-use firebreak::run::pin::{FENCE, For, NotPinned, RUN, Victim};
-use firebreak::run::sanctioned::Sanctioned;
+use firebreak::run::pin::{FENCE_ANNOTATION, PinError, RUN_LABEL, RunRef, Victim};
+use firebreak::run::sanctioned::CompiledExperiment;
 use serde_json::{Value, json};
 
 fn kill() -> Value {
@@ -43,10 +43,10 @@ fn experiment(change: &dyn Fn(&mut Value)) -> Object {
     Object::new(value).unwrap()
 }
 
-fn refused(change: impl Fn(&mut Value)) -> String {
-    match Sanctioned::compile(&experiment(&change), Surroundings::NONE) {
+fn validate(change: impl Fn(&mut Value)) -> String {
+    match CompiledExperiment::compile(&experiment(&change), ReferencedObjects::NONE) {
         Ok(_) => "accepted".to_owned(),
-        Err(wrong) => wrong
+        Err(errors) => errors
             .iter()
             .map(ToString::to_string)
             .collect::<Vec<_>>()
@@ -55,7 +55,7 @@ fn refused(change: impl Fn(&mut Value)) -> String {
 }
 
 #[test]
-fn one_as_its_author_writes_it_is_accepted() {
+fn valid_experiment_is_accepted() {
     for change in [
         |_: &mut Value| {},
         |it: &mut Value| it["spec"]["template"] = engine(),
@@ -63,9 +63,10 @@ fn one_as_its_author_writes_it_is_accepted() {
         |it: &mut Value| it["spec"]["startingDeadline"] = json!("10s"),
         |it: &mut Value| it["metadata"]["name"] = json!("d".repeat(44)),
     ] {
-        assert_eq!(refused(change), "accepted");
+        assert_eq!(validate(change), "accepted");
     }
-    let compiled = Sanctioned::compile(&experiment(&|_| {}), Surroundings::NONE).unwrap();
+    let compiled =
+        CompiledExperiment::compile(&experiment(&|_| {}), ReferencedObjects::NONE).unwrap();
     assert_eq!(compiled.plan.recovery.as_secs(), 120);
     let created = compiled.timetable.created.to_string();
     assert_eq!(created, "2026-10-01T00:00:00Z");
@@ -73,9 +74,9 @@ fn one_as_its_author_writes_it_is_accepted() {
 }
 
 /// A change to a valid experiment, and the expected error.
-type Row = (fn(&mut Value), &'static str);
+type Case = (fn(&mut Value), &'static str);
 
-const REFUSED: [Row; 24] = [
+const INVALID_SPECS: [Case; 24] = [
     (
         |it| it["metadata"]["name"] = json!("d".repeat(45)),
         "metadata.name: ",
@@ -183,10 +184,13 @@ const REFUSED: [Row; 24] = [
 ];
 
 #[test]
-fn what_cannot_run_is_refused_with_its_field() {
-    for (change, expected) in REFUSED {
-        let found = refused(change);
-        assert!(found.contains(expected), "{expected:?} is not in {found:?}");
+fn invalid_spec_is_rejected_with_its_field() {
+    for (change, expected) in INVALID_SPECS {
+        let errors = validate(change);
+        assert!(
+            errors.contains(expected),
+            "{expected:?} is not in {errors:?}"
+        );
     }
 }
 
@@ -263,46 +267,50 @@ const PROBES: [(Change, &str); 20] = [
 ];
 
 #[test]
-fn probes_ask_one_thing_and_have_time_for_it() {
+fn probe_needs_one_check_and_valid_timing() {
     for list in ["preflight", "safety", "recovery"] {
         for (change, expected) in PROBES {
             let mut probe = json!({"name": "a", "tcp": {"host": "db", "port": 5432}});
             change(&mut probe);
-            let found = refused(|it| it["spec"][list] = json!({"probes": [probe]}));
+            let errors = validate(|it| it["spec"][list] = json!({"probes": [probe]}));
             let expected = if expected.starts_with('.') {
                 format!("spec.{list}.probes[0]{expected}")
             } else {
                 expected.to_owned()
             };
             assert!(
-                found.contains(&expected),
-                "{expected:?} is not in {found:?}"
+                errors.contains(&expected),
+                "{expected:?} is not in {errors:?}"
             );
         }
     }
 }
 
 #[test]
-fn circuit_breakers_and_the_probes_beside_them_have_names_of_their_own() {
+fn circuit_breaker_and_safety_probe_names_must_differ() {
     let probe = json!({"name": "a", "tcp": {"host": "db", "port": 5432}});
     let breaker =
         json!({"name": "a", "prometheus": {"url": "http://p", "query": "up", "under": 1.0}});
-    let beside = |list: &'static str| {
+    let with_probe_in = |list: &'static str| {
         let (probe, breaker) = (probe.clone(), breaker.clone());
-        refused(move |it| {
+        validate(move |it| {
             it["spec"]["safety"] = json!({"circuitBreakers": [breaker]});
             it["spec"][list]["probes"] = json!([probe]);
         })
     };
     let expected = "spec.safety.circuitBreakers[0].name: \"a\", expected a unique, non-empty name";
-    assert!(beside("safety").contains(expected), "{}", beside("safety"));
+    assert!(
+        with_probe_in("safety").contains(expected),
+        "{}",
+        with_probe_in("safety")
+    );
     // Circuit breakers and safety probes run together during the fault. Other probes run in other
     // phases, so they may reuse the name.
-    assert_eq!(beside("recovery"), "accepted");
+    assert_eq!(with_probe_in("recovery"), "accepted");
 }
 
 #[test]
-fn natives_say_what_they_take_and_for_how_long() {
+fn native_fault_needs_one_action_limits_and_duration() {
     let native = |it: &mut Value, native: Value| {
         drop(it["spec"].as_object_mut().unwrap().remove("template"));
         it["spec"]["native"] = native;
@@ -326,17 +334,20 @@ fn natives_say_what_they_take_and_for_how_long() {
             "exactly one of podDelete",
         ),
     ];
-    for (given, expected) in rows {
-        let found = refused(|it| native(it, given.clone()));
-        assert!(found.contains(expected), "{expected:?} is not in {found:?}");
+    for (spec, expected) in rows {
+        let errors = validate(|it| native(it, spec.clone()));
+        assert!(
+            errors.contains(expected),
+            "{expected:?} is not in {errors:?}"
+        );
     }
 }
 
 #[test]
-fn who_must_approve_it_approves_it_as_it_is_written() {
+fn approval_applies_only_to_the_approved_generation() {
     let once = |it: &mut Value| it["spec"]["approval"] = json!("Once");
     let compiled = |change: &dyn Fn(&mut Value)| {
-        Sanctioned::compile(&experiment(change), Surroundings::NONE)
+        CompiledExperiment::compile(&experiment(change), ReferencedObjects::NONE)
             .unwrap()
             .approved
     };
@@ -366,25 +377,31 @@ fn cluster() -> Inventory {
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
-fn pinned(template: &Value) -> Result<Object, NotPinned> {
+fn pinned(template: &Value) -> Result<Object, PinError> {
     let inventory = cluster();
-    let template = pin::object(template, "db", "drill").unwrap();
+    let template = pin::template_object(template, "db", "drill").unwrap();
     let victims = [Victim {
         namespace: "db",
         name: "pg-1",
         node: "node-1",
     }];
-    let of = For {
+    let run_ref = RunRef {
         namespace: "db",
         name: "drill-7",
         uid: "u",
         fence: "f",
     };
-    pin::pinned(&template, &victims, of, (&inventory, Surroundings::NONE))
+    pin::pin_template(
+        &template,
+        &victims,
+        run_ref,
+        &inventory,
+        ReferencedObjects::NONE,
+    )
 }
 
 #[test]
-fn a_pinned_object_names_its_victims_and_its_run() {
+fn pinned_object_names_its_victims_and_run() {
     let object = pinned(&kill()).unwrap();
     assert_eq!(
         object.value()["spec"],
@@ -392,7 +409,7 @@ fn a_pinned_object_names_its_victims_and_its_run() {
     );
     assert_eq!(object.reference().name, "drill-7");
     assert_eq!(
-        (object.label(RUN), object.annotation(FENCE)),
+        (object.label(RUN_LABEL), object.annotation(FENCE_ANNOTATION)),
         (Some("drill-7"), Some("f"))
     );
     let object = pinned(&engine()).unwrap();
@@ -410,7 +427,7 @@ fn a_pinned_object_names_its_victims_and_its_run() {
 }
 
 #[test]
-fn a_pinned_engine_has_one_round_whatever_its_author_left_out() {
+fn pinned_engine_runs_one_round_even_with_defaults() {
     let mut engine = engine();
     engine["spec"]["experiments"][0]["spec"]["components"]["env"] = json!([
         {"name": "RANDOMNESS", "value": "true"}, {"name": "RAMP_TIME", "value": "120"}]);
@@ -429,7 +446,7 @@ fn a_pinned_engine_has_one_round_whatever_its_author_left_out() {
 }
 
 #[test]
-fn every_kind_that_selects_pods_is_pinned_to_them_alone() {
+fn pod_selecting_kinds_are_pinned_to_victims_only() {
     let rows = [
         json!({"kind": "NetworkChaos", "spec": {"action": "delay", "mode": "fixed", "value": "2", "duration": "1m", "delay": {"latency": "10ms"}}}),
         json!({"kind": "StressChaos", "spec": {"mode": "all", "duration": "1m", "stressors": {"cpu": {"workers": 1, "load": 50}}}}),
@@ -454,12 +471,12 @@ fn every_kind_that_selects_pods_is_pinned_to_them_alone() {
 }
 
 #[test]
-fn what_cannot_be_told_names_is_not_pinned() {
+fn engine_that_cannot_target_pods_by_name_is_not_pinned() {
     // This Litmus fault selects by the first label only, and ignores the named pods.
     let mut partition = engine();
     partition["spec"]["experiments"][0]["name"] = json!("pod-network-partition");
     let error = pinned(&partition).unwrap_err();
-    assert!(matches!(error, NotPinned::Loose(_)), "{error}");
+    assert!(matches!(error, PinError::Loose(_)), "{error}");
     let mut two = engine();
     let first = two["spec"]["experiments"][0].clone();
     two["spec"]["experiments"]
@@ -467,11 +484,11 @@ fn what_cannot_be_told_names_is_not_pinned() {
         .unwrap()
         .push(first);
     let error = pinned(&two).unwrap_err();
-    assert!(matches!(error, NotPinned::Unreadable(_)), "{error}");
+    assert!(matches!(error, PinError::Unreadable(_)), "{error}");
 }
 
 #[test]
-fn a_run_stays_where_its_template_is_aimed() {
+fn victims_are_limited_to_pods_the_template_selects() {
     let changed = |change: &dyn Fn(&mut Value)| {
         let mut template = kill();
         change(&mut template["spec"]);
@@ -516,42 +533,45 @@ fn a_run_stays_where_its_template_is_aimed() {
     ];
     let inventory = cluster();
     for (template, names, count) in rows {
-        let object = pin::object(&template, "db", "drill").unwrap();
-        let read = pin::experiment(&object, Surroundings::NONE).unwrap();
-        let meant = pin::meant(&read, &inventory);
-        let found: Vec<&str> = meant.iter().map(|id| &*inventory.pod(*id).name).collect();
+        let object = pin::template_object(&template, "db", "drill").unwrap();
+        let parsed = pin::experiment(&object, ReferencedObjects::NONE).unwrap();
+        let selected = pin::candidate_pods(&parsed, &inventory);
+        let found: Vec<&str> = selected
+            .iter()
+            .map(|id| &*inventory.pod(*id).name)
+            .collect();
         assert_eq!(found, names, "{template}");
-        assert_eq!(pin::wanted(&read, found.len()), count, "{template}");
+        assert_eq!(pin::target_count(&parsed, found.len()), count, "{template}");
     }
     let object = pinned(&delay).unwrap();
-    let far = &object.value()["spec"]["target"];
+    let target = &object.value()["spec"]["target"];
     assert_eq!(
-        *far,
+        *target,
         delay["spec"]["target"].take(),
         "spec.target must be left unchanged"
     );
 }
 
 #[test]
-fn what_is_aimed_at_another_cluster_may_mean_anybody_and_is_not_pinned() {
+fn remote_cluster_template_matches_any_pod_and_is_not_pinned() {
     let mut remote = kill();
     remote["spec"]["remoteCluster"] = json!("other");
     remote["spec"]["selector"] = json!({"pods": {"db": ["pg-1"]}});
-    let object = pin::object(&remote, "db", "drill").unwrap();
-    let read = pin::experiment(&object, Surroundings::NONE).unwrap();
-    assert_eq!(pin::meant(&read, &cluster()).len(), 3);
-    assert_eq!(pin::wanted(&read, 3), 1);
+    let object = pin::template_object(&remote, "db", "drill").unwrap();
+    let parsed = pin::experiment(&object, ReferencedObjects::NONE).unwrap();
+    assert_eq!(pin::candidate_pods(&parsed, &cluster()).len(), 3);
+    assert_eq!(pin::target_count(&parsed, 3), 1);
     let error = pinned(&remote).unwrap_err();
-    assert!(matches!(error, NotPinned::Loose(_)), "{error}");
+    assert!(matches!(error, PinError::Loose(_)), "{error}");
 }
 
 #[test]
-fn of_its_metadata_a_template_keeps_labels_and_annotations_alone() {
+fn template_metadata_keeps_only_labels_and_annotations() {
     let mut template = kill();
     template["metadata"] = json!({"name": "mine", "namespace": "other", "finalizers": ["a"],
         "labels": {"team": "sre"}, "annotations": {"ticket": "7"}});
-    let kept = json!({"name": "drill", "namespace": "db",
+    let expected = json!({"name": "drill", "namespace": "db",
         "labels": {"team": "sre"}, "annotations": {"ticket": "7"}});
-    let object = pin::object(&template, "db", "drill").unwrap();
-    assert_eq!(object.value()["metadata"], kept);
+    let object = pin::template_object(&template, "db", "drill").unwrap();
+    assert_eq!(object.value()["metadata"], expected);
 }

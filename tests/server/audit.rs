@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use firebreak::config::{Config, Sources};
-use firebreak::controller::audit::{Auditor, DIALECTS, Dialect, Told, name};
+use firebreak::config::{Config, ConfigSources};
+use firebreak::controller::audit::{AuditStatus, Auditor, REPORT_APIS, ReportApi, report_name};
 use firebreak::controller::policy_status;
 use firebreak::fault::Accounts;
-use firebreak::inventory::Cluster;
-use firebreak::k8s::backup_cache::Beside;
-use firebreak::k8s::view::{Outlook, View};
+use firebreak::inventory::ClusterCache;
+use firebreak::k8s::backup_cache::BackupCache;
+use firebreak::k8s::view::{View, ViewSource};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use firebreak::policy::spec::GROUP;
@@ -25,15 +25,15 @@ use crate::server::leader::clock;
 use crate::support::fake_api::FakeApi;
 
 /// Audit interval.
-const EVERY: Duration = Duration::from_mins(10);
+const AUDIT_INTERVAL: Duration = Duration::from_mins(10);
 /// Time within which an audit follows a policy change.
-const SOON: Duration = Duration::from_secs(15);
+const REAUDIT_DELAY: Duration = Duration::from_secs(15);
 
 /// A `ViewSource` backed by a cluster that tests modify.
 #[derive(Default)]
-struct Seen(Mutex<Cluster>);
+struct FakeViewSource(Mutex<ClusterCache>);
 
-impl Seen {
+impl FakeViewSource {
     fn put(&self, value: Value) {
         self.0.lock().unwrap().put(Object::new(value).unwrap());
     }
@@ -44,7 +44,7 @@ impl Seen {
     }
 }
 
-impl Outlook for Seen {
+impl ViewSource for FakeViewSource {
     fn view(&self, _: Timestamp) -> View {
         let cluster = self.0.lock().unwrap();
         let kinds = ["BlastRadiusPolicy", "Exemption"];
@@ -55,12 +55,12 @@ impl Outlook for Seen {
         }
     }
 
-    fn beside(&self) -> Arc<Beside> {
-        Arc::new(Beside::of(&self.0.lock().unwrap()))
+    fn beside(&self) -> Arc<BackupCache> {
+        Arc::new(BackupCache::from_cluster(&self.0.lock().unwrap()))
     }
 
     fn whole(&self) -> Arc<Vec<Arc<Object>>> {
-        Arc::new(self.0.lock().unwrap().whole_shared())
+        Arc::new(self.0.lock().unwrap().full_objects_shared())
     }
 }
 
@@ -71,9 +71,9 @@ fn pod(index: u32) -> Value {
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
 }
 
-fn policy(most: u32) -> Value {
+fn policy(max_pods: u32) -> Value {
     json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "production", "uid": "p"}, "spec": {"limits": {"maxPods": most}}})
+        "metadata": {"name": "production", "uid": "p"}, "spec": {"limits": {"maxPods": max_pods}}})
 }
 
 /// Returns a live chaos object, with the status that its tool sets.
@@ -92,87 +92,96 @@ fn database() -> Value {
 }
 
 /// Returns a cluster with three pods and a policy that allows hitting one.
-fn cluster() -> Arc<Seen> {
-    let seen = Seen::default();
-    (0..3).for_each(|index| seen.put(pod(index)));
-    seen.put(policy(1));
-    Arc::new(seen)
+fn cluster() -> Arc<FakeViewSource> {
+    let source = FakeViewSource::default();
+    (0..3).for_each(|index| source.put(pod(index)));
+    source.put(policy(1));
+    Arc::new(source)
 }
 
 /// A replica that runs the auditor as the leader.
-struct Leading {
+struct Leader {
     api: FakeApi,
     auditor: Arc<Auditor>,
-    work: JoinHandle<()>,
+    task: JoinHandle<()>,
 }
 
-impl Drop for Leading {
+impl Drop for Leader {
     fn drop(&mut self) {
-        self.work.abort();
+        self.task.abort();
     }
 }
 
-fn lead(api: &FakeApi, seen: &Arc<Seen>, every: &str) -> Leading {
-    let sources = Sources {
+fn start_leader(api: &FakeApi, source: &Arc<FakeViewSource>, interval: &str) -> Leader {
+    let sources = ConfigSources {
         file: None,
         variable: &|_| None,
-        flags: &BTreeMap::from([("audit", every.to_owned())]),
+        flags: &BTreeMap::from([("audit", interval.to_owned())]),
     };
     let config = Config::read(&sources).unwrap();
-    let reach = (api.client(), clock(SignedDuration::ZERO));
+    let client_and_clock = (api.client(), clock(SignedDuration::ZERO));
     let injector = Arc::new(Injector::new(api.client(), &Accounts::default()));
-    let auditor = Arc::new(Auditor::new(
+    let auditor = Arc::new(Auditor::from_parts(
         &config,
-        reach,
-        Arc::clone(seen) as _,
+        client_and_clock.0,
+        client_and_clock.1,
+        Arc::clone(source) as _,
         injector,
     ));
-    Leading {
+    Leader {
         api: api.clone(),
-        work: tokio::spawn((auditor.duty())()),
+        task: tokio::spawn((auditor.leader_task())()),
         auditor,
     }
 }
 
-fn define(api: &FakeApi, dialect: &Dialect, there: bool) {
+fn set_crds_installed(api: &FakeApi, dialect: &ReportApi, installed: bool) {
     for (_, plural) in dialect.kinds {
-        api.define(&format!("/apis/{}/{plural}", dialect.api_version()), there);
+        api.define(
+            &format!("/apis/{}/{plural}", dialect.api_version()),
+            installed,
+        );
     }
 }
 
-impl Leading {
+impl Leader {
     /// Returns the report, in the API `dialect`, on an object in the `shop` namespace.
-    fn report(&self, dialect: &Dialect, uid: &str) -> Option<Value> {
-        let (of, plural) = (dialect.api_version(), dialect.kinds[0].1);
-        let name = name(uid);
-        self.api
-            .get(&format!("/apis/{of}/namespaces/shop/{plural}/{name}"))
+    fn report(&self, dialect: &ReportApi, uid: &str) -> Option<Value> {
+        let (api_version, plural) = (dialect.api_version(), dialect.kinds[0].1);
+        let name = report_name(uid);
+        self.api.get(&format!(
+            "/apis/{api_version}/namespaces/shop/{plural}/{name}"
+        ))
     }
 
     /// Returns an object's results as `policy: result`.
-    fn words(&self, dialect: &Dialect, uid: &str) -> Vec<String> {
+    fn results(&self, dialect: &ReportApi, uid: &str) -> Vec<String> {
         let report = self.report(dialect, uid).unwrap_or_default();
         let results = report["results"].as_array().into_iter().flatten();
-        let word = |it: &Value| format!("{}: {}", it["policy"], it["result"]).replace('"', "");
-        results.map(word).collect()
+        let format_result =
+            |it: &Value| format!("{}: {}", it["policy"], it["result"]).replace('"', "");
+        results.map(format_result).collect()
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_stands_is_reported_in_the_first_api_of_reports_that_there_is() {
-    let [open, older] = &DIALECTS;
-    for (there, used) in [(vec![open, older], open), (vec![older], older)] {
-        let (api, seen) = (FakeApi::default(), cluster());
-        for dialect in there {
-            define(&api, dialect, true);
+async fn existing_objects_are_reported_in_the_preferred_report_api() {
+    let [open_reports, wg_policy] = &REPORT_APIS;
+    for (installed, used) in [
+        (vec![open_reports, wg_policy], open_reports),
+        (vec![wg_policy], wg_policy),
+    ] {
+        let (api, source) = (FakeApi::default(), cluster());
+        for dialect in installed {
+            set_crds_installed(&api, dialect, true);
         }
-        seen.put(chaos("all", "all"));
-        seen.put(database());
-        let leading = lead(&api, &seen, "10m");
-        sleep(SOON).await;
-        assert_eq!(leading.words(used, "uid-all"), ["production: fail"]);
-        assert_eq!(leading.words(used, "uid-orders"), ["backups: warn"]);
-        let report = leading.report(used, "uid-all").unwrap();
+        source.put(chaos("all", "all"));
+        source.put(database());
+        let leader = start_leader(&api, &source, "10m");
+        sleep(REAUDIT_DELAY).await;
+        assert_eq!(leader.results(used, "uid-all"), ["production: fail"]);
+        assert_eq!(leader.results(used, "uid-orders"), ["backups: warn"]);
+        let report = leader.report(used, "uid-all").unwrap();
         let owner = &report["metadata"]["ownerReferences"][0];
         assert_eq!(
             (&owner["kind"], &owner["uid"]),
@@ -185,144 +194,158 @@ async fn what_stands_is_reported_in_the_first_api_of_reports_that_there_is() {
             "MaxPodsExceeded"
         );
         assert_eq!(api.writes().len(), 2);
-        let Told::Audited(true, "Reported", message) = leading.auditor.told("production") else {
-            panic!("{:?}", leading.auditor.told("production"));
+        let AuditStatus::Audited(true, "Reported", message) =
+            leader.auditor.status_for("production")
+        else {
+            panic!("{:?}", leader.auditor.status_for("production"));
         };
         assert!(message.starts_with("1 fail; see the "), "{message}");
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_policy_whose_status_cannot_be_written_keeps_no_other_from_having_one() {
-    let (api, seen) = (FakeApi::default(), cluster());
-    let place = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
+async fn failed_status_write_does_not_block_other_policies() {
+    let (api, source) = (FakeApi::default(), cluster());
+    let path = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
     // This policy is listed, but no longer exists when its status is written.
-    api.put(&place("gone"), Some(policy(1)));
+    api.put(&path("gone"), Some(policy(1)));
     let mut other = policy(1);
     other["metadata"]["name"] = json!("staging");
-    api.put(&place("staging"), Some(other));
-    let leading = lead(&api, &seen, "10m");
-    let outlook: Arc<dyn Outlook> = seen;
-    let duty = policy_status::duty((&api.client(), &outlook), &leading.auditor);
-    let work = tokio::spawn(duty());
-    sleep(SOON).await;
-    work.abort();
-    let status = api.get(&place("staging")).unwrap()["status"].clone();
+    api.put(&path("staging"), Some(other));
+    let leader = start_leader(&api, &source, "10m");
+    let views: Arc<dyn ViewSource> = source;
+    let leader_task = policy_status::leader_task(&api.client(), &views, &leader.auditor);
+    let task = tokio::spawn(leader_task());
+    sleep(REAUDIT_DELAY).await;
+    task.abort();
+    let status = api.get(&path("staging")).unwrap()["status"].clone();
     assert_eq!(status["conditions"][0]["status"], "True", "{status}");
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_policy_that_cannot_be_read_says_so_and_keeps_no_other_from_having_a_status() {
-    let (api, seen) = (FakeApi::default(), cluster());
-    let place = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
+async fn invalid_policy_is_reported_and_does_not_block_other_statuses() {
+    let (api, source) = (FakeApi::default(), cluster());
+    let path = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
     // A limit that a later release might add.
     let mut later = policy(1);
     later["metadata"]["name"] = json!("later");
     later["spec"]["limits"]["maxMoons"] = json!(1);
-    api.put(&place("later"), Some(later));
-    api.put(&place("production"), Some(policy(1)));
-    let leading = lead(&api, &seen, "10m");
-    let outlook: Arc<dyn Outlook> = seen;
-    let duty = policy_status::duty((&api.client(), &outlook), &leading.auditor);
-    let work = tokio::spawn(duty());
-    sleep(SOON).await;
-    work.abort();
-    let ready = |name: &str| api.get(&place(name)).unwrap()["status"]["conditions"][0].clone();
+    api.put(&path("later"), Some(later));
+    api.put(&path("production"), Some(policy(1)));
+    let leader = start_leader(&api, &source, "10m");
+    let views: Arc<dyn ViewSource> = source;
+    let leader_task = policy_status::leader_task(&api.client(), &views, &leader.auditor);
+    let task = tokio::spawn(leader_task());
+    sleep(REAUDIT_DELAY).await;
+    task.abort();
+    let ready = |name: &str| api.get(&path(name)).unwrap()["status"]["conditions"][0].clone();
     assert_eq!(ready("production")["status"], "True");
-    let told = ready("later");
-    assert_eq!(told["status"], "False", "{told}");
-    assert!(told["message"].to_string().contains("maxMoons"), "{told}");
+    let condition = ready("later");
+    assert_eq!(condition["status"], "False", "{condition}");
+    assert!(
+        condition["message"].to_string().contains("maxMoons"),
+        "{condition}"
+    );
 }
 
 #[tokio::test(start_paused = true)]
-async fn at_rest_no_status_of_a_policy_is_written_again() {
-    let (api, seen) = (FakeApi::default(), cluster());
+async fn policy_status_is_not_rewritten_in_steady_state() {
+    let (api, source) = (FakeApi::default(), cluster());
     let all = |plural: &str| format!("/apis/firebreak.dev/v1alpha1/{plural}");
     api.define(&all("exemptions"), true);
-    let place = all("blastradiuspolicies/production");
-    api.put(&place, Some(policy(1)));
-    let leading = lead(&api, &seen, "10m");
-    let outlook: Arc<dyn Outlook> = seen;
-    let duty = policy_status::duty((&api.client(), &outlook), &leading.auditor);
-    let work = tokio::spawn(duty());
-    sleep(EVERY).await;
+    let path = all("blastradiuspolicies/production");
+    api.put(&path, Some(policy(1)));
+    let leader = start_leader(&api, &source, "10m");
+    let views: Arc<dyn ViewSource> = source;
+    let leader_task = policy_status::leader_task(&api.client(), &views, &leader.auditor);
+    let task = tokio::spawn(leader_task());
+    sleep(AUDIT_INTERVAL).await;
     let before = api.writes().len();
     assert!(before > 0);
-    sleep(10 * EVERY).await;
-    work.abort();
+    sleep(10 * AUDIT_INTERVAL).await;
+    task.abort();
     assert_eq!(api.writes().len(), before);
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_report_is_written_when_something_else_is_said_and_only_then() {
-    let (api, seen) = (FakeApi::default(), cluster());
-    let [open, _] = &DIALECTS;
-    define(&api, open, true);
-    seen.put(chaos("all", "all"));
-    let leading = lead(&api, &seen, "10m");
-    sleep(5 * EVERY).await;
+async fn report_is_written_only_when_its_results_change() {
+    let (api, source) = (FakeApi::default(), cluster());
+    let [open_reports, _] = &REPORT_APIS;
+    set_crds_installed(&api, open_reports, true);
+    source.put(chaos("all", "all"));
+    let leader = start_leader(&api, &source, "10m");
+    sleep(5 * AUDIT_INTERVAL).await;
     assert_eq!(api.writes().len(), 1);
     // Raising the limit from one pod to two changes a number, but not the result.
-    seen.put(policy(2));
-    sleep(SOON).await;
+    source.put(policy(2));
+    sleep(REAUDIT_DELAY).await;
     assert_eq!(api.writes().len(), 1);
-    seen.put(policy(3));
-    sleep(SOON).await;
-    assert_eq!(leading.words(open, "uid-all"), ["production: pass"]);
+    source.put(policy(3));
+    sleep(REAUDIT_DELAY).await;
+    assert_eq!(
+        leader.results(open_reports, "uid-all"),
+        ["production: pass"]
+    );
     assert_eq!(api.writes().len(), 2);
     // A new leader reuses the reports of the previous one.
-    drop(leading);
-    let leading = lead(&api, &seen, "10m");
-    sleep(SOON).await;
+    drop(leader);
+    let leader = start_leader(&api, &source, "10m");
+    sleep(REAUDIT_DELAY).await;
     assert_eq!(api.writes().len(), 2);
-    assert_eq!(leading.words(open, "uid-all").len(), 1);
+    assert_eq!(leader.results(open_reports, "uid-all").len(), 1);
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_report_goes_with_its_object_and_where_nobody_keeps_it_true() {
-    let (api, seen) = (FakeApi::default(), cluster());
-    let [open, older] = &DIALECTS;
-    define(&api, older, true);
-    seen.put(chaos("all", "all"));
-    seen.put(chaos("one", "one"));
-    let leading = lead(&api, &seen, "10m");
-    sleep(SOON).await;
-    assert!(leading.report(older, "uid-one").is_some());
-    seen.remove(chaos("one", "one"));
-    sleep(EVERY).await;
-    assert_eq!(leading.report(older, "uid-one"), None);
+async fn report_is_deleted_with_its_object_or_when_unmaintained() {
+    let (api, source) = (FakeApi::default(), cluster());
+    let [open_reports, wg_policy] = &REPORT_APIS;
+    set_crds_installed(&api, wg_policy, true);
+    source.put(chaos("all", "all"));
+    source.put(chaos("one", "one"));
+    let leader = start_leader(&api, &source, "10m");
+    sleep(REAUDIT_DELAY).await;
+    assert!(leader.report(wg_policy, "uid-one").is_some());
+    source.remove(chaos("one", "one"));
+    sleep(AUDIT_INTERVAL).await;
+    assert_eq!(leader.report(wg_policy, "uid-one"), None);
     // Install the preferred report API.
-    define(&api, open, true);
-    sleep(EVERY).await;
-    assert_eq!(leading.report(older, "uid-all"), None);
-    assert!(leading.report(open, "uid-all").is_some());
-    drop(leading);
-    let leading = lead(&api, &seen, "0s");
-    sleep(SOON).await;
-    assert_eq!(leading.report(open, "uid-all"), None);
-    assert_eq!(leading.auditor.told("production"), Told::Nothing);
+    set_crds_installed(&api, open_reports, true);
+    sleep(AUDIT_INTERVAL).await;
+    assert_eq!(leader.report(wg_policy, "uid-all"), None);
+    assert!(leader.report(open_reports, "uid-all").is_some());
+    drop(leader);
+    let leader = start_leader(&api, &source, "0s");
+    sleep(REAUDIT_DELAY).await;
+    assert_eq!(leader.report(open_reports, "uid-all"), None);
+    assert_eq!(
+        leader.auditor.status_for("production"),
+        AuditStatus::Nothing
+    );
 }
 
 #[tokio::test(start_paused = true)]
-async fn without_an_api_of_reports_the_status_of_policies_says_so() {
-    let (api, seen) = (FakeApi::default(), cluster());
-    seen.put(chaos("all", "all"));
-    let leading = lead(&api, &seen, "10m");
-    assert_eq!(leading.auditor.told("production"), Told::AsBefore);
-    sleep(SOON).await;
+async fn policy_status_reports_missing_report_crds() {
+    let (api, source) = (FakeApi::default(), cluster());
+    source.put(chaos("all", "all"));
+    let leader = start_leader(&api, &source, "10m");
+    assert_eq!(
+        leader.auditor.status_for("production"),
+        AuditStatus::AsBefore
+    );
+    sleep(REAUDIT_DELAY).await;
     assert!(api.writes().is_empty());
-    let told = "1 fail; no reports: neither openreports.io/v1alpha1 nor wgpolicyk8s.io/v1alpha2 is installed";
-    let expected = Told::Audited(false, "NoReports", told.to_owned());
-    assert_eq!(leading.auditor.told("production"), expected);
+    let message = "1 fail; no reports: neither openreports.io/v1alpha1 nor wgpolicyk8s.io/v1alpha2 is installed";
+    let expected = AuditStatus::Audited(false, "NoReports", message.to_owned());
+    assert_eq!(leader.auditor.status_for("production"), expected);
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_existing_cron_job_is_reported_and_its_credentials_are_not_cached() {
-    let (api, seen, dialect) = (FakeApi::default(), cluster(), &DIALECTS[0]);
-    define(&api, dialect, true);
+async fn existing_cron_job_is_reported_without_caching_credentials() {
+    let (api, source, dialect) = (FakeApi::default(), cluster(), &REPORT_APIS[0]);
+    set_crds_installed(&api, dialect, true);
     let world = crate::manifests::install::documents("tests/data/ordinary/corpus-world.yaml");
     for object in world.into_iter().filter(|it| it["metadata"].is_object()) {
-        seen.put(object);
+        source.put(object);
     }
     for (name, script) in [
         ("evident", "kubectl delete pod orders-0 orders-1"),
@@ -331,17 +354,17 @@ async fn an_existing_cron_job_is_reported_and_its_credentials_are_not_cached() {
     ] {
         let container = json!({"name": "main", "image": "tools", "command": ["sh", "-c", script],
             "env": [{"name": "PGPASSWORD", "value": "a-password"}]});
-        seen.put(json!({"apiVersion": "batch/v1", "kind": "CronJob",
+        source.put(json!({"apiVersion": "batch/v1", "kind": "CronJob",
             "metadata": {"name": name, "namespace": "shop", "uid": name},
             "spec": {"schedule": "0 3 * * *", "jobTemplate": {"spec": {"template": {"spec": {
                 "serviceAccountName": "admin", "restartPolicy": "Never", "containers": [container]}}}}}}));
     }
-    let leading = lead(&api, &seen, "10m");
-    sleep(SOON).await;
-    assert_eq!(leading.words(dialect, "evident"), ["production: fail"]);
-    assert_eq!(leading.words(dialect, "suspected"), ["production: warn"]);
-    assert_eq!(leading.report(dialect, "ordinary"), None);
-    let cached: String = seen
+    let leader = start_leader(&api, &source, "10m");
+    sleep(REAUDIT_DELAY).await;
+    assert_eq!(leader.results(dialect, "evident"), ["production: fail"]);
+    assert_eq!(leader.results(dialect, "suspected"), ["production: warn"]);
+    assert_eq!(leader.report(dialect, "ordinary"), None);
+    let cached: String = source
         .whole()
         .iter()
         .map(|it| it.value().to_string())

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use firebreak::k8s::Clock;
-use firebreak::tls::Live;
-use firebreak::tls::facts::Facts;
-use firebreak::tls::rotation::Terms;
-use firebreak::tls::secret::{Place, follow, keep};
+use firebreak::tls::ServingCert;
+use firebreak::tls::cert_info::CertInfo;
+use firebreak::tls::rotation::RotationConfig;
+use firebreak::tls::secret::{CertSecretConfig, reconcile_loop, reload_serving_cert};
 use jiff::{SignedDuration, Timestamp};
 use rustls::RootCertStore;
 use rustls::client::WebPkiServerVerifier;
@@ -19,17 +19,17 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use crate::server::leader::clock;
-use crate::support::caller::Authority;
 use crate::support::fake_api::FakeApi;
+use crate::support::tls_client::TestCa;
 
 const SECRET: &str = "/api/v1/namespaces/firebreak/secrets/firebreak-tls";
-const CONFIGURATION: &str =
+const WEBHOOK_CONFIG: &str =
     "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/firebreak";
 const HOST: &str = "firebreak.firebreak.svc";
 const HOUR: Duration = Duration::from_hours(1);
 const MINUTE: Duration = Duration::from_mins(1);
 
-const TERMS: Terms = Terms {
+const ROTATION: RotationConfig = RotationConfig {
     authority: Duration::from_hours(100),
     certificate: Duration::from_hours(20),
     renewal: Duration::from_hours(5),
@@ -37,8 +37,8 @@ const TERMS: Terms = Terms {
     overlap: Duration::from_hours(6),
 };
 
-fn place(api: &FakeApi) -> Place {
-    Place {
+fn secret_config(api: &FakeApi) -> CertSecretConfig {
+    CertSecretConfig {
         client: api.client(),
         namespace: "firebreak".to_owned(),
         secret: "firebreak-tls".to_owned(),
@@ -47,11 +47,11 @@ fn place(api: &FakeApi) -> Place {
     }
 }
 
-fn encoded(pem: &str) -> Value {
+fn to_base64(pem: &str) -> Value {
     serde_json::to_value(k8s_openapi::ByteString(pem.as_bytes().to_vec())).unwrap()
 }
 
-fn decoded(value: &Value) -> String {
+fn from_base64(value: &Value) -> String {
     let bytes: k8s_openapi::ByteString = serde_json::from_value(value.clone()).unwrap();
     String::from_utf8(bytes.0).unwrap()
 }
@@ -64,7 +64,7 @@ fn configuration(bundle: &str) -> Value {
             "name": name,
             "clientConfig": {
                 "service": {"name": service, "namespace": "firebreak", "path": "/validate"},
-                "caBundle": encoded(bundle),
+                "caBundle": to_base64(bundle),
             },
             "admissionReviewVersions": ["v1"],
             "sideEffects": "None",
@@ -82,21 +82,21 @@ fn configuration(bundle: &str) -> Value {
     })
 }
 
-fn bundle(api: &FakeApi, index: usize) -> String {
-    let configuration = api.get(CONFIGURATION).unwrap();
-    decoded(&configuration["webhooks"][index]["clientConfig"]["caBundle"])
+fn ca_bundle(api: &FakeApi, index: usize) -> String {
+    let configuration = api.get(WEBHOOK_CONFIG).unwrap();
+    from_base64(&configuration["webhooks"][index]["clientConfig"]["caBundle"])
 }
 
-fn file(api: &FakeApi, name: &str) -> Option<String> {
+fn secret_entry(api: &FakeApi, name: &str) -> Option<String> {
     let secret = api.get(SECRET)?;
-    secret["data"].get(name).map(decoded)
+    secret["data"].get(name).map(from_base64)
 }
 
 /// Verifies `certificate` as an API server that trusts `bundle` would.
-fn accepts(bundle: &str, certificate: &str, now: Timestamp) -> Result<(), String> {
+fn verify(bundle: &str, certificate: &str, now: Timestamp) -> Result<(), String> {
     let mut roots = RootCertStore::empty();
-    for authority in CertificateDer::pem_slice_iter(bundle.as_bytes()) {
-        roots.add(authority.unwrap()).unwrap();
+    for ca in CertificateDer::pem_slice_iter(bundle.as_bytes()) {
+        roots.add(ca.unwrap()).unwrap();
     }
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let verifier = WebPkiServerVerifier::builder_with_provider(roots.into(), provider);
@@ -110,81 +110,96 @@ fn accepts(bundle: &str, certificate: &str, now: Timestamp) -> Result<(), String
 }
 
 /// Starts the leader's certificate controller.
-fn lead(api: &FakeApi, every: Duration) -> Clock {
+fn start_leader(api: &FakeApi, interval: Duration) -> Clock {
     let now = clock(SignedDuration::ZERO);
-    tokio::spawn(keep(place(api), TERMS, Arc::clone(&now), every));
+    tokio::spawn(reconcile_loop(
+        secret_config(api),
+        ROTATION,
+        Arc::clone(&now),
+        interval,
+    ));
     now
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_missing_is_made_told_and_presented() {
+async fn missing_certificate_is_created_injected_and_served() {
     let api = FakeApi::default();
     // The Helm chart installs a placeholder instead of a certificate.
-    api.put(CONFIGURATION, Some(configuration("\n")));
-    let live = Arc::new(Live::new(false));
+    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    let cert = Arc::new(ServingCert::new(false));
     let now = clock(SignedDuration::ZERO);
-    let following = follow(place(&api), Arc::clone(&live), Arc::clone(&now), MINUTE);
-    tokio::spawn(following);
+    let reloader = reload_serving_cert(
+        secret_config(&api),
+        Arc::clone(&cert),
+        Arc::clone(&now),
+        MINUTE,
+    );
+    tokio::spawn(reloader);
     sleep(MINUTE).await;
-    let why = live.missing(now()).unwrap();
-    assert_eq!(why, "certificate: Secret \"firebreak-tls\" not found");
-    lead(&api, MINUTE);
+    let reason = cert.unready_reason(now()).unwrap();
+    assert_eq!(reason, "certificate: Secret \"firebreak-tls\" not found");
+    start_leader(&api, MINUTE);
     sleep(MINUTE / 2).await;
-    assert_eq!(live.missing(now()), None);
-    let left = live.facts().unwrap().until.duration_since(now());
-    assert!(left.as_hours() < 24, "{left:?}");
-    let leaf = file(&api, "tls.crt").unwrap();
+    assert_eq!(cert.unready_reason(now()), None);
+    let remaining = cert.info().unwrap().until.duration_since(now());
+    assert!(remaining.as_hours() < 24, "{remaining:?}");
+    let leaf = secret_entry(&api, "tls.crt").unwrap();
     for index in [0, 2] {
-        accepts(&bundle(&api, index), &leaf, now()).unwrap();
+        verify(&ca_bundle(&api, index), &leaf, now()).unwrap();
     }
     assert_eq!(
-        bundle(&api, 1),
+        ca_bundle(&api, 1),
         "\n",
         "the webhook of another Service must not be changed"
     );
     let mut expected = configuration("\n");
-    let found = api.get(CONFIGURATION).unwrap();
-    expected["metadata"]["resourceVersion"] = found["metadata"]["resourceVersion"].clone();
+    let stored = api.get(WEBHOOK_CONFIG).unwrap();
+    expected["metadata"]["resourceVersion"] = stored["metadata"]["resourceVersion"].clone();
     for index in [0, 2] {
-        let bundle = &found["webhooks"][index]["clientConfig"]["caBundle"];
+        let bundle = &stored["webhooks"][index]["clientConfig"]["caBundle"];
         expected["webhooks"][index]["clientConfig"]["caBundle"] = bundle.clone();
     }
-    assert_eq!(found, expected, "only caBundle may change");
+    assert_eq!(stored, expected, "only caBundle may change");
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_webhook_that_adds_something_is_told_too() {
+async fn ca_bundle_is_injected_into_the_mutating_webhook() {
     let api = FakeApi::default();
-    let mutating = CONFIGURATION.replace("validating", "mutating");
-    api.put(CONFIGURATION, Some(configuration("\n")));
-    let mut own = configuration("\n");
-    own["kind"] = json!("MutatingWebhookConfiguration");
-    api.put(&mutating, Some(own));
-    lead(&api, MINUTE);
+    let mutating = WEBHOOK_CONFIG.replace("validating", "mutating");
+    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    let mut mutating_config = configuration("\n");
+    mutating_config["kind"] = json!("MutatingWebhookConfiguration");
+    api.put(&mutating, Some(mutating_config));
+    start_leader(&api, MINUTE);
     sleep(MINUTE / 2).await;
-    let found = api.get(&mutating).unwrap();
-    let told = decoded(&found["webhooks"][0]["clientConfig"]["caBundle"]);
-    assert_eq!(told, bundle(&api, 0));
-    assert!(told.contains("BEGIN CERTIFICATE"), "{told}");
+    let stored = api.get(&mutating).unwrap();
+    let injected = from_base64(&stored["webhooks"][0]["clientConfig"]["caBundle"]);
+    assert_eq!(injected, ca_bundle(&api, 0));
+    assert!(injected.contains("BEGIN CERTIFICATE"), "{injected}");
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_secret_that_cannot_be_read_for_long_is_told_once_and_the_certificate_stays() {
+async fn unreadable_secret_is_reported_once_and_certificate_is_retained() {
     let api = FakeApi::default();
-    api.put(CONFIGURATION, Some(configuration("\n")));
-    let live = Arc::new(Live::new(false));
-    let now = lead(&api, MINUTE);
-    let following = follow(place(&api), Arc::clone(&live), Arc::clone(&now), MINUTE);
-    tokio::spawn(following);
+    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    let cert = Arc::new(ServingCert::new(false));
+    let now = start_leader(&api, MINUTE);
+    let reloader = reload_serving_cert(
+        secret_config(&api),
+        Arc::clone(&cert),
+        Arc::clone(&now),
+        MINUTE,
+    );
+    tokio::spawn(reloader);
     sleep(2 * MINUTE).await;
-    let (presented, changes) = (live.facts().unwrap(), live.changes());
+    let (served, changes) = (cert.info().unwrap(), cert.changes());
     let before = *changes.borrow();
-    let kept = api.get(SECRET);
+    let original = api.get(SECRET);
     api.put(SECRET, Some(json!({"data": 5})));
     sleep(HOUR).await;
     assert_eq!(*changes.borrow(), before + 1);
-    assert_eq!(live.facts(), Some(presented));
-    api.put(SECRET, kept);
+    assert_eq!(cert.info(), Some(served));
+    api.put(SECRET, original);
     sleep(2 * MINUTE).await;
     assert_eq!(*changes.borrow(), before + 2);
 }
@@ -192,147 +207,161 @@ async fn a_secret_that_cannot_be_read_for_long_is_told_once_and_the_certificate_
 /// Happens during a rolling update from certificate files to self-signed certificates: an old pod
 /// is the leader, and only terminates once a new pod is ready.
 #[tokio::test(start_paused = true)]
-async fn who_waits_for_a_leader_in_vain_makes_what_is_missing() {
+async fn follower_creates_the_certificate_if_no_leader_does() {
     let api = FakeApi::default();
-    api.put(CONFIGURATION, Some(configuration("\n")));
+    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
     let now = clock(SignedDuration::ZERO);
-    let lives: Vec<Arc<Live>> = (0..2).map(|_| Arc::new(Live::new(false))).collect();
-    for live in &lives {
-        tokio::spawn(follow(
-            place(&api),
-            Arc::clone(live),
+    let certs: Vec<Arc<ServingCert>> = (0..2).map(|_| Arc::new(ServingCert::new(false))).collect();
+    for cert in &certs {
+        tokio::spawn(reload_serving_cert(
+            secret_config(&api),
+            Arc::clone(cert),
             Arc::clone(&now),
             MINUTE,
         ));
     }
     sleep(3 * MINUTE).await;
-    let leaf = file(&api, "tls.crt").unwrap();
-    for live in &lives {
-        assert_eq!(live.missing(now()), None);
+    let leaf = secret_entry(&api, "tls.crt").unwrap();
+    for cert in &certs {
+        assert_eq!(cert.unready_reason(now()), None);
     }
-    accepts(&bundle(&api, 0), &leaf, now()).unwrap();
+    verify(&ca_bundle(&api, 0), &leaf, now()).unwrap();
     sleep(HOUR).await;
-    assert_eq!(file(&api, "tls.crt").unwrap(), leaf);
+    assert_eq!(secret_entry(&api, "tls.crt").unwrap(), leaf);
 }
 
 #[tokio::test(start_paused = true)]
-async fn no_handshake_fails_while_authorities_and_certificates_come_and_go() {
+async fn no_handshake_fails_during_ca_and_certificate_rotation() {
     let api = FakeApi::default();
-    api.put(CONFIGURATION, Some(configuration("\n")));
-    let now = lead(&api, MINUTE);
+    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    let now = start_leader(&api, MINUTE);
     // A second concurrent leader is harmless.
-    lead(&api, MINUTE + Duration::from_secs(7));
+    start_leader(&api, MINUTE + Duration::from_secs(7));
     sleep(MINUTE).await;
-    let (mut leaves, mut authorities) = (Vec::new(), Vec::new());
-    let mut bundles = vec![bundle(&api, 0)];
+    let (mut leaves, mut cas) = (Vec::new(), Vec::new());
+    let mut bundles = vec![ca_bundle(&api, 0)];
     for _ in 0..(400 * 60 / 3) {
         sleep(3 * MINUTE).await;
-        let leaf = file(&api, "tls.crt").unwrap();
+        let leaf = secret_entry(&api, "tls.crt").unwrap();
         // A replica may still serve the certificate of three minutes ago, and an API server may
         // still use the bundle of that time.
         let before = leaves.last().cloned().unwrap_or_else(|| leaf.clone());
-        let trusted = [bundle(&api, 0), bundles.last().cloned().unwrap()];
+        let trusted = [ca_bundle(&api, 0), bundles.last().cloned().unwrap()];
         for (bundle, leaf) in trusted.iter().flat_map(|it| [(it, &leaf), (it, &before)]) {
-            accepts(bundle, leaf, now()).unwrap();
+            verify(bundle, leaf, now()).unwrap();
         }
         if leaves.last() != Some(&leaf) {
             leaves.push(leaf);
         }
         bundles.push(trusted[0].clone());
-        let authority = file(&api, "ca.crt").unwrap();
-        if authorities.last() != Some(&authority) {
-            authorities.push(authority);
+        let ca = secret_entry(&api, "ca.crt").unwrap();
+        if cas.last() != Some(&ca) {
+            cas.push(ca);
         }
     }
     assert!(leaves.len() >= 26, "{}", leaves.len());
     // `ca.crt` takes two values per CA: the CA alone, and together with its predecessor.
-    assert!(authorities.len() >= 9, "{}", authorities.len());
-    assert!(file(&api, "next-ca.key").is_none());
+    assert!(cas.len() >= 9, "{}", cas.len());
+    assert!(secret_entry(&api, "next-ca.key").is_none());
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_new_authority_does_not_sign_while_somebody_keeps_it_out() {
+async fn new_ca_does_not_sign_until_it_stays_in_the_ca_bundle() {
     let api = FakeApi::default();
-    api.put(CONFIGURATION, Some(configuration("\n")));
-    let now = lead(&api, MINUTE);
+    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    let now = start_leader(&api, MINUTE);
     sleep(MINUTE).await;
-    let old = bundle(&api, 0);
+    let old = ca_bundle(&api, 0);
     let mut introduced = 0;
     for _ in 0..(80 * 30) {
-        api.put(CONFIGURATION, Some(configuration(&old)));
+        api.put(WEBHOOK_CONFIG, Some(configuration(&old)));
         sleep(2 * MINUTE).await;
-        introduced += u32::from(file(&api, "next-ca.crt").is_some());
-        accepts(&old, &file(&api, "tls.crt").unwrap(), now()).unwrap();
+        introduced += u32::from(secret_entry(&api, "next-ca.crt").is_some());
+        verify(&old, &secret_entry(&api, "tls.crt").unwrap(), now()).unwrap();
     }
     assert!(introduced > 0);
     sleep(HOUR).await;
-    assert!(file(&api, "next-ca.crt").is_none());
-    accepts(&bundle(&api, 0), &file(&api, "tls.crt").unwrap(), now()).unwrap();
+    assert!(secret_entry(&api, "next-ca.crt").is_none());
+    verify(
+        &ca_bundle(&api, 0),
+        &secret_entry(&api, "tls.crt").unwrap(),
+        now(),
+    )
+    .unwrap();
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_undoes_it_is_not_raced_and_what_others_trust_stays() {
+async fn injection_backs_off_when_reverted_and_preserves_other_cas() {
     let api = FakeApi::default();
-    let others = Authority::new("others").pem();
-    api.put(CONFIGURATION, Some(configuration(&others)));
-    lead(&api, Duration::from_secs(10));
+    let other_ca = TestCa::new("others").pem();
+    api.put(WEBHOOK_CONFIG, Some(configuration(&other_ca)));
+    start_leader(&api, Duration::from_secs(10));
     sleep(MINUTE).await;
-    assert!(bundle(&api, 0).contains(others.trim_end()));
+    assert!(ca_bundle(&api, 0).contains(other_ca.trim_end()));
     for _ in 0..360 {
-        api.put(CONFIGURATION, Some(configuration(&others)));
+        api.put(WEBHOOK_CONFIG, Some(configuration(&other_ca)));
         sleep(Duration::from_secs(10)).await;
     }
     let writes = api.writes();
-    let writes = writes.iter().filter(|(path, _)| path == CONFIGURATION);
+    let writes = writes.iter().filter(|(path, _)| path == WEBHOOK_CONFIG);
     let writes = writes.count();
     assert!((6..=14).contains(&writes), "{writes} writes in an hour");
     sleep(HOUR).await;
-    assert!(bundle(&api, 0).len() > others.len());
+    assert!(ca_bundle(&api, 0).len() > other_ca.len());
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_secret_that_is_deleted_or_spoilt_is_put_back() {
+async fn deleted_or_corrupted_secret_is_restored() {
     let api = FakeApi::default();
-    api.put(CONFIGURATION, Some(configuration("\n")));
-    lead(&api, MINUTE);
+    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    start_leader(&api, MINUTE);
     sleep(MINUTE).await;
-    let leaf = file(&api, "tls.crt").unwrap();
+    let leaf = secret_entry(&api, "tls.crt").unwrap();
     api.put(SECRET, None);
     sleep(2 * MINUTE).await;
-    assert_eq!(file(&api, "tls.crt").as_ref(), Some(&leaf));
-    let mut spoilt = api.get(SECRET).unwrap();
-    spoilt["data"]["tls.key"] = encoded("not a key");
-    api.put(SECRET, Some(spoilt));
+    assert_eq!(secret_entry(&api, "tls.crt").as_ref(), Some(&leaf));
+    let mut corrupted = api.get(SECRET).unwrap();
+    corrupted["data"]["tls.key"] = to_base64("not a key");
+    api.put(SECRET, Some(corrupted));
     sleep(2 * MINUTE).await;
-    assert_eq!(file(&api, "tls.crt").as_ref(), Some(&leaf));
-    assert!(file(&api, "tls.key").unwrap().contains("PRIVATE KEY"));
+    assert_eq!(secret_entry(&api, "tls.crt").as_ref(), Some(&leaf));
+    assert!(
+        secret_entry(&api, "tls.key")
+            .unwrap()
+            .contains("PRIVATE KEY")
+    );
 }
 
 /// Happens when the leader's clock was ahead and has been corrected.
 #[tokio::test(start_paused = true)]
-async fn what_is_not_good_yet_is_made_anew() {
+async fn not_yet_valid_certificate_is_reissued() {
     let api = FakeApi::default();
-    api.put(CONFIGURATION, Some(configuration("\n")));
+    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
     let ahead = clock(SignedDuration::from_hours(16));
-    let leading = tokio::spawn(keep(place(&api), TERMS, ahead, MINUTE));
+    let leader = tokio::spawn(reconcile_loop(secret_config(&api), ROTATION, ahead, MINUTE));
     sleep(MINUTE).await;
-    leading.abort();
-    let early = file(&api, "tls.crt").unwrap();
-    let now = lead(&api, MINUTE);
-    assert!(accepts(&bundle(&api, 0), &early, now()).is_err());
+    leader.abort();
+    let early = secret_entry(&api, "tls.crt").unwrap();
+    let now = start_leader(&api, MINUTE);
+    assert!(verify(&ca_bundle(&api, 0), &early, now()).is_err());
     sleep(5 * MINUTE).await;
-    accepts(&bundle(&api, 0), &file(&api, "tls.crt").unwrap(), now()).unwrap();
+    verify(
+        &ca_bundle(&api, 0),
+        &secret_entry(&api, "tls.crt").unwrap(),
+        now(),
+    )
+    .unwrap();
     sleep(HOUR).await;
-    let authority = file(&api, "ca.crt").unwrap();
-    let authority = CertificateDer::from_pem_slice(authority.as_bytes()).unwrap();
-    assert!(Facts::read(&authority).unwrap().from <= now());
+    let ca = secret_entry(&api, "ca.crt").unwrap();
+    let ca = CertificateDer::from_pem_slice(ca.as_bytes()).unwrap();
+    assert!(CertInfo::from_der(&ca).unwrap().from <= now());
 }
 
 #[tokio::test(start_paused = true)]
-async fn at_rest_nothing_is_written() {
+async fn nothing_is_written_in_steady_state() {
     let api = FakeApi::default();
-    api.put(CONFIGURATION, Some(configuration("\n")));
-    lead(&api, MINUTE);
+    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    start_leader(&api, MINUTE);
     sleep(2 * MINUTE).await;
     let before = api.writes().len();
     sleep(10 * HOUR).await;

@@ -4,47 +4,48 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use firebreak::config::{
-    Accepts, Certificates, Config, Format, SETTINGS, Setting, Sources, effective,
+    CertificateSource, Config, ConfigSources, LogFormat, SETTINGS, Setting, SettingType,
+    render_effective,
 };
 
-use crate::support::command::Folder;
+use crate::support::command::TempDir;
 use crate::support::source::{root, source};
 
 /// Reads a configuration from a file, environment variables and flags.
-fn read(
+fn read_config(
     file: &str,
-    variables: &[(&str, &str)],
+    env_vars: &[(&str, &str)],
     flags: &[(&'static str, &str)],
 ) -> Result<Config, Vec<String>> {
     let flags: BTreeMap<&'static str, String> = flags
         .iter()
         .map(|&(key, text)| (key, text.to_owned()))
         .collect();
-    let variable = |name: &str| {
-        let found = variables.iter().find(|(variable, _)| *variable == name);
+    let env_var = |name: &str| {
+        let found = env_vars.iter().find(|(env_var, _)| *env_var == name);
         found.map(|(_, text)| (*text).to_owned())
     };
-    let sources = Sources {
+    let sources = ConfigSources {
         file: Some(("config.yaml", file)),
-        variable: &variable,
+        variable: &env_var,
         flags: &flags,
     };
-    Config::read(&sources).map_err(|unusable| unusable.0)
+    Config::read(&sources).map_err(|error| error.0)
 }
 
-fn refused(file: &str) -> String {
-    read(file, &[], &[]).unwrap_err().join("\n")
+fn config_errors(file: &str) -> String {
+    read_config(file, &[], &[]).unwrap_err().join("\n")
 }
 
 #[test]
-fn a_flag_goes_before_a_variable_and_that_before_the_file() {
-    let variables = [
+fn flag_overrides_env_var_which_overrides_file() {
+    let env_vars = [
         ("FIREBREAK_DRAIN_DELAY", "2s"),
         ("FIREBREAK_STALENESS", "20s"),
     ];
     let flags = [("staleness", "30s")];
     let file = "drain: {delay: 1s, timeout: 10s}\nstaleness: 10s\n";
-    let config = read(file, &variables, &flags).unwrap();
+    let config = read_config(file, &env_vars, &flags).unwrap();
     assert_eq!(config.drain.timeout.as_secs(), 10);
     assert_eq!(config.drain.delay.as_secs(), 2);
     assert_eq!(config.staleness.as_secs(), 30);
@@ -60,16 +61,23 @@ fn client_ca_file_is_accepted_under_both_names() {
         "clientCaFile: ca.pem\nclientAuthority: ''",
         "clientCaFile: ''\nclientAuthority: ca.pem",
     ] {
-        assert_eq!(path(read(file, &[], &[])), *"ca.pem", "{file}");
+        assert_eq!(path(read_config(file, &[], &[])), *"ca.pem", "{file}");
     }
-    for variable in ["FIREBREAK_CLIENT_CA_FILE", "FIREBREAK_CLIENT_AUTHORITY"] {
-        assert_eq!(path(read("", &[(variable, "ca.pem")], &[])), *"ca.pem");
+    for env_var in ["FIREBREAK_CLIENT_CA_FILE", "FIREBREAK_CLIENT_AUTHORITY"] {
+        assert_eq!(
+            path(read_config("", &[(env_var, "ca.pem")], &[])),
+            *"ca.pem"
+        );
     }
     for flag in ["--client-ca-file", "--client-authority"] {
-        let printed = Folder::with(&[]).run(&["serve", "--print-config", flag, "ca.pem"]);
-        assert_eq!(path(read(&printed.out, &[], &[])), *"ca.pem", "{flag}");
+        let printed = TempDir::with(&[]).run(&["serve", "--print-config", flag, "ca.pem"]);
+        assert_eq!(
+            path(read_config(&printed.out, &[], &[])),
+            *"ca.pem",
+            "{flag}"
+        );
     }
-    let error = refused("clientCaFile: a.pem\nclientAuthority: b.pem");
+    let error = config_errors("clientCaFile: a.pem\nclientAuthority: b.pem");
     assert!(
         error.contains("clientCaFile is set to another value"),
         "{error}"
@@ -77,12 +85,12 @@ fn client_ca_file_is_accepted_under_both_names() {
 }
 
 #[test]
-fn without_settings_it_makes_its_own_certificate_in_its_namespace() {
-    let config = read("", &[], &[]).unwrap();
+fn default_is_a_self_signed_certificate_in_own_namespace() {
+    let config = read_config("", &[], &[]).unwrap();
     assert_eq!(config.listen.port(), 9443);
     assert_eq!(config.namespace, "firebreak");
-    assert_eq!(config.log.format, Format::Json);
-    let Certificates::SelfSigned { webhooks, .. } = config.certificates else {
+    assert_eq!(config.log.format, LogFormat::Json);
+    let CertificateSource::SelfSigned { webhooks, .. } = config.certificates else {
         panic!("{:?}", config.certificates);
     };
     assert_eq!(webhooks, ["firebreak"]);
@@ -90,16 +98,16 @@ fn without_settings_it_makes_its_own_certificate_in_its_namespace() {
 
 /// `docs/install.md` recommends these addresses for pods that only have IPv6.
 #[test]
-fn it_listens_on_addresses_of_ipv6_where_that_is_said() {
-    let config = read("listen: '[::]:9443'\nops: '[::]:9080'\n", &[], &[]).unwrap();
+fn ipv6_listen_addresses_are_accepted() {
+    let config = read_config("listen: '[::]:9443'\nops: '[::]:9080'\n", &[], &[]).unwrap();
     assert!(config.listen.is_ipv6() && config.ops.is_ipv6());
 }
 
 #[test]
-fn a_collector_is_where_every_program_is_told_it_is_unless_ours_is_told_otherwise() {
+fn traces_endpoint_defaults_to_the_standard_otel_env_var() {
     let standard = ("OTEL_EXPORTER_OTLP_ENDPOINT", "http://usual:4318");
     let own = ("FIREBREAK_TRACES_ENDPOINT", "https://own:4318");
-    let traces = |variables: &[(&str, &str)]| read("", variables, &[]).unwrap().traces;
+    let traces = |env_vars: &[(&str, &str)]| read_config("", env_vars, &[]).unwrap().traces;
     assert_eq!(traces(&[]), None);
     assert_eq!(traces(&[standard]).as_deref(), Some(standard.1));
     assert_eq!(traces(&[standard, own]).as_deref(), Some(own.1));
@@ -107,28 +115,28 @@ fn a_collector_is_where_every_program_is_told_it_is_unless_ours_is_told_otherwis
 }
 
 #[test]
-fn a_list_is_a_list_or_has_commas() {
+fn list_is_a_yaml_sequence_or_comma_separated() {
     let names = |config: Config| config.accounts.tools;
-    let file = read("accounts: {tools: [a, b]}", &[], &[]).unwrap();
-    let variable = read("", &[("FIREBREAK_ACCOUNTS_TOOLS", "a, b")], &[]).unwrap();
+    let file = read_config("accounts: {tools: [a, b]}", &[], &[]).unwrap();
+    let env_var = read_config("", &[("FIREBREAK_ACCOUNTS_TOOLS", "a, b")], &[]).unwrap();
     assert_eq!(names(file), ["a", "b"]);
-    assert_eq!(names(variable), ["a", "b"]);
+    assert_eq!(names(env_var), ["a", "b"]);
 }
 
 #[test]
-fn what_is_not_known_is_refused_with_its_place_and_the_nearest() {
+fn unknown_setting_is_rejected_with_location_and_suggestion() {
     assert_eq!(
-        refused("listen: 0.0.0.0:1\ncertificates:\n  mod: Files\n"),
+        config_errors("listen: 0.0.0.0:1\ncertificates:\n  mod: Files\n"),
         "config.yaml:3:3: unknown setting \"certificates.mod\"; did you mean \"certificates.mode\"?"
     );
     assert_eq!(
-        refused("metrics: on\n"),
+        config_errors("metrics: on\n"),
         "config.yaml:1:1: unknown setting \"metrics\""
     );
 }
 
 #[test]
-fn what_a_setting_does_not_accept_is_refused_with_what_it_does() {
+fn invalid_value_is_rejected_with_the_expected_format() {
     let cases = [
         (
             "listen: everywhere",
@@ -176,14 +184,14 @@ fn what_a_setting_does_not_accept_is_refused_with_what_it_does() {
             "config.yaml: expected one YAML document, found several",
         ),
     ];
-    for (file, why) in cases {
-        assert_eq!(refused(file), why, "{file}");
+    for (file, expected) in cases {
+        assert_eq!(config_errors(file), expected, "{file}");
     }
 }
 
 #[test]
-fn everything_that_is_wrong_is_said_at_once() {
-    let problems = read("listen: x\nstaleness: x\n", &[("FIREBREAK_OPS", "x")], &[]);
+fn all_errors_are_reported_together() {
+    let problems = read_config("listen: x\nstaleness: x\n", &[("FIREBREAK_OPS", "x")], &[]);
     let problems = problems.unwrap_err();
     assert_eq!(problems.len(), 3);
     assert!(
@@ -193,8 +201,8 @@ fn everything_that_is_wrong_is_said_at_once() {
 }
 
 #[test]
-fn what_is_printed_is_a_file_that_says_the_same() {
-    let folder = Folder::with(&[("config.yaml", "accounts: {operators: [ours]}\n")]);
+fn printed_config_round_trips() {
+    let dir = TempDir::with(&[("config.yaml", "accounts: {operators: [ours]}\n")]);
     let arguments = [
         "serve",
         "--config",
@@ -203,52 +211,52 @@ fn what_is_printed_is_a_file_that_says_the_same() {
         "Text",
         "--print-config",
     ];
-    let ended = folder.run(&arguments);
-    assert_eq!((ended.code, ended.err.as_str()), (Some(0), ""));
+    let output = dir.run(&arguments);
+    assert_eq!((output.code, output.err.as_str()), (Some(0), ""));
     assert!(
-        ended.out.contains("  format: \"Text\" # --log-format\n"),
+        output.out.contains("  format: \"Text\" # --log-format\n"),
         "{}",
-        ended.out
+        output.out
     );
     assert!(
-        ended
+        output
             .out
             .contains("  operators: [\"ours\"] # config.yaml:1:12\n"),
         "{}",
-        ended.out
+        output.out
     );
-    let again = read(&ended.out, &[], &[]).unwrap();
-    let meant = read(
+    let reread = read_config(&output.out, &[], &[]).unwrap();
+    let expected = read_config(
         "accounts: {operators: [ours]}\nlog: {format: Text}",
         &[],
         &[],
     )
     .unwrap();
-    assert_eq!(again, meant);
-    let sources = Sources {
+    assert_eq!(reread, expected);
+    let sources = ConfigSources {
         file: None,
         variable: &|_| None,
         flags: &BTreeMap::new(),
     };
     assert_eq!(
-        effective(&sources).matches("# default\n").count(),
+        render_effective(&sources).matches("# default\n").count(),
         SETTINGS.len()
     );
 }
 
 #[test]
-fn settings_that_cannot_be_used_end_the_program_before_it_starts() {
-    let folder = Folder::with(&[("config.yaml", "lisen: 0.0.0.0:1\n")]);
-    let ended = folder.run(&["serve", "--config", "config.yaml"]);
-    assert_eq!(ended.code, Some(2));
+fn invalid_config_exits_before_startup() {
+    let dir = TempDir::with(&[("config.yaml", "lisen: 0.0.0.0:1\n")]);
+    let output = dir.run(&["serve", "--config", "config.yaml"]);
+    assert_eq!(output.code, Some(2));
     assert_eq!(
-        ended.err,
+        output.err,
         "firebreak: config.yaml:1:1: unknown setting \"lisen\"; did you mean \"listen\"?\n"
     );
 }
 
 #[test]
-fn the_page_of_settings_is_current() {
+fn configuration_reference_is_up_to_date() {
     let page = source("docs/configuration.md").text;
     let (before, _) = page
         .split_once("\n| key | ")
@@ -256,10 +264,10 @@ fn the_page_of_settings_is_current() {
     let aliases = SETTINGS.iter().flat_map(|setting| {
         let aliases = setting.spellings().filter(|it| it.key != setting.key);
         aliases.map(|it| {
-            let (flag, variable) = (it.flag(), it.variable());
+            let (flag, env_var) = (it.flag(), it.env_var());
             let meaning = format!("Deprecated alias of `{}`.", setting.key);
             format!(
-                "| `{}` | `--{flag}` | `{variable}` | | | {meaning} |",
+                "| `{}` | `--{flag}` | `{env_var}` | | | {meaning} |",
                 it.key
             )
         })
@@ -281,19 +289,19 @@ fn the_page_of_settings_is_current() {
 }
 
 fn row(setting: &Setting) -> String {
-    let (key, flag, variable) = (setting.key, setting.flag(), setting.variable());
+    let (key, flag, env_var) = (setting.key, setting.flag(), setting.env_var());
     let default = match setting.default {
         "" => String::new(),
         default => format!("`{default}`"),
     };
-    let accepts = if let Accepts::Word(words) = setting.accepts {
-        let words = words.iter().map(|word| format!("`{word}`"));
-        words.collect::<Vec<_>>().join(", ")
+    let accepts = if let SettingType::Word(values) = setting.accepts {
+        let values = values.iter().map(|value| format!("`{value}`"));
+        values.collect::<Vec<_>>().join(", ")
     } else {
-        setting.accepts.words()
+        setting.accepts.describe()
     };
     format!(
-        "| `{key}` | `--{flag}` | `{variable}` | {accepts} | {default} | {} |",
+        "| `{key}` | `--{flag}` | `{env_var}` | {accepts} | {default} | {} |",
         setting.says
     )
 }

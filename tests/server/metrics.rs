@@ -3,7 +3,7 @@
 
 use std::fs;
 
-use firebreak::telemetry::metrics::table::{Kind, Row};
+use firebreak::telemetry::metrics::table::{FamilyInfo, MetricKind};
 use firebreak::telemetry::metrics::{FAMILIES, metrics};
 
 use crate::support::source::{root, source};
@@ -12,12 +12,12 @@ const PAGE: &str = "docs/metrics.md";
 const BEGIN: &str = "<!-- families -->\n";
 const END: &str = "<!-- end -->\n";
 
-fn line(row: &Row) -> String {
+fn table_row(row: &FamilyInfo) -> String {
     let kind = match row.kind {
-        Kind::Counter => "counter",
-        Kind::Gauge => "gauge",
-        Kind::ByLeader => "gauge of the leader",
-        Kind::Histogram(_) => "histogram",
+        MetricKind::Counter => "counter",
+        MetricKind::Gauge => "gauge",
+        MetricKind::ByLeader => "gauge of the leader",
+        MetricKind::Histogram(_) => "histogram",
     };
     let labels: Vec<String> = row.labels.iter().map(|it| format!("`{it}`")).collect();
     format!(
@@ -29,36 +29,39 @@ fn line(row: &Row) -> String {
 }
 
 #[test]
-fn the_page_lists_every_family() {
+fn metrics_reference_lists_every_family() {
     let page = source(PAGE).text;
     let (before, rest) = page.split_once(BEGIN).unwrap();
     let (_, after) = rest.split_once(END).unwrap();
     let head = "| family | kind | labels | meaning |\n|---|---|---|---|\n";
-    let rows: String = FAMILIES.iter().map(line).collect();
-    let written = format!("{before}{BEGIN}{head}{rows}{END}{after}");
+    let rows: String = FAMILIES.iter().map(table_row).collect();
+    let generated = format!("{before}{BEGIN}{head}{rows}{END}{after}");
     if std::env::var_os("UPDATE").is_some() {
-        fs::write(root().join(PAGE), &written).unwrap();
+        fs::write(root().join(PAGE), &generated).unwrap();
     }
     assert!(
-        source(PAGE).text == written,
+        source(PAGE).text == generated,
         "{PAGE} is out of date; regenerate it with UPDATE=1"
     );
 }
 
 /// Returns the value of `series` in a metrics exposition, or 0 if it is absent.
-pub(crate) fn counted(page: &str, series: &str) -> f64 {
-    let found = page
+pub(crate) fn metric_value(exposition: &str, series: &str) -> f64 {
+    let found = exposition
         .lines()
         .find_map(|line| line.strip_prefix(series)?.strip_prefix(' '));
     found.map_or(0.0, |number| number.parse().unwrap())
 }
 
 #[test]
-fn numbers_are_found_by_their_whole_series() {
-    let page = "a_total{x=\"1\"} 2\na_total 5\n";
-    assert_eq!(counted(page, "a_total").to_string(), "5");
-    assert_eq!(counted(page, "a_total{x=\"1\"}").to_string(), "2");
-    assert_eq!(counted(page, "a_tot").to_string(), "0");
+fn metric_value_matches_the_complete_series_name() {
+    let exposition = "a_total{x=\"1\"} 2\na_total 5\n";
+    assert_eq!(metric_value(exposition, "a_total").to_string(), "5");
+    assert_eq!(
+        metric_value(exposition, "a_total{x=\"1\"}").to_string(),
+        "2"
+    );
+    assert_eq!(metric_value(exposition, "a_tot").to_string(), "0");
     // The metrics are process-wide, so they may include samples from other tests.
-    assert!(metrics().page().is_empty() || metrics().page().contains("# HELP firebreak_"));
+    assert!(metrics().encode().is_empty() || metrics().encode().contains("# HELP firebreak_"));
 }

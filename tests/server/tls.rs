@@ -8,62 +8,66 @@ use std::time::Duration;
 
 use axum::http::StatusCode;
 use firebreak::k8s::Clock;
-use firebreak::tls::callers::Callers;
-use firebreak::tls::pair::Pair;
-use firebreak::tls::{Live, Unusable, files};
+use firebreak::tls::cert_pair::CertPair;
+use firebreak::tls::client_ca::ClientCa;
+use firebreak::tls::{CertError, ServingCert, files};
 use firebreak::webhook::handlers;
-use firebreak::webhook::listener::{Bounds, Listener, Phase};
-use firebreak::webhook::middleware::{Front, before};
+use firebreak::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
+use firebreak::webhook::middleware::{Middleware, with_middleware};
 use jiff::Timestamp;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 use tokio::sync::watch;
 
-use crate::support::caller::{Authority, Caller, Issued};
-use crate::support::command::Folder;
+use crate::support::command::TempDir;
+use crate::support::tls_client::{CertAndKey, TestCa, TlsClient};
 use crate::webhook::validating::guard;
 
 /// Long enough for any operation on loopback; reaching it means that the test has failed.
-const LONG: Duration = Duration::from_secs(20);
-const SOON: Duration = Duration::from_millis(5);
+const LONG_TIMEOUT: Duration = Duration::from_secs(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 fn clock() -> Clock {
     Arc::new(Timestamp::now)
 }
 
-fn pair(issued: &Issued) -> Result<Pair, Unusable> {
+fn parse_pair(issued: &CertAndKey) -> Result<CertPair, CertError> {
     let now = Timestamp::now();
-    Pair::read(issued.certificate.as_bytes(), issued.key.as_bytes(), now)
+    CertPair::from_pem(issued.certificate.as_bytes(), issued.key.as_bytes(), now)
 }
 
 /// Serves the webhook with this certificate and these allowed client names, until the sender is
 /// dropped.
-pub(crate) fn listen(live: &Arc<Live>, names: &[&str]) -> (SocketAddr, watch::Sender<Phase>) {
-    let tls = Some(Arc::clone(live));
-    let listener = Listener::bind("127.0.0.1:0", tls, Bounds::default()).unwrap();
+pub(crate) fn listen(
+    cert: &Arc<ServingCert>,
+    names: &[&str],
+) -> (SocketAddr, watch::Sender<ListenerPhase>) {
+    let tls = Some(Arc::clone(cert));
+    let listener = Listener::bind("127.0.0.1:0", tls, ConnectionLimits::default()).unwrap();
     let address = listener.address().unwrap();
-    let (phase, phases) = watch::channel(Phase::Serving);
+    let (phase, phases) = watch::channel(ListenerPhase::Serving);
     let names = names.iter().map(|&name| name.to_owned()).collect();
-    let front = Arc::new(Front::new(names, phases.clone()));
-    let routes = before(front, handlers::router(guard("")));
-    tokio::spawn(listener.serve(routes, phases, LONG));
+    let middleware = Arc::new(Middleware::new(names, phases.clone()));
+    let routes = with_middleware(middleware, handlers::validate_router(guard("")));
+    tokio::spawn(listener.serve(routes, phases, LONG_TIMEOUT));
     (address, phase)
 }
 
 /// Returns a `ServingCert` loaded with a valid certificate.
-fn presented(authority: &Authority) -> Arc<Live> {
-    let live = Live::new(false);
-    live.present(pair(&authority.issue("localhost"))).unwrap();
-    Arc::new(live)
+fn serving_cert(ca: &TestCa) -> Arc<ServingCert> {
+    let cert = ServingCert::new(false);
+    cert.set_certificate(parse_pair(&ca.issue("localhost")))
+        .unwrap();
+    Arc::new(cert)
 }
 
 #[tokio::test]
-async fn both_versions_of_http_are_spoken() {
-    let authority = Authority::new("test");
-    let (address, _phase) = listen(&presented(&authority), &[]);
+async fn http1_and_http2_are_supported() {
+    let ca = TestCa::new("test");
+    let (address, _phase) = listen(&serving_cert(&ca), &[]);
     for caller in [
-        Caller::of(&authority.pem()),
-        Caller::of(&authority.pem()).with_http2(),
+        TlsClient::trusting(&ca.pem()),
+        TlsClient::trusting(&ca.pem()).with_http2(),
     ] {
         let (status, body) = caller.post(address, "/validate", "{").await.unwrap();
         assert_eq!(status, StatusCode::BAD_REQUEST);
@@ -72,23 +76,23 @@ async fn both_versions_of_http_are_spoken() {
 }
 
 #[tokio::test]
-async fn every_suite_that_encrypts_and_authenticates_at_once_is_offered() {
-    let authority = Authority::new("test");
-    let (address, _phase) = listen(&presented(&authority), &[]);
-    let suites = Caller::of(&authority.pem()).suites();
+async fn all_aead_cipher_suites_are_supported() {
+    let ca = TestCa::new("test");
+    let (address, _phase) = listen(&serving_cert(&ca), &[]);
+    let suites = TlsClient::trusting(&ca.pem()).suites();
     // The TLS 1.2 RSA suites do not apply, because the certificate has an elliptic-curve key.
     let suites: Vec<_> = suites.iter().filter(|it| !it.contains("_RSA_")).collect();
     assert_eq!(suites.len(), 6, "{suites:?}");
     for suite in suites {
-        let caller = Caller::of(&authority.pem()).with_suite(suite);
-        let answer = caller.post(address, "/validate", "{").await;
-        assert!(answer.is_ok(), "{suite}: {answer:?}");
+        let caller = TlsClient::trusting(&ca.pem()).with_suite(suite);
+        let response = caller.post(address, "/validate", "{").await;
+        assert!(response.is_ok(), "{suite}: {response:?}");
     }
 }
 
 /// Sends a ClientHello with this version and cipher suite. Returns the type of the response record
 /// and its seventh byte, which for an alert is the description.
-async fn hello(address: SocketAddr, version: [u8; 2], suite: [u8; 2]) -> (u8, u8) {
+async fn client_hello(address: SocketAddr, version: [u8; 2], suite: [u8; 2]) -> (u8, u8) {
     let mut body = version.to_vec();
     body.extend([7; 32]);
     body.push(0);
@@ -109,22 +113,22 @@ async fn hello(address: SocketAddr, version: [u8; 2], suite: [u8; 2]) -> (u8, u8
     record.extend(message);
     let mut stream = TcpStream::connect(address).await.unwrap();
     stream.write_all(&record).await.unwrap();
-    let mut answer = [0; 7];
-    stream.read_exact(&mut answer).await.unwrap();
-    (answer[0], answer[6])
+    let mut response = [0; 7];
+    stream.read_exact(&mut response).await.unwrap();
+    (response[0], response[6])
 }
 
 #[tokio::test]
-async fn what_is_weaker_is_refused() {
+async fn weak_protocols_and_cipher_suites_are_rejected() {
     const ALERT: u8 = 21;
     const HANDSHAKE: u8 = 22;
-    let authority = Authority::new("test");
-    let (address, _phase) = listen(&presented(&authority), &[]);
+    let ca = TestCa::new("test");
+    let (address, _phase) = listen(&serving_cert(&ca), &[]);
     let (tls_1_1, tls_1_2) = ([3, 2], [3, 3]);
     let (gcm, cbc) = ([0xc0, 0x2b], [0xc0, 0x23]);
-    let (kind, _) = hello(address, tls_1_2, gcm).await;
+    let (kind, _) = client_hello(address, tls_1_2, gcm).await;
     assert_eq!(kind, HANDSHAKE, "the ClientHello must be well-formed");
-    let refused = [
+    let weak = [
         (tls_1_2, cbc, "ECDHE-ECDSA-AES128-SHA256"),
         (
             tls_1_2,
@@ -133,31 +137,36 @@ async fn what_is_weaker_is_refused() {
         ),
         (tls_1_1, gcm, "TLS 1.1"),
     ];
-    for (version, suite, name) in refused {
-        let (kind, description) = hello(address, version, suite).await;
+    for (version, suite, name) in weak {
+        let (kind, description) = client_hello(address, version, suite).await;
         assert_eq!(kind, ALERT, "{name}");
         assert!([40, 70].contains(&description), "{name}: {description}");
     }
 }
 
 #[tokio::test]
-async fn a_certificate_is_replaced_under_load_without_a_failed_handshake() {
-    let authority = Authority::new("test");
-    let folder = Folder::with(&[]);
-    let write = |issued: &Issued| {
-        folder.add("tls.crt", &issued.certificate);
-        folder.add("tls.key", &issued.key);
+async fn certificate_reload_under_load_fails_no_handshake() {
+    let ca = TestCa::new("test");
+    let dir = TempDir::with(&[]);
+    let write = |issued: &CertAndKey| {
+        dir.add("tls.crt", &issued.certificate);
+        dir.add("tls.key", &issued.key);
     };
-    write(&authority.issue("localhost"));
-    let live = Arc::new(Live::new(false));
-    let paths = ["tls.crt", "tls.key"].map(|name| folder.path().join(name));
-    let mut changes = live.changes();
-    tokio::spawn(files::follow_pair(Arc::clone(&live), paths, clock(), SOON));
+    write(&ca.issue("localhost"));
+    let cert = Arc::new(ServingCert::new(false));
+    let paths = ["tls.crt", "tls.key"].map(|name| dir.path().join(name));
+    let mut changes = cert.changes();
+    tokio::spawn(files::reload_serving_cert(
+        Arc::clone(&cert),
+        paths,
+        clock(),
+        POLL_INTERVAL,
+    ));
     changes.wait_for(|count| *count > 0).await.unwrap();
-    let (address, _phase) = listen(&live, &[]);
+    let (address, _phase) = listen(&cert, &[]);
     let done = Arc::new(AtomicBool::new(false));
     let load = (0..4).map(|_| {
-        let (caller, done) = (Caller::of(&authority.pem()), Arc::clone(&done));
+        let (caller, done) = (TlsClient::trusting(&ca.pem()), Arc::clone(&done));
         tokio::spawn(async move {
             let mut handshakes = 0;
             while !done.load(Ordering::Relaxed) {
@@ -168,46 +177,46 @@ async fn a_certificate_is_replaced_under_load_without_a_failed_handshake() {
         })
     });
     let load: Vec<_> = load.collect();
-    let mut ends = Vec::new();
+    let mut expiries = Vec::new();
     for day in 1..=5 {
-        let end = Timestamp::now() + jiff::Span::new().hours(24 * day);
-        write(&authority.issue_until("localhost", end));
-        let presented = |_: &u64| {
-            let left = live
-                .facts()
+        let expiry = Timestamp::now() + jiff::Span::new().hours(24 * day);
+        write(&ca.issue_until("localhost", expiry));
+        let is_served = |_: &u64| {
+            let remaining = cert
+                .info()
                 .map(|it| it.until.duration_since(Timestamp::now()));
-            left.is_some_and(|left| left.as_hours().div_euclid(24) == day - 1)
+            remaining.is_some_and(|remaining| remaining.as_hours().div_euclid(24) == day - 1)
         };
-        changes.wait_for(presented).await.unwrap();
-        ends.push(live.facts().unwrap().until);
+        changes.wait_for(is_served).await.unwrap();
+        expiries.push(cert.info().unwrap().until);
     }
     done.store(true, Ordering::Relaxed);
     for caller in load {
         assert!(caller.await.unwrap() > 0);
     }
-    ends.dedup();
-    assert_eq!(ends.len(), 5);
+    expiries.dedup();
+    assert_eq!(expiries.len(), 5);
 }
 
 #[tokio::test]
-async fn what_is_no_pair_is_kept_away() {
-    let authority = Authority::new("test");
-    let (good, other) = (authority.issue("localhost"), authority.issue("localhost"));
-    let live = presented(&authority);
-    let before = live.facts();
-    let half = |text: &str| text[..text.len() / 2].to_owned();
-    let expired = authority.issue_until("localhost", "2020-01-01T00:00:00Z".parse().unwrap());
-    let wrong = [
+async fn invalid_key_pair_is_rejected_and_the_old_one_retained() {
+    let ca = TestCa::new("test");
+    let (good, other) = (ca.issue("localhost"), ca.issue("localhost"));
+    let cert = serving_cert(&ca);
+    let before = cert.info();
+    let truncate = |text: &str| text[..text.len() / 2].to_owned();
+    let expired = ca.issue_until("localhost", "2020-01-01T00:00:00Z".parse().unwrap());
+    let invalid = [
         ("", good.key.as_str(), "no certificate found in PEM data"),
         (
-            &half(&good.certificate),
+            &truncate(&good.certificate),
             &good.key,
             "failed to parse certificate",
         ),
         (&good.certificate, "", "no private key found in PEM data"),
         (
             &good.certificate,
-            &half(&good.key),
+            &truncate(&good.key),
             "no private key found in PEM data",
         ),
         (
@@ -221,103 +230,114 @@ async fn what_is_no_pair_is_kept_away() {
             "the certificate expired at 2020-01-01T00:00:00Z",
         ),
     ];
-    for (certificate, key, why) in wrong {
+    for (certificate, key, reason) in invalid {
         let (certificate, key) = (certificate.to_owned(), key.to_owned());
-        let refused = live.present(pair(&Issued { certificate, key }));
-        assert_eq!(refused.unwrap_err().to_string(), why);
-        assert_eq!(live.facts(), before);
+        let result = cert.set_certificate(parse_pair(&CertAndKey { certificate, key }));
+        assert_eq!(result.unwrap_err().to_string(), reason);
+        assert_eq!(cert.info(), before);
     }
-    assert_eq!(live.missing(Timestamp::now()), None);
+    assert_eq!(cert.unready_reason(Timestamp::now()), None);
 }
 
 #[tokio::test]
-async fn without_a_certificate_it_says_what_is_missing() {
-    let authority = Authority::new("test");
-    let live = Arc::new(Live::new(false));
+async fn missing_or_expired_certificate_is_reported() {
+    let ca = TestCa::new("test");
+    let cert = Arc::new(ServingCert::new(false));
     let now = Timestamp::now();
     assert_eq!(
-        live.missing(now).unwrap(),
+        cert.unready_reason(now).unwrap(),
         "no serving certificate loaded yet"
     );
-    live.present(Err(Unusable::NoKey)).unwrap_err();
-    let why = live.missing(now).unwrap();
-    assert_eq!(why, "certificate: no private key found in PEM data");
-    let (address, _phase) = listen(&live, &[]);
-    let caller = Caller::of(&authority.pem());
+    cert.set_certificate(Err(CertError::NoKey)).unwrap_err();
+    let reason = cert.unready_reason(now).unwrap();
+    assert_eq!(reason, "certificate: no private key found in PEM data");
+    let (address, _phase) = listen(&cert, &[]);
+    let caller = TlsClient::trusting(&ca.pem());
     assert!(caller.connect(address).await.is_err());
-    live.present(pair(&authority.issue("localhost"))).unwrap();
+    cert.set_certificate(parse_pair(&ca.issue("localhost")))
+        .unwrap();
     caller.connect(address).await.unwrap();
     let later = now + jiff::Span::new().hours(24 * 366);
-    let why = live.missing(later).unwrap();
-    assert!(why.starts_with("the certificate expired at "), "{why}");
+    let reason = cert.unready_reason(later).unwrap();
+    assert!(
+        reason.starts_with("the certificate expired at "),
+        "{reason}"
+    );
 }
 
 #[tokio::test]
-async fn who_calls_has_to_show_a_certificate_where_it_is_asked_for() {
-    let (authority, clients) = (Authority::new("server"), Authority::new("clients"));
-    let live = Arc::new(Live::new(true));
-    live.present(pair(&authority.issue("localhost"))).unwrap();
+async fn client_certificate_is_required_when_a_client_ca_is_set() {
+    let (ca, client_ca) = (TestCa::new("server"), TestCa::new("clients"));
+    let cert = Arc::new(ServingCert::new(true));
+    cert.set_certificate(parse_pair(&ca.issue("localhost")))
+        .unwrap();
     assert!(
-        live.missing(Timestamp::now()).is_some(),
+        cert.unready_reason(Timestamp::now()).is_some(),
         "the client CA is not loaded yet"
     );
-    live.ask(Callers::read(clients.pem().as_bytes())).unwrap();
-    let (address, _phase) = listen(&live, &["kube-apiserver"]);
-    let post = async |shows: Option<Issued>| {
-        let caller = Caller::of(&authority.pem());
-        let caller = match shows {
-            Some(shows) => caller.showing(shows),
+    cert.set_client_ca(ClientCa::from_pem(client_ca.pem().as_bytes()))
+        .unwrap();
+    let (address, _phase) = listen(&cert, &["kube-apiserver"]);
+    let post = async |client_cert: Option<CertAndKey>| {
+        let caller = TlsClient::trusting(&ca.pem());
+        let caller = match client_cert {
+            Some(client_cert) => caller.with_client_cert(client_cert),
             None => caller,
         };
         caller.post(address, "/validate", "{").await
     };
     let none = post(None).await.unwrap_err();
     assert!(none.contains("CertificateRequired"), "{none}");
-    let strange = Authority::new("others").issue("kube-apiserver");
-    let strange = post(Some(strange)).await.unwrap_err();
+    let untrusted = TestCa::new("others").issue("kube-apiserver");
+    let untrusted = post(Some(untrusted)).await.unwrap_err();
     assert!(
-        strange.contains("alert") || strange.contains("Alert"),
-        "{strange}"
+        untrusted.contains("alert") || untrusted.contains("Alert"),
+        "{untrusted}"
     );
-    let (status, body) = post(Some(clients.issue("somebody"))).await.unwrap();
+    let (status, body) = post(Some(client_ca.issue("somebody"))).await.unwrap();
     assert_eq!(status, StatusCode::FORBIDDEN);
     assert_eq!(
         body,
         "firebreak: the client certificate matches no name in clientNames\n"
     );
-    let (status, _) = post(Some(clients.issue("kube-apiserver"))).await.unwrap();
+    let (status, _) = post(Some(client_ca.issue("kube-apiserver"))).await.unwrap();
     assert_eq!(status, StatusCode::BAD_REQUEST);
 }
 
 #[tokio::test]
-async fn the_authority_of_callers_is_read_again_when_its_file_changes() {
-    let (authority, clients) = (Authority::new("server"), Authority::new("clients"));
-    let folder = Folder::with(&[("ca.crt", "nothing")]);
-    let live = Arc::new(Live::new(true));
-    live.present(pair(&authority.issue("localhost"))).unwrap();
-    let mut changes = live.changes();
-    let path = folder.path().join("ca.crt");
-    tokio::spawn(files::follow_callers(Arc::clone(&live), path, SOON));
+async fn client_ca_is_reloaded_when_its_file_changes() {
+    let (ca, client_ca) = (TestCa::new("server"), TestCa::new("clients"));
+    let dir = TempDir::with(&[("ca.crt", "nothing")]);
+    let cert = Arc::new(ServingCert::new(true));
+    cert.set_certificate(parse_pair(&ca.issue("localhost")))
+        .unwrap();
+    let mut changes = cert.changes();
+    let path = dir.path().join("ca.crt");
+    tokio::spawn(files::reload_client_ca(
+        Arc::clone(&cert),
+        path,
+        POLL_INTERVAL,
+    ));
     changes.wait_for(|count| *count > 1).await.unwrap();
-    let why = live.missing(Timestamp::now()).unwrap();
-    assert_eq!(why, "clientCaFile: no certificate found in PEM data");
-    folder.add("ca.crt", &clients.pem());
-    changes.wait_for(|_| live.facts().is_some()).await.unwrap();
-    let (address, _phase) = listen(&live, &[]);
-    let caller = Caller::of(&authority.pem()).showing(clients.issue("anybody"));
+    let reason = cert.unready_reason(Timestamp::now()).unwrap();
+    assert_eq!(reason, "clientCaFile: no certificate found in PEM data");
+    dir.add("ca.crt", &client_ca.pem());
+    changes.wait_for(|_| cert.info().is_some()).await.unwrap();
+    let (address, _phase) = listen(&cert, &[]);
+    let caller = TlsClient::trusting(&ca.pem()).with_client_cert(client_ca.issue("anybody"));
     caller.post(address, "/validate", "{").await.unwrap();
-    folder.add("ca.crt", "");
+    dir.add("ca.crt", "");
     changes.wait_for(|count| *count > 3).await.unwrap();
     caller.post(address, "/validate", "{").await.unwrap();
 }
 
 #[test]
-fn no_key_is_shown() {
-    let issued = Authority::new("test").issue("localhost");
-    let pair = pair(&issued).unwrap();
-    let live = Live::new(false);
-    let shown = format!("{pair:?} {:?}", live.present(Ok(pair.clone())));
-    assert!(shown.starts_with("CertPair { facts: CertInfo {"), "{shown}");
+fn debug_output_omits_the_private_key() {
+    let issued = TestCa::new("test").issue("localhost");
+    let pair = parse_pair(&issued).unwrap();
+    let cert = ServingCert::new(false);
+    let debug = format!("{pair:?} {:?}", cert.set_certificate(Ok(pair.clone())));
+    assert!(debug.starts_with("CertPair { facts: CertInfo {"), "{debug}");
     let secret = issued.key.lines().nth(1).unwrap();
-    assert!(!shown.contains(&secret[..16]), "{shown}");
+    assert!(!debug.contains(&secret[..16]), "{debug}");
 }

@@ -9,10 +9,10 @@ use axum::http::{Request, StatusCode};
 use axum::routing::post;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::run::spec::status::ExperimentRunStatus;
-use firebreak::telemetry::metrics::{Format, metrics};
+use firebreak::telemetry::metrics::{ExpositionFormat, metrics};
 use firebreak::telemetry::traces;
-use firebreak::webhook::handlers::router;
-use firebreak::webhook::listener::{Bounds, Listener, Phase};
+use firebreak::webhook::handlers::validate_router;
+use firebreak::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 use tokio::sync::{mpsc, watch};
@@ -21,19 +21,19 @@ use tower::ServiceExt as _;
 
 use crate::webhook::validating::guard;
 
-const LONG: Duration = Duration::from_mins(2);
+const LONG_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// A W3C `traceparent` header, and its trace and span IDs.
-const ASKER: &str = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
-const TRACE: &str = "0af7651916cd43dd8448eb211c80319c";
-const SPAN: &str = "b7ad6b7169203331";
+const TRACEPARENT: &str = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+const TRACE_ID: &str = "0af7651916cd43dd8448eb211c80319c";
+const PARENT_SPAN_ID: &str = "b7ad6b7169203331";
 
 /// UID of a run.
-const RUN: &str = "6a1f3c52-0d4e-4b7a-9c1d-2e5f60718293";
+const RUN_UID: &str = "6a1f3c52-0d4e-4b7a-9c1d-2e5f60718293";
 
-type Spans = mpsc::UnboundedSender<Value>;
+type SpanSender = mpsc::UnboundedSender<Value>;
 
-async fn take(State(spans): State<Spans>, body: Bytes) -> &'static str {
+async fn receive_spans(State(spans): State<SpanSender>, body: Bytes) -> &'static str {
     let batch: Value = serde_json::from_slice(&body).unwrap();
     let all = &batch["resourceSpans"][0];
     let service = &all["resource"]["attributes"][0];
@@ -48,13 +48,13 @@ async fn take(State(spans): State<Spans>, body: Bytes) -> &'static str {
 /// Starts a collector, and returns its endpoint and the spans that it receives.
 fn collector() -> (String, mpsc::UnboundedReceiver<Value>) {
     let (sender, spans) = mpsc::unbounded_channel();
-    let routes = axum::Router::new().route("/v1/traces", post(take));
-    let listener = Listener::bind("127.0.0.1:0", None, Bounds::default()).unwrap();
+    let routes = axum::Router::new().route("/v1/traces", post(receive_spans));
+    let listener = Listener::bind("127.0.0.1:0", None, ConnectionLimits::default()).unwrap();
     let address = listener.address().unwrap();
     tokio::spawn(async move {
-        let (_serving, phases) = watch::channel(Phase::Serving);
+        let (_serving, phases) = watch::channel(ListenerPhase::Serving);
         listener
-            .serve(routes.with_state(sender), phases, LONG)
+            .serve(routes.with_state(sender), phases, LONG_TIMEOUT)
             .await
     });
     (format!("http://{address}/"), spans)
@@ -72,7 +72,7 @@ fn review() -> Value {
 }
 
 /// Returns a string attribute of a span.
-fn said<'s>(span: &'s Value, key: &str) -> &'s str {
+fn attribute<'s>(span: &'s Value, key: &str) -> &'s str {
     let mut all = span["attributes"].as_array().unwrap().iter();
     let found = all.find(|it| it["key"] == key);
     let found = found.unwrap_or_else(|| panic!("no {key} in {span:#}"));
@@ -80,9 +80,9 @@ fn said<'s>(span: &'s Value, key: &str) -> &'s str {
 }
 
 /// Exports the phase transitions of a run from `Pending` to `Closed`.
-fn tell_run() {
+fn export_run() {
     let status = |value: Value| -> ExperimentRunStatus { serde_json::from_value(value).unwrap() };
-    let made: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
+    let created: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
     let steps = [
         json!({"phase": "Pending"}),
         json!({"phase": "Active", "since": "2026-10-01T10:00:05Z"}),
@@ -91,54 +91,67 @@ fn tell_run() {
     ]
     .map(status);
     for pair in steps.windows(2) {
-        traces::run((RUN, made), &[("run", "db/drill-1")], (&pair[0], &pair[1]));
+        traces::trace_run(
+            RUN_UID,
+            created,
+            &[("run", "db/drill-1")],
+            &pair[0],
+            &pair[1],
+        );
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_collector_gets_a_review_below_whoever_asked_and_a_run_as_one_trace() {
+async fn review_is_a_child_span_and_run_is_one_trace() {
     let (endpoint, mut spans) = collector();
     tokio::spawn(traces::start(&endpoint));
-    let request = Request::post("/validate").header("traceparent", ASKER);
+    let request = Request::post("/validate").header("traceparent", TRACEPARENT);
     let request = request.body(Body::from(review().to_string())).unwrap();
-    let answer = router(guard(DEFAULT_POLICIES))
+    let response = validate_router(guard(DEFAULT_POLICIES))
         .oneshot(request)
         .await
         .unwrap();
-    assert_eq!(answer.status(), StatusCode::OK);
-    tell_run();
-    let whole = RUN.replace('-', "");
-    let mut own = Vec::new();
+    assert_eq!(response.status(), StatusCode::OK);
+    export_run();
+    let run_trace_id = RUN_UID.replace('-', "");
+    let mut received = Vec::new();
     // Other tests in this process also export spans of reviews.
-    while own.len() < 4 {
-        let span = timeout(LONG, spans.recv())
+    while received.len() < 4 {
+        let span = timeout(LONG_TIMEOUT, spans.recv())
             .await
             .expect("timed out waiting for a span");
         let span = span.unwrap();
-        if span["traceId"] == TRACE || span["traceId"] == whole {
-            own.push(span);
+        if span["traceId"] == TRACE_ID || span["traceId"] == run_trace_id {
+            received.push(span);
         }
     }
-    let named = |name: &str| own.iter().find(|it| it["name"] == name).unwrap();
+    let named = |name: &str| received.iter().find(|it| it["name"] == name).unwrap();
     let review = named("validate");
     assert_eq!(
         (&review["traceId"], &review["parentSpanId"]),
-        (&json!(TRACE), &json!(SPAN))
+        (&json!(TRACE_ID), &json!(PARENT_SPAN_ID))
     );
     assert_eq!(
-        (said(review, "uid"), said(review, "decision")),
+        (attribute(review, "uid"), attribute(review, "decision")),
         ("a-uid", "Deny")
     );
-    assert!(said(review, "reasons").contains("QuorumLost"), "{review:#}");
+    assert!(
+        attribute(review, "reasons").contains("QuorumLost"),
+        "{review:#}"
+    );
     let run = named("run");
     assert!(run["parentSpanId"].is_null(), "{run:#}");
-    assert_eq!(said(run, "outcome"), "Passed");
+    assert_eq!(attribute(run, "outcome"), "Passed");
     for step in ["Pending", "Active"] {
         assert_eq!(named(step)["parentSpanId"], run["spanId"], "{step}");
     }
     let nanoseconds =
         |key: &str| -> i64 { named("Active")[key].as_str().unwrap().parse().unwrap() };
-    let took = nanoseconds("endTimeUnixNano") - nanoseconds("startTimeUnixNano");
-    assert_eq!(took, 60_000_000_000);
-    assert!(metrics().page_as(Format::Open).contains(" # {trace_id=\""));
+    let duration = nanoseconds("endTimeUnixNano") - nanoseconds("startTimeUnixNano");
+    assert_eq!(duration, 60_000_000_000);
+    assert!(
+        metrics()
+            .encode_as(ExpositionFormat::Open)
+            .contains(" # {trace_id=\"")
+    );
 }

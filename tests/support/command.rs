@@ -9,13 +9,13 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use serde_json::Value;
 
 /// Exit code and output of a finished command.
-pub(crate) struct Ended {
+pub(crate) struct CommandOutput {
     pub(crate) code: Option<i32>,
     pub(crate) out: String,
     pub(crate) err: String,
 }
 
-impl Ended {
+impl CommandOutput {
     /// Parses stdout as JSON.
     pub(crate) fn json(&self) -> Value {
         serde_json::from_str(&self.out)
@@ -23,12 +23,12 @@ impl Ended {
     }
 
     /// Formats the exit code, stdout and stderr for assertion messages.
-    pub(crate) fn told(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         format!("{:?}\n{}{}", self.code, self.out, self.err)
     }
 }
 
-impl From<Output> for Ended {
+impl From<Output> for CommandOutput {
     fn from(output: Output) -> Self {
         Self {
             code: output.status.code(),
@@ -39,7 +39,7 @@ impl From<Output> for Ended {
 }
 
 /// Returns a command that runs firebreak, independent of the caller's color and terminal settings.
-pub(crate) fn program(arguments: &[&str]) -> Command {
+pub(crate) fn firebreak_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_firebreak"));
     command
         .args(arguments)
@@ -52,24 +52,24 @@ pub(crate) fn program(arguments: &[&str]) -> Command {
 }
 
 /// A temporary directory that is removed on drop.
-pub(crate) struct Folder {
+pub(crate) struct TempDir {
     path: PathBuf,
 }
 
-impl Folder {
+impl TempDir {
     /// Creates a directory with these files.
     pub(crate) fn with(files: &[(&str, &str)]) -> Self {
-        static NUMBER: AtomicU32 = AtomicU32::new(0);
-        let number = NUMBER.fetch_add(1, Ordering::Relaxed);
+        static NEXT_ID: AtomicU32 = AtomicU32::new(0);
+        let number = NEXT_ID.fetch_add(1, Ordering::Relaxed);
         let name = format!("firebreak-test-{}-{number}", std::process::id());
-        let folder = Self {
+        let dir = Self {
             path: std::env::temp_dir().join(name),
         };
-        fs::create_dir_all(&folder.path).unwrap();
+        fs::create_dir_all(&dir.path).unwrap();
         for (name, text) in files {
-            folder.add(name, text);
+            dir.add(name, text);
         }
-        folder
+        dir
     }
 
     /// Returns the path of the directory.
@@ -85,14 +85,14 @@ impl Folder {
     }
 
     /// Runs firebreak in the directory.
-    pub(crate) fn run(&self, arguments: &[&str]) -> Ended {
-        let mut command = program(arguments);
+    pub(crate) fn run(&self, arguments: &[&str]) -> CommandOutput {
+        let mut command = firebreak_command(arguments);
         command.current_dir(&self.path).output().unwrap().into()
     }
 
     /// Runs firebreak in the directory, with `text` on stdin.
-    pub(crate) fn feed(&self, arguments: &[&str], text: &str) -> Ended {
-        let mut child = program(arguments)
+    pub(crate) fn run_with_stdin(&self, arguments: &[&str], text: &str) -> CommandOutput {
+        let mut child = firebreak_command(arguments)
             .current_dir(&self.path)
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -106,14 +106,14 @@ impl Folder {
     }
 
     /// Returns a command that runs another executable in the directory.
-    pub(crate) fn other(&self, program: &str) -> Command {
+    pub(crate) fn command(&self, program: &str) -> Command {
         let mut command = Command::new(program);
         command.current_dir(&self.path);
         command
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempDir {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.path);
     }

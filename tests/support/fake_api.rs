@@ -21,7 +21,7 @@ pub(crate) struct FakeApi {
 struct State {
     objects: BTreeMap<String, Value>,
     version: u64,
-    away: bool,
+    unresponsive: bool,
     /// Collection paths that can be listed even when they are empty.
     defined: BTreeSet<String>,
     writes: Vec<(String, Value)>,
@@ -41,15 +41,15 @@ impl FakeApi {
                 let (parts, body) = request.into_parts();
                 let body = body.collect().await.unwrap().to_bytes();
                 let body = serde_json::from_slice(&body).unwrap_or(Value::Null);
-                if api.state().away {
+                if api.state().unresponsive {
                     std::future::pending::<()>().await;
                 }
                 // Yield so that other clients can run between a read and the write that depends on
                 // it.
                 tokio::task::yield_now().await;
-                let (status, answer) = api.answer(&parts.method, parts.uri.path(), body);
-                let answer = Body::from(answer.to_string());
-                let mut response = Response::new(answer);
+                let (status, response_body) = api.handle(&parts.method, parts.uri.path(), body);
+                let response_body = Body::from(response_body.to_string());
+                let mut response = Response::new(response_body);
                 *response.status_mut() = status;
                 Ok::<_, Infallible>(response)
             }
@@ -58,18 +58,18 @@ impl FakeApi {
     }
 
     /// Sets whether requests hang without a response.
-    pub(crate) fn set_away(&self, away: bool) {
-        self.state().away = away;
+    pub(crate) fn set_unresponsive(&self, unresponsive: bool) {
+        self.state().unresponsive = unresponsive;
     }
 
     /// Registers a kind by its collection path, or removes it with all its objects.
-    pub(crate) fn define(&self, path: &str, there: bool) {
+    pub(crate) fn define(&self, path: &str, exists: bool) {
         let mut state = self.state();
-        if there {
+        if exists {
             state.defined.insert(path.to_owned());
         } else {
             state.defined.remove(path);
-            state.objects.retain(|it, _| !is_below(it, path));
+            state.objects.retain(|it, _| !is_in_collection(it, path));
         }
     }
 
@@ -92,7 +92,7 @@ impl FakeApi {
         self.state().writes.clone()
     }
 
-    fn answer(&self, method: &Method, path: &str, body: Value) -> (StatusCode, Value) {
+    fn handle(&self, method: &Method, path: &str, body: Value) -> (StatusCode, Value) {
         let mut state = self.state();
         if *method == Method::GET {
             return match state.objects.get(path) {
@@ -145,8 +145,11 @@ impl FakeApi {
 impl State {
     /// Lists the objects of a collection.
     fn list(&self, path: &str) -> (StatusCode, Value) {
-        let below = self.objects.iter().filter(|(it, _)| is_below(it, path));
-        let items: Vec<&Value> = below.map(|(_, object)| object).collect();
+        let members = self
+            .objects
+            .iter()
+            .filter(|(it, _)| is_in_collection(it, path));
+        let items: Vec<&Value> = members.map(|(_, object)| object).collect();
         if items.is_empty() && !self.defined.contains(path) {
             return failure(StatusCode::NOT_FOUND, "NotFound");
         }
@@ -163,18 +166,18 @@ impl State {
 }
 
 /// Whether an object belongs to a collection, which may span all namespaces.
-fn is_below(object: &str, list: &str) -> bool {
+fn is_in_collection(object: &str, list: &str) -> bool {
     let Some((collection, _)) = object.rsplit_once('/') else {
         return false;
     };
-    let everywhere = || {
-        let (above, plural) = list.rsplit_once('/')?;
-        let placed = collection
-            .strip_prefix(above)?
+    let across_namespaces = || {
+        let (prefix, plural) = list.rsplit_once('/')?;
+        let namespaced = collection
+            .strip_prefix(prefix)?
             .strip_prefix("/namespaces/")?;
-        placed.split_once('/').map(|(_, it)| it == plural)
+        namespaced.split_once('/').map(|(_, it)| it == plural)
     };
-    collection == list || everywhere() == Some(true)
+    collection == list || across_namespaces() == Some(true)
 }
 
 /// Applies a merge patch.
@@ -191,19 +194,19 @@ fn merge(object: &mut Value, patch: &Value) {
 /// Applies a JSON Patch of `test` and `add` operations atomically.
 fn apply(object: &mut Value, patch: &Value) -> bool {
     let mut patched = object.clone();
-    for step in patch.as_array().unwrap() {
-        let path = step["path"].as_str().unwrap();
-        if step["op"] == "test" {
-            if patched.pointer(path) != Some(&step["value"]) {
+    for operation in patch.as_array().unwrap() {
+        let path = operation["path"].as_str().unwrap();
+        if operation["op"] == "test" {
+            if patched.pointer(path) != Some(&operation["value"]) {
                 return false;
             }
             continue;
         }
-        let (above, name) = path.rsplit_once('/').unwrap();
-        let Some(above) = patched.pointer_mut(above) else {
+        let (parent, name) = path.rsplit_once('/').unwrap();
+        let Some(parent) = patched.pointer_mut(parent) else {
             return false;
         };
-        above[name] = step["value"].clone();
+        parent[name] = operation["value"].clone();
     }
     *object = patched;
     true

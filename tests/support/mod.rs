@@ -1,6 +1,6 @@
 //! Helpers that several groups of tests share.
 
-pub(crate) mod caller;
+pub(crate) mod tls_client;
 pub(crate) mod command;
 pub(crate) mod fake_api;
 pub(crate) mod ports;

@@ -7,11 +7,11 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::sync::atomic::{AtomicU32, Ordering};
 
 /// The range of ports. Ephemeral ports start at 32768 on Linux, and higher on other systems.
-const FIRST: u32 = 10_000;
-const COUNT: u32 = 20_000;
+const FIRST_PORT: u32 = 10_000;
+const PORT_COUNT: u32 = 20_000;
 
 /// Number of ports tried so far.
-static TURN: AtomicU32 = AtomicU32::new(0);
+static ATTEMPTS: AtomicU32 = AtomicU32::new(0);
 
 /// Returns `N` distinct ports that are not in use.
 pub(crate) fn free<const N: usize>() -> [u16; N] {
@@ -20,9 +20,10 @@ pub(crate) fn free<const N: usize>() -> [u16; N] {
 
 fn next() -> u16 {
     // Concurrent test processes start at offsets that are far apart.
-    let begin = std::process::id().wrapping_mul(997);
-    let ports = (0..COUNT).map(|_| begin.wrapping_add(TURN.fetch_add(1, Ordering::Relaxed)));
-    let mut ports = ports.filter_map(|turn| u16::try_from(FIRST + turn % COUNT).ok());
+    let start = std::process::id().wrapping_mul(997);
+    let ports =
+        (0..PORT_COUNT).map(|_| start.wrapping_add(ATTEMPTS.fetch_add(1, Ordering::Relaxed)));
+    let mut ports = ports.filter_map(|offset| u16::try_from(FIRST_PORT + offset % PORT_COUNT).ok());
     let free = ports.find(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok());
     free.expect("a port is free")
 }

@@ -4,9 +4,9 @@ use std::fmt::Write;
 
 use firebreak::calendar::format_duration;
 use firebreak::fault::{
-    self, Aim, Experiment, Fault, Intensity, Lifetime, NodeTarget, Overlap, Target,
+    self, Experiment, Fault, FaultTarget, Intensity, Lifetime, NodeTarget, Overlap, Target,
 };
-use firebreak::inventory::{Inventory, View};
+use firebreak::inventory::{Inventory, SelectionTime};
 use firebreak::judge::judge;
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
@@ -14,10 +14,10 @@ use firebreak::request::Request;
 
 /// Renders the experiment that an object is read as, and the pods it can hit in `world`.
 pub(crate) fn render(object: &Object, world: &Inventory) -> String {
-    match fault::read(object, world.surroundings()) {
+    match fault::read(object, world.referenced_objects()) {
         Ok(None) => "no chaos object\n".to_owned(),
         Err(error) => format!("unreadable: {error}\n"),
-        Ok(Some(experiment)) => read(&experiment, world),
+        Ok(Some(experiment)) => render_experiment(&experiment, world),
     }
 }
 
@@ -26,11 +26,11 @@ const NOW: &str = "2026-11-24T12:00:00Z";
 
 /// Renders the verdict as the requesting user sees it, or the reason why the request was not
 /// judged.
-pub(crate) fn judged(request: &Request, world: &Inventory, policies: &[Object]) -> String {
+pub(crate) fn render_verdict(request: &Request, world: &Inventory, policies: &[Object]) -> String {
     let policies = PolicySet::compile(policies).unwrap_or_else(|errors| panic!("{errors:#?}"));
     let verdict = judge(world, &policies, request, NOW.parse().unwrap());
     let mut text = match verdict.passed {
-        Some(why) => format!("passed: {why}\n"),
+        Some(reason) => format!("passed: {reason}\n"),
         None => verdict.explain(),
     };
     for warning in &verdict.warnings {
@@ -39,7 +39,7 @@ pub(crate) fn judged(request: &Request, world: &Inventory, policies: &[Object]) 
     text
 }
 
-fn read(experiment: &Experiment, world: &Inventory) -> String {
+fn render_experiment(experiment: &Experiment, world: &Inventory) -> String {
     let mut text = String::new();
     if experiment.dormant {
         text += "dormant\n";
@@ -68,7 +68,7 @@ fn read(experiment: &Experiment, world: &Inventory) -> String {
     }
     for fault in &experiment.faults {
         text += &headline(fault);
-        text += &aim(fault, world);
+        text += &render_target(fault, world);
     }
     for refusal in &experiment.refusals {
         writeln!(text, "refused {refusal}").unwrap();
@@ -120,19 +120,23 @@ fn intensity(intensity: Intensity) -> String {
     text
 }
 
-fn aim(fault: &Fault, world: &Inventory) -> String {
+fn render_target(fault: &Fault, world: &Inventory) -> String {
     match &fault.aim {
-        Aim::Pods(target) => format!("  {}\n", pods(fault, target, world)),
-        Aim::Each { target, sets, most } => {
-            let view = if fault.later { View::Later } else { View::Now };
+        FaultTarget::Pods(target) => format!("  {}\n", pods(fault, target, world)),
+        FaultTarget::Each { target, sets, most } => {
+            let view = if fault.later {
+                SelectionTime::Later
+            } else {
+                SelectionTime::Now
+            };
             let found = world.select(&target.selection, view);
-            let sets = world.part(&found, sets);
+            let sets = world.partition(&found, sets);
             let times = match fault.overlap {
                 Overlap::AtMost(copies) => copies as usize,
                 Overlap::Unbounded => usize::MAX,
             };
             let each = sets.iter().map(|set| {
-                let draws = target.mode.most_draws(set.listed);
+                let draws = target.mode.max_draws(set.listed);
                 draws.saturating_mul(times).min(set.pods.len())
             });
             let each: Vec<usize> = each.collect();
@@ -144,13 +148,15 @@ fn aim(fault: &Fault, world: &Inventory) -> String {
                 .map_or(&*pods, |(names, _)| names);
             format!("  {pods}: worst {each:?} of each set, {all} together\n")
         }
-        Aim::Cut { from, to } => {
+        FaultTarget::Cut { from, to } => {
             let (from, to) = (pods(fault, from, world), pods(fault, to, world));
             format!("  from {from}\n  to {to}\n")
         }
-        Aim::Nodes(target) => format!("  {}\n", nodes(fault, target, world)),
-        Aim::Isolation(isolation) => format!("  whom it newly cuts off: {:?}\n", isolation.ties),
-        Aim::Unknown(what) => format!("  unknown: {what}\n"),
+        FaultTarget::Nodes(target) => format!("  {}\n", nodes(fault, target, world)),
+        FaultTarget::Isolation(isolation) => {
+            format!("  whom it newly cuts off: {:?}\n", isolation.ties)
+        }
+        FaultTarget::Unknown(what) => format!("  unknown: {what}\n"),
     }
 }
 
@@ -158,9 +164,13 @@ fn aim(fault: &Fault, world: &Inventory) -> String {
 fn nodes(fault: &Fault, target: &NodeTarget, world: &Inventory) -> String {
     let machines = target.nodes.iter().flat_map(|nodes| &nodes.machines);
     let machines: Vec<&str> = machines.map(String::as_str).collect();
-    let view = if fault.later { View::Later } else { View::Now };
+    let view = if fault.later {
+        SelectionTime::Later
+    } else {
+        SelectionTime::Now
+    };
     let found = world.select_nodes(target, view);
-    let told = found.iter().map(|id| {
+    let descriptions = found.iter().map(|id| {
         let node = world.node(*id);
         let pods = node.pods.iter().map(|pod| world.pod(*pod).name.as_str());
         let pods: Vec<&str> = pods.collect();
@@ -170,20 +180,24 @@ fn nodes(fault: &Fault, target: &NodeTarget, world: &Inventory) -> String {
             format!("node {} with {}", node.name, pods.join(" "))
         }
     });
-    let told: Vec<String> = told.collect();
-    match (told.is_empty(), machines.is_empty()) {
+    let descriptions: Vec<String> = descriptions.collect();
+    match (descriptions.is_empty(), machines.is_empty()) {
         (true, false) => format!("no node is the machine {}", machines.join(" ")),
         (true, true) => "no node".to_owned(),
         (false, _) => {
-            let most = target.mode.most_draws(found.len());
-            format!("{}: worst {most}", told.join(", "))
+            let max_hits = target.mode.max_draws(found.len());
+            format!("{}: worst {max_hits}", descriptions.join(", "))
         }
     }
 }
 
 /// Renders the candidates, and the maximum number that all overlapping draws hit at once.
 fn pods(fault: &Fault, target: &Target, world: &Inventory) -> String {
-    let view = if fault.later { View::Later } else { View::Now };
+    let view = if fault.later {
+        SelectionTime::Later
+    } else {
+        SelectionTime::Now
+    };
     let candidates = world.select(&target.selection, view);
     if candidates.fails {
         return "the selection fails".to_owned();
@@ -205,16 +219,16 @@ fn pods(fault: &Fault, target: &Target, world: &Inventory) -> String {
         Overlap::AtMost(copies) => copies as usize,
         Overlap::Unbounded => usize::MAX,
     };
-    let most = target
+    let max_hits = target
         .mode
-        .most_draws(candidates.listed)
+        .max_draws(candidates.listed)
         .saturating_mul(copies)
         .min(distinct);
-    let fewest = target.mode.fewest_draws(candidates.listed).min(distinct);
-    let hits = if fewest == 0 {
-        format!("0 to {most}")
+    let min_hits = target.mode.min_draws(candidates.listed).min(distinct);
+    let hits = if min_hits == 0 {
+        format!("0 to {max_hits}")
     } else {
-        most.to_string()
+        max_hits.to_string()
     };
     format!("{}{listed}: worst {hits}", names.join(" "))
 }

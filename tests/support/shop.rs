@@ -1,6 +1,6 @@
 //! A small shop fixture: a `ledger` workload, its policy and two experiments.
 
-use crate::support::command::{Ended, Folder};
+use crate::support::command::{CommandOutput, TempDir};
 
 /// A ten-pod workload with a PodDisruptionBudget, as Helm renders it.
 pub(crate) const LEDGER: &str = "---
@@ -30,7 +30,7 @@ spec: {limits: {maxSharePercent: 25, respectBudgets: true}}
 ";
 
 /// Returns the YAML of a PodChaos with the action `pod-failure`.
-pub(crate) fn failure(name: &str, mode: &str) -> String {
+pub(crate) fn pod_failure(name: &str, mode: &str) -> String {
     format!(
         "apiVersion: chaos-mesh.org/v1alpha1\nkind: PodChaos\n\
          metadata: {{name: {name}, namespace: payments}}\nspec:\n  action: pod-failure\n  {mode}\n  \
@@ -38,19 +38,19 @@ pub(crate) fn failure(name: &str, mode: &str) -> String {
     )
 }
 
-pub(crate) fn half() -> String {
-    failure("kill-half", "mode: fixed-percent\n  value: \"60\"")
+pub(crate) fn kill_half() -> String {
+    pod_failure("kill-half", "mode: fixed-percent\n  value: \"60\"")
 }
 
-pub(crate) fn one() -> String {
-    failure("kill-one", "mode: one")
+pub(crate) fn kill_one() -> String {
+    pod_failure("kill-one", "mode: one")
 }
 
 /// Creates a directory with the workload and its policy in `world/`, one experiment that is denied
 /// and one that is allowed.
-pub(crate) fn shop() -> Folder {
-    let (half, one) = (half(), one());
-    Folder::with(&[
+pub(crate) fn shop() -> TempDir {
+    let (half, one) = (kill_half(), kill_one());
+    TempDir::with(&[
         ("world/ledger.yaml", LEDGER),
         ("world/policy.yaml", POLICY),
         ("half.yaml", &half),
@@ -58,13 +58,13 @@ pub(crate) fn shop() -> Folder {
     ])
 }
 
-pub(crate) fn assert_ends(ended: &Ended, code: i32, expected: &[&str]) {
-    assert_eq!(ended.code, Some(code), "{}", ended.told());
+pub(crate) fn assert_output(output: &CommandOutput, code: i32, expected: &[&str]) {
+    assert_eq!(output.code, Some(code), "{}", output.describe());
     for text in expected {
         assert!(
-            ended.told().contains(text),
+            output.describe().contains(text),
             "{text:?} not found in\n{}",
-            ended.told()
+            output.describe()
         );
     }
 }

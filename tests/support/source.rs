@@ -7,16 +7,16 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// A file of the project.
-pub(crate) struct Source {
+pub(crate) struct ProjectFile {
     /// Path relative to the project root, with `/` as the separator.
     pub(crate) path: String,
     /// Contents, with invalid UTF-8 replaced.
     pub(crate) text: String,
 }
 
-impl Source {
+impl ProjectFile {
     /// Returns the parent directory, which is empty or ends in `/`.
-    pub(crate) fn folder(&self) -> &str {
+    pub(crate) fn dir(&self) -> &str {
         let end = self.path.rfind('/').map_or(0, |slash| slash + 1);
         &self.path[..end]
     }
@@ -33,29 +33,25 @@ pub(crate) fn root() -> &'static Path {
 }
 
 /// Reads the file at `path`, relative to the project root.
-pub(crate) fn source(path: &str) -> Source {
+pub(crate) fn source(path: &str) -> ProjectFile {
     let bytes = fs::read(root().join(path)).unwrap_or_else(|e| panic!("{path}: {e}"));
-    Source {
+    ProjectFile {
         path: path.to_owned(),
         text: String::from_utf8_lossy(&bytes).into_owned(),
     }
 }
 
 /// Reads every file under `dir`, sorted by path. Skips `.git` and Cargo's build directories.
-pub(crate) fn sources(folder: &str) -> Vec<Source> {
+pub(crate) fn sources(dir: &str) -> Vec<ProjectFile> {
     let mut files = Vec::new();
-    let mut folders = vec![root().join(folder)];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).expect("project directory is readable") {
+    let mut dirs = vec![root().join(dir)];
+    while let Some(dir) = dirs.pop() {
+        for entry in fs::read_dir(&dir).expect("project directory is readable") {
             let path = entry.expect("directory entry is readable").path();
             if path.ends_with(".git") || path.join("CACHEDIR.TAG").exists() {
                 continue;
             }
-            let list = if path.is_dir() {
-                &mut folders
-            } else {
-                &mut files
-            };
+            let list = if path.is_dir() { &mut dirs } else { &mut files };
             list.push(path);
         }
     }
@@ -64,8 +60,8 @@ pub(crate) fn sources(folder: &str) -> Vec<Source> {
 }
 
 /// Reads every Rust file under `dir`.
-pub(crate) fn rust(folder: &str) -> Vec<Source> {
-    let mut files = sources(folder);
+pub(crate) fn rust_sources(dir: &str) -> Vec<ProjectFile> {
+    let mut files = sources(dir);
     files.retain(|file| Path::new(&file.path).extension() == Some("rs".as_ref()));
     files
 }
@@ -80,7 +76,7 @@ fn from_root(path: &Path) -> String {
 }
 
 /// A path that occurs in Rust code.
-pub(crate) struct Named<'a> {
+pub(crate) struct CodePath<'a> {
     /// Line on which the path starts.
     pub(crate) line: usize,
     /// Number of inline modules that enclose the path.
@@ -90,16 +86,16 @@ pub(crate) struct Named<'a> {
 }
 
 /// Returns every path in the code, in order. A single identifier is a path of one segment.
-pub(crate) fn paths(code: &str) -> Vec<Named<'_>> {
+pub(crate) fn paths(code: &str) -> Vec<CodePath<'_>> {
     let tokens = tokens(code);
     let (mut found, mut at, mut braces) = (Vec::new(), 0, 0);
     let mut modules: Vec<usize> = Vec::new();
     while let Some(token) = tokens.get(at) {
-        if is_word(token.text) {
+        if is_identifier(token.text) {
             let from = found.len();
             at = read_path(&tokens, at, &[], &mut found);
-            for named in found.iter_mut().skip(from) {
-                named.modules = modules.len();
+            for code_path in found.iter_mut().skip(from) {
+                code_path.modules = modules.len();
             }
             continue;
         }
@@ -127,14 +123,14 @@ fn read_path<'a>(
     tokens: &[Token<'a>],
     mut at: usize,
     prefix: &[&'a str],
-    found: &mut Vec<Named<'a>>,
+    found: &mut Vec<CodePath<'a>>,
 ) -> usize {
     let line = tokens[at].line;
     let mut segments = prefix.to_vec();
     loop {
         segments.push(tokens[at].text);
         let next = text(tokens, at + 2);
-        if text(tokens, at + 1) != "::" || !(is_word(next) || next == "*" || next == "{") {
+        if text(tokens, at + 1) != "::" || !(is_identifier(next) || next == "*" || next == "{") {
             break;
         }
         if next == "{" {
@@ -142,7 +138,7 @@ fn read_path<'a>(
         }
         at += 2;
     }
-    found.push(Named {
+    found.push(CodePath {
         line,
         modules: 0,
         segments,
@@ -156,7 +152,7 @@ fn read_group<'a>(
     tokens: &[Token<'a>],
     mut at: usize,
     prefix: &[&'a str],
-    found: &mut Vec<Named<'a>>,
+    found: &mut Vec<CodePath<'a>>,
 ) -> usize {
     while at < tokens.len() {
         at = match text(tokens, at) {
@@ -173,7 +169,7 @@ fn text<'a>(tokens: &[Token<'a>], at: usize) -> &'a str {
     tokens.get(at).map_or("", |token| token.text)
 }
 
-fn is_word(text: &str) -> bool {
+fn is_identifier(text: &str) -> bool {
     text.starts_with(|c: char| c.is_alphabetic() || c == '_')
 }
 
@@ -181,9 +177,9 @@ fn is_word(text: &str) -> bool {
 fn tokens(code: &str) -> Vec<Token<'_>> {
     let (mut tokens, mut rest, mut line) = (Vec::new(), code, 1);
     while !rest.is_empty() {
-        let passed = blank(rest);
-        let (text, after) = rest.split_at(passed.unwrap_or_else(|| token(rest)));
-        if passed.is_none() {
+        let skipped = skipped_len(rest);
+        let (text, after) = rest.split_at(skipped.unwrap_or_else(|| token_len(rest)));
+        if skipped.is_none() {
             tokens.push(Token { line, text });
         }
         line += text.matches('\n').count();
@@ -193,9 +189,9 @@ fn tokens(code: &str) -> Vec<Token<'_>> {
 }
 
 /// Returns the length of the leading identifier or punctuation. `::` is one token.
-fn token(rest: &str) -> usize {
-    let word = rest.find(|c: char| !c.is_alphanumeric() && c != '_');
-    match word.unwrap_or(rest.len()) {
+fn token_len(rest: &str) -> usize {
+    let ident_end = rest.find(|c: char| !c.is_alphanumeric() && c != '_');
+    match ident_end.unwrap_or(rest.len()) {
         0 if rest.starts_with("::") => 2,
         0 => rest.chars().next().map_or(0, char::len_utf8),
         length => length,
@@ -203,7 +199,7 @@ fn token(rest: &str) -> usize {
 }
 
 /// Returns the length of the leading whitespace, comment or literal.
-fn blank(rest: &str) -> Option<usize> {
+fn skipped_len(rest: &str) -> Option<usize> {
     let space = rest.len() - rest.trim_start().len();
     if space > 0 {
         return Some(space);
@@ -250,7 +246,7 @@ fn character(rest: &str) -> Option<usize> {
 }
 
 #[test]
-fn paths_are_read_out_of_braces_and_modules_but_not_out_of_comments_and_literals() {
+fn paths_are_found_in_code_but_not_in_comments_or_literals() {
     let code = r##"
         //! crate::comment
         use std::{fs::{self, File as F}, env};
@@ -259,15 +255,15 @@ fn paths_are_read_out_of_braces_and_modules_but_not_out_of_comments_and_literals
         mod tests { use super::*; }
         fn g() { super::up }
     "##;
-    let seen: Vec<String> = paths(code)
+    let found_paths: Vec<String> = paths(code)
         .iter()
-        .filter(|named| named.segments.len() > 1)
-        .map(|named| {
+        .filter(|code_path| code_path.segments.len() > 1)
+        .map(|code_path| {
             format!(
                 "{} {} {}",
-                named.line,
-                named.modules,
-                named.segments.join("::")
+                code_path.line,
+                code_path.modules,
+                code_path.segments.join("::")
             )
         })
         .collect();
@@ -279,5 +275,5 @@ fn paths_are_read_out_of_braces_and_modules_but_not_out_of_comments_and_literals
         "6 1 super::*",
         "7 0 super::up",
     ];
-    assert_eq!(seen, expected);
+    assert_eq!(found_paths, expected);
 }

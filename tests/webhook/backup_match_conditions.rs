@@ -1,15 +1,15 @@
 //! Checks that requests filtered out by the `matchConditions` of the mutating webhook would get
 //! neither a patch nor a warning.
 
-use firebreak::backup::{Defaults, Known, Schema, inject};
-use firebreak::manifests::backups::injections;
-use firebreak::manifests::webhooks::Conditions;
+use firebreak::backup::{Defaults, InjectionContext, Schema, inject};
+use firebreak::manifests::backups::mutating_configuration;
+use firebreak::manifests::webhooks::MatchConditionSupport;
 use firebreak::object::Object;
 use firebreak::request::{Operation, Request, User};
 use serde_json::{Value, json};
 
 use crate::backup::spec::{World, object, operators, schema};
-use crate::webhook::match_conditions::holds;
+use crate::webhook::match_conditions::condition_holds;
 
 /// A change to a database object.
 type Change = fn(&mut Value);
@@ -70,19 +70,19 @@ fn database() -> Object {
 }
 
 /// Whether the request satisfies all match conditions of the webhook for its operation.
-fn reaches(request: &Request, operation: &str) -> bool {
-    let configuration = injections(Conditions::Known);
+fn reaches_webhook(request: &Request, operation: &str) -> bool {
+    let configuration = mutating_configuration(MatchConditionSupport::Known);
     let mut webhooks = configuration["webhooks"].as_array().unwrap().iter();
     let webhook = webhooks.find(|it| it["rules"][0]["operations"][0] == operation);
     let conditions = webhook.unwrap()["matchConditions"].as_array().unwrap();
-    let mut texts = conditions
+    let mut expressions = conditions
         .iter()
         .map(|it| it["expression"].as_str().unwrap());
-    texts.all(|text| holds(text, request, operation))
+    expressions.all(|text| condition_holds(text, request, operation))
 }
 
 /// Whether the request gets neither a patch nor a warning.
-fn is_silent(request: &Request) -> bool {
+fn is_no_op(request: &Request) -> bool {
     let defaults = object(
         json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
         "metadata": {"name": "every"}, "spec": {"appliesTo": {"databases": ["*"]},
@@ -90,17 +90,17 @@ fn is_silent(request: &Request) -> bool {
             "schedules": [{"name": "daily", "schedule": "0 2 * * *", "keep": 7}]}}),
     );
     let schema = schema("spec.backup.image: string").map(Schema::new);
-    let known = Known {
+    let context = InjectionContext {
         schema: schema.as_ref(),
         around: &World::default(),
         operators: &operators(),
     };
-    let injection = inject(request, &Defaults::compile([&defaults]).unwrap(), &known);
+    let injection = inject(request, &Defaults::compile([&defaults]).unwrap(), &context);
     injection.patch.is_empty() && injection.warnings.is_empty()
 }
 
 #[test]
-fn what_is_kept_away_from_backups_would_be_given_none() {
+fn filtered_requests_would_get_no_backup_defaults() {
     for (at, (user, change, reached)) in WRITES.iter().enumerate() {
         let mut value = database().value().clone();
         change(&mut value);
@@ -114,8 +114,12 @@ fn what_is_kept_away_from_backups_would_be_given_none() {
             (created, "CREATE", reached[0]),
             (updated, "UPDATE", reached[1]),
         ] {
-            assert_eq!(reaches(&request, operation), reached, "{at}: {operation}");
-            assert!(reached || is_silent(&request), "{at}: {operation}");
+            assert_eq!(
+                reaches_webhook(&request, operation),
+                reached,
+                "{at}: {operation}"
+            );
+            assert!(reached || is_no_op(&request), "{at}: {operation}");
         }
     }
 }

@@ -24,71 +24,72 @@ fn kill(name: &str) -> Request {
 }
 
 /// Returns the created Events and the updates to them.
-fn written(api: &FakeApi) -> (Vec<Value>, Vec<Value>) {
+fn event_writes(api: &FakeApi) -> (Vec<Value>, Vec<Value>) {
     let writes = api.writes().into_iter();
-    let here = writes.inspect(|(path, _)| assert!(path.starts_with(EVENTS), "{path}"));
-    here.map(|(_, body)| body)
+    let events = writes.inspect(|(path, _)| assert!(path.starts_with(EVENTS), "{path}"));
+    events
+        .map(|(_, body)| body)
         .partition(|body| body.get("reason").is_some())
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_cause_has_one_event_however_often_it_comes() {
+async fn repeated_denials_are_aggregated_into_one_event() {
     let api = FakeApi::default();
-    let (denials, work) = Denials::of(api.client(), "firebreak-0");
-    let work = tokio::spawn(work);
+    let (denials, task) = Denials::new(api.client(), "firebreak-0");
+    let task = tokio::spawn(task);
     let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
     let (policies, now) = (policies(), examples::now());
-    let tell = |request: &Request| {
+    let record = |request: &Request| {
         let verdict = judge(&inventory, &policies, request, now);
-        denials.tell(request, &verdict, now);
+        denials.report(request, &verdict, now);
     };
     let dry = Request {
         dry_run: true,
         ..kill("dry")
     };
-    tell(&dry);
+    record(&dry);
     for _ in 0..100 {
-        tell(&kill("all"));
+        record(&kill("all"));
         sleep(Duration::from_secs(1)).await;
     }
     sleep(Duration::from_mins(1)).await;
-    let (made, changed) = written(&api);
-    assert_eq!(made.len(), 1, "{made:#?}");
-    let event = &made[0];
+    let (created, updates) = event_writes(&api);
+    assert_eq!(created.len(), 1, "{created:#?}");
+    let event = &created[0];
     assert_eq!(event["reason"], "ChaosDenied");
     assert_eq!(event["regarding"]["name"], "all");
     assert_eq!(event["related"]["kind"], "BlastRadiusPolicy");
     let note = event["note"].as_str().unwrap();
     assert!(note.starts_with("denied for engineer: "), "{note}");
     assert!(
-        (1..=7).contains(&changed.len()),
+        (1..=7).contains(&updates.len()),
         "{} updates in 160s",
-        changed.len()
+        updates.len()
     );
-    assert_eq!(changed.last().unwrap()["series"]["count"], 100);
+    assert_eq!(updates.last().unwrap()["series"]["count"], 100);
     sleep(Duration::from_mins(10)).await;
     assert_eq!(
-        written(&api).1.len(),
-        changed.len(),
+        event_writes(&api).1.len(),
+        updates.len(),
         "no writes are expected without new denials"
     );
     drop(denials);
-    work.await.unwrap();
+    task.await.unwrap();
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_makes_up_names_does_not_fill_the_store() {
+async fn denials_with_distinct_names_create_a_bounded_number_of_events() {
     let api = FakeApi::default();
-    let (denials, work) = Denials::of(api.client(), "firebreak-0");
-    let work = tokio::spawn(work);
+    let (denials, task) = Denials::new(api.client(), "firebreak-0");
+    let task = tokio::spawn(task);
     let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
     let (policies, now) = (policies(), examples::now());
     let verdict = judge(&inventory, &policies, &kill("all"), now);
     for number in 0..400 {
-        denials.tell(&kill(&format!("kill-{number}")), &verdict, now);
+        denials.report(&kill(&format!("kill-{number}")), &verdict, now);
         sleep(Duration::from_millis(10)).await;
     }
     drop(denials);
-    work.await.unwrap();
-    assert_eq!(written(&api).0.len(), 256);
+    task.await.unwrap();
+    assert_eq!(event_writes(&api).0.len(), 256);
 }

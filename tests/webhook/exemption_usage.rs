@@ -7,7 +7,7 @@ use firebreak::judge::{Decision, Verdict, judge};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use firebreak::request::{Request, User};
-use firebreak::webhook::exemption_usage::Uses;
+use firebreak::webhook::exemption_usage::ExemptionUsage;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -61,13 +61,13 @@ fn kill() -> (Request, Verdict) {
 }
 
 /// Starts a usage counter with its background task.
-fn counter(api: &FakeApi) -> Uses {
-    let (uses, work) = Uses::of(api.client());
-    tokio::spawn(work);
+fn start_counter(api: &FakeApi) -> ExemptionUsage {
+    let (uses, task) = ExemptionUsage::new(api.client());
+    tokio::spawn(task);
     uses
 }
 
-async fn until_uses_are(api: &FakeApi, wanted: u64) {
+async fn wait_for_uses(api: &FakeApi, wanted: u64) {
     for _ in 0..600 {
         if status(api)["uses"] == wanted {
             return;
@@ -78,32 +78,32 @@ async fn until_uses_are(api: &FakeApi, wanted: u64) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn each_request_that_is_admitted_by_an_exemption_counts_once() {
+async fn each_exempted_request_counts_once() {
     let api = api();
-    let uses = counter(&api);
+    let uses = start_counter(&api);
     let (request, verdict) = kill();
     uses.count(&request, &verdict, now());
-    until_uses_are(&api, 1).await;
+    wait_for_uses(&api, 1).await;
     let later = now() + jiff::SignedDuration::from_mins(5);
     uses.count(&request, &verdict, later);
     uses.count(&request, &verdict, now());
-    until_uses_are(&api, 3).await;
+    wait_for_uses(&api, 3).await;
     let expected = json!({"state": "Active", "uses": 3, "lastUsed": "2026-11-21T10:05:00Z"});
     assert_eq!(status(&api), expected);
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_admits_nothing_does_not_count() {
+async fn denied_passed_and_dry_run_requests_do_not_count() {
     let api = api();
-    let uses = counter(&api);
+    let uses = start_counter(&api);
     let (mut request, verdict) = kill();
     let denied = Verdict {
         decision: Decision::Deny,
         ..verdict.clone()
     };
     uses.count(&request, &denied, now());
-    let plain = Verdict::passed(&request, "not a chaos object");
-    uses.count(&request, &plain, now());
+    let passed = Verdict::passed(&request, "not a chaos object");
+    uses.count(&request, &passed, now());
     request.dry_run = true;
     uses.count(&request, &verdict, now());
     tokio::time::sleep(Duration::from_mins(1)).await;
@@ -111,11 +111,11 @@ async fn what_admits_nothing_does_not_count() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn replicas_that_count_at_once_lose_nothing() {
+async fn concurrent_replicas_lose_no_counts() {
     let api = api();
     let (request, verdict) = kill();
     for _ in 0..4 {
-        let (uses, request, verdict) = (counter(&api), request.clone(), verdict.clone());
+        let (uses, request, verdict) = (start_counter(&api), request.clone(), verdict.clone());
         tokio::spawn(async move {
             for _ in 0..25 {
                 uses.count(&request, &verdict, now());
@@ -123,18 +123,18 @@ async fn replicas_that_count_at_once_lose_nothing() {
             }
         });
     }
-    until_uses_are(&api, 100).await;
+    wait_for_uses(&api, 100).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_could_not_be_written_is_counted_later() {
+async fn failed_status_write_is_retried() {
     let api = api();
-    let uses = counter(&api);
+    let uses = start_counter(&api);
     let (request, verdict) = kill();
-    api.set_away(true);
+    api.set_unresponsive(true);
     uses.count(&request, &verdict, now());
     tokio::time::sleep(Duration::from_mins(1)).await;
     uses.count(&request, &verdict, now());
-    api.set_away(false);
-    until_uses_are(&api, 2).await;
+    api.set_unresponsive(false);
+    wait_for_uses(&api, 2).await;
 }

@@ -6,13 +6,13 @@ use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use firebreak::fault::Accounts;
-use firebreak::fault::{self, Surroundings};
+use firebreak::fault::{self, ReferencedObjects};
 use firebreak::inventory::Inventory;
-use firebreak::judge::{Occasion, occasion};
-use firebreak::k8s::resources::{Guard, of_kind};
-use firebreak::manifests::entries::{DELETIONS, ENTRIES, Entry};
+use firebreak::judge::{RequestClass, classify_request};
+use firebreak::k8s::resources::{AdmissionClass, of_kind};
+use firebreak::manifests::entries::{DELETIONS, ENTRIES, WebhookEntry};
 use firebreak::object::Object;
-use firebreak::policy::rules::{Facts, Question};
+use firebreak::policy::rules::{CompiledExpression, RuleInputs};
 use firebreak::request::{Operation, Request, User};
 use firebreak::yaml;
 use jiff::Timestamp;
@@ -28,12 +28,13 @@ const KUBELET: &str = "system:node:worker-1";
 const TOOL: &str = "system:serviceaccount:chaos-mesh:chaos-controller-manager";
 
 #[test]
-fn conditions_keep_away_only_what_passes_unseen() {
-    let mut kept = BTreeSet::new();
-    let (mut asked, mut made) = (0, 0);
-    let made_up = written(|_| true).inspect(|_| made += 1);
-    for (what, request) in recorded().into_iter().chain(made_up) {
-        let matching: Vec<&Entry> = ENTRIES.iter().filter(|it| matches(it, &request)).collect();
+fn conditions_filter_only_requests_allowed_without_lookup() {
+    let mut decisive = BTreeSet::new();
+    let (mut delivered, mut generated) = (0, 0);
+    let synthetic = generated_requests(|_| true).inspect(|_| generated += 1);
+    for (description, request) in recorded().into_iter().chain(synthetic) {
+        let matching: Vec<&WebhookEntry> =
+            ENTRIES.iter().filter(|it| matches(it, &request)).collect();
         if matching.is_empty() {
             continue;
         }
@@ -42,31 +43,37 @@ fn conditions_keep_away_only_what_passes_unseen() {
             let failed: Vec<&str> = entry
                 .conditions
                 .iter()
-                .filter(|it| !holds(&it.expression(), &request, &what))
+                .filter(|it| !condition_holds(&it.expression(), &request, &description))
                 .map(|it| it.name())
                 .collect();
             if failed.is_empty() {
                 reached += 1;
             }
             if let [only] = failed[..] {
-                kept.insert((entry.name, only));
+                decisive.insert((entry.name, only));
             }
         }
-        assert!(reached < 2, "{what} reaches the webhook {reached} times");
         assert!(
-            reached == 1 || passes_unseen(&request),
-            "{what} is filtered out, but is classified as {:?}",
-            occasion(&request, Accounts::BUILT_IN)
+            reached < 2,
+            "{description} reaches the webhook {reached} times"
         );
-        asked += reached;
+        assert!(
+            reached == 1 || is_allowed_without_lookup(&request),
+            "{description} is filtered out, but is classified as {:?}",
+            classify_request(&request, Accounts::BUILT_IN)
+        );
+        delivered += reached;
     }
-    assert!(made > 1000, "only {made} requests");
-    assert!(asked > 100, "only {asked} requests reach the webhook");
+    assert!(generated > 1000, "only {generated} requests");
+    assert!(
+        delivered > 100,
+        "only {delivered} requests reach the webhook"
+    );
     for entry in ENTRIES {
         for condition in entry.conditions {
             let used = (entry.name, condition.name());
             assert!(
-                kept.contains(&used),
+                decisive.contains(&used),
                 "{used:?} is never the only condition that filters out a request"
             );
         }
@@ -75,43 +82,45 @@ fn conditions_keep_away_only_what_passes_unseen() {
 
 #[test]
 fn every_recorded_injection_reaches_the_webhook() {
-    let mut seen = 0;
+    let mut injections = 0;
     for (file, request) in recorded() {
-        let injects = !passes_unseen(&request) && request.operation != Operation::Delete;
+        let injects =
+            !is_allowed_without_lookup(&request) && request.operation != Operation::Delete;
         let guarded = of_kind(&request.target.group, &request.target.kind)
             .iter()
-            .any(|row| row.guard != Guard::Unguarded);
+            .any(|row| row.guard != AdmissionClass::Unguarded);
         if injects && guarded && request.subresource.is_empty() {
-            assert_eq!(reached(&request, &file), 1, "{file}");
-            seen += 1;
+            assert_eq!(entries_reached(&request, &file), 1, "{file}");
+            injections += 1;
         }
     }
-    assert!(seen >= 20, "only {seen} injections");
+    assert!(injections >= 20, "only {injections} injections");
 }
 
 #[test]
-fn what_is_being_deleted_goes_although_nobody_answers() {
-    let all = written(|change| change == "terminating, spec unchanged");
-    let leaving = all.filter(|(what, _)| what.contains(", terminating, spec unchanged, "));
+fn terminating_objects_are_not_blocked_when_webhook_is_down() {
+    let all = generated_requests(|change| change == "terminating, spec unchanged");
+    let terminating =
+        all.filter(|(description, _)| description.contains(", terminating, spec unchanged, "));
     let mut policies = 0;
-    for (what, request) in leaving {
-        let waits = |entry: &&Entry| {
+    for (description, request) in terminating {
+        let waits = |entry: &&WebhookEntry| {
             let mut conditions = entry.conditions.iter();
-            conditions.all(|it| holds(&it.expression(), &request, &what))
+            conditions.all(|it| condition_holds(&it.expression(), &request, &description))
         };
         let mut closed = ENTRIES.iter().filter(|it| it.closed);
         let waiting = closed.find(|it| matches(it, &request) && waits(it));
-        assert!(waiting.is_none(), "{what} is blocked by {waiting:?}");
+        assert!(waiting.is_none(), "{description} is blocked by {waiting:?}");
         policies += usize::from(request.target.group == "firebreak.dev");
     }
     assert!(policies > 0);
 }
 
 #[test]
-fn deletions_that_are_kept_away_pass_unseen() {
-    let mut kept = BTreeSet::new();
-    let mut asked = 0;
-    for (what, request) in recorded().into_iter().chain(removals()) {
+fn filtered_pod_deletions_would_be_allowed_without_lookup() {
+    let mut decisive = BTreeSet::new();
+    let mut delivered = 0;
+    for (description, request) in recorded().into_iter().chain(removals()) {
         let plural = if request.subresource.is_empty() {
             "pods"
         } else {
@@ -126,24 +135,24 @@ fn deletions_that_are_kept_away_pass_unseen() {
         };
         let conditions = removal.conditions.iter();
         let failed: Vec<&str> = conditions
-            .filter(|it| !holds(&it.expression(), &request, &what))
+            .filter(|it| !condition_holds(&it.expression(), &request, &description))
             .map(|it| it.name())
             .collect();
         assert!(
-            failed.is_empty() || passes_unseen(&request),
-            "{what}: {failed:?}"
+            failed.is_empty() || is_allowed_without_lookup(&request),
+            "{description}: {failed:?}"
         );
-        asked += usize::from(failed.is_empty());
+        delivered += usize::from(failed.is_empty());
         if let [only] = failed[..] {
-            kept.insert((removal.name, only));
+            decisive.insert((removal.name, only));
         }
     }
-    assert!(asked > 0);
+    assert!(delivered > 0);
     for removal in DELETIONS {
         for condition in removal.conditions {
             let used = (removal.name, condition.name());
             assert!(
-                kept.contains(&used),
+                decisive.contains(&used),
                 "{used:?} is never the only condition that filters out a request"
             );
         }
@@ -151,18 +160,18 @@ fn deletions_that_are_kept_away_pass_unseen() {
 }
 
 /// Returns the number of webhook entries that the request reaches.
-fn reached(request: &Request, what: &str) -> usize {
+fn entries_reached(request: &Request, description: &str) -> usize {
     let matching = ENTRIES.iter().filter(|it| matches(it, request));
-    let all = |it: &&Entry| {
+    let all = |it: &&WebhookEntry| {
         it.conditions
             .iter()
-            .all(|it| holds(&it.expression(), request, what))
+            .all(|it| condition_holds(&it.expression(), request, description))
     };
     matching.filter(all).count()
 }
 
 /// Whether the rules of a webhook entry match the request.
-fn matches(entry: &Entry, request: &Request) -> bool {
+fn matches(entry: &WebhookEntry, request: &Request) -> bool {
     let rows = of_kind(&request.target.group, &request.target.kind);
     let guarded = rows.iter().any(|row| entry.guards.contains(&row.guard));
     guarded && request.subresource.is_empty() && entry.operations.contains(&verb(request))
@@ -178,79 +187,78 @@ fn verb(request: &Request) -> &'static str {
 }
 
 /// Cache of compiled expressions. A few expressions are evaluated for thousands of requests.
-static READ: Mutex<BTreeMap<String, Arc<Question>>> = Mutex::new(BTreeMap::new());
+static COMPILED: Mutex<BTreeMap<String, Arc<CompiledExpression>>> = Mutex::new(BTreeMap::new());
 
-fn read(expression: &str) -> Arc<Question> {
-    let mut read = READ.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(question) = read.get(expression) {
-        return Arc::clone(question);
+fn compile(expression: &str) -> Arc<CompiledExpression> {
+    let mut cache = COMPILED.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(compiled) = cache.get(expression) {
+        return Arc::clone(compiled);
     }
-    let question = Question::read(expression);
-    let question = Arc::new(question.unwrap_or_else(|why| panic!("{expression}: {why}")));
-    read.insert(expression.to_owned(), Arc::clone(&question));
-    question
+    let compiled = CompiledExpression::compile(expression);
+    let compiled = Arc::new(compiled.unwrap_or_else(|error| panic!("{expression}: {error}")));
+    cache.insert(expression.to_owned(), Arc::clone(&compiled));
+    compiled
 }
 
 /// Evaluates a match condition. Panics if it fails, because an error is worse than `false`.
-pub(crate) fn holds(expression: &str, request: &Request, what: &str) -> bool {
-    let inventory = Inventory::unlisted("no cluster in this test");
+pub(crate) fn condition_holds(expression: &str, request: &Request, description: &str) -> bool {
+    let inventory = Inventory::new_unavailable("no cluster in this test");
     let unknown = "not needed by match conditions".to_owned();
     let now = Timestamp::UNIX_EPOCH;
-    let facts = Facts::new(
-        (request, &inventory, now),
-        Err(unknown.clone()),
-        Err(unknown),
-    );
+    let facts =
+        RuleInputs::for_request(request, &inventory, now, Err(unknown.clone()), Err(unknown));
     // Only the API server has an authorizer. Here, only the default ServiceAccounts of the chaos
     // tools may delete pods.
     let is_authorized = Accounts::BUILT_IN.is_tool(&request.user).to_string();
     let check = "authorizer.group('').resource('pods').check('delete').allowed()";
-    match read(&expression.replace(check, &is_authorized)).answer(&facts) {
+    match compile(&expression.replace(check, &is_authorized)).evaluate(&facts) {
         Ok(Value::Bool(truth)) => truth,
-        answer => panic!("{what}: {expression}: {answer:?}"),
+        result => panic!("{description}: {expression}: {result:?}"),
     }
 }
 
 /// Whether the webhook allows the request without any lookup.
-fn passes_unseen(request: &Request) -> bool {
+fn is_allowed_without_lookup(request: &Request) -> bool {
     let none = |reading: Result<Option<_>, _>| matches!(reading, Ok(None));
-    match occasion(request, Accounts::BUILT_IN) {
-        Occasion::Pass(_) => true,
-        Occasion::Injection(object) => {
-            none(fault::read(object, Surroundings::NONE)) && foreign(object)
+    match classify_request(request, Accounts::BUILT_IN) {
+        RequestClass::Pass(_) => true,
+        RequestClass::Injection(object) => {
+            none(fault::read(object, ReferencedObjects::NONE)) && is_foreign(object)
         }
-        Occasion::Change { old, new } => none(fault::read_change(old, new)),
-        Occasion::Rule(_) | Occasion::Removal(_) | Occasion::Forged(_) => false,
+        RequestClass::Change { old, new } => none(fault::read_change(old, new)),
+        RequestClass::Rule(_) | RequestClass::Removal(_) | RequestClass::Forged(_) => false,
     }
 }
 
 /// Whether the object can be interpreted without reference to other objects.
-fn foreign(object: &Object) -> bool {
+fn is_foreign(object: &Object) -> bool {
     let rows = of_kind(&object.reference().group, &object.reference().kind);
-    rows.iter().all(|row| row.guard == Guard::Foreign)
+    rows.iter().all(|row| row.guard == AdmissionClass::Foreign)
 }
 
 /// Generates a CREATE and the `wanted` UPDATEs of every sample object, for every type of user. The
 /// iterator is lazy because there are too many requests to hold in memory.
-fn written(wanted: fn(&str) -> bool) -> impl Iterator<Item = (String, Request)> {
-    shown().into_iter().flat_map(move |(file, object)| {
-        let mut changes = changes(&object);
-        changes.retain(|(change, _)| wanted(change));
-        let mut requests = Vec::new();
-        for user in [ENGINEER, OPERATOR, CONTROLLER, KUBELET, TOOL] {
-            for (change, new) in &changes {
-                let update = Request {
-                    operation: Operation::Update,
-                    old_object: Some(object.clone()),
-                    ..Request::create(new.clone(), User::named(user))
-                };
-                requests.push((format!("{file}, {change}, by {user}"), update));
+fn generated_requests(wanted: fn(&str) -> bool) -> impl Iterator<Item = (String, Request)> {
+    sample_objects()
+        .into_iter()
+        .flat_map(move |(file, object)| {
+            let mut changes = changes(&object);
+            changes.retain(|(change, _)| wanted(change));
+            let mut requests = Vec::new();
+            for user in [ENGINEER, OPERATOR, CONTROLLER, KUBELET, TOOL] {
+                for (change, new) in &changes {
+                    let update = Request {
+                        operation: Operation::Update,
+                        old_object: Some(object.clone()),
+                        ..Request::create(new.clone(), User::named(user))
+                    };
+                    requests.push((format!("{file}, {change}, by {user}"), update));
+                }
+                let created = Request::create(object.clone(), User::named(user));
+                requests.push((format!("{file}, created by {user}"), created));
             }
-            let created = Request::create(object.clone(), User::named(user));
-            requests.push((format!("{file}, created by {user}"), created));
-        }
-        requests
-    })
+            requests
+        })
 }
 
 fn changes(object: &Object) -> Vec<(&'static str, Object)> {
@@ -305,7 +313,7 @@ fn changes(object: &Object) -> Vec<(&'static str, Object)> {
 }
 
 /// Returns the objects of the examples and their cluster, plus samples of kinds that they lack.
-fn shown() -> Vec<(String, Object)> {
+fn sample_objects() -> Vec<(String, Object)> {
     let files = sources("examples").into_iter();
     let files = files.filter(|it| {
         Path::new(&it.path)
@@ -314,7 +322,7 @@ fn shown() -> Vec<(String, Object)> {
     });
     let mut all: Vec<(String, Object)> = files
         .flat_map(|file| {
-            let documents = yaml::read(&file.text, yaml::LARGEST).into_iter();
+            let documents = yaml::read(&file.text, yaml::MAX_DOCUMENT_BYTES).into_iter();
             let values = documents.map(|document| document.unwrap().value);
             let objects = values.filter(|it| it["kind"] != "AdmissionReview");
             let named = move |value| Some((file.path.clone(), Object::new(value).ok()?));
@@ -357,8 +365,8 @@ fn removals() -> Vec<(String, Request)> {
     let pod = |metadata: Value| {
         Object::new(json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata})).unwrap()
     };
-    let here = pod(json!({"name": "pg-0", "namespace": "db"}));
-    let going = pod(
+    let running = pod(json!({"name": "pg-0", "namespace": "db"}));
+    let terminating = pod(
         json!({"name": "pg-0", "namespace": "db", "deletionTimestamp": "2026-01-01T00:00:00Z"}),
     );
     let eviction = json!({
@@ -369,12 +377,12 @@ fn removals() -> Vec<(String, Request)> {
     let eviction = Object::new(eviction).unwrap();
     let mut requests = Vec::new();
     for user in [ENGINEER, OPERATOR, CONTROLLER, KUBELET, TOOL] {
-        for old in [&here, &going] {
+        for old in [&running, &terminating] {
             let deletion = Request {
                 operation: Operation::Delete,
                 object: None,
                 old_object: Some(old.clone()),
-                ..Request::create(here.clone(), User::named(user))
+                ..Request::create(running.clone(), User::named(user))
             };
             requests.push((format!("pg-0 deleted by {user}"), deletion));
         }

@@ -8,13 +8,15 @@ use axum::http::{Request, StatusCode};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use firebreak::fault::Accounts;
-use firebreak::inventory::{Cluster, Inventory};
-use firebreak::k8s::backup_cache::Beside;
-use firebreak::k8s::view::{Outlook, View};
+use firebreak::inventory::{ClusterCache, Inventory};
+use firebreak::k8s::backup_cache::BackupCache;
+use firebreak::k8s::view::{View, ViewSource};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use firebreak::webhook::backup::Injector;
-use firebreak::webhook::handlers::{Giver, Guard, giving, router};
+use firebreak::webhook::handlers::{
+    MutatingWebhook, ValidatingWebhook, mutate_router, validate_router,
+};
 use http_body_util::BodyExt as _;
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
@@ -24,7 +26,7 @@ use crate::support::fake_api::FakeApi;
 
 const NAMESPACE: &str = "/api/v1/namespaces";
 const SECRET: &str = "/api/v1/namespaces/shop/secrets/percona-backup-minio-credentials";
-const DEFINITION: &str = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+const CRDS: &str = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
 const SCHEMA: &str = "spec.backup.image: string
 spec.backup.allowParallel: boolean
@@ -44,17 +46,17 @@ spec.backup.pitr.storageName: string
 spec.backup.pitr.timeBetweenUploads: number";
 
 /// View source that provides only the backup cache.
-struct Seen(Arc<Beside>);
+struct StaticView(Arc<BackupCache>);
 
-impl Outlook for Seen {
+impl ViewSource for StaticView {
     fn view(&self, _: jiff::Timestamp) -> View {
         View {
-            inventory: Arc::new(Inventory::unlisted("no inventory in this test")),
+            inventory: Arc::new(Inventory::new_unavailable("no inventory in this test")),
             policies: Arc::new(PolicySet::default()),
         }
     }
 
-    fn beside(&self) -> Arc<Beside> {
+    fn beside(&self) -> Arc<BackupCache> {
         Arc::clone(&self.0)
     }
 }
@@ -72,15 +74,15 @@ fn defaults(name: &str) -> Value {
     }})
 }
 
-fn beside(objects: &[Value]) -> Arc<Beside> {
-    let mut cluster = Cluster::default();
+fn backup_cache(objects: &[Value]) -> Arc<BackupCache> {
+    let mut cluster = ClusterCache::default();
     for object in objects {
         cluster.put(Object::new(object.clone()).unwrap());
     }
-    Arc::new(Beside::of(&cluster))
+    Arc::new(BackupCache::from_cluster(&cluster))
 }
 
-fn definition(schema: &Value) -> Value {
+fn crd_list(schema: &Value) -> Value {
     json!({"items": [{"metadata": {"resourceVersion": schema.to_string().len().to_string()},
         "spec": {"versions": [
             {"name": "v1", "served": true, "schema": {"openAPIV3Schema": schema}}]}}]})
@@ -95,7 +97,7 @@ fn api() -> FakeApi {
         {"manager": "kubectl", "fieldsV1": {"f:data": keys}}]}});
     api.put(NAMESPACE, Some(shop));
     api.put(SECRET, Some(secret));
-    api.put(DEFINITION, Some(definition(&schema(SCHEMA).unwrap())));
+    api.put(CRDS, Some(crd_list(&schema(SCHEMA).unwrap())));
     api
 }
 
@@ -113,16 +115,18 @@ fn database() -> Value {
             "pxc": {"size": 3, "image": "percona/percona-xtradb-cluster:8.4.7-7.1"}}})
 }
 
-fn giver(api: &FakeApi, beside: &Arc<Beside>) -> Arc<Giver> {
-    Arc::new(Giver {
-        outlook: Arc::new(Seen(Arc::clone(beside))),
+fn mutating_webhook(api: &FakeApi, cache: &Arc<BackupCache>) -> Arc<MutatingWebhook> {
+    Arc::new(MutatingWebhook {
+        outlook: Arc::new(StaticView(Arc::clone(cache))),
         injector: Arc::new(Injector::new(api.client(), Accounts::BUILT_IN)),
     })
 }
 
-async fn send(giver: &Arc<Giver>, body: &Value) -> (StatusCode, Value) {
+async fn send(webhook: &Arc<MutatingWebhook>, body: &Value) -> (StatusCode, Value) {
     let request = Request::post("/mutate").body(Body::from(body.to_string()));
-    let response = giving(Arc::clone(giver)).oneshot(request.unwrap()).await;
+    let response = mutate_router(Arc::clone(webhook))
+        .oneshot(request.unwrap())
+        .await;
     let response = response.unwrap();
     let status = response.status();
     let body = response.into_body().collect().await.unwrap().to_bytes();
@@ -130,10 +134,10 @@ async fn send(giver: &Arc<Giver>, body: &Value) -> (StatusCode, Value) {
 }
 
 /// Sends a CREATE review for the database, and returns the response.
-async fn asked(giver: &Arc<Giver>) -> Value {
-    let (status, answer) = send(giver, &review("CREATE", &database())).await;
+async fn create_database(webhook: &Arc<MutatingWebhook>) -> Value {
+    let (status, reply) = send(webhook, &review("CREATE", &database())).await;
     assert_eq!(status, StatusCode::OK);
-    let response = answer["response"].clone();
+    let response = reply["response"].clone();
     assert_eq!(response["uid"], "a-uid");
     assert_eq!(response["allowed"], true);
     response
@@ -153,9 +157,9 @@ fn warning(response: &Value) -> &str {
 }
 
 #[tokio::test]
-async fn a_database_gets_backups_as_a_patch() {
-    let giver = giver(&api(), &beside(&[defaults("default")]));
-    let response = asked(&giver).await;
+async fn backup_defaults_are_returned_as_json_patch() {
+    let webhook = mutating_webhook(&api(), &backup_cache(&[defaults("default")]));
+    let response = create_database(&webhook).await;
     let patch = patch(&response);
     let steps = patch.as_array().unwrap();
     assert!(steps.iter().all(|step| step["op"] == "add"), "{patch}");
@@ -168,31 +172,31 @@ async fn a_database_gets_backups_as_a_patch() {
     assert_eq!(audit["defaults"], "default");
     assert_eq!(audit["added"], paths.join(", "));
     assert_eq!(
-        asked(&giver).await,
+        create_database(&webhook).await,
         response,
         "repeated requests must get the same response"
     );
 }
 
 #[tokio::test]
-async fn a_dry_run_gets_the_same_answer() {
+async fn dry_run_gets_the_same_response() {
     let api = api();
-    let giver = giver(&api, &beside(&[defaults("default")]));
-    let real = asked(&giver).await;
+    let webhook = mutating_webhook(&api, &backup_cache(&[defaults("default")]));
+    let real = create_database(&webhook).await;
     let mut dry = review("CREATE", &database());
     dry["request"]["dryRun"] = json!(true);
-    assert_eq!(send(&giver, &dry).await.1["response"], real);
+    assert_eq!(send(&webhook, &dry).await.1["response"], real);
     assert!(api.writes().is_empty());
 }
 
 #[tokio::test]
-async fn what_is_missing_is_said_and_nothing_is_added() {
-    let absent = |path: &str| {
+async fn missing_dependency_yields_warning_and_no_patch() {
+    let without = |path: &str| {
         let api = api();
         api.put(path, None);
-        giver(&api, &beside(&[defaults("default")]))
+        mutating_webhook(&api, &backup_cache(&[defaults("default")]))
     };
-    let response = asked(&absent(SECRET)).await;
+    let response = create_database(&without(SECRET)).await;
     assert!(warning(&response).contains("does not exist"), "{response}");
     assert!(
         response["auditAnnotations"]["left"]
@@ -200,113 +204,122 @@ async fn what_is_missing_is_said_and_nothing_is_added() {
             .unwrap()
             .starts_with("Secret: ")
     );
-    let response = asked(&absent(DEFINITION)).await;
+    let response = create_database(&without(CRDS)).await;
     assert!(warning(&response).contains("the CRD schema of PerconaXtraDBCluster is unavailable"));
-    let response = asked(&absent(NAMESPACE)).await;
+    let response = create_database(&without(NAMESPACE)).await;
     assert!(
         warning(&response).contains("namespace \"shop\" is unknown"),
         "{response}"
     );
-    let none = giver(&api(), &beside(&[]));
-    assert!(asked(&none).await["warnings"].is_null());
-    let unseen = Arc::new(Beside::unknown("not listed yet"));
-    let response = asked(&giver(&api(), &unseen)).await;
+    let none = mutating_webhook(&api(), &backup_cache(&[]));
+    assert!(create_database(&none).await["warnings"].is_null());
+    let unlisted = Arc::new(BackupCache::unknown("not listed yet"));
+    let response = create_database(&mutating_webhook(&api(), &unlisted)).await;
     assert!(warning(&response).contains("not listed yet"), "{response}");
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_api_server_that_does_not_answer_holds_up_no_database() {
+async fn unresponsive_api_server_does_not_block_database() {
     let api = api();
-    let giver = giver(&api, &beside(&[defaults("default")]));
-    api.set_away(true);
-    let begun = tokio::time::Instant::now();
-    let response = asked(&giver).await;
+    let webhook = mutating_webhook(&api, &backup_cache(&[defaults("default")]));
+    api.set_unresponsive(true);
+    let started = tokio::time::Instant::now();
+    let response = create_database(&webhook).await;
     assert!(warning(&response).contains("is unknown"), "{response}");
-    assert!(begun.elapsed().as_millis() <= 2100, "{:?}", begun.elapsed());
-    api.set_away(false);
-    patch(&asked(&giver).await);
+    assert!(
+        started.elapsed().as_millis() <= 2100,
+        "{:?}",
+        started.elapsed()
+    );
+    api.set_unresponsive(false);
+    patch(&create_database(&webhook).await);
 }
 
 #[tokio::test]
-async fn a_definition_that_changes_is_read_again() {
+async fn changed_crd_schema_is_reloaded() {
     let api = api();
-    let giver = giver(&api, &beside(&[defaults("default")]));
+    let webhook = mutating_webhook(&api, &backup_cache(&[defaults("default")]));
     let other = schema("spec.pxc.size: integer").unwrap();
-    api.put(DEFINITION, Some(definition(&other)));
-    assert!(warning(&asked(&giver).await).contains("not in the CRD schema"));
-    api.put(DEFINITION, Some(definition(&schema(SCHEMA).unwrap())));
-    patch(&asked(&giver).await);
+    api.put(CRDS, Some(crd_list(&other)));
+    assert!(warning(&create_database(&webhook).await).contains("not in the CRD schema"));
+    api.put(CRDS, Some(crd_list(&schema(SCHEMA).unwrap())));
+    patch(&create_database(&webhook).await);
 }
 
 #[tokio::test]
-async fn what_cannot_be_read_is_allowed_as_long_as_it_has_a_uid() {
-    let giver = giver(&api(), &beside(&[defaults("default")]));
-    let (status, answer) = send(&giver, &review("CREATE", &json!({"spec": {}}))).await;
+async fn malformed_review_is_allowed_if_it_has_a_uid() {
+    let webhook = mutating_webhook(&api(), &backup_cache(&[defaults("default")]));
+    let (status, reply) = send(&webhook, &review("CREATE", &json!({"spec": {}}))).await;
     assert_eq!(status, StatusCode::OK);
-    assert_eq!(answer["response"]["allowed"], true);
-    assert!(warning(&answer["response"]).contains("no backups are added"));
-    let (status, answer) = send(&giver, &review("MISUSE", &database())).await;
+    assert_eq!(reply["response"]["allowed"], true);
+    assert!(warning(&reply["response"]).contains("no backups are added"));
+    let (status, reply) = send(&webhook, &review("MISUSE", &database())).await;
     assert_eq!(status, StatusCode::OK);
-    assert_eq!(answer["response"]["uid"], "a-uid");
-    let mut nobody = review("CREATE", &database());
-    nobody["request"]["uid"].take();
-    assert_eq!(send(&giver, &nobody).await.0, StatusCode::BAD_REQUEST);
+    assert_eq!(reply["response"]["uid"], "a-uid");
+    let mut without_uid = review("CREATE", &database());
+    without_uid["request"]["uid"].take();
+    assert_eq!(
+        send(&webhook, &without_uid).await.0,
+        StatusCode::BAD_REQUEST
+    );
 }
 
 #[tokio::test]
-async fn the_operator_is_not_told_anything() {
-    let giver = giver(&api(), &beside(&[defaults("default")]));
-    let mut own = review("CREATE", &database());
-    own["request"]["userInfo"]["username"] =
+async fn operator_gets_no_patch_and_no_warning() {
+    let webhook = mutating_webhook(&api(), &backup_cache(&[defaults("default")]));
+    let mut by_operator = review("CREATE", &database());
+    by_operator["request"]["userInfo"]["username"] =
         json!("system:serviceaccount:pxc:percona-xtradb-cluster-operator");
-    let (_, answer) = send(&giver, &own).await;
-    assert!(answer["response"]["patch"].is_null());
-    assert!(answer["response"]["warnings"].is_null());
+    let (_, reply) = send(&webhook, &by_operator).await;
+    assert!(reply["response"]["patch"].is_null());
+    assert!(reply["response"]["warnings"].is_null());
 }
 
 /// Returns the response of the validating webhook.
-async fn validated(beside: &Arc<Beside>, object: &Value) -> Value {
-    let seen = Seen(Arc::clone(beside));
-    let guard = Guard::new(Arc::new(seen), Arc::new(jiff::Timestamp::now));
+async fn validate(cache: &Arc<BackupCache>, object: &Value) -> Value {
+    let views = StaticView(Arc::clone(cache));
+    let guard = ValidatingWebhook::new(Arc::new(views), Arc::new(jiff::Timestamp::now));
     let review = json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {
         "uid": "a-uid", "operation": "CREATE", "name": object["metadata"]["name"],
         "kind": {"group": "firebreak.dev", "version": "v1alpha1", "kind": "BackupDefaults"},
         "userInfo": {"username": "engineer"}, "object": object}});
     let request = Request::post("/validate").body(Body::from(review.to_string()));
-    let response = router(Arc::new(guard)).oneshot(request.unwrap()).await;
+    let response = validate_router(Arc::new(guard))
+        .oneshot(request.unwrap())
+        .await;
     let body = response.unwrap().into_body().collect().await.unwrap();
-    let answer: Value = serde_json::from_slice(&body.to_bytes()).unwrap();
-    answer["response"].clone()
+    let reply: Value = serde_json::from_slice(&body.to_bytes()).unwrap();
+    reply["response"].clone()
 }
 
 #[tokio::test]
-async fn backup_defaults_that_cannot_be_used_are_refused() {
-    let there = beside(&[defaults("default")]);
-    let refused = async |pointer: &str, value: Value, field: &str, said: &str| {
+async fn invalid_backup_defaults_are_denied() {
+    let existing = backup_cache(&[defaults("default")]);
+    let assert_denied = async |pointer: &str, value: Value, field: &str, expected: &str| {
         let mut object = defaults("other");
         *object.pointer_mut(pointer).unwrap() = value;
-        let response = validated(&there, &object).await;
+        let response = validate(&existing, &object).await;
         assert_eq!(response["allowed"], false, "{pointer}: {response}");
         let cause = &response["status"]["details"]["causes"][0];
         assert_eq!(cause["field"], field, "{response}");
         let message = cause["message"].as_str().unwrap();
-        assert!(message.contains(said), "{message}");
+        assert!(message.contains(expected), "{message}");
     };
-    refused(
+    assert_denied(
         "/spec/appliesTo/databases",
         json!(["Oracle"]),
         "spec.appliesTo.databases[0]",
         "PerconaXtraDBCluster",
     )
     .await;
-    refused(
+    assert_denied(
         "/spec/schedules/0/schedule",
         json!("@every 6h"),
         "spec.schedules[0].schedule",
         "@every 6h",
     )
     .await;
-    refused(
+    assert_denied(
         "/spec/schedules/0/keep",
         json!(0),
         "spec.schedules[0].keep",
@@ -314,22 +327,22 @@ async fn backup_defaults_that_cannot_be_used_are_refused() {
     )
     .await;
     // Overlaps with the existing BackupDefaults.
-    refused(
+    assert_denied(
         "/spec/appliesTo/databases",
         json!(["PerconaXtraDBCluster"]),
         "spec.appliesTo",
         "BackupDefaults default",
     )
     .await;
-    let response = validated(&there, &defaults("default")).await;
+    let response = validate(&existing, &defaults("default")).await;
     assert_eq!(
         response["allowed"], true,
         "an update must not conflict with its own old version: {response}"
     );
     let mut more = defaults("more");
     more["spec"]["appliesTo"]["databases"] = json!(["Cluster"]);
-    assert_eq!(validated(&there, &more).await["allowed"], true);
-    let unseen = Arc::new(Beside::unknown("not listed yet"));
-    let response = validated(&unseen, &defaults("other")).await;
+    assert_eq!(validate(&existing, &more).await["allowed"], true);
+    let unlisted = Arc::new(BackupCache::unknown("not listed yet"));
+    let response = validate(&unlisted, &defaults("other")).await;
     assert_eq!(response["allowed"], true, "{response}");
 }

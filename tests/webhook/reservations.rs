@@ -5,29 +5,29 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use firebreak::controller::ledger::keep;
-use firebreak::inventory::{Inventory, Origin, live};
+use firebreak::controller::ledger::run;
+use firebreak::inventory::{Inventory, Origin, find_live};
 use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::k8s::ledger_store::{Cluster, Page, Refused, Store};
+use firebreak::k8s::ledger_store::{KubeLedgerStore, LedgerStore, StoreError, VersionedLedger};
 use firebreak::k8s::view::View;
-use firebreak::ledger::{Ledger, PATIENCE, Reservation, State, healthy_of, settle};
+use firebreak::ledger::{Ledger, Reservation, State, TENTATIVE_TIMEOUT, pod_health, settle};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use firebreak::request::{Operation, Request, User};
 use firebreak::telemetry::metrics::metrics;
-use firebreak::webhook::reservations::{Admitted, Ledgers};
+use firebreak::webhook::reservations::{JudgedRequest, Ledgers};
 use futures::future::BoxFuture;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use crate::server::metrics::counted;
+use crate::server::metrics::metric_value;
 use crate::support::fake_api::FakeApi;
 
 /// Number of pods in the StatefulSet. `MIN_HEALTHY` of them must stay healthy.
 const PODS: usize = 6;
-const KEPT: usize = 3;
+const MIN_HEALTHY: usize = 3;
 /// Number of single-pod experiments that can run concurrently.
-const LIMIT: usize = PODS - KEPT;
+const LIMIT: usize = PODS - MIN_HEALTHY;
 
 fn now() -> Timestamp {
     "2026-10-01T10:00:00Z".parse().unwrap()
@@ -58,13 +58,13 @@ fn inventory(ready: usize, chaos: &[Object]) -> Arc<Inventory> {
     objects.push(object(set));
     objects.extend(chaos.iter().cloned());
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let live = live(&objects, &inventory);
+    let live = find_live(&objects, &inventory);
     Arc::new(inventory.with_live(live))
 }
 
 fn view(ready: usize, chaos: &[Object]) -> View {
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"minHealthy": KEPT}}});
+        "metadata": {"name": "p"}, "spec": {"limits": {"minHealthy": MIN_HEALTHY}}});
     View {
         inventory: inventory(ready, chaos),
         policies: Arc::new(PolicySet::compile(&[object(policy)]).unwrap()),
@@ -87,102 +87,110 @@ fn create(name: &str, uid: &str) -> Request {
 
 /// In-memory ledger store that simulates races and outages.
 #[derive(Default)]
-struct Memory {
-    pages: Mutex<BTreeMap<String, (u64, Ledger)>>,
+struct MemoryStore {
+    ledgers: Mutex<BTreeMap<String, (u64, Ledger)>>,
     writes: Mutex<u64>,
-    away: Mutex<bool>,
+    unavailable: Mutex<bool>,
     /// Whether the next list request hangs forever.
-    silent: Mutex<bool>,
+    hang_next_list: Mutex<bool>,
     /// Latency of reading one ledger.
-    slow: Option<Duration>,
+    read_latency: Option<Duration>,
 }
 
-impl Memory {
+impl MemoryStore {
     fn pages(&self) -> BTreeMap<String, (u64, Ledger)> {
-        self.pages.lock().unwrap().clone()
+        self.ledgers.lock().unwrap().clone()
     }
 
     fn holders(&self) -> Vec<String> {
-        let pages = self.pages();
-        let all = pages.values().flat_map(|(_, page)| &page.reservations);
+        let stored = self.pages();
+        let all = stored.values().flat_map(|(_, entry)| &entry.reservations);
         all.map(|it| it.holder().name.clone()).collect()
     }
 
-    fn is_away(&self) -> Result<(), Refused> {
-        let away = *self.away.lock().unwrap();
-        if away {
-            Err(Refused::Failed("etcd is unavailable".to_owned()))
+    fn check_available(&self) -> Result<(), StoreError> {
+        let unavailable = *self.unavailable.lock().unwrap();
+        if unavailable {
+            Err(StoreError::Failed("etcd is unavailable".to_owned()))
         } else {
             Ok(())
         }
     }
 
     /// Yields a random number of times, to simulate network latency.
-    async fn travel() {
+    async fn simulate_latency() {
         for _ in 0..fastrand::u8(0..4) {
             tokio::task::yield_now().await;
         }
     }
 
-    fn replace(&self, name: &str, page: &Page) -> Result<(), Refused> {
-        self.is_away()?;
-        let mut pages = self.pages.lock().unwrap();
-        let version = pages.get(name).map(|it| it.0.to_string());
-        if version != page.version {
-            return Err(Refused::Conflict);
+    fn replace(&self, name: &str, entry: &VersionedLedger) -> Result<(), StoreError> {
+        self.check_available()?;
+        let mut stored = self.ledgers.lock().unwrap();
+        let version = stored.get(name).map(|it| it.0.to_string());
+        if version != entry.version {
+            return Err(StoreError::Conflict);
         }
         let mut writes = self.writes.lock().unwrap();
         *writes += 1;
-        pages.insert(name.to_owned(), (*writes, page.ledger.clone()));
+        stored.insert(name.to_owned(), (*writes, entry.ledger.clone()));
         Ok(())
     }
 }
 
-impl Store for Memory {
-    fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Page, Refused>> {
+impl LedgerStore for MemoryStore {
+    fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<VersionedLedger, StoreError>> {
         Box::pin(async move {
-            Self::travel().await;
-            if let Some(takes) = self.slow {
-                tokio::time::sleep(takes).await;
+            Self::simulate_latency().await;
+            if let Some(latency) = self.read_latency {
+                tokio::time::sleep(latency).await;
             }
-            self.is_away()?;
+            self.check_available()?;
             let found = self.pages().remove(name);
-            Ok(found.map_or_else(Page::default, page))
+            Ok(found.map_or_else(VersionedLedger::default, to_stored))
         })
     }
 
-    fn all(&self) -> BoxFuture<'_, Result<Vec<(String, Page)>, Refused>> {
+    fn all(&self) -> BoxFuture<'_, Result<Vec<(String, VersionedLedger)>, StoreError>> {
         Box::pin(async move {
-            let silent = std::mem::take(&mut *self.silent.lock().unwrap());
+            let silent = std::mem::take(&mut *self.hang_next_list.lock().unwrap());
             if silent {
                 std::future::pending::<()>().await;
             }
-            self.is_away()?;
-            let pages = self.pages().into_iter();
-            Ok(pages.map(|(name, it)| (name, page(it))).collect())
+            self.check_available()?;
+            let stored = self.pages().into_iter();
+            Ok(stored.map(|(name, it)| (name, to_stored(it))).collect())
         })
     }
 
-    fn write<'a>(&'a self, name: &'a str, page: &'a Page) -> BoxFuture<'a, Result<(), Refused>> {
+    fn write<'a>(
+        &'a self,
+        name: &'a str,
+        entry: &'a VersionedLedger,
+    ) -> BoxFuture<'a, Result<(), StoreError>> {
         Box::pin(async move {
-            Self::travel().await;
-            let written = self.replace(name, page);
-            Self::travel().await;
-            written
+            Self::simulate_latency().await;
+            let result = self.replace(name, entry);
+            Self::simulate_latency().await;
+            result
         })
     }
 
-    fn remove<'a>(&'a self, name: &'a str, page: &'a Page) -> BoxFuture<'a, Result<(), Refused>> {
+    fn remove<'a>(
+        &'a self,
+        name: &'a str,
+        entry: &'a VersionedLedger,
+    ) -> BoxFuture<'a, Result<(), StoreError>> {
         Box::pin(async move {
-            self.replace(name, page)?;
-            self.pages.lock().unwrap().remove(name);
+            self.replace(name, entry)?;
+            self.ledgers.lock().unwrap().remove(name);
             Ok(())
         })
     }
 }
 
-fn page((version, ledger): (u64, Ledger)) -> Page {
-    Page {
+fn to_stored((version, ledger): (u64, Ledger)) -> VersionedLedger {
+    VersionedLedger {
         ledger,
         version: Some(version.to_string()),
     }
@@ -191,7 +199,7 @@ fn page((version, ledger): (u64, Ledger)) -> Page {
 async fn admit(ledgers: &Ledgers, view: &View, request: &Request, now: Timestamp) -> Verdict {
     let verdict = judge(&view.inventory, &view.policies, request, now);
     let verdict = &verdict;
-    let admitted = Admitted {
+    let admitted = JudgedRequest {
         instead: None,
         view,
         request,
@@ -205,38 +213,43 @@ fn allowed(verdict: &Verdict) -> bool {
     verdict.decision == Decision::Allow
 }
 
-fn word(verdict: &Verdict) -> &str {
-    verdict.violations[0].word()
+fn first_reason(verdict: &Verdict) -> &str {
+    verdict.violations[0].reason_name()
 }
 
 #[tokio::test]
-async fn of_many_at_once_exactly_as_many_are_admitted_as_fit() {
+async fn concurrent_requests_are_admitted_exactly_up_to_the_limit() {
     let waited = || {
-        counted(
-            &metrics().page(),
+        metric_value(
+            &metrics().encode(),
             "firebreak_reservation_wait_seconds_count",
         )
     };
     let before = waited();
     for seed in 0..50 {
         fastrand::seed(seed);
-        let store = Arc::new(Memory::default());
+        let store = Arc::new(MemoryStore::default());
         let replicas: Vec<Ledgers> = (0..2).map(|_| Ledgers::new(store.clone())).collect();
         let view = view(PODS, &[]);
         let requests: Vec<Request> = (0..20)
             .map(|it| create(&format!("kill-{it}"), &format!("uid-{it}")))
             .collect();
-        let asked = requests.iter().enumerate().map(|(at, request)| {
+        let admissions = requests.iter().enumerate().map(|(at, request)| {
             let replica = &replicas[at % replicas.len()];
             admit(replica, &view, request, now())
         });
-        let verdicts = futures::future::join_all(asked).await;
+        let verdicts = futures::future::join_all(admissions).await;
         let admitted = verdicts.iter().filter(|it| allowed(it)).count();
         assert_eq!(admitted, LIMIT, "seed {seed}: {verdicts:#?}");
         assert_eq!(store.holders().len(), LIMIT, "seed {seed}");
         let denied = verdicts.iter().filter(|it| !allowed(it));
         for verdict in denied {
-            assert_eq!(word(verdict), "MinHealthyBreached", "{}", verdict.explain());
+            assert_eq!(
+                first_reason(verdict),
+                "MinHealthyBreached",
+                "{}",
+                verdict.explain()
+            );
             let names = verdict
                 .warnings
                 .iter()
@@ -249,8 +262,8 @@ async fn of_many_at_once_exactly_as_many_are_admitted_as_fit() {
 }
 
 #[tokio::test]
-async fn a_dry_run_reads_and_never_writes() {
-    let store = Arc::new(Memory::default());
+async fn dry_run_reads_ledgers_but_never_writes() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let view = view(PODS, &[]);
     let dry = |name: &str| Request {
@@ -266,15 +279,15 @@ async fn a_dry_run_reads_and_never_writes() {
     }
     let before = store.pages();
     let verdict = admit(&ledgers, &view, &dry("dry"), now()).await;
-    assert_eq!(word(&verdict), "MinHealthyBreached");
+    assert_eq!(first_reason(&verdict), "MinHealthyBreached");
     assert_eq!(store.pages(), before);
 }
 
 #[tokio::test(start_paused = true)]
-async fn dry_runs_wait_for_nobody_and_keep_nobody_waiting() {
-    let store = Arc::new(Memory {
-        slow: Some(Duration::from_millis(200)),
-        ..Memory::default()
+async fn dry_runs_neither_wait_nor_block_other_requests() {
+    let store = Arc::new(MemoryStore {
+        read_latency: Some(Duration::from_millis(200)),
+        ..MemoryStore::default()
     });
     let (ledgers, view) = (Ledgers::new(store.clone()), view(PODS, &[]));
     let dry = Request {
@@ -283,16 +296,16 @@ async fn dry_runs_wait_for_nobody_and_keep_nobody_waiting() {
     };
     let real = create("real", "real");
     let all = std::iter::repeat_n(&dry, 100).chain([&real]);
-    let asked = all.map(|it| admit(&ledgers, &view, it, now()));
-    for verdict in futures::future::join_all(asked).await {
+    let admissions = all.map(|it| admit(&ledgers, &view, it, now()));
+    for verdict in futures::future::join_all(admissions).await {
         assert!(allowed(&verdict), "{}", verdict.explain());
     }
     assert_eq!(store.holders(), ["real"]);
 }
 
 #[tokio::test]
-async fn nobody_is_denied_by_his_own_ghost() {
-    let store = Arc::new(Memory::default());
+async fn retried_request_replaces_its_own_reservation() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let view = view(PODS, &[]);
     for name in ["a", "b"] {
@@ -306,8 +319,8 @@ async fn nobody_is_denied_by_his_own_ghost() {
         assert!(allowed(&verdict), "{uid}: {}", verdict.explain());
     }
     assert_eq!(store.holders(), ["a", "b", "c"]);
-    let pages = store.pages();
-    let all = pages.values().flat_map(|(_, page)| &page.reservations);
+    let stored = store.pages();
+    let all = stored.values().flat_map(|(_, entry)| &entry.reservations);
     let uids: Vec<&str> = all.map(|it| it.uid.as_str()).collect();
     assert_eq!(uids, ["a", "b", "third"]);
     assert!(!allowed(
@@ -316,8 +329,8 @@ async fn nobody_is_denied_by_his_own_ghost() {
 }
 
 #[tokio::test]
-async fn another_content_under_the_same_name_is_another_experiment() {
-    let store = Arc::new(Memory::default());
+async fn same_name_with_different_spec_is_reserved_separately() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let view = view(PODS, &[]);
     let with = |mode: &str, uid: &str| {
@@ -351,9 +364,9 @@ fn reservation(uid: &str) -> Reservation {
 }
 
 #[test]
-fn what_is_withdrawn_is_ones_own() {
+fn withdraw_removes_only_the_matching_reservation() {
     let mut ledger = Ledger::default();
-    ledger.enter(reservation("admitted"));
+    ledger.insert(reservation("admitted"));
     ledger.withdraw(&reservation("denied"));
     assert_eq!(ledger.reservations, [reservation("admitted")]);
     ledger.withdraw(&reservation("admitted"));
@@ -361,12 +374,12 @@ fn what_is_withdrawn_is_ones_own() {
 }
 
 #[tokio::test]
-async fn a_ledger_that_is_away_denies_what_would_have_to_be_entered() {
-    let store = Arc::new(Memory::default());
-    *store.away.lock().unwrap() = true;
+async fn unavailable_ledger_denies_request_that_needs_reservation() {
+    let store = Arc::new(MemoryStore::default());
+    *store.unavailable.lock().unwrap() = true;
     let ledgers = Ledgers::new(store.clone());
     let verdict = admit(&ledgers, &view(PODS, &[]), &create("a", "a"), now()).await;
-    assert_eq!(word(&verdict), "ReservationFailed");
+    assert_eq!(first_reason(&verdict), "ReservationFailed");
     assert!(
         verdict.explain().contains("etcd is unavailable"),
         "{}",
@@ -375,7 +388,7 @@ async fn a_ledger_that_is_away_denies_what_would_have_to_be_entered() {
 }
 
 #[tokio::test]
-async fn where_their_kind_is_not_defined_it_is_told_how_to_mend_that() {
+async fn missing_ledger_crd_is_reported_with_the_fix() {
     // The API server returns this response for any unknown path.
     let unknown = tower::service_fn(|_: http::Request<kube::client::Body>| {
         let body = json!({"kind": "Status", "status": "Failure", "message": "404 page not found",
@@ -384,21 +397,21 @@ async fn where_their_kind_is_not_defined_it_is_told_how_to_mend_that() {
         *response.status_mut() = http::StatusCode::NOT_FOUND;
         std::future::ready(Ok::<_, std::convert::Infallible>(response))
     });
-    let store = Cluster::new(kube::Client::new(unknown, "default"), "firebreak");
+    let store = KubeLedgerStore::new(kube::Client::new(unknown, "default"), "firebreak");
     let ledgers = Ledgers::new(Arc::new(store));
     let verdict = admit(&ledgers, &view(PODS, &[]), &create("a", "a"), now()).await;
-    assert_eq!(word(&verdict), "ReservationFailed");
-    let told = verdict.explain();
+    assert_eq!(first_reason(&verdict), "ReservationFailed");
+    let explanation = verdict.explain();
     let missing = "the BlastLedger CRD is not installed";
-    assert!(told.contains(missing), "{told}");
-    assert!(told.contains("firebreak crds"), "{told}");
+    assert!(explanation.contains(missing), "{explanation}");
+    assert!(explanation.contains("firebreak crds"), "{explanation}");
 }
 
 #[tokio::test]
-async fn a_ledger_that_somebody_has_spoilt_hides_no_other() {
+async fn corrupt_ledger_does_not_hide_other_ledgers() {
     let api = FakeApi::default();
-    let sound = chaos("a", "a").value().clone();
-    for (name, object) in [("sound", sound), ("spoilt", json!({}))] {
+    let valid = chaos("a", "a").value().clone();
+    for (name, object) in [("sound", valid), ("spoilt", json!({}))] {
         let holder =
             json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos", "name": "a"});
         let reservation = json!({"holder": holder, "state": "Confirmed", "since": now().to_string(),
@@ -406,17 +419,17 @@ async fn a_ledger_that_somebody_has_spoilt_hides_no_other() {
         let ledger = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastLedger",
             "metadata": {"name": name, "namespace": "firebreak"},
             "spec": {"of": "StatefulSet shop/web", "reservations": [reservation]}});
-        let place = "/apis/firebreak.dev/v1alpha1/namespaces/firebreak/blastledgers";
-        api.put(&format!("{place}/{name}"), Some(ledger));
+        let collection = "/apis/firebreak.dev/v1alpha1/namespaces/firebreak/blastledgers";
+        api.put(&format!("{collection}/{name}"), Some(ledger));
     }
-    let all = Cluster::new(api.client(), "firebreak").all().await;
+    let all = KubeLedgerStore::new(api.client(), "firebreak").all().await;
     let names: Vec<String> = all.unwrap().into_iter().map(|(name, _)| name).collect();
     assert_eq!(names, ["sound"]);
 }
 
 #[tokio::test]
-async fn what_the_cluster_shows_is_not_counted_twice() {
-    let store = Arc::new(Memory::default());
+async fn observed_object_and_its_reservation_count_once() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let empty = view(PODS, &[]);
     for name in ["a", "b"] {
@@ -424,17 +437,17 @@ async fn what_the_cluster_shows_is_not_counted_twice() {
             &admit(&ledgers, &empty, &create(name, name), now()).await
         ));
     }
-    let seen = view(PODS, &[chaos("a", "a"), chaos("b", "b")]);
-    let verdict = admit(&ledgers, &seen, &create("c", "c"), now()).await;
+    let observed = view(PODS, &[chaos("a", "a"), chaos("b", "b")]);
+    let verdict = admit(&ledgers, &observed, &create("c", "c"), now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
     assert!(!allowed(
-        &admit(&ledgers, &seen, &create("d", "d"), now()).await
+        &admit(&ledgers, &observed, &create("d", "d"), now()).await
     ));
 }
 
 #[tokio::test]
-async fn clocks_that_differ_change_nothing() {
-    let store = Arc::new(Memory::default());
+async fn clock_skew_between_replicas_does_not_affect_the_limit() {
+    let store = Arc::new(MemoryStore::default());
     let (early, late) = (Ledgers::new(store.clone()), Ledgers::new(store.clone()));
     let skew = SignedDuration::from_mins(5);
     let view = view(PODS, &[]);
@@ -453,21 +466,21 @@ async fn clocks_that_differ_change_nothing() {
 }
 
 /// Runs the ledger controller against `view` for the given time.
-async fn keep_for(store: &Arc<Memory>, view: View, time: Duration) {
-    let keeping = keep(store.clone(), Arc::new(view));
-    assert!(tokio::time::timeout(time, keeping).await.is_err());
+async fn reconcile_for(store: &Arc<MemoryStore>, view: View, time: Duration) {
+    let controller = run(store.clone(), Arc::new(view));
+    assert!(tokio::time::timeout(time, controller).await.is_err());
 }
 
-fn states(store: &Memory) -> Vec<String> {
-    let pages = store.pages();
-    let all = pages.values().flat_map(|(_, page)| &page.reservations);
+fn states(store: &MemoryStore) -> Vec<String> {
+    let stored = store.pages();
+    let all = stored.values().flat_map(|(_, entry)| &entry.reservations);
     all.map(|it| format!("{} {:?}", it.holder().name, it.state))
         .collect()
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_reservation_that_nobody_used_expires() {
-    let store = Arc::new(Memory::default());
+async fn unused_reservation_expires() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let empty = view(PODS, &[]);
     // The replica dies after writing the ledger and before responding: the reservation exists, but
@@ -475,13 +488,20 @@ async fn a_reservation_that_nobody_used_expires() {
     for name in ["a", "b", "c"] {
         admit(&ledgers, &empty, &create(name, name), now()).await;
     }
-    let almost = PATIENCE.checked_sub(Duration::from_secs(10)).unwrap();
-    keep_for(&store, empty.clone(), almost).await;
+    let almost = TENTATIVE_TIMEOUT
+        .checked_sub(Duration::from_secs(10))
+        .unwrap();
+    reconcile_for(&store, empty.clone(), almost).await;
     assert_eq!(store.holders().len(), LIMIT);
     assert!(!allowed(
         &admit(&ledgers, &empty, &create("d", "d"), now()).await
     ));
-    keep_for(&store, empty.clone(), PATIENCE + Duration::from_secs(10)).await;
+    reconcile_for(
+        &store,
+        empty.clone(),
+        TENTATIVE_TIMEOUT + Duration::from_secs(10),
+    )
+    .await;
     assert!(store.pages().is_empty(), "{:?}", states(&store));
     assert!(allowed(
         &admit(&ledgers, &empty, &create("d", "d"), now()).await
@@ -489,41 +509,41 @@ async fn a_reservation_that_nobody_used_expires() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_answer_that_never_comes_keeps_nothing_for_ever() {
-    let store = Arc::new(Memory::default());
+async fn hung_list_request_does_not_prevent_expiry() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let empty = view(PODS, &[]);
     admit(&ledgers, &empty, &create("a", "a"), now()).await;
-    *store.silent.lock().unwrap() = true;
-    keep_for(&store, empty, PATIENCE * 2).await;
+    *store.hang_next_list.lock().unwrap() = true;
+    reconcile_for(&store, empty, TENTATIVE_TIMEOUT * 2).await;
     assert!(store.pages().is_empty(), "{:?}", states(&store));
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_seen_is_released_only_when_it_is_over_and_its_victims_are_back() {
-    let store = Arc::new(Memory::default());
+async fn confirmed_reservation_is_held_until_victims_recover() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     admit(&ledgers, &view(PODS, &[]), &create("a", "a"), now()).await;
     let long = Duration::from_hours(5);
     let live = view(PODS, &[chaos("a", "a")]);
-    keep_for(&store, live, long).await;
+    reconcile_for(&store, live, long).await;
     assert_eq!(states(&store), ["a Confirmed"]);
     // The chaos object is gone, but one pod is still down.
-    keep_for(&store, view(PODS - 1, &[]), long).await;
+    reconcile_for(&store, view(PODS - 1, &[]), long).await;
     assert_eq!(states(&store), ["a Releasing"]);
     let unknown = View {
-        inventory: Arc::new(Inventory::unlisted("the API server is unreachable")),
+        inventory: Arc::new(Inventory::new_unavailable("the API server is unreachable")),
         ..view(PODS, &[])
     };
-    keep_for(&store, unknown, long).await;
+    reconcile_for(&store, unknown, long).await;
     assert_eq!(states(&store), ["a Releasing"]);
-    keep_for(&store, view(PODS, &[]), Duration::from_secs(6)).await;
+    reconcile_for(&store, view(PODS, &[]), Duration::from_secs(6)).await;
     assert!(store.pages().is_empty());
 }
 
 /// Returns the state of a reservation whose object does not exist, after the timeout has expired
 /// and with `ready` pods ready.
-fn settled(state: State, ready: usize) -> Option<State> {
+fn settled_state(state: State, ready: usize) -> Option<State> {
     let reservation = Reservation {
         state,
         ..reservation("a")
@@ -532,51 +552,51 @@ fn settled(state: State, ready: usize) -> Option<State> {
         reservations: vec![reservation],
         ..Ledger::default()
     };
-    let settled = settle(&ledger, &inventory(ready, &[]), |_| PATIENCE);
+    let settled = settle(&ledger, &inventory(ready, &[]), |_| TENTATIVE_TIMEOUT);
     settled.reservations.first().map(|it| it.state)
 }
 
 #[test]
-fn who_is_away_is_not_waited_for_where_nothing_was_made() {
-    assert_eq!(settled(State::Tentative, PODS - 1), None);
+fn tentative_reservation_expires_despite_unready_pods() {
+    assert_eq!(settled_state(State::Tentative, PODS - 1), None);
 }
 
 #[test]
-fn where_nobody_wrote_down_who_was_healthy_all_have_to_be_back() {
-    let away = settled(State::Confirmed, PODS - 1);
-    assert_eq!(away, Some(State::Releasing));
-    assert_eq!(settled(State::Confirmed, PODS), None);
+fn reservation_without_recorded_health_waits_for_all_pods() {
+    let state = settled_state(State::Confirmed, PODS - 1);
+    assert_eq!(state, Some(State::Releasing));
+    assert_eq!(settled_state(State::Confirmed, PODS), None);
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_away_before_is_not_waited_for() {
-    let store = Arc::new(Memory::default());
+async fn release_ignores_pods_that_were_down_before_admission() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let short = view(PODS - 1, &[]);
     admit(&ledgers, &short, &create("a", "a"), now()).await;
-    let a_look = Duration::from_secs(6);
-    keep_for(&store, view(PODS - 1, &[chaos("a", "a")]), a_look).await;
+    let one_pass = Duration::from_secs(6);
+    reconcile_for(&store, view(PODS - 1, &[chaos("a", "a")]), one_pass).await;
     // A second pod has gone down since the admission.
-    keep_for(&store, view(PODS - 2, &[]), a_look).await;
+    reconcile_for(&store, view(PODS - 2, &[]), one_pass).await;
     assert_eq!(states(&store), ["a Releasing"]);
-    keep_for(&store, short, a_look).await;
+    reconcile_for(&store, short, one_pass).await;
     assert!(store.pages().is_empty(), "{:?}", states(&store));
 }
 
 #[tokio::test(start_paused = true)]
-async fn where_there_is_nothing_to_do_nothing_is_written() {
-    let store = Arc::new(Memory::default());
+async fn steady_state_causes_no_ledger_writes() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     admit(&ledgers, &view(PODS, &[]), &create("a", "a"), now()).await;
     let live = view(PODS, &[chaos("a", "a")]);
-    keep_for(&store, live.clone(), Duration::from_secs(6)).await;
+    reconcile_for(&store, live.clone(), Duration::from_secs(6)).await;
     let writes = *store.writes.lock().unwrap();
-    keep_for(&store, live, Duration::from_hours(1)).await;
+    reconcile_for(&store, live, Duration::from_hours(1)).await;
     assert_eq!(*store.writes.lock().unwrap(), writes);
 }
 
 /// Returns the stored chaos object `a` with the given `resourceVersion` and number of target pods.
-fn written(version: u64, pods: u64) -> Value {
+fn stored_chaos(version: u64, pods: u64) -> Value {
     let mut value = chaos("a", "a").value().clone();
     value["metadata"]["resourceVersion"] = json!(version.to_string());
     value["spec"]["mode"] = json!("fixed");
@@ -594,63 +614,69 @@ fn update(old: &Value, new: Value) -> Request {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_goes_on_is_promised_until_it_is_seen_to() {
-    let store = Arc::new(Memory::default());
+async fn resumed_experiment_stays_tentative_until_observed() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
-    let mut paused = written(7, 3);
+    let mut paused = stored_chaos(7, 3);
     paused["metadata"]["annotations"] = json!({"experiment.chaos-mesh.org/pause": "true"});
     paused["status"]["experiment"] = json!({"desiredPhase": "Stop"});
     let before = view(PODS, &[object(paused.clone())]);
-    let verdict = admit(&ledgers, &before, &update(&paused, written(7, 3)), now()).await;
+    let verdict = admit(
+        &ledgers,
+        &before,
+        &update(&paused, stored_chaos(7, 3)),
+        now(),
+    )
+    .await;
     assert!(allowed(&verdict), "{}", verdict.explain());
-    keep_for(&store, before.clone(), Duration::from_mins(1)).await;
+    reconcile_for(&store, before.clone(), Duration::from_mins(1)).await;
     assert_eq!(states(&store), ["a Tentative"]);
     let other = create("b", "b");
     assert!(!allowed(&admit(&ledgers, &before, &other, now()).await));
-    let after = view(PODS, &[object(written(8, 3))]);
-    keep_for(&store, after, Duration::from_secs(6)).await;
+    let after = view(PODS, &[object(stored_chaos(8, 3))]);
+    reconcile_for(&store, after, Duration::from_secs(6)).await;
     assert_eq!(states(&store), ["a Confirmed"]);
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_object_of_the_name_of_an_earlier_one_is_promised_until_it_is_seen() {
-    let store = Arc::new(Memory::default());
+async fn object_that_reuses_a_name_stays_tentative_until_observed() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
-    let mut over = written(7, 1);
+    let mut over = stored_chaos(7, 1);
     over["metadata"]["uid"] = json!("earlier");
     over["status"]["experiment"] = json!({"desiredPhase": "Stop"});
     let before = view(PODS, &[object(over)]);
     assert!(allowed(
         &admit(&ledgers, &before, &create("a", "a"), now()).await
     ));
-    keep_for(&store, before.clone(), Duration::from_mins(1)).await;
+    reconcile_for(&store, before.clone(), Duration::from_mins(1)).await;
     assert_eq!(states(&store), ["a Tentative"]);
     // Another admission controller denied the request.
-    keep_for(&store, before, PATIENCE + Duration::from_secs(10)).await;
+    reconcile_for(&store, before, TENTATIVE_TIMEOUT + Duration::from_secs(10)).await;
     assert!(store.pages().is_empty(), "{:?}", states(&store));
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_change_counts_beside_what_it_changes_until_it_is_seen() {
-    let store = Arc::new(Memory::default());
+async fn update_counts_in_addition_to_old_object_until_observed() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
-    let old = written(7, 1);
+    let old = stored_chaos(7, 1);
     let before = view(PODS, &[object(old.clone())]);
-    let verdict = admit(&ledgers, &before, &update(&old, written(7, 2)), now()).await;
+    let verdict = admit(&ledgers, &before, &update(&old, stored_chaos(7, 2)), now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
     let other = create("b", "b");
     assert!(!allowed(&admit(&ledgers, &before, &other, now()).await));
     // If the update is never stored, the old object still exists.
-    keep_for(&store, before, PATIENCE + Duration::from_secs(10)).await;
+    reconcile_for(&store, before, TENTATIVE_TIMEOUT + Duration::from_secs(10)).await;
     assert_eq!(states(&store), ["a Confirmed"]);
-    let after = view(PODS, &[object(written(8, 2))]);
+    let after = view(PODS, &[object(stored_chaos(8, 2))]);
     let verdict = admit(&ledgers, &after, &other, now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
 }
 
 #[tokio::test]
-async fn the_first_step_ends_with_its_workflow_before_that_is_in_sight() {
-    let store = Arc::new(Memory::default());
+async fn step_inherits_deadline_of_reserved_but_unobserved_workflow() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"limits": {"maxDuration": "10m"}}});
@@ -669,28 +695,28 @@ async fn the_first_step_ends_with_its_workflow_before_that_is_in_sight() {
     let by = |user: &str| Request::create(object(step.clone()), User::named(user));
     let tool = "system:serviceaccount:chaos-mesh:chaos-controller-manager";
     let early = admit(&ledgers, &view, &by(tool), now()).await;
-    assert_eq!(word(&early), "DurationMissing");
+    assert_eq!(first_reason(&early), "DurationMissing");
     assert!(store.pages().is_empty());
-    *store.away.lock().unwrap() = true;
-    let untold = admit(&ledgers, &view, &by(tool), now()).await;
-    assert_eq!(word(&untold), "DurationMissing");
-    let mut warnings = untold.warnings.iter();
+    *store.unavailable.lock().unwrap() = true;
+    let during_outage = admit(&ledgers, &view, &by(tool), now()).await;
+    assert_eq!(first_reason(&during_outage), "DurationMissing");
+    let mut warnings = during_outage.warnings.iter();
     assert!(warnings.any(|it| it.contains("etcd is unavailable")));
-    *store.away.lock().unwrap() = false;
+    *store.unavailable.lock().unwrap() = false;
     let workflow = Request::create(object(workflow), User::named("engineer"));
     let verdict = admit(&ledgers, &view, &workflow, now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
     // Any user can set the workflow label.
-    let pretended = admit(&ledgers, &view, &by("engineer"), now()).await;
-    assert_eq!(word(&pretended), "DurationMissing");
+    let spoofed = admit(&ledgers, &view, &by("engineer"), now()).await;
+    assert_eq!(first_reason(&spoofed), "DurationMissing");
     let verdict = admit(&ledgers, &view, &by(tool), now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
     assert_eq!(store.holders(), ["drill", "fail-x7k2p"]);
 }
 
 #[tokio::test]
-async fn pods_are_part_of_their_job_before_that_is_in_sight() {
-    let store = Arc::new(Memory::default());
+async fn pod_is_attributed_to_reserved_but_unobserved_job() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"limits": {"maxConcurrent": 1}}});
@@ -716,8 +742,8 @@ async fn pods_are_part_of_their_job_before_that_is_in_sight() {
     assert!(allowed(&verdict), "{}", verdict.explain());
     let controller = "system:serviceaccount:kube-system:job-controller";
     for (user, expected) in [(controller, true), ("engineer", false)] {
-        let made = Request::create(object(pod.clone()), User::named(user));
-        let verdict = admit(&ledgers, &view, &made, now()).await;
+        let request = Request::create(object(pod.clone()), User::named(user));
+        let verdict = admit(&ledgers, &view, &request, now()).await;
         assert_eq!(allowed(&verdict), expected, "{}", verdict.explain());
         assert_eq!(store.holders(), ["clean"], "{user}");
     }
@@ -725,7 +751,7 @@ async fn pods_are_part_of_their_job_before_that_is_in_sight() {
 
 /// Returns two StatefulSets of two pods each, under one PodDisruptionBudget with
 /// `maxUnavailable: 1`.
-fn under_one_budget() -> View {
+fn shared_pdb_view() -> View {
     let mut objects = Vec::new();
     for set in ["orders", "stock"] {
         let labels = json!({"app": "shop", "set": set});
@@ -758,10 +784,10 @@ fn under_one_budget() -> View {
 }
 
 #[tokio::test]
-async fn two_workloads_under_one_budget_meet_in_its_ledger() {
-    let store = Arc::new(Memory::default());
+async fn workloads_under_one_pdb_share_its_ledger() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
-    let view = under_one_budget();
+    let view = shared_pdb_view();
     let fail = |set: &str| {
         let mut value = chaos(set, set).value().clone();
         value["spec"]["selector"]["labelSelectors"] = json!({"set": set});
@@ -770,33 +796,33 @@ async fn two_workloads_under_one_budget_meet_in_its_ledger() {
     assert!(allowed(
         &admit(&ledgers, &view, &fail("orders"), now()).await
     ));
-    let of: Vec<String> = store.pages().into_values().map(|it| it.1.of).collect();
+    let subjects: Vec<String> = store.pages().into_values().map(|it| it.1.of).collect();
     assert_eq!(
-        of,
+        subjects,
         [
             "PodDisruptionBudget payments/shop",
             "StatefulSet payments/orders"
         ]
     );
     let second = admit(&ledgers, &view, &fail("stock"), now()).await;
-    assert_eq!(word(&second), "BudgetExceeded");
+    assert_eq!(first_reason(&second), "BudgetExceeded");
 }
 
 #[test]
-fn of_what_a_ledger_is_the_pods_are_counted_and_no_others() {
-    let view = under_one_budget();
-    for (of, pods) in [
+fn ledger_counts_only_the_pods_of_its_subject() {
+    let view = shared_pdb_view();
+    for (subject, pods) in [
         ("PodDisruptionBudget payments/shop", Some((4, 4))),
         ("StatefulSet payments/orders", Some((2, 2))),
         ("StatefulSet payments/shop", None),
     ] {
-        assert_eq!(healthy_of(of, &view.inventory), pods, "{of}");
+        assert_eq!(pod_health(subject, &view.inventory), pods, "{subject}");
     }
 }
 
 #[tokio::test]
-async fn a_budget_of_one_workload_needs_no_ledger_beside_that_of_the_workload() {
-    let store = Arc::new(Memory::default());
+async fn single_workload_pdb_needs_no_separate_ledger() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
         "metadata": {"name": "ledger", "namespace": "payments"},
@@ -804,19 +830,19 @@ async fn a_budget_of_one_workload_needs_no_ledger_beside_that_of_the_workload() 
     let view = view(PODS, &[object(budget)]);
     let verdict = admit(&ledgers, &view, &create("a", "a"), now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
-    let of: Vec<String> = store.pages().into_values().map(|it| it.1.of).collect();
-    assert_eq!(of, ["StatefulSet payments/ledger"]);
+    let subjects: Vec<String> = store.pages().into_values().map(|it| it.1.of).collect();
+    assert_eq!(subjects, ["StatefulSet payments/ledger"]);
 }
 
 /// Returns a sharded database of three single-pod units, with the given units not ready, plus the
 /// given chaos objects.
-fn sharded(away: &[&str], chaos: &[Object]) -> View {
+fn sharded(unready: &[&str], chaos: &[Object]) -> View {
     let cluster = json!({"apiVersion": "psmdb.percona.com/v1", "kind": "PerconaServerMongoDB",
         "metadata": {"name": "m", "namespace": "payments"},
         "spec": {"crVersion": "1.20.0", "sharding": {"enabled": true},
             "replsets": [{"name": "rs0", "size": 1}, {"name": "rs1", "size": 1}]}});
     let pod = |(unit, component): (&str, &str)| {
-        let ready = if away.contains(&unit) {
+        let ready = if unready.contains(&unit) {
             "False"
         } else {
             "True"
@@ -835,7 +861,7 @@ fn sharded(away: &[&str], chaos: &[Object]) -> View {
     objects.extend(pods);
     objects.extend(chaos.iter().cloned());
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let live = live(&objects, &inventory);
+    let live = find_live(&objects, &inventory);
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"limits": {"maxDuration": "1h"}}});
     View {
@@ -845,8 +871,8 @@ fn sharded(away: &[&str], chaos: &[Object]) -> View {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_units_of_a_database_share_a_ledger_and_are_waited_for_together() {
-    let store = Arc::new(Memory::default());
+async fn database_units_share_a_ledger_and_are_released_together() {
+    let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let mut all = chaos("a", "a").value().clone();
     all["spec"]["mode"] = json!("all");
@@ -854,14 +880,14 @@ async fn the_units_of_a_database_share_a_ledger_and_are_waited_for_together() {
     let request = Request::create(all.clone(), User::named("engineer"));
     let verdict = admit(&ledgers, &sharded(&[], &[]), &request, now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
-    let of: Vec<String> = store.pages().into_values().map(|it| it.1.of).collect();
-    assert_eq!(of, ["PerconaServerMongoDB payments/m"]);
-    let a_look = Duration::from_secs(6);
-    keep_for(&store, sharded(&[], &[all]), a_look).await;
+    let subjects: Vec<String> = store.pages().into_values().map(|it| it.1.of).collect();
+    assert_eq!(subjects, ["PerconaServerMongoDB payments/m"]);
+    let one_pass = Duration::from_secs(6);
+    reconcile_for(&store, sharded(&[], &[all]), one_pass).await;
     for unit in ["rs0", "rs1"] {
-        keep_for(&store, sharded(&[unit], &[]), a_look).await;
+        reconcile_for(&store, sharded(&[unit], &[]), one_pass).await;
         assert_eq!(states(&store), ["a Releasing"], "{unit}");
     }
-    keep_for(&store, sharded(&[], &[]), a_look).await;
+    reconcile_for(&store, sharded(&[], &[]), one_pass).await;
     assert!(store.pages().is_empty(), "{:?}", states(&store));
 }

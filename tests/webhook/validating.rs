@@ -10,15 +10,15 @@ use axum::body::Body;
 use axum::http::{Request, StatusCode};
 use firebreak::cli::examples;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::inventory::{Inventory, Origin};
-use firebreak::k8s::ledger_store::{Page, Refused, Store};
+use firebreak::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
 use firebreak::k8s::view::View;
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
-use firebreak::webhook::handlers::{Guard, router};
-use firebreak::webhook::listener::Phase;
-use firebreak::webhook::middleware::{Front, LARGEST_BODY, before};
+use firebreak::webhook::handlers::{ValidatingWebhook, validate_router};
+use firebreak::webhook::listener::ListenerPhase;
+use firebreak::webhook::middleware::{MAX_BODY_BYTES, Middleware, with_middleware};
 use firebreak::webhook::reservations::Ledgers;
 use futures::future::BoxFuture;
 use futures::stream;
@@ -28,25 +28,35 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tower::ServiceExt as _;
 
-pub(crate) fn guard(policies: &str) -> Arc<Guard> {
+pub(crate) fn guard(policies: &str) -> Arc<ValidatingWebhook> {
     let objects = |manifests: Vec<firebreak::cli::inputs::manifest::Manifest>| -> Vec<Object> {
         manifests
             .into_iter()
             .map(|manifest| manifest.object)
             .collect()
     };
-    let policies = objects(Reader::default().read_text("policies", policies).manifests);
+    let policies = objects(
+        ManifestReader::default()
+            .read_text("policies", policies)
+            .manifests,
+    );
     let world = objects(examples::world().unwrap());
     let view = View {
         inventory: Inventory::from_objects(&world, Origin::Recorded).into(),
         policies: PolicySet::compile(&policies).unwrap().into(),
     };
-    Arc::new(Guard::new(Arc::new(view), Arc::new(examples::now)))
+    Arc::new(ValidatingWebhook::new(
+        Arc::new(view),
+        Arc::new(examples::now),
+    ))
 }
 
-pub(crate) async fn send(guard: Arc<Guard>, body: impl Into<Body>) -> (StatusCode, String) {
+pub(crate) async fn send(
+    guard: Arc<ValidatingWebhook>,
+    body: impl Into<Body>,
+) -> (StatusCode, String) {
     let request = Request::post("/validate").body(body.into()).unwrap();
-    let response = router(guard).oneshot(request).await.unwrap();
+    let response = validate_router(guard).oneshot(request).await.unwrap();
     let status = response.status();
     let body = response.into_body().collect().await.unwrap().to_bytes();
     (status, String::from_utf8(body.to_vec()).unwrap())
@@ -81,14 +91,14 @@ fn kill_all_of_pxc() -> Value {
 }
 
 #[tokio::test]
-async fn a_denial_carries_uid_code_causes_and_fields() {
+async fn denial_carries_uid_code_causes_and_fields() {
     let body = review("PodChaos", &kill_all_of_pxc()).to_string();
     let (status, body) = send(guard(DEFAULT_POLICIES), body).await;
     assert_eq!(status, StatusCode::OK);
-    let answer: Value = serde_json::from_str(&body).unwrap();
-    let response = &answer["response"];
-    assert_eq!(answer["apiVersion"], "admission.k8s.io/v1");
-    assert_eq!(answer["kind"], "AdmissionReview");
+    let reply: Value = serde_json::from_str(&body).unwrap();
+    let response = &reply["response"];
+    assert_eq!(reply["apiVersion"], "admission.k8s.io/v1");
+    assert_eq!(reply["kind"], "AdmissionReview");
     assert_eq!(response["uid"], "a-uid");
     assert_eq!(response["allowed"], false);
     assert_eq!(response["status"]["code"], 403);
@@ -114,26 +124,26 @@ async fn a_denial_carries_uid_code_causes_and_fields() {
 async fn without_a_policy_everything_is_allowed_with_a_warning() {
     let body = review("PodChaos", &kill_all_of_pxc()).to_string();
     let (_, body) = send(guard(""), body).await;
-    let answer: Value = serde_json::from_str(&body).unwrap();
-    assert_eq!(answer["response"]["allowed"], true);
-    let warning = answer["response"]["warnings"][0].as_str().unwrap();
+    let reply: Value = serde_json::from_str(&body).unwrap();
+    assert_eq!(reply["response"]["allowed"], true);
+    let warning = reply["response"]["warnings"][0].as_str().unwrap();
     assert!(warning.contains("nothing is protected"), "{warning}");
 }
 
 #[tokio::test]
-async fn an_object_that_is_no_chaos_is_allowed_in_silence() {
+async fn non_chaos_object_is_allowed_without_warnings() {
     let object = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "x"}});
     let (_, body) = send(
         guard(DEFAULT_POLICIES),
         review("ConfigMap", &object).to_string(),
     )
     .await;
-    let answer: Value = serde_json::from_str(&body).unwrap();
-    assert_eq!(answer["response"], json!({"uid": "a-uid", "allowed": true}));
+    let reply: Value = serde_json::from_str(&body).unwrap();
+    assert_eq!(reply["response"], json!({"uid": "a-uid", "allowed": true}));
 }
 
 #[tokio::test]
-async fn a_body_that_is_no_review_gets_400_and_a_sentence() {
+async fn body_that_is_not_a_review_gets_400_with_explanation() {
     let object = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));
     let deep = format!(r#"{{"request":{{"object":{{"spec":{object}}}}}}}"#);
     let without_request = r#"{"apiVersion":"admission.k8s.io/v1","kind":"AdmissionReview"}"#;
@@ -148,17 +158,17 @@ async fn a_body_that_is_no_review_gets_400_and_a_sentence() {
         (old, "v1beta1"),
     ];
     for (body, expected) in cases {
-        let (status, sentence) = send(guard(""), body.to_owned()).await;
-        let shown: String = body.chars().take(60).collect();
-        assert_eq!(status, StatusCode::BAD_REQUEST, "{shown}: {sentence}");
-        assert!(sentence.contains(expected), "{shown}: {sentence}");
+        let (status, error) = send(guard(""), body.to_owned()).await;
+        let preview: String = body.chars().take(60).collect();
+        assert_eq!(status, StatusCode::BAD_REQUEST, "{preview}: {error}");
+        assert!(error.contains(expected), "{preview}: {error}");
     }
 }
 
 /// An HTTP error counts as a webhook failure, so with `failurePolicy: Ignore` the change would be
 /// admitted without being judged.
 #[tokio::test]
-async fn a_review_that_cannot_be_read_is_denied_under_its_uid() {
+async fn unparsable_review_is_denied_with_its_uid() {
     let deep = "[".repeat(130) + &"]".repeat(130);
     let chaos = kill_all_of_pxc();
     let nested = review("PodChaos", &chaos).to_string();
@@ -168,22 +178,22 @@ async fn a_review_that_cannot_be_read_is_denied_under_its_uid() {
     // The API server writes the uid first.
     let long = review("PodChaos", &chaos).to_string();
     let long = long.replace(r#""request":{"#, r#""request":{"uid":"a-uid","#);
-    let long = long.replace("kill-all", &"x".repeat(LARGEST_BODY));
+    let long = long.replace("kill-all", &"x".repeat(MAX_BODY_BYTES));
     let cases = [
         (nested, "recursion limit"),
         (list, "expected an object"),
         (no_kind, "request.object: /kind: missing"),
         (
-            long[..=LARGEST_BODY].to_owned(),
+            long[..=MAX_BODY_BYTES].to_owned(),
             "exceeds the limit of 8388608 bytes",
         ),
     ];
     for (body, expected) in cases {
         let (status, body) = send(guard(""), body).await;
         assert_eq!(status, StatusCode::OK, "{expected}: {body}");
-        let answer: Value = serde_json::from_str(&body).unwrap();
-        let response = &answer["response"];
-        assert_eq!(answer["kind"], "AdmissionReview");
+        let reply: Value = serde_json::from_str(&body).unwrap();
+        let response = &reply["response"];
+        assert_eq!(reply["kind"], "AdmissionReview");
         assert_eq!(response["uid"], "a-uid", "{expected}");
         assert_eq!(response["allowed"], false, "{expected}");
         let message = response["status"]["message"].as_str().unwrap();
@@ -192,7 +202,7 @@ async fn a_review_that_cannot_be_read_is_denied_under_its_uid() {
 }
 
 #[tokio::test]
-async fn who_wrote_which_field_is_passed_over_however_it_is_written() {
+async fn managed_fields_are_skipped_at_any_depth() {
     let nested = "[".repeat(100_000) + &"]".repeat(100_000);
     let body = review("PodChaos", &kill_all_of_pxc()).to_string();
     let plain = send(guard(DEFAULT_POLICIES), body.clone()).await;
@@ -203,27 +213,27 @@ async fn who_wrote_which_field_is_passed_over_however_it_is_written() {
 }
 
 #[tokio::test]
-async fn a_body_that_is_too_large_gets_413() {
-    let (status, _) = send(guard(""), " ".repeat(LARGEST_BODY)).await;
+async fn oversized_body_gets_413() {
+    let (status, _) = send(guard(""), " ".repeat(MAX_BODY_BYTES)).await;
     assert_eq!(
         status,
         StatusCode::BAD_REQUEST,
         "a body of exactly the maximum size must be parsed"
     );
-    let (status, sentence) = send(guard(""), " ".repeat(LARGEST_BODY + 1)).await;
+    let (status, error) = send(guard(""), " ".repeat(MAX_BODY_BYTES + 1)).await;
     assert_eq!(status, StatusCode::PAYLOAD_TOO_LARGE);
-    assert!(sentence.contains("8388608 bytes"), "{sentence}");
+    assert!(error.contains("8388608 bytes"), "{error}");
 }
 
 #[tokio::test]
-async fn every_warning_fits_and_so_do_all_together() {
+async fn warnings_stay_within_individual_and_total_limits() {
     let mut object = kill_all_of_pxc();
     let names: Vec<String> = (0..400).map(|n| format!("namespace-{n}")).collect();
     object["spec"]["selector"]["namespaces"] = json!(names);
     object["spec"]["duration"] = json!("10m");
     let (_, body) = send(guard(""), review("PodChaos", &object).to_string()).await;
-    let answer: Value = serde_json::from_str(&body).unwrap();
-    let warnings = answer["response"]["warnings"].as_array().unwrap();
+    let reply: Value = serde_json::from_str(&body).unwrap();
+    let warnings = reply["response"]["warnings"].as_array().unwrap();
     let lengths: Vec<usize> = warnings
         .iter()
         .map(|warning| warning.as_str().unwrap().chars().count())
@@ -233,95 +243,110 @@ async fn every_warning_fits_and_so_do_all_together() {
 }
 
 #[tokio::test]
-async fn a_cluster_that_was_not_listed_denies() {
-    let known = guard(DEFAULT_POLICIES);
+async fn unlisted_inventory_fails_closed() {
+    let base = guard(DEFAULT_POLICIES);
     let view = View {
-        inventory: Inventory::unlisted("pods have not been listed yet").into(),
-        ..known.outlook.view(examples::now())
+        inventory: Inventory::new_unavailable("pods have not been listed yet").into(),
+        ..base.outlook.view(examples::now())
     };
-    let unlisted = Arc::new(Guard::new(Arc::new(view), Arc::new(examples::now)));
+    let unlisted = Arc::new(ValidatingWebhook::new(
+        Arc::new(view),
+        Arc::new(examples::now),
+    ));
     let body = review("PodChaos", &kill_all_of_pxc()).to_string();
     let (_, body) = send(unlisted, body).await;
-    let answer: Value = serde_json::from_str(&body).unwrap();
-    let cause = &answer["response"]["status"]["details"]["causes"][0];
-    assert_eq!(answer["response"]["allowed"], false);
+    let reply: Value = serde_json::from_str(&body).unwrap();
+    let cause = &reply["response"]["status"]["details"]["causes"][0];
+    assert_eq!(reply["response"]["allowed"], false);
     assert_eq!(cause["reason"], "InventoryUnavailable");
 }
 
 /// Ledger store that never responds.
-struct Silent;
+struct HangingStore;
 
 fn never<'a, T: Send + 'a>() -> BoxFuture<'a, T> {
     Box::pin(pending::<T>())
 }
 
-impl Store for Silent {
-    fn read<'a>(&'a self, _: &'a str) -> BoxFuture<'a, Result<Page, Refused>> {
+impl LedgerStore for HangingStore {
+    fn read<'a>(&'a self, _: &'a str) -> BoxFuture<'a, Result<VersionedLedger, StoreError>> {
         never()
     }
 
-    fn all(&self) -> BoxFuture<'_, Result<Vec<(String, Page)>, Refused>> {
+    fn all(&self) -> BoxFuture<'_, Result<Vec<(String, VersionedLedger)>, StoreError>> {
         never()
     }
 
-    fn write<'a>(&'a self, _: &'a str, _: &'a Page) -> BoxFuture<'a, Result<(), Refused>> {
+    fn write<'a>(
+        &'a self,
+        _: &'a str,
+        _: &'a VersionedLedger,
+    ) -> BoxFuture<'a, Result<(), StoreError>> {
         never()
     }
 
-    fn remove<'a>(&'a self, _: &'a str, _: &'a Page) -> BoxFuture<'a, Result<(), Refused>> {
+    fn remove<'a>(
+        &'a self,
+        _: &'a str,
+        _: &'a VersionedLedger,
+    ) -> BoxFuture<'a, Result<(), StoreError>> {
         never()
     }
 }
 
 /// Returns a webhook whose ledger store never responds.
-fn unheard() -> Arc<Guard> {
+fn guard_with_hanging_store() -> Arc<ValidatingWebhook> {
     let policy = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\n\
         metadata: {name: any}\nspec: {}\n";
-    let known = guard(policy);
-    Arc::new(Guard {
-        ledgers: Some(Ledgers::new(Arc::new(Silent))),
-        ..Guard::new(Arc::clone(&known.outlook), Arc::new(examples::now))
+    let base = guard(policy);
+    Arc::new(ValidatingWebhook {
+        ledgers: Some(Ledgers::new(Arc::new(HangingStore))),
+        ..ValidatingWebhook::new(Arc::clone(&base.outlook), Arc::new(examples::now))
     })
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_ledger_that_does_not_answer_denies_while_the_api_server_still_waits() {
-    let silent = unheard();
+async fn unresponsive_ledger_denies_before_webhook_timeout() {
+    let webhook = guard_with_hanging_store();
     for seconds in [1, 2] {
         let path = format!("/validate?timeout={seconds}s");
         let body = review("PodChaos", &kill_all_of_pxc()).to_string();
         let request = Request::post(path).body(Body::from(body)).unwrap();
-        let begun = Instant::now();
-        let response = router(Arc::clone(&silent)).oneshot(request).await.unwrap();
-        assert!(begun.elapsed() < Duration::from_secs(seconds));
+        let started = Instant::now();
+        let response = validate_router(Arc::clone(&webhook))
+            .oneshot(request)
+            .await
+            .unwrap();
+        assert!(started.elapsed() < Duration::from_secs(seconds));
         let body = response.into_body().collect().await.unwrap().to_bytes();
-        let answer: Value = serde_json::from_slice(&body).unwrap();
-        let cause = &answer["response"]["status"]["details"]["causes"][0];
-        assert_eq!(cause["reason"], "ReservationFailed", "{answer}");
+        let reply: Value = serde_json::from_slice(&body).unwrap();
+        let cause = &reply["response"]["status"]["details"]["causes"][0];
+        assert_eq!(cause["reason"], "ReservationFailed", "{reply}");
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_body_that_comes_slowly_leaves_less_time_for_the_ledger() {
-    let (_phase, phases) = watch::channel(Phase::Serving);
-    let front = Arc::new(Front::new(Vec::new(), phases));
+async fn slow_body_reduces_time_left_for_the_ledger() {
+    let (_phase, phases) = watch::channel(ListenerPhase::Serving);
+    let middleware = Arc::new(Middleware::new(Vec::new(), phases));
     let body = review("PodChaos", &kill_all_of_pxc()).to_string();
     let slowly = stream::once(async move {
         sleep(Duration::from_millis(500)).await;
         Ok::<_, Infallible>(body)
     });
     let request = Request::post("/validate?timeout=1s").body(Body::from_stream(slowly));
-    let answering = before(front, router(unheard())).oneshot(request.unwrap());
-    let response = answering.await.unwrap();
+    let call = with_middleware(middleware, validate_router(guard_with_hanging_store()))
+        .oneshot(request.unwrap());
+    let response = call.await.unwrap();
     assert_eq!(response.status(), StatusCode::OK);
     let body = response.into_body().collect().await.unwrap().to_bytes();
-    let answer: Value = serde_json::from_slice(&body).unwrap();
-    let cause = &answer["response"]["status"]["details"]["causes"][0];
-    assert_eq!(cause["reason"], "ReservationFailed", "{answer}");
+    let reply: Value = serde_json::from_slice(&body).unwrap();
+    let cause = &reply["response"]["status"]["details"]["causes"][0];
+    assert_eq!(cause["reason"], "ReservationFailed", "{reply}");
 }
 
 #[tokio::test]
-async fn a_policy_that_does_not_compile_is_refused_and_one_that_does_is_not() {
+async fn invalid_policy_is_denied_and_valid_policy_is_allowed() {
     let policy = |duration: &str| {
         let object = json!({
             "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
@@ -330,17 +355,17 @@ async fn a_policy_that_does_not_compile_is_refused_and_one_that_does_is_not() {
         review("BlastRadiusPolicy", &object).to_string()
     };
     let (_, body) = send(guard(""), policy("10 minutes")).await;
-    let answer: Value = serde_json::from_str(&body).unwrap();
-    let cause = &answer["response"]["status"]["details"]["causes"][0];
+    let reply: Value = serde_json::from_str(&body).unwrap();
+    let cause = &reply["response"]["status"]["details"]["causes"][0];
     assert_eq!(cause["reason"], "PolicyInvalid");
     assert_eq!(cause["field"], "spec.limits.maxDuration");
     let (_, body) = send(guard(""), policy("10m")).await;
-    let answer: Value = serde_json::from_str(&body).unwrap();
-    assert_eq!(answer["response"]["allowed"], true);
+    let reply: Value = serde_json::from_str(&body).unwrap();
+    assert_eq!(reply["response"]["allowed"], true);
 }
 
 #[tokio::test]
-async fn an_eviction_is_refused_as_a_budget_refuses_it() {
+async fn eviction_is_denied_with_429_like_a_pdb() {
     let eviction = json!({
         "apiVersion": "policy/v1",
         "kind": "Eviction",
@@ -352,8 +377,8 @@ async fn an_eviction_is_refused_as_a_budget_refuses_it() {
     body["request"]["subResource"] = json!("eviction");
     body["request"]["namespace"] = json!("databases");
     let (_, body) = send(guard(DEFAULT_POLICIES), body.to_string()).await;
-    let answer: Value = serde_json::from_str(&body).unwrap();
-    let response = &answer["response"];
+    let reply: Value = serde_json::from_str(&body).unwrap();
+    let response = &reply["response"];
     assert_eq!(response["status"]["code"], 429);
     assert_eq!(response["status"]["reason"], "TooManyRequests");
     assert_eq!(

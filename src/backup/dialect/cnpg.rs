@@ -6,19 +6,22 @@
 use serde_json::{Value, json};
 
 use super::Dialect;
-use super::archive::{begins_elsewhere, begins_from_no_backup, is_tried, is_unused, serves};
-use super::case::{Case, Companions, Proposal};
-use super::percona::KEYS;
-use crate::backup::cadence::{Fields, Notation, by_frequency, window};
-use crate::backup::injection::{Left, Why};
-use crate::backup::known::Around;
+use super::archive::{
+    check_archive_unused, check_no_recovery_backup, check_recovery_source, has_server_name,
+    is_probed_bucket,
+};
+use super::context::{Companions, DialectContext, Proposal};
+use super::percona::SECRET_KEYS;
+use crate::backup::cadence::{CronFields, CronSyntax, by_frequency, retention_window};
+use crate::backup::context::ClusterLookup;
+use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::backup::spec::BackupDefaultsSpec;
 use crate::object::{Field, Object};
 
 const GROUP: &str = "postgresql.cnpg.io";
 const PLUGIN: &str = "barman-cloud.cloudnative-pg.io";
 /// Field of the in-tree store. Setting it in the `overrides` of the defaults requests that store.
-const STORE: &str = "barmanObjectStore";
+const IN_TREE_STORE: &str = "barmanObjectStore";
 /// Name of both the volume snapshot field and the corresponding backup method.
 const SNAPSHOT: &str = "volumeSnapshot";
 
@@ -26,37 +29,37 @@ pub(super) const DIALECT: Dialect = Dialect {
     group: GROUP,
     kind: "Cluster",
     versions: &["v1"],
-    notation: Notation {
+    cron_syntax: CronSyntax {
         every: true,
         descriptors: true,
-        fields: Fields::Six,
+        fields: CronFields::Six,
     },
-    makers: &[],
+    parent_kinds: &[],
     restores: None,
-    rests,
-    refuses,
-    notes,
+    inactive_reason: inactive_reason,
+    unsupported_setting: unsupported_setting,
+    caveat: caveat,
     propose,
     companions,
-    clashes,
-    lacks,
+    find_conflict: find_conflict,
+    unprotected_reason: unprotected_reason,
 };
 
-fn refuses(spec: &BackupDefaultsSpec) -> Option<(&'static str, &'static str)> {
-    let alike = spec.storage.name == spec.storage.s3.credentials_secret;
-    alike.then_some((
+fn unsupported_setting(spec: &BackupDefaultsSpec) -> Option<(&'static str, &'static str)> {
+    let same_name = spec.storage.name == spec.storage.s3.credentials_secret;
+    same_name.then_some((
         "storage.name",
         "a name other than that of the credentials Secret: the ObjectStore would have the same name as its Secret",
     ))
 }
 
-fn notes(spec: &BackupDefaultsSpec) -> Option<String> {
+fn caveat(spec: &BackupDefaultsSpec) -> Option<String> {
     let several = spec.schedules.len() > 1;
-    let note = "the operator has a single retention window, so only the most frequent schedule is used; weekly and monthly backups cannot be kept longer";
-    several.then(|| note.to_owned())
+    let message = "the operator has a single retention window, so only the most frequent schedule is used; weekly and monthly backups cannot be kept longer";
+    several.then(|| message.to_owned())
 }
 
-fn rests(object: &Object) -> Option<String> {
+fn inactive_reason(object: &Object) -> Option<String> {
     if object.annotation("cnpg.io/hibernation") == Some("on") {
         return Some("the cluster is hibernated".to_owned());
     }
@@ -64,30 +67,30 @@ fn rests(object: &Object) -> Option<String> {
         return Some("the annotation cnpg.io/skipWalArchiving is enabled".to_owned());
     }
     let replica = object.spec().get("replica");
-    let follows = replica.is_set() && replica.get("enabled").boolean() != Ok(Some(false));
-    follows.then(|| "spec.replica: the cluster is a replica of another cluster".to_owned())
+    let is_replica = replica.is_set() && replica.get("enabled").boolean() != Ok(Some(false));
+    is_replica.then(|| "spec.replica: the cluster is a replica of another cluster".to_owned())
 }
 
-fn clashes(spec: &Field<'_>) -> Option<String> {
+fn find_conflict(spec: &Field<'_>) -> Option<String> {
     let plugins = spec.get("plugins").items().unwrap_or_default();
     let archives = plugins.iter().any(|it| {
         it.get("isWALArchiver").boolean() == Ok(Some(true))
             && it.get("enabled").boolean() != Ok(Some(false))
     });
-    let twice = archives && spec.get("backup").get(STORE).is_set();
-    twice.then(|| {
+    let archives_twice = archives && spec.get("backup").get(IN_TREE_STORE).is_set();
+    archives_twice.then(|| {
         "spec.plugins: a plugin archives WAL in addition to spec.backup.barmanObjectStore"
             .to_owned()
     })
 }
 
-fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
-    let (plugins, backup) = (case.spec().get("plugins"), case.spec().get("backup"));
+fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
+    let (plugins, backup) = (ctx.spec().get("plugins"), ctx.spec().get("backup"));
     let mut proposal = Proposal::default();
-    if archiver(case.object).is_some() {
+    if wal_archiver(ctx.object).is_some() {
         return Ok(proposal);
     }
-    if backup.get(STORE).is_set() {
+    if backup.get(IN_TREE_STORE).is_set() {
         if !backup.get("retentionPolicy").is_set() {
             proposal.warn("spec.backup.retentionPolicy is not set, so backups are never deleted");
         }
@@ -97,46 +100,46 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
         proposal.warn("spec.backup.volumeSnapshot: this operator never deletes snapshots, regardless of retentionPolicy; delete old ones yourself");
     }
     if plugins.is_set() {
-        proposal.off(
+        proposal.warn_unchanged(
             "spec.plugins is set but has no WAL archiver: left unchanged, so no backups are taken",
         );
         return Ok(proposal);
     }
     if backup.get(SNAPSHOT).is_set() {
-        proposal.off("spec.backup has snapshots but no WAL archive: left unchanged, so point-in-time recovery is not possible");
+        proposal.warn_unchanged("spec.backup has snapshots but no WAL archive: left unchanged, so point-in-time recovery is not possible");
         return Ok(proposal);
     }
-    if is_installed(case)? {
-        plugin(case, &mut proposal)?;
-    } else if let Some(more) = case.own_field(STORE) {
-        within(case, more, &mut proposal)?;
+    if is_plugin_installed(ctx)? {
+        propose_plugin(ctx, &mut proposal)?;
+    } else if let Some(overrides) = ctx.override_field(IN_TREE_STORE) {
+        propose_in_tree_store(ctx, overrides, &mut proposal)?;
     } else {
         let message = format!(
             "spec.plugins: the plugin {PLUGIN} is not installed, and an entry for it would block the operator; no backups are added"
         );
-        return Err(Left::new(Why::Impossible, message));
+        return Err(BackupSkip::new(BackupSkipReason::Impossible, message));
     }
     Ok(proposal)
 }
 
 /// Returns the plugin that archives the cluster's WAL: the Barman Cloud plugin, or else one with
 /// `isWALArchiver`.
-fn archiver(object: &Object) -> Option<&str> {
+fn wal_archiver(object: &Object) -> Option<&str> {
     let plugins = object.spec().get("plugins").items().unwrap_or_default();
     let archives = plugins.iter().filter(|it| {
-        let says_so = it.get("isWALArchiver").boolean() == Ok(Some(true));
-        let is_known = it.get("name").text() == Ok(Some(PLUGIN));
-        (is_known || says_so) && it.get("enabled").boolean() != Ok(Some(false))
+        let is_archiver = it.get("isWALArchiver").boolean() == Ok(Some(true));
+        let is_barman = it.get("name").string() == Ok(Some(PLUGIN));
+        (is_barman || is_archiver) && it.get("enabled").boolean() != Ok(Some(false))
     });
-    let names = archives.filter_map(|it| it.get("name").text().ok().flatten());
+    let names = archives.filter_map(|it| it.get("name").string().ok().flatten());
     names.max_by_key(|name| *name == PLUGIN)
 }
 
-fn is_installed(case: &Case<'_>) -> Result<bool, Left> {
-    let services = case.around.objects("", "Service", "");
+fn is_plugin_installed(ctx: &DialectContext<'_>) -> Result<bool, BackupSkip> {
+    let services = ctx.cluster.objects("", "Service", "");
     let services = services.ok_or_else(|| {
         let message = format!("spec.plugins: cannot determine whether the plugin {PLUGIN} is installed; no backups are added");
-        Left::new(Why::Unknown, message)
+        BackupSkip::new(BackupSkipReason::Unknown, message)
     })?;
     Ok(services
         .iter()
@@ -145,60 +148,67 @@ fn is_installed(case: &Case<'_>) -> Result<bool, Left> {
 
 /// Returns the `serverName` of the archive if an epoch is set, so that a recreated cluster can use
 /// a new archive.
-fn server_name(case: &Case<'_>) -> Result<Option<String>, Left> {
-    let name = case.named()?;
-    let epoch = case.pinned_epoch()?;
+fn server_name(ctx: &DialectContext<'_>) -> Result<Option<String>, BackupSkip> {
+    let name = ctx.require_name()?;
+    let epoch = ctx.pinned_epoch()?;
     Ok(epoch.map(|epoch| format!("{name}-{epoch}")))
 }
 
-fn plugin(case: &Case<'_>, proposal: &mut Proposal) -> Result<(), Left> {
-    let store = &case.one.spec.storage.name;
-    let refuse = |why: Why, what: &str| {
+fn propose_plugin(ctx: &DialectContext<'_>, proposal: &mut Proposal) -> Result<(), BackupSkip> {
+    let store = &ctx.defaults.spec.storage.name;
+    let skip = |reason: BackupSkipReason, detail: &str| {
         let message = format!(
-            "ObjectStore {}/{store}: {what}; no backups are added",
-            case.namespace
+            "ObjectStore {}/{store}: {detail}; no backups are added",
+            ctx.namespace
         );
-        Left::new(why, message)
+        BackupSkip::new(reason, message)
     };
-    let stores = case
-        .around
-        .objects("barmancloud.cnpg.io", "ObjectStore", case.namespace);
-    let stores =
-        stores.ok_or_else(|| refuse(Why::Unknown, "cannot determine whether it exists"))?;
-    let found = stores.iter().find(|it| it.reference().name == *store);
-    let found = found.ok_or_else(|| refuse(Why::Storage, "not found"))?;
-    let configuration = found.spec().get("configuration");
+    let stores = ctx
+        .cluster
+        .objects("barmancloud.cnpg.io", "ObjectStore", ctx.namespace);
+    let stores = stores.ok_or_else(|| {
+        skip(
+            BackupSkipReason::Unknown,
+            "cannot determine whether it exists",
+        )
+    })?;
+    let object_store = stores.iter().find(|it| it.reference().name == *store);
+    let object_store = object_store.ok_or_else(|| skip(BackupSkipReason::Storage, "not found"))?;
+    let configuration = object_store.spec().get("configuration");
     let path = configuration
         .get("destinationPath")
-        .text()?
+        .string()?
         .unwrap_or_default();
-    if !path.split('/').any(|part| part == case.namespace) {
-        return Err(refuse(
-            Why::Storage,
+    if !path.split('/').any(|part| part == ctx.namespace) {
+        return Err(skip(
+            BackupSkipReason::Storage,
             "destinationPath does not contain the namespace, so clusters with the same name would share it",
         ));
     }
-    let endpoint = configuration.get("endpointURL").text()?;
-    if !is_tried(&case.one.spec.storage.s3, path, endpoint) {
-        return Err(refuse(
-            Why::Storage,
+    let endpoint = configuration.get("endpointURL").string()?;
+    if !is_probed_bucket(&ctx.defaults.spec.storage.s3, path, endpoint) {
+        return Err(skip(
+            BackupSkipReason::Storage,
             "bucket or endpointURL differs from storage.s3, so it has not been verified to accept WAL",
         ));
     }
     let key = configuration.get("s3Credentials").get("accessKeyId");
-    if let (Some(secret), Some(key)) = (key.get("name").text()?, key.get("key").text()?) {
-        proposal.warnings.extend(case.secret_of(secret, &[key])?);
+    if let (Some(secret), Some(key)) = (key.get("name").string()?, key.get("key").string()?) {
+        proposal
+            .warnings
+            .extend(ctx.check_named_secret(secret, &[key])?);
     }
-    case.reached()?;
-    let server = server_name(case)?;
-    let own = server.as_deref().unwrap_or(case.name);
-    begins_elsewhere(case, |source| {
+    ctx.check_storage_reachable()?;
+    let server = server_name(ctx)?;
+    let archive_name = server.as_deref().unwrap_or(ctx.name);
+    check_recovery_source(ctx, |source| {
         let parameters = source.get("plugin").get("parameters");
         // For a source without `serverName`, the plugin uses the name of the new cluster.
-        parameters.get("barmanObjectName").text() == Ok(Some(store))
-            && serves(&parameters, Some(case.name), own)
+        parameters.get("barmanObjectName").string() == Ok(Some(store))
+            && has_server_name(&parameters, Some(ctx.name), archive_name)
     })?;
-    is_unused(found, own).map_err(|what| refuse(Why::SamePlace, &what))?;
+    check_archive_unused(object_store, archive_name)
+        .map_err(|detail| skip(BackupSkipReason::SamePlace, &detail))?;
     let mut parameters = json!({"barmanObjectName": store});
     if let Some(server) = server {
         parameters["serverName"] = json!(server);
@@ -206,7 +216,7 @@ fn plugin(case: &Case<'_>, proposal: &mut Proposal) -> Result<(), Left> {
     let entry = json!([{"name": PLUGIN, "isWALArchiver": true, "parameters": parameters}]);
     proposal.add(&["spec", "plugins"], entry);
     proposal.restarts = true;
-    if !found.spec().get("retentionPolicy").is_set() {
+    if !object_store.spec().get("retentionPolicy").is_set() {
         proposal.warn(format!(
             "ObjectStore {store} has no retentionPolicy, so backups are never deleted"
         ));
@@ -215,24 +225,28 @@ fn plugin(case: &Case<'_>, proposal: &mut Proposal) -> Result<(), Left> {
 }
 
 /// Proposes the in-tree store, for releases that still have it.
-fn within(case: &Case<'_>, more: &Value, proposal: &mut Proposal) -> Result<(), Left> {
-    if !case
+fn propose_in_tree_store(
+    ctx: &DialectContext<'_>,
+    overrides: &Value,
+    proposal: &mut Proposal,
+) -> Result<(), BackupSkip> {
+    if !ctx
         .schema
         .has("spec.backup.barmanObjectStore.destinationPath")
     {
         let message = "spec.backup.barmanObjectStore: no longer supported by this release; no backups are added";
-        return Err(Left::new(Why::Impossible, message));
+        return Err(BackupSkip::new(BackupSkipReason::Impossible, message));
     }
-    proposal.warnings.extend(case.secret(KEYS)?);
-    case.reached()?;
-    let s3 = &case.one.spec.storage.s3;
-    let path = format!("s3://{}/{}", s3.bucket, case.place()?);
-    begins_from_no_backup(case)?;
-    begins_elsewhere(case, |source| {
-        let store = source.get(STORE);
-        let from = store.get("destinationPath").text().ok().flatten();
+    proposal.warnings.extend(ctx.check_secret(SECRET_KEYS)?);
+    ctx.check_storage_reachable()?;
+    let s3 = &ctx.defaults.spec.storage.s3;
+    let path = format!("s3://{}/{}", s3.bucket, ctx.storage_path()?);
+    check_no_recovery_backup(ctx)?;
+    check_recovery_source(ctx, |source| {
+        let store = source.get(IN_TREE_STORE);
+        let from = store.get("destinationPath").string().ok().flatten();
         from.map(|from| from.trim_end_matches('/')) == Some(path.as_str())
-            && serves(&store, source.get("name").text().ok().flatten(), case.name)
+            && has_server_name(&store, source.get("name").string().ok().flatten(), ctx.name)
     })?;
     let key = |key: &str| json!({"name": s3.credentials_secret, "key": key});
     let mut store = json!({
@@ -244,7 +258,7 @@ fn within(case: &Case<'_>, more: &Value, proposal: &mut Proposal) -> Result<(), 
     if let Some(url) = &s3.endpoint_url {
         store["endpointURL"] = json!(url);
     }
-    for (key, value) in more.as_object().into_iter().flatten() {
+    for (key, value) in overrides.as_object().into_iter().flatten() {
         store[key] = value.clone();
     }
     if s3.region.is_some() {
@@ -252,101 +266,107 @@ fn within(case: &Case<'_>, more: &Value, proposal: &mut Proposal) -> Result<(), 
             "spec.backup.barmanObjectStore.s3Credentials.region: not added, because this operator reads it from a Secret; storage.s3.region is ignored",
         );
     }
-    let chosen = case.one.spec.recovery_window.clone();
-    let is_chosen = chosen.is_some();
-    let keeps = chosen.or_else(|| window(&case.one.spec.schedules));
-    if let (Some(window), false) = (&keeps, is_chosen) {
+    let configured = ctx.defaults.spec.recovery_window.clone();
+    let is_configured = configured.is_some();
+    let retention = configured.or_else(|| retention_window(&ctx.defaults.spec.schedules));
+    if let (Some(window), false) = (&retention, is_configured) {
         proposal.warn(format!(
             "spec.backup.retentionPolicy: set to {window}, a single window that covers the keep counts of all schedules; set recoveryWindow to override it"
         ));
     }
-    if case.spec().get("backup").is_set() {
-        proposal.add(&["spec", "backup", STORE], store);
-        if let (Some(keeps), false) = (
-            keeps,
-            case.spec().get("backup").get("retentionPolicy").is_set(),
+    if ctx.spec().get("backup").is_set() {
+        proposal.add(&["spec", "backup", IN_TREE_STORE], store);
+        if let (Some(retention), false) = (
+            retention,
+            ctx.spec().get("backup").get("retentionPolicy").is_set(),
         ) {
-            proposal.add(&["spec", "backup", "retentionPolicy"], json!(keeps));
+            proposal.add(&["spec", "backup", "retentionPolicy"], json!(retention));
         }
     } else {
         proposal.add(
             &["spec", "backup"],
-            json!({STORE: store, "retentionPolicy": keeps}),
+            json!({IN_TREE_STORE: store, "retentionPolicy": retention}),
         );
     }
     Ok(())
 }
 
-fn scheduled(around: &dyn Around, namespace: &str, name: &str) -> Option<Vec<Object>> {
-    let all = around.objects(GROUP, "ScheduledBackup", namespace)?;
-    let of_it = |it: &Object| it.value().pointer("/spec/cluster/name") == Some(&json!(name));
-    Some(all.into_iter().filter(of_it).collect())
+fn scheduled_backups(
+    cluster: &dyn ClusterLookup,
+    namespace: &str,
+    name: &str,
+) -> Option<Vec<Object>> {
+    let all = cluster.objects(GROUP, "ScheduledBackup", namespace)?;
+    let targets_cluster =
+        |it: &Object| it.value().pointer("/spec/cluster/name") == Some(&json!(name));
+    Some(all.into_iter().filter(targets_cluster).collect())
 }
 
-fn lacks(object: &Object, around: &dyn Around) -> Option<String> {
-    if method(object).is_none() {
+fn unprotected_reason(object: &Object, cluster: &dyn ClusterLookup) -> Option<String> {
+    if backup_method(object).is_none() {
         return Some("neither spec.plugins nor spec.backup configures backup storage".to_owned());
     }
-    let it = object.reference();
-    let found = scheduled(around, &it.namespace, &it.name)?;
-    let Some(first) = found.first() else {
+    let reference = object.reference();
+    let schedules = scheduled_backups(cluster, &reference.namespace, &reference.name)?;
+    let Some(first) = schedules.first() else {
         return Some("no ScheduledBackup refers to the cluster".to_owned());
     };
-    let is_suspended = |it: &Object| it.spec().get("suspend").boolean() == Ok(Some(true));
-    let none = found.iter().all(is_suspended);
-    none.then(|| format!("ScheduledBackup {} is suspended", first.reference().name))
+    let is_suspended =
+        |reference: &Object| reference.spec().get("suspend").boolean() == Ok(Some(true));
+    let all_suspended = schedules.iter().all(is_suspended);
+    all_suspended.then(|| format!("ScheduledBackup {} is suspended", first.reference().name))
 }
 
 /// Returns the backup method of a cluster. The operator's default is incorrect for clusters that
 /// use the plugin.
-fn method(object: &Object) -> Option<&'static str> {
+fn backup_method(object: &Object) -> Option<&'static str> {
     let backup = object.spec().get("backup");
-    if archiver(object).is_some() {
+    if wal_archiver(object).is_some() {
         Some("plugin")
-    } else if backup.get(STORE).is_set() {
-        Some(STORE)
+    } else if backup.get(IN_TREE_STORE).is_set() {
+        Some(IN_TREE_STORE)
     } else {
         backup.get(SNAPSHOT).is_set().then_some(SNAPSHOT)
     }
 }
 
 /// Returns one ScheduledBackup, unless the user has created their own.
-fn companions(case: &Case<'_>) -> Result<Companions, Left> {
-    let found = scheduled(case.around, case.namespace, case.named()?);
-    let found = found.ok_or_else(|| {
-        Left::new(
-            Why::Unknown,
+fn companions(ctx: &DialectContext<'_>) -> Result<Companions, BackupSkip> {
+    let existing = scheduled_backups(ctx.cluster, ctx.namespace, ctx.require_name()?);
+    let existing = existing.ok_or_else(|| {
+        BackupSkip::new(
+            BackupSkipReason::Unknown,
             "cannot determine whether the cluster has a ScheduledBackup",
         )
     })?;
-    if let Some(own) = found.iter().find(|it| !case.is_ours(it)) {
+    if let Some(unmanaged) = existing.iter().find(|it| !ctx.is_managed(it)) {
         let message = format!(
             "the cluster already has ScheduledBackup {}",
-            own.reference().name
+            unmanaged.reference().name
         );
-        return Err(Left::new(Why::Complete, message));
+        return Err(BackupSkip::new(BackupSkipReason::Complete, message));
     }
-    let none = || {
-        Left::new(
-            Why::Incomplete,
+    let no_storage = || {
+        BackupSkip::new(
+            BackupSkipReason::Incomplete,
             "the cluster has no backup storage, so no backups are scheduled",
         )
     };
-    let method = method(case.object).ok_or_else(none)?;
-    if let Some(other) = archiver(case.object).filter(|it| *it != PLUGIN) {
+    let method = backup_method(ctx.object).ok_or_else(no_storage)?;
+    if let Some(other) = wal_archiver(ctx.object).filter(|it| *it != PLUGIN) {
         let message = format!(
             "cannot determine whether the plugin {other} takes backups: create a ScheduledBackup for the cluster yourself"
         );
-        return Err(Left::new(Why::Incomplete, message));
+        return Err(BackupSkip::new(BackupSkipReason::Incomplete, message));
     }
-    let sorted = by_frequency(&case.one.spec.schedules);
+    let sorted = by_frequency(&ctx.defaults.spec.schedules);
     let Some(schedule) = sorted.first() else {
         return Ok(Companions::default());
     };
-    let mut object = case.companion("postgresql.cnpg.io/v1", "ScheduledBackup", &schedule.name);
+    let mut object = ctx.companion("postgresql.cnpg.io/v1", "ScheduledBackup", &schedule.name);
     object["spec"] = json!({
-        "cluster": {"name": case.name},
-        "schedule": case.cron(schedule)?,
+        "cluster": {"name": ctx.name},
+        "schedule": ctx.cron(schedule)?,
         "immediate": true,
         "backupOwnerReference": "cluster",
         "method": method,
@@ -356,14 +376,14 @@ fn companions(case: &Case<'_>) -> Result<Companions, Left> {
     }
     let mut companions = Companions::default();
     let others: Vec<&str> = sorted.iter().skip(1).map(|it| it.name.as_str()).collect();
-    let keeps = if method == SNAPSHOT {
+    let limitation = if method == SNAPSHOT {
         "never deletes snapshots, so more schedules would not keep anything longer"
     } else {
         "has a single retention window, which would not keep them longer"
     };
     if !others.is_empty() {
         companions.warn(format!(
-            "ScheduledBackup: only created for {}, not for {}: this operator {keeps}",
+            "ScheduledBackup: only created for {}, not for {}: this operator {limitation}",
             schedule.name,
             others.join(" and ")
         ));
@@ -377,43 +397,43 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_more_than_one_schedule_needs_care() {
+    fn caveat_requires_multiple_schedules() {
         let daily = json!({"name": "daily", "schedule": "0 2 * * *", "keep": 7});
         let weekly = json!({"name": "weekly", "schedule": "0 3 * * 0", "keep": 4});
-        for (schedules, noted) in [(json!([daily]), false), (json!([daily, weekly]), true)] {
+        for (schedules, has_caveat) in [(json!([daily]), false), (json!([daily, weekly]), true)] {
             let spec: BackupDefaultsSpec = serde_json::from_value(json!({
                 "appliesTo": {"databases": ["Cluster"]},
                 "storage": {"name": "s3", "s3": {"bucket": "b", "credentialsSecret": "c"}},
                 "schedules": schedules,
             }))
             .unwrap();
-            assert_eq!(notes(&spec).is_some(), noted);
+            assert_eq!(caveat(&spec).is_some(), has_caveat);
         }
     }
 
     #[test]
-    fn the_plugin_that_is_known_is_the_archiver_wherever_it_stands() {
-        let known = json!({"name": PLUGIN});
+    fn barman_plugin_is_the_archiver_in_any_position() {
+        let barman = json!({"name": PLUGIN});
         let other = json!({"name": "other", "isWALArchiver": true});
-        for plugins in [json!([known, other]), json!([other, known])] {
+        for plugins in [json!([barman, other]), json!([other, barman])] {
             let cluster = Object::new(json!({
                 "apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
                 "spec": {"plugins": plugins}
             }))
             .unwrap();
-            assert_eq!(archiver(&cluster), Some(PLUGIN), "{plugins}");
+            assert_eq!(wal_archiver(&cluster), Some(PLUGIN), "{plugins}");
         }
     }
 
     #[test]
-    fn only_a_plugin_that_archives_the_log_clashes_with_the_store() {
+    fn only_enabled_wal_archiver_conflicts_with_in_tree_store() {
         for (plugin, expected) in [
             (json!({"isWALArchiver": true}), true),
             (json!({"isWALArchiver": true, "enabled": false}), false),
             (json!({"isWALArchiver": false}), false),
         ] {
-            let spec = json!({"plugins": [plugin], "backup": {STORE: {}}});
-            let found = clashes(&Field::at("spec", &spec));
+            let spec = json!({"plugins": [plugin], "backup": {IN_TREE_STORE: {}}});
+            let found = find_conflict(&Field::at("spec", &spec));
             assert_eq!(found.is_some(), expected, "{plugin}");
         }
     }

@@ -1,33 +1,35 @@
 //! Crunchy PostgresCluster. Adding `spec.backups` is irreversible: once the operator has created a
 //! repository host, it stops reconciling a cluster from which the section is removed.
 
-use super::case::{Case, Proposal};
-use super::names::cron_job;
+use super::context::{DialectContext, Proposal};
+use super::names::check_cron_job_name;
 use super::{
-    Dialect, never_clashes, no_companions, no_notes, percona_pg, pgbackrest, refuses_nothing,
+    Dialect, no_caveat, no_companions, no_conflict, no_unsupported_setting, percona_pg, pgbackrest,
 };
 use crate::backup::cadence::FIVE_FIELDS;
-use crate::backup::injection::Left;
-use crate::backup::known::Around;
+use crate::backup::context::ClusterLookup;
+use crate::backup::injection::BackupSkip;
 use crate::object::Object;
 
 pub(super) const DIALECT: Dialect = Dialect {
     group: "postgres-operator.crunchydata.com",
     kind: "PostgresCluster",
     versions: &["v1", "v1beta1"],
-    notation: FIVE_FIELDS,
-    makers: &[percona_pg::KIND],
+    cron_syntax: FIVE_FIELDS,
+    parent_kinds: &[percona_pg::KIND],
     restores: None,
-    rests,
-    refuses: refuses_nothing,
-    notes: no_notes,
+    inactive_reason: inactive_reason,
+    unsupported_setting: no_unsupported_setting,
+    caveat: no_caveat,
     propose,
     companions: no_companions,
-    clashes: never_clashes,
-    lacks: |object, _: &dyn Around| pgbackrest::lacks(&object.spec().get("backups")),
+    find_conflict: no_conflict,
+    unprotected_reason: |object, _: &dyn ClusterLookup| {
+        pgbackrest::unprotected_reason(&object.spec().get("backups"))
+    },
 };
 
-fn rests(object: &Object) -> Option<String> {
+fn inactive_reason(object: &Object) -> Option<String> {
     let spec = object.spec();
     let is_true = |path: &[&str]| {
         let field = path.iter().fold(spec.clone(), |field, key| field.get(key));
@@ -40,17 +42,17 @@ fn rests(object: &Object) -> Option<String> {
     found.or_else(|| restoring.then(|| "status.pgbackrest.restore is not finished".to_owned()))
 }
 
-fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
-    let backups = case.spec().get("backups");
+fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
+    let backups = ctx.spec().get("backups");
     let mut proposal = Proposal::default();
     if backups.is_set() {
         backups.entries()?;
-        pgbackrest::theirs(&backups.get("pgbackrest"), &mut proposal)?;
+        pgbackrest::check_user_section(&backups.get("pgbackrest"), &mut proposal)?;
         return Ok(proposal);
     }
-    cron_job(&format!("{}-repo1-full", case.name))?;
-    let section = pgbackrest::section(case, &mut proposal)?;
-    pgbackrest::add(case, section, &mut proposal);
-    proposal.only_new = true;
+    check_cron_job_name(&format!("{}-repo1-full", ctx.name))?;
+    let section = pgbackrest::build_section(ctx, &mut proposal)?;
+    pgbackrest::add_section(ctx, section, &mut proposal);
+    proposal.create_only = true;
     Ok(proposal)
 }

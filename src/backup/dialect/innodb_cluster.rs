@@ -3,77 +3,79 @@
 
 use serde_json::{Map, Value, json};
 
-use super::case::{Case, Proposal};
-use super::names::cron_job;
-use super::{Dialect, no_companions, no_notes, refuses_nothing};
+use super::context::{DialectContext, Proposal};
+use super::names::check_cron_job_name;
+use super::{Dialect, no_caveat, no_companions, no_unsupported_setting};
 use crate::backup::cadence::FIVE_FIELDS;
-use crate::backup::injection::{Left, Why};
-use crate::backup::known::Around;
+use crate::backup::context::ClusterLookup;
+use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::backup::spec::ScheduleSpec;
 use crate::object::{Field, Object};
 
 /// Key of the Secret that mysqlsh reads as a file.
-const KEYS: &[&str] = &["credentials"];
+const SECRET_KEYS: &[&str] = &["credentials"];
 
 pub(super) const DIALECT: Dialect = Dialect {
     group: "mysql.oracle.com",
     kind: "InnoDBCluster",
     versions: &["v2"],
-    notation: FIVE_FIELDS,
-    makers: &[],
+    cron_syntax: FIVE_FIELDS,
+    parent_kinds: &[],
     restores: None,
-    rests: |_| None,
-    refuses: refuses_nothing,
-    notes: no_notes,
+    inactive_reason: |_| None,
+    unsupported_setting: no_unsupported_setting,
+    caveat: no_caveat,
     propose,
     companions: no_companions,
-    clashes,
-    lacks,
+    find_conflict: find_conflict,
+    unprotected_reason: unprotected_reason,
 };
 
-fn lacks(object: &Object, _: &dyn Around) -> Option<String> {
+fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {
     let schedules = object
         .spec()
         .get("backupSchedules")
         .items()
         .unwrap_or_default();
-    let is_on = |it: &Field<'_>| it.get("enabled").boolean() != Ok(Some(false));
-    let none = !schedules.iter().any(is_on);
-    none.then(|| "spec.backupSchedules has no enabled entry".to_owned())
+    let is_enabled = |it: &Field<'_>| it.get("enabled").boolean() != Ok(Some(false));
+    let none_enabled = !schedules.iter().any(is_enabled);
+    none_enabled.then(|| "spec.backupSchedules has no enabled entry".to_owned())
 }
 
-fn clashes(spec: &Field<'_>) -> Option<String> {
+fn find_conflict(spec: &Field<'_>) -> Option<String> {
     let items = |key| spec.get(key).items().unwrap_or_default();
     let profiles = items("backupProfiles");
     let is_unknown = |name: &&str| {
-        let mut known = profiles.iter().map(|it| it.get("name").text());
-        !name.is_empty() && !known.any(|it| it == Ok(Some(*name)))
+        let mut names = profiles.iter().map(|it| it.get("name").string());
+        !name.is_empty() && !names.any(|it| it == Ok(Some(*name)))
     };
     items("backupSchedules").iter().find_map(|schedule| {
         let field = schedule.get("backupProfileName");
-        let name = field.text().ok().flatten().filter(is_unknown)?;
+        let name = field.string().ok().flatten().filter(is_unknown)?;
         let path = field.path();
         Some(format!("{path}: {name:?} is not in spec.backupProfiles"))
     })
 }
 
-fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
+fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
     let (profiles, schedules) = (
-        case.spec().get("backupProfiles"),
-        case.spec().get("backupSchedules"),
+        ctx.spec().get("backupProfiles"),
+        ctx.spec().get("backupSchedules"),
     );
     let mut proposal = Proposal::default();
     if schedules.is_set() {
         if schedules.items()?.is_empty() {
-            proposal.off("spec.backupSchedules is empty: left unchanged, so no backups are taken");
+            proposal.warn_unchanged(
+                "spec.backupSchedules is empty: left unchanged, so no backups are taken",
+            );
         }
         return Ok(proposal);
     }
     let profile = if profiles.is_set() {
         match profiles.items()?.as_slice() {
-            [only] => only.get("name").required_text()?.to_owned(),
+            [only] => only.get("name").required_string()?.to_owned(),
             several => {
-                proposal.off(format!(
+                proposal.warn_unchanged(format!(
                     "spec.backupSchedules: not added, because spec.backupProfiles has {} entries",
                     several.len()
                 ));
@@ -81,31 +83,36 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
             }
         }
     } else {
-        let name = case.one.spec.storage.name.clone();
-        let ours = ours(case, &name, &mut proposal)?;
-        proposal.add(&["spec", "backupProfiles"], json!([ours]));
+        let name = ctx.defaults.spec.storage.name.clone();
+        let injected = default_profile(ctx, &name, &mut proposal)?;
+        proposal.add(&["spec", "backupProfiles"], json!([injected]));
         name
     };
-    let schedule = |it: &ScheduleSpec| -> Result<Value, Left> {
-        cron_job(&format!("{}-{}-cb", case.name, it.name))?;
+    let schedule = |it: &ScheduleSpec| -> Result<Value, BackupSkip> {
+        check_cron_job_name(&format!("{}-{}-cb", ctx.name, it.name))?;
         Ok(json!({
-            "name": it.name, "schedule": case.cron(it)?, "backupProfileName": profile,
+            "name": it.name, "schedule": ctx.cron(it)?, "backupProfileName": profile,
             "enabled": true, "deleteBackupData": false,
         }))
     };
-    let all: Result<Vec<Value>, Left> = case.one.spec.schedules.iter().map(schedule).collect();
+    let all: Result<Vec<Value>, BackupSkip> =
+        ctx.defaults.spec.schedules.iter().map(schedule).collect();
     proposal.add(&["spec", "backupSchedules"], Value::Array(all?));
     proposal.warn("spec.backupSchedules: this operator never deletes dumps; use a bucket lifecycle rule to expire them");
-    if case.one.has_logs() {
+    if ctx.defaults.pitr_enabled() {
         proposal.warn("spec.backupSchedules: this operator does not archive logs, so point-in-time recovery is not possible");
     }
     Ok(proposal)
 }
 
-fn ours(case: &Case<'_>, name: &str, proposal: &mut Proposal) -> Result<Value, Left> {
-    let settings = &case.one.spec.storage.s3;
-    let place = case.place()?;
-    let source = case
+fn default_profile(
+    ctx: &DialectContext<'_>,
+    name: &str,
+    proposal: &mut Proposal,
+) -> Result<Value, BackupSkip> {
+    let settings = &ctx.defaults.spec.storage.s3;
+    let path = ctx.storage_path()?;
+    let source = ctx
         .spec()
         .get("initDB")
         .get("dump")
@@ -113,16 +120,16 @@ fn ours(case: &Case<'_>, name: &str, proposal: &mut Proposal) -> Result<Value, L
         .get("s3");
     let from = source
         .get("prefix")
-        .text()?
+        .string()?
         .map(|prefix| prefix.trim_matches('/'));
-    if source.get("bucketName").text()? == Some(&settings.bucket) && from == Some(&place) {
+    if source.get("bucketName").string()? == Some(&settings.bucket) && from == Some(&path) {
         let message = "spec.initDB: the cluster is initialized from the location that its backups would be written to; no backups are added";
-        return Err(Left::new(Why::SamePlace, message));
+        return Err(BackupSkip::new(BackupSkipReason::SamePlace, message));
     }
-    proposal.warnings.extend(case.secret(KEYS)?);
+    proposal.warnings.extend(ctx.check_secret(SECRET_KEYS)?);
     let mut s3 = Map::new();
     s3.insert("bucketName".to_owned(), json!(settings.bucket));
-    s3.insert("prefix".to_owned(), json!(place));
+    s3.insert("prefix".to_owned(), json!(path));
     s3.insert("config".to_owned(), json!(settings.credentials_secret));
     if let Some(endpoint) = &settings.endpoint_url {
         s3.insert("endpoint".to_owned(), json!(endpoint));
@@ -135,11 +142,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_schedule_clashes_where_it_names_a_profile_that_is_not_there() {
+    fn schedule_with_missing_profile_is_a_conflict() {
         for (name, expected) in [("a", false), ("", false), ("b", true)] {
             let schedules = json!([{"backupProfileName": name}]);
             let spec = json!({"backupProfiles": [{"name": "a"}], "backupSchedules": schedules});
-            let found = clashes(&Field::at("spec", &spec));
+            let found = find_conflict(&Field::at("spec", &spec));
             assert_eq!(found.is_some(), expected, "{name:?}");
         }
     }

@@ -3,56 +3,56 @@
 
 use serde_json::{Map, Value, json};
 
-use super::case::{Case, Companions, Proposal};
-use super::percona::KEYS;
+use super::context::{Companions, DialectContext, Proposal};
+use super::percona::SECRET_KEYS;
 use super::release::Release;
-use super::{Dialect, Restores, never_clashes, no_notes, refuses_nothing};
-use crate::backup::cadence::{FIVE_FIELDS, Notation, by_frequency, oldest};
-use crate::backup::injection::{Left, Why};
-use crate::backup::known::Around;
+use super::{Dialect, RestoreKind, no_caveat, no_conflict, no_unsupported_setting};
+use crate::backup::cadence::{CronSyntax, FIVE_FIELDS, by_frequency, retention_age};
+use crate::backup::context::ClusterLookup;
+use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::backup::spec::ScheduleSpec;
 use crate::object::Object;
 
 const GROUP: &str = "k8s.mariadb.com";
 const KIND: &str = "MariaDB";
 /// Field that refers to a PointInTimeRecovery.
-const RECOVERY: &str = "pointInTimeRecoveryRef";
+const PITR_REF_FIELD: &str = "pointInTimeRecoveryRef";
 /// Kinds that back up a MariaDB.
-const BACKUPS: [&str; 2] = ["PhysicalBackup", "Backup"];
+const BACKUP_KINDS: [&str; 2] = ["PhysicalBackup", "Backup"];
 /// First server release that supports log archiving.
-const LOGS: Release = Release(10, 8, 0);
+const MIN_PITR_RELEASE: Release = Release(10, 8, 0);
 
 pub(super) const DIALECT: Dialect = Dialect {
     group: GROUP,
     kind: KIND,
     versions: &["v1alpha1"],
-    notation: Notation {
+    cron_syntax: CronSyntax {
         descriptors: false,
         ..FIVE_FIELDS
     },
-    makers: &[],
-    restores: Some(Restores {
+    parent_kinds: &[],
+    restores: Some(RestoreKind {
         kind: "Restore",
-        database: "/spec/mariaDbRef/name",
-        is_over: |restore| restore.has_condition(&["Complete"]),
+        database_pointer: "/spec/mariaDbRef/name",
+        is_finished: |restore| restore.has_condition(&["Complete"]),
     }),
-    rests: |object| {
+    inactive_reason: |object| {
         let suspended = object.spec().get("suspend").boolean() == Ok(Some(true));
         suspended.then(|| "spec.suspend is true".to_owned())
     },
-    refuses: refuses_nothing,
-    notes: no_notes,
+    unsupported_setting: no_unsupported_setting,
+    caveat: no_caveat,
     propose,
     companions,
-    clashes: never_clashes,
-    lacks,
+    find_conflict: no_conflict,
+    unprotected_reason: unprotected_reason,
 };
 
 /// Lists the backup objects of this MariaDB. Returns `None` if they are unknown.
-fn backups(around: &dyn Around, namespace: &str, name: &str) -> Option<Vec<Object>> {
+fn list_backups(cluster: &dyn ClusterLookup, namespace: &str, name: &str) -> Option<Vec<Object>> {
     let mut all = Vec::new();
-    for kind in BACKUPS {
-        let found = around.objects(GROUP, kind, namespace)?;
+    for kind in BACKUP_KINDS {
+        let found = cluster.objects(GROUP, kind, namespace)?;
         all.extend(
             found
                 .into_iter()
@@ -71,62 +71,69 @@ fn is_suspended(backup: &Object) -> bool {
     backup.spec().get("schedule").get("suspend").boolean() == Ok(Some(true))
 }
 
-fn lacks(object: &Object, around: &dyn Around) -> Option<String> {
+fn unprotected_reason(object: &Object, cluster: &dyn ClusterLookup) -> Option<String> {
     let it = object.reference();
-    let found = backups(around, &it.namespace, &it.name)?;
+    let found = list_backups(cluster, &it.namespace, &it.name)?;
     let mut scheduled = found.iter().filter(|it| is_scheduled(it));
     let Some(first) = scheduled.next() else {
         return Some("no scheduled PhysicalBackup or Backup refers to the database".to_owned());
     };
-    let none = is_suspended(first) && scheduled.all(is_suspended);
+    let all_suspended = is_suspended(first) && scheduled.all(is_suspended);
     let first = first.reference();
-    none.then(|| format!("{} {} is suspended", first.kind, first.name))
+    all_suspended.then(|| format!("{} {} is suspended", first.kind, first.name))
 }
 
 /// Proposes only the `pointInTimeRecoveryRef` from the `overrides`, if any. Nothing else is added
 /// at admission.
-fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
-    let beside = || {
-        Left::new(
-            Why::Companions,
+fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
+    let uses_companions = || {
+        BackupSkip::new(
+            BackupSkipReason::Companions,
             "backups of this database are configured in separate objects",
         )
     };
-    let reference = case.own_field(RECOVERY).filter(|_| case.one.has_logs());
+    let reference = ctx
+        .override_field(PITR_REF_FIELD)
+        .filter(|_| ctx.defaults.pitr_enabled());
     let Some(reference) = reference else {
-        return Err(beside());
+        return Err(uses_companions());
     };
     let mut proposal = Proposal::default();
-    if case.spec().get(RECOVERY).is_set() {
-        return Err(beside());
+    if ctx.spec().get(PITR_REF_FIELD).is_set() {
+        return Err(uses_companions());
     }
-    let refuse = |proposal: &mut Proposal, why: &str| {
-        proposal.off(format!("spec.{RECOVERY}: not added, because {why}"));
+    let decline = |proposal: &mut Proposal, reason: &str| {
+        proposal.warn_unchanged(format!(
+            "spec.{PITR_REF_FIELD}: not added, because {reason}"
+        ));
     };
-    let image = case.spec().get("image").text()?;
+    let image = ctx.spec().get("image").string()?;
     let name = reference
         .get("name")
         .and_then(Value::as_str)
         .unwrap_or_default();
-    let recoveries = case
-        .around
-        .objects(GROUP, "PointInTimeRecovery", case.namespace);
-    let there = recoveries
+    let recoveries = ctx
+        .cluster
+        .objects(GROUP, "PointInTimeRecovery", ctx.namespace);
+    let exists = recoveries
         .unwrap_or_default()
         .iter()
         .any(|it| it.reference().name == name);
-    if case.spec().get("replication").get("enabled").boolean()? != Some(true) {
-        refuse(&mut proposal, "spec.replication.enabled is not true");
-    } else if image.and_then(Release::of_image).is_none_or(|it| it < LOGS) {
-        refuse(
+    if ctx.spec().get("replication").get("enabled").boolean()? != Some(true) {
+        decline(&mut proposal, "spec.replication.enabled is not true");
+    } else if image
+        .and_then(Release::from_image)
+        .is_none_or(|it| it < MIN_PITR_RELEASE)
+    {
+        decline(
             &mut proposal,
             "spec.image does not indicate release 10.8 or later",
         );
-    } else if there {
-        proposal.add(&["spec", RECOVERY], reference.clone());
+    } else if exists {
+        proposal.add(&["spec", PITR_REF_FIELD], reference.clone());
         proposal.restarts = true;
     } else {
-        refuse(
+        decline(
             &mut proposal,
             &format!("PointInTimeRecovery {name:?} was not found"),
         );
@@ -136,54 +143,58 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
 
 /// Returns one PhysicalBackup per schedule, unless the user has created scheduled backups of their
 /// own.
-fn companions(case: &Case<'_>) -> Result<Companions, Left> {
-    let found = backups(case.around, case.namespace, case.named()?);
+fn companions(ctx: &DialectContext<'_>) -> Result<Companions, BackupSkip> {
+    let found = list_backups(ctx.cluster, ctx.namespace, ctx.require_name()?);
     let found = found.ok_or_else(|| {
-        Left::new(
-            Why::Unknown,
+        BackupSkip::new(
+            BackupSkipReason::Unknown,
             "cannot determine whether the database already has backups",
         )
     })?;
     let mut scheduled = found.iter().filter(|it| is_scheduled(it));
-    if let Some(own) = scheduled.find(|it| !case.is_ours(it)) {
+    if let Some(unmanaged) = scheduled.find(|it| !ctx.is_managed(it)) {
         let message = format!(
             "the database already has {} {}",
-            own.reference().kind,
-            own.reference().name
+            unmanaged.reference().kind,
+            unmanaged.reference().name
         );
-        return Err(Left::new(Why::Complete, message));
+        return Err(BackupSkip::new(BackupSkipReason::Complete, message));
     }
     let mut companions = Companions::default();
-    if let Some(warning) = case.secret(KEYS)? {
+    if let Some(warning) = ctx.check_secret(SECRET_KEYS)? {
         companions.warn(warning);
     }
-    let sorted = by_frequency(&case.one.spec.schedules);
+    let sorted = by_frequency(&ctx.defaults.spec.schedules);
     let first = sorted.first().map(|it| it.name.clone());
-    for schedule in &case.one.spec.schedules {
+    for schedule in &ctx.defaults.spec.schedules {
         let immediate = first.as_ref() == Some(&schedule.name);
-        let object = companion(case, schedule, immediate)?;
+        let object = physical_backup(ctx, schedule, immediate)?;
         companions.objects.push(object);
     }
     companions.warn("PhysicalBackup: this operator retains by age, not by count, so maxRetention is derived from the keep count of each schedule");
     Ok(companions)
 }
 
-fn companion(case: &Case<'_>, schedule: &ScheduleSpec, immediate: bool) -> Result<Value, Left> {
-    let hours = oldest(schedule).map(|age| age.as_secs().div_ceil(3600));
-    let mut object = case.companion("k8s.mariadb.com/v1alpha1", "PhysicalBackup", &schedule.name);
+fn physical_backup(
+    ctx: &DialectContext<'_>,
+    schedule: &ScheduleSpec,
+    immediate: bool,
+) -> Result<Value, BackupSkip> {
+    let hours = retention_age(schedule).map(|age| age.as_secs().div_ceil(3600));
+    let mut object = ctx.companion("k8s.mariadb.com/v1alpha1", "PhysicalBackup", &schedule.name);
     object["spec"] = json!({
-        "mariaDbRef": {"name": case.name},
+        "mariaDbRef": {"name": ctx.name},
         "target": "PreferReplica",
-        "schedule": {"cron": case.cron(schedule)?, "immediate": immediate},
+        "schedule": {"cron": ctx.cron(schedule)?, "immediate": immediate},
         "maxRetention": format!("{}h", hours.unwrap_or(720)),
         "compression": "gzip",
-        "storage": {"s3": storage(case, &schedule.name)?},
+        "storage": {"s3": s3_storage(ctx, &schedule.name)?},
     });
     Ok(object)
 }
 
-fn storage(case: &Case<'_>, schedule: &str) -> Result<Map<String, Value>, Left> {
-    let settings = &case.one.spec.storage.s3;
+fn s3_storage(ctx: &DialectContext<'_>, schedule: &str) -> Result<Map<String, Value>, BackupSkip> {
+    let settings = &ctx.defaults.spec.storage.s3;
     let secret = &settings.credentials_secret;
     let region = settings.region.as_deref().unwrap_or("us-east-1");
     let url = settings.endpoint_url.clone();
@@ -193,7 +204,7 @@ fn storage(case: &Case<'_>, schedule: &str) -> Result<Map<String, Value>, Left> 
     s3.insert("bucket".to_owned(), json!(settings.bucket));
     s3.insert(
         "prefix".to_owned(),
-        json!(format!("{}/{schedule}", case.place()?)),
+        json!(format!("{}/{schedule}", ctx.storage_path()?)),
     );
     s3.insert("endpoint".to_owned(), json!(host.trim_end_matches('/')));
     s3.insert("region".to_owned(), json!(region));

@@ -1,7 +1,7 @@
 //! Operator-specific backup configuration. Each operator has one file and one entry in [`ALL`].
 
 mod archive;
-mod case;
+mod context;
 mod cnpg;
 mod crunchy;
 mod innodb_cluster;
@@ -20,13 +20,13 @@ use std::fmt;
 
 use serde_json::Value;
 
-pub use case::Companions;
-pub(super) use case::{Case, Proposal};
-pub use names::is_beside;
+pub use context::Companions;
+pub(super) use context::{DialectContext, Proposal};
+pub use names::is_companion_name;
 
-use super::cadence::Notation;
-use super::injection::Left;
-use super::known::Around;
+use super::cadence::CronSyntax;
+use super::context::ClusterLookup;
+use super::injection::BackupSkip;
 use super::spec::BackupDefaultsSpec;
 use crate::object::{Field, Object};
 
@@ -53,38 +53,38 @@ pub(super) struct Dialect {
     /// Supported API versions.
     pub(super) versions: &'static [&'static str],
     /// Cron syntax that the operator accepts.
-    pub(super) notation: Notation,
+    pub(super) cron_syntax: CronSyntax,
     /// Database kinds that create objects of this kind as their components.
-    pub(super) makers: &'static [&'static str],
+    pub(super) parent_kinds: &'static [&'static str],
     /// Objects that restore a database of this kind in place.
-    pub(super) restores: Option<Restores>,
+    pub(super) restores: Option<RestoreKind>,
     /// Returns why a database is inactive, for example paused or a standby.
-    pub(super) rests: fn(&Object) -> Option<String>,
+    pub(super) inactive_reason: fn(&Object) -> Option<String>,
     /// Returns a field of the defaults that the operator can never support, and the accepted
     /// values.
-    pub(super) refuses: fn(&BackupDefaultsSpec) -> Option<(&'static str, &'static str)>,
+    pub(super) unsupported_setting: fn(&BackupDefaultsSpec) -> Option<(&'static str, &'static str)>,
     /// Returns a caveat about how the operator handles the defaults.
-    pub(super) notes: fn(&BackupDefaultsSpec) -> Option<String>,
+    pub(super) caveat: fn(&BackupDefaultsSpec) -> Option<String>,
     /// Computes the additions to a database.
-    pub(super) propose: fn(&Case<'_>) -> Result<Proposal, Left>,
+    pub(super) propose: fn(&DialectContext<'_>) -> Result<Proposal, BackupSkip>,
     /// Computes the companion objects that schedule the backups of a database.
-    pub(super) companions: fn(&Case<'_>) -> Result<Companions, Left>,
+    pub(super) companions: fn(&DialectContext<'_>) -> Result<Companions, BackupSkip>,
     /// Returns a conflict between the backup fields of a `spec` that the operator would reject.
     /// Conflicts arise when the user changes some fields after others were injected.
-    pub(super) clashes: fn(&Field<'_>) -> Option<String>,
+    pub(super) find_conflict: fn(&Field<'_>) -> Option<String>,
     /// Returns why a database has no backups.
-    pub(super) lacks: fn(&Object, &dyn Around) -> Option<String>,
+    pub(super) unprotected_reason: fn(&Object, &dyn ClusterLookup) -> Option<String>,
 }
 
 /// A kind of object that restores a database in place.
 #[derive(Clone, Copy)]
-pub(super) struct Restores {
+pub(super) struct RestoreKind {
     /// Kind, in the same API group as the database.
     pub(super) kind: &'static str,
     /// JSON pointer to the name of the database.
-    pub(super) database: &'static str,
+    pub(super) database_pointer: &'static str,
     /// Returns whether a restore has finished.
-    pub(super) is_over: fn(&Object) -> bool,
+    pub(super) is_finished: fn(&Object) -> bool,
 }
 
 impl Dialect {
@@ -115,23 +115,23 @@ impl fmt::Debug for Dialect {
 }
 
 /// Whether the state of a restore, at `pointer`, is one of `states`.
-fn is_any(restore: &Object, pointer: &str, words: &[&str]) -> bool {
+fn has_state(restore: &Object, pointer: &str, states: &[&str]) -> bool {
     let state = restore.value().pointer(pointer).and_then(Value::as_str);
-    state.is_some_and(|state| words.contains(&state))
+    state.is_some_and(|state| states.contains(&state))
 }
 
 /// For operators that support every setting of the defaults.
-fn refuses_nothing(_: &BackupDefaultsSpec) -> Option<(&'static str, &'static str)> {
+fn no_unsupported_setting(_: &BackupDefaultsSpec) -> Option<(&'static str, &'static str)> {
     None
 }
 
 /// For operators without caveats.
-fn no_notes(_: &BackupDefaultsSpec) -> Option<String> {
+fn no_caveat(_: &BackupDefaultsSpec) -> Option<String> {
     None
 }
 
 /// For operators whose injected fields refer to no other fields.
-fn never_clashes(_: &Field<'_>) -> Option<String> {
+fn no_conflict(_: &Field<'_>) -> Option<String> {
     None
 }
 
@@ -140,12 +140,12 @@ fn never_clashes(_: &Field<'_>) -> Option<String> {
     clippy::unnecessary_wraps,
     reason = "must match the signature of `Dialect::companions`, which can fail for other operators"
 )]
-fn no_companions(_: &Case<'_>) -> Result<Companions, Left> {
+fn no_companions(_: &DialectContext<'_>) -> Result<Companions, BackupSkip> {
     Ok(Companions::default())
 }
 
 /// Returns a reason if `spec.pause` is true.
-fn is_paused(object: &Object) -> Option<String> {
+fn paused_reason(object: &Object) -> Option<String> {
     let paused = object.spec().get("pause").boolean() == Ok(Some(true));
     paused.then(|| "spec.pause is true".to_owned())
 }
@@ -157,16 +157,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_operator_refuses_a_spec_that_names_no_backups() {
+    fn empty_spec_has_no_conflict_in_any_dialect() {
         let value = json!({});
         let spec = Field::at("spec", &value);
         for dialect in ALL {
-            assert_eq!((dialect.clashes)(&spec), None, "{dialect:?}");
+            assert_eq!((dialect.find_conflict)(&spec), None, "{dialect:?}");
         }
     }
 
     #[test]
-    fn an_operator_is_shown_by_a_name_that_defaults_may_give_it() {
+    fn debug_output_is_a_valid_kind_name() {
         for dialect in ALL {
             let shown = format!("{dialect:?}");
             assert!(dialect.is_named(&shown), "{} as {shown:?}", dialect.kind);

@@ -3,49 +3,49 @@
 
 use serde_json::{Map, Value, json};
 
-use super::case::{Case, Proposal};
+use super::context::{DialectContext, Proposal};
 use super::release::Release;
-use crate::backup::injection::{Left, Why};
+use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::object::{Field, Unreadable};
 
 /// Keys that backup jobs read from the storage Secret.
-pub(super) const KEYS: &[&str] = &["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"];
+pub(super) const SECRET_KEYS: &[&str] = &["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"];
 
 /// The storage that backups are written to.
-pub(super) enum Storage<'a> {
+pub(super) enum TargetStorage<'a> {
     /// The storage that firebreak injects.
-    Ours,
+    Injected,
     /// A storage that the user defined.
-    Theirs(&'a str, Field<'a>),
+    UserDefined(&'a str, Field<'a>),
 }
 
-impl Storage<'_> {
-    pub(super) fn name<'n>(&'n self, case: &'n Case<'_>) -> &'n str {
+impl TargetStorage<'_> {
+    pub(super) fn name<'n>(&'n self, ctx: &'n DialectContext<'_>) -> &'n str {
         match self {
-            Self::Ours => &case.one.spec.storage.name,
-            Self::Theirs(name, _) => name,
+            Self::Injected => &ctx.defaults.spec.storage.name,
+            Self::UserDefined(name, _) => name,
         }
     }
 }
 
 /// Selects a user-defined storage: the one with the name from the defaults, or else the only one.
-pub(super) fn theirs<'a>(
-    case: &Case<'_>,
+pub(super) fn user_storage<'a>(
+    ctx: &DialectContext<'_>,
     backup: &Field<'a>,
     list: &str,
     proposal: &mut Proposal,
-) -> Result<Option<Storage<'a>>, Left> {
-    let found = backup.get("storages").entries()?;
-    let ours = case.one.spec.storage.name.as_str();
-    let named = found.iter().find(|(name, _)| *name == ours);
-    match (named, found.as_slice()) {
+) -> Result<Option<TargetStorage<'a>>, BackupSkip> {
+    let defined = backup.get("storages").entries()?;
+    let default_name = ctx.defaults.spec.storage.name.as_str();
+    let matching = defined.iter().find(|(name, _)| *name == default_name);
+    match (matching, defined.as_slice()) {
         (Some((name, field)), _) | (None, [(name, field)]) => {
-            Ok(Some(Storage::Theirs(name, field.clone())))
+            Ok(Some(TargetStorage::UserDefined(name, field.clone())))
         }
         (None, several) => {
             if !backup.get(list).is_set() {
-                proposal.off(format!(
-                    "{}: not added, because spec.backup.storages has {} storages and none is named {ours:?}",
+                proposal.warn_unchanged(format!(
+                    "{}: not added, because spec.backup.storages has {} storages and none is named {default_name:?}",
                     backup.get(list).path(),
                     several.len()
                 ));
@@ -57,11 +57,11 @@ pub(super) fn theirs<'a>(
 
 /// Checks that every storage that `list` or `pitr` refers to is defined. Otherwise the operator
 /// rejects the database.
-pub(super) fn names_known_storages(backup: &Field<'_>, list: &str) -> Result<(), Left> {
-    match dangling(backup, list)? {
+pub(super) fn check_storage_references(backup: &Field<'_>, list: &str) -> Result<(), BackupSkip> {
+    match find_dangling_reference(backup, list)? {
         Some(problem) => {
             let message = format!("{problem}; no backups are added");
-            Err(Left::new(Why::Incomplete, message))
+            Err(BackupSkip::new(BackupSkipReason::Incomplete, message))
         }
         None => Ok(()),
     }
@@ -69,23 +69,23 @@ pub(super) fn names_known_storages(backup: &Field<'_>, list: &str) -> Result<(),
 
 /// Describes a reference to an undefined storage, unless backups are disabled.
 pub(super) fn unknown_storage(backup: &Field<'_>, list: &str) -> Option<String> {
-    let off = backup.get("enabled").boolean() == Ok(Some(false));
-    let found = dangling(backup, list).ok().flatten();
-    found.filter(|_| !off)
+    let disabled = backup.get("enabled").boolean() == Ok(Some(false));
+    let found = find_dangling_reference(backup, list).ok().flatten();
+    found.filter(|_| !disabled)
 }
 
-fn dangling(backup: &Field<'_>, list: &str) -> Result<Option<String>, Unreadable> {
+fn find_dangling_reference(backup: &Field<'_>, list: &str) -> Result<Option<String>, Unreadable> {
     let storages = backup.get("storages").entries()?;
     let entries = backup.get(list).items()?;
-    let mut named: Vec<Field<'_>> = entries.iter().map(|it| it.get("storageName")).collect();
+    let mut references: Vec<Field<'_>> = entries.iter().map(|it| it.get("storageName")).collect();
     let pitr = backup.get("pitr");
     if pitr.get("enabled").boolean()? == Some(true) {
-        named.push(pitr.get("storageName"));
+        references.push(pitr.get("storageName"));
     }
-    for field in named {
-        if let Some(name) = field.text()?
+    for field in references {
+        if let Some(name) = field.string()?
             && !name.is_empty()
-            && storages.iter().all(|(known, _)| *known != name)
+            && storages.iter().all(|(defined, _)| *defined != name)
         {
             let path = field.path();
             let problem = format!("{path}: {name:?} is not in spec.backup.storages");
@@ -97,10 +97,10 @@ fn dangling(backup: &Field<'_>, list: &str) -> Result<Option<String>, Unreadable
 
 /// Whether the user set `list` to an empty list. That means they want no backups, and logs alone
 /// cannot restore anything.
-pub(super) fn is_declined(list: &Field<'_>, proposal: &mut Proposal) -> Result<bool, Left> {
+pub(super) fn is_declined(list: &Field<'_>, proposal: &mut Proposal) -> Result<bool, BackupSkip> {
     let declined = list.is_set() && list.items()?.is_empty();
     if declined {
-        proposal.off(format!(
+        proposal.warn_unchanged(format!(
             "{} is empty: left unchanged, so no backups are taken",
             list.path()
         ));
@@ -110,24 +110,33 @@ pub(super) fn is_declined(list: &Field<'_>, proposal: &mut Proposal) -> Result<b
 
 /// Whether both the CRD schema and this `crVersion` support `retention`. If not, entries use
 /// `keep`.
-pub(super) fn retains(case: &Case<'_>, list: &str, since: Release) -> Result<bool, Left> {
-    Ok(case.schema.has(&format!("{list}[].retention.count"))
-        && case.cr_version_is_at_least(since)?)
+pub(super) fn supports_retention(
+    ctx: &DialectContext<'_>,
+    list: &str,
+    since: Release,
+) -> Result<bool, BackupSkip> {
+    Ok(
+        ctx.schema.has(&format!("{list}[].retention.count"))
+            && ctx.cr_version_is_at_least(since)?,
+    )
 }
 
 /// Builds `storages` with a single entry, whose `prefix` is the path of this database.
-pub(super) fn storages(case: &Case<'_>, proposal: &mut Proposal) -> Result<Value, Left> {
-    proposal.warnings.extend(case.secret(KEYS)?);
-    let storage = &case.one.spec.storage;
-    let mut s3 = case.s3();
+pub(super) fn build_storages(
+    ctx: &DialectContext<'_>,
+    proposal: &mut Proposal,
+) -> Result<Value, BackupSkip> {
+    proposal.warnings.extend(ctx.check_secret(SECRET_KEYS)?);
+    let storage = &ctx.defaults.spec.storage;
+    let mut s3 = ctx.s3_settings();
     s3.insert("bucket".to_owned(), json!(storage.s3.bucket));
-    s3.insert("prefix".to_owned(), json!(case.place()?));
+    s3.insert("prefix".to_owned(), json!(ctx.storage_path()?));
     let mut entry = Map::new();
     entry.insert("type".to_owned(), json!("s3"));
     if let Some(verify) = storage.s3.verify_tls {
-        if case.schema.has("spec.backup.storages{}.verifyTLS") {
+        if ctx.schema.has("spec.backup.storages{}.verifyTLS") {
             entry.insert("verifyTLS".to_owned(), json!(verify));
-        } else if case
+        } else if ctx
             .schema
             .has("spec.backup.storages{}.s3.insecureSkipTLSVerify")
         {
@@ -144,25 +153,25 @@ pub(super) fn storages(case: &Case<'_>, proposal: &mut Proposal) -> Result<Value
 
 /// Adds the `overrides` for this kind to an existing section, if anything else is being added to
 /// it.
-pub(super) fn fill_overrides(case: &Case<'_>, proposal: &mut Proposal) {
+pub(super) fn fill_overrides(ctx: &DialectContext<'_>, proposal: &mut Proposal) {
     if proposal.additions.is_empty() {
         return;
     }
-    let (overrides, unknown) = case.overrides(&["spec", "backup"]);
+    let (overrides, warnings) = ctx.overrides(&["spec", "backup"]);
     for (key, value) in overrides {
         proposal.add(&["spec", "backup", &key], value);
     }
-    proposal.warnings.extend(unknown);
+    proposal.warnings.extend(warnings);
 }
 
 /// Adds the complete section, including `overrides`, as a single addition.
 pub(super) fn add_section(
-    case: &Case<'_>,
+    ctx: &DialectContext<'_>,
     mut section: Map<String, Value>,
     proposal: &mut Proposal,
 ) {
-    let (overrides, unknown) = case.overrides(&["spec", "backup"]);
+    let (overrides, warnings) = ctx.overrides(&["spec", "backup"]);
     section.extend(overrides);
-    proposal.warnings.extend(unknown);
+    proposal.warnings.extend(warnings);
     proposal.add(&["spec", "backup"], Value::Object(section));
 }

@@ -3,14 +3,14 @@
 
 use serde_json::json;
 
-use super::case::{Case, Proposal};
+use super::context::{DialectContext, Proposal};
 use super::{
-    Dialect, Restores, is_any, is_paused, never_clashes, no_companions, no_notes, pgbackrest,
-    refuses_nothing,
+    Dialect, RestoreKind, has_state, no_caveat, no_companions, no_conflict, no_unsupported_setting,
+    paused_reason, pgbackrest,
 };
 use crate::backup::cadence::FIVE_FIELDS;
-use crate::backup::injection::Left;
-use crate::backup::known::Around;
+use crate::backup::context::ClusterLookup;
+use crate::backup::injection::BackupSkip;
 use crate::object::Object;
 
 pub(super) const KIND: &str = "PerconaPGCluster";
@@ -19,54 +19,56 @@ pub(super) const DIALECT: Dialect = Dialect {
     group: "pgv2.percona.com",
     kind: KIND,
     versions: &["v2"],
-    notation: FIVE_FIELDS,
-    makers: &[],
-    restores: Some(Restores {
+    cron_syntax: FIVE_FIELDS,
+    parent_kinds: &[],
+    restores: Some(RestoreKind {
         kind: "PerconaPGRestore",
-        database: "/spec/pgCluster",
-        is_over: |restore| is_any(restore, "/status/state", &["Succeeded", "Failed"]),
+        database_pointer: "/spec/pgCluster",
+        is_finished: |restore| has_state(restore, "/status/state", &["Succeeded", "Failed"]),
     }),
-    rests,
-    refuses: refuses_nothing,
-    notes: no_notes,
+    inactive_reason: inactive_reason,
+    unsupported_setting: no_unsupported_setting,
+    caveat: no_caveat,
     propose,
     companions: no_companions,
-    clashes: never_clashes,
-    lacks,
+    find_conflict: no_conflict,
+    unprotected_reason: unprotected_reason,
 };
 
 /// A standby reads the backups of another cluster, and would look for them in its own repository.
-fn rests(object: &Object) -> Option<String> {
+fn inactive_reason(object: &Object) -> Option<String> {
     let standby = object.spec().get("standby").get("enabled");
-    let follows = standby.boolean() == Ok(Some(true));
-    is_paused(object).or_else(|| follows.then(|| "spec.standby.enabled is true".to_owned()))
+    let is_standby = standby.boolean() == Ok(Some(true));
+    paused_reason(object).or_else(|| is_standby.then(|| "spec.standby.enabled is true".to_owned()))
 }
 
-fn lacks(object: &Object, _: &dyn Around) -> Option<String> {
+fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {
     let backups = object.spec().get("backups");
     if backups.get("enabled").boolean() == Ok(Some(false)) {
         return Some("spec.backups.enabled is false".to_owned());
     }
-    pgbackrest::lacks(&backups)
+    pgbackrest::unprotected_reason(&backups)
 }
 
-fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
-    let backups = case.spec().get("backups");
+fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
+    let backups = ctx.spec().get("backups");
     let mut proposal = Proposal::default();
     if backups.is_set() {
         if backups.get("enabled").boolean()? == Some(false) {
-            proposal.off("spec.backups.enabled is false: left unchanged, so no backups are taken");
+            proposal.warn_unchanged(
+                "spec.backups.enabled is false: left unchanged, so no backups are taken",
+            );
         } else {
-            pgbackrest::theirs(&backups.get("pgbackrest"), &mut proposal)?;
+            pgbackrest::check_user_section(&backups.get("pgbackrest"), &mut proposal)?;
         }
         return Ok(proposal);
     }
-    let mut section = pgbackrest::section(case, &mut proposal)?;
-    if let Some(image) = case.image(None, None) {
+    let mut section = pgbackrest::build_section(ctx, &mut proposal)?;
+    if let Some(image) = ctx.image(None, None) {
         section.insert("image".to_owned(), json!(image));
-    } else if case.spec().get("dataSource").is_set() {
+    } else if ctx.spec().get("dataSource").is_set() {
         proposal.warn("spec.backups.pgbackrest.image: not added, but required with spec.dataSource unless the operator has a default");
     }
-    pgbackrest::add(case, section, &mut proposal);
+    pgbackrest::add_section(ctx, section, &mut proposal);
     Ok(proposal)
 }

@@ -6,29 +6,29 @@
 
 use serde_json::{Map, Value, json};
 
-use super::case::{Case, Proposal};
+use super::context::{DialectContext, Proposal};
 use crate::backup::cadence::by_frequency;
-use crate::backup::injection::{Left, Why};
+use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::object::Field;
 
 /// Builds the `pgbackrest` section with one repository.
-pub(super) fn section(
-    case: &Case<'_>,
+pub(super) fn build_section(
+    ctx: &DialectContext<'_>,
     proposal: &mut Proposal,
-) -> Result<Map<String, Value>, Left> {
-    let s3 = &case.one.spec.storage.s3;
-    let endpoint = endpoint(case)?;
+) -> Result<Map<String, Value>, BackupSkip> {
+    let s3 = &ctx.defaults.spec.storage.s3;
+    let endpoint = endpoint(ctx)?;
     let region = s3.region.as_deref().ok_or_else(|| {
         let message = format!(
             "storage.s3.region of {}: missing, and pgBackRest requires one; no backups are added",
-            case.one
+            ctx.defaults
         );
-        Left::new(Why::Impossible, message)
+        BackupSkip::new(BackupSkipReason::Impossible, message)
     })?;
-    case.reached()?;
-    proposal.warnings.extend(case.secret_of_files(".conf")?);
-    let path = format!("/{}", case.place()?);
-    is_elsewhere(case, &path)?;
+    ctx.check_storage_reachable()?;
+    proposal.warnings.extend(ctx.check_secret_file(".conf")?);
+    let path = format!("/{}", ctx.storage_path()?);
+    check_data_source(ctx, &path)?;
     let mut global = Map::new();
     let mut option = |name: &str, value: &str| {
         global.insert(format!("repo1-{name}"), json!(value));
@@ -40,7 +40,7 @@ pub(super) fn section(
     if s3.verify_tls == Some(false) {
         option("s3-verify-tls", "n");
     }
-    let (schedules, keep) = schedules(case, proposal)?;
+    let (schedules, keep) = schedules(ctx, proposal)?;
     option("retention-full", &keep.to_string());
     option("retention-full-type", "count");
     let mut section = Map::new();
@@ -62,19 +62,23 @@ pub(super) fn section(
 
 /// Adds the section, with the `overrides` as its siblings. This makes the operator restart the
 /// database.
-pub(super) fn add(case: &Case<'_>, section: Map<String, Value>, proposal: &mut Proposal) {
-    let (overrides, unknown) = case.overrides(&["spec", "backups"]);
+pub(super) fn add_section(
+    ctx: &DialectContext<'_>,
+    section: Map<String, Value>,
+    proposal: &mut Proposal,
+) {
+    let (overrides, warnings) = ctx.overrides(&["spec", "backups"]);
     let mut backups = Map::new();
     backups.insert("pgbackrest".to_owned(), Value::Object(section));
     backups.extend(overrides);
-    proposal.warnings.extend(unknown);
+    proposal.warnings.extend(warnings);
     proposal.add(&["spec", "backups"], Value::Object(backups));
     proposal.restarts = true;
 }
 
 /// Returns the host of the S3 endpoint.
-fn endpoint(case: &Case<'_>) -> Result<String, Left> {
-    let s3 = &case.one.spec.storage.s3;
+fn endpoint(ctx: &DialectContext<'_>) -> Result<String, BackupSkip> {
+    let s3 = &ctx.defaults.spec.storage.s3;
     let Some(url) = s3.endpoint_url.as_deref() else {
         let region = s3.region.as_deref().unwrap_or("us-east-1");
         return Ok(format!("s3.{region}.amazonaws.com"));
@@ -82,9 +86,9 @@ fn endpoint(case: &Case<'_>) -> Result<String, Left> {
     let host = url.strip_prefix("https://").ok_or_else(|| {
         let message = format!(
             "storage.s3.endpointUrl {url:?} of {}: pgBackRest requires TLS; no backups are added",
-            case.one
+            ctx.defaults
         );
-        Left::new(Why::Storage, message)
+        BackupSkip::new(BackupSkipReason::Storage, message)
     })?;
     Ok(host.trim_end_matches('/').to_owned())
 }
@@ -92,25 +96,28 @@ fn endpoint(case: &Case<'_>) -> Result<String, Left> {
 /// Returns the repository's schedules and the number of full backups to keep. The most frequent
 /// schedule takes incremental backups, and the next one takes full backups. A single schedule takes
 /// full backups.
-fn schedules(case: &Case<'_>, proposal: &mut Proposal) -> Result<(Value, u32), Left> {
-    let sorted = by_frequency(&case.one.spec.schedules);
-    let cron = |index: usize| sorted.get(index).map(|it| case.cron(it)).transpose();
+fn schedules(
+    ctx: &DialectContext<'_>,
+    proposal: &mut Proposal,
+) -> Result<(Value, u32), BackupSkip> {
+    let sorted = by_frequency(&ctx.defaults.spec.schedules);
+    let cron = |index: usize| sorted.get(index).map(|it| ctx.cron(it)).transpose();
     let Some(full) = sorted.get(1).or(sorted.first()) else {
         return Ok((json!({}), 1));
     };
     let schedules = match (cron(0)?, cron(1)?) {
-        (Some(often), Some(full)) => json!({"incremental": often, "full": full}),
-        (often, _) => json!({"full": often}),
+        (Some(most_frequent), Some(full)) => json!({"incremental": most_frequent, "full": full}),
+        (most_frequent, _) => json!({"full": most_frequent}),
     };
     if sorted.len() > 1 {
-        let named: Vec<&str> = sorted.iter().skip(2).map(|it| it.name.as_str()).collect();
-        let more = if named.is_empty() {
+        let unused: Vec<&str> = sorted.iter().skip(2).map(|it| it.name.as_str()).collect();
+        let suffix = if unused.is_empty() {
             String::new()
         } else {
-            format!("; {} cannot be configured", named.join(" and "))
+            format!("; {} cannot be configured", unused.join(" and "))
         };
         proposal.warn(format!(
-            "repo1: keeps {} full backups of schedule {} and their incremental backups of schedule {}{more}",
+            "repo1: keeps {} full backups of schedule {} and their incremental backups of schedule {}{suffix}",
             full.keep, full.name, sorted[0].name
         ));
     }
@@ -118,37 +125,40 @@ fn schedules(case: &Case<'_>, proposal: &mut Proposal) -> Result<(Value, u32), L
 }
 
 /// Checks that the database is not initialized from the location that it would write to.
-fn is_elsewhere(case: &Case<'_>, path: &str) -> Result<(), Left> {
-    let source = case.spec().get("dataSource");
+fn check_data_source(ctx: &DialectContext<'_>, path: &str) -> Result<(), BackupSkip> {
+    let source = ctx.spec().get("dataSource");
     let repositories = source.get("pgbackrest").get("global").entries()?;
     let same_path = repositories
         .iter()
-        .any(|(key, value)| key.ends_with("-path") && value.text() == Ok(Some(path)));
+        .any(|(key, value)| key.ends_with("-path") && value.string() == Ok(Some(path)));
     let cluster = source.get("postgresCluster");
     let namespace = cluster
         .get("clusterNamespace")
-        .text()?
-        .unwrap_or(case.namespace);
+        .string()?
+        .unwrap_or(ctx.namespace);
     let same_cluster =
-        cluster.get("clusterName").text()? == Some(case.name) && namespace == case.namespace;
+        cluster.get("clusterName").string()? == Some(ctx.name) && namespace == ctx.namespace;
     if same_path || same_cluster {
         let message = "spec.dataSource: the cluster is initialized from the location that its backups would be written to; no backups are added";
-        return Err(Left::new(Why::SamePlace, message));
+        return Err(BackupSkip::new(BackupSkipReason::SamePlace, message));
     }
     Ok(())
 }
 
 /// Warns about a user-defined section that takes no backups. Nothing is ever added inside a user's
 /// list.
-pub(super) fn theirs(pgbackrest: &Field<'_>, proposal: &mut Proposal) -> Result<(), Left> {
+pub(super) fn check_user_section(
+    pgbackrest: &Field<'_>,
+    proposal: &mut Proposal,
+) -> Result<(), BackupSkip> {
     let repos = pgbackrest.get("repos").items()?;
     if repos.is_empty() {
-        proposal.off(format!(
+        proposal.warn_unchanged(format!(
             "{}: has no repository and is left unchanged",
             pgbackrest.path()
         ));
     } else if !repos.iter().any(is_scheduled) {
-        proposal.off(format!(
+        proposal.warn_unchanged(format!(
             "{}.repos: no repository has schedules; left unchanged, so no further backups are taken",
             pgbackrest.path()
         ));
@@ -162,7 +172,7 @@ fn is_scheduled(repo: &Field<'_>) -> bool {
 }
 
 /// Returns why a `backups` section takes no backups.
-pub(super) fn lacks(backups: &Field<'_>) -> Option<String> {
+pub(super) fn unprotected_reason(backups: &Field<'_>) -> Option<String> {
     let repos = backups
         .get("pgbackrest")
         .get("repos")
@@ -171,6 +181,6 @@ pub(super) fn lacks(backups: &Field<'_>) -> Option<String> {
     if repos.is_empty() {
         return Some("spec.backups.pgbackrest.repos has no entry".to_owned());
     }
-    let none = !repos.iter().any(is_scheduled);
-    none.then(|| "spec.backups.pgbackrest.repos: no repository has schedules".to_owned())
+    let none_scheduled = !repos.iter().any(is_scheduled);
+    none_scheduled.then(|| "spec.backups.pgbackrest.repos: no repository has schedules".to_owned())
 }

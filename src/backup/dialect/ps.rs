@@ -3,16 +3,19 @@
 
 use serde_json::{Map, Value, json};
 
-use super::case::{Case, Proposal};
+use super::context::{DialectContext, Proposal};
 use super::percona::{
-    Storage, add_section, fill_overrides, is_declined, names_known_storages, storages, theirs,
-    unknown_storage,
+    TargetStorage, add_section, build_storages, check_storage_references, fill_overrides,
+    is_declined, unknown_storage, user_storage,
 };
 use super::release::Release;
-use super::{Dialect, Restores, is_any, is_paused, no_companions, no_notes, refuses_nothing};
+use super::{
+    Dialect, RestoreKind, has_state, no_caveat, no_companions, no_unsupported_setting,
+    paused_reason,
+};
 use crate::backup::cadence::FIVE_FIELDS;
-use crate::backup::injection::{Left, Why};
-use crate::backup::known::Around;
+use crate::backup::context::ClusterLookup;
+use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::backup::spec::ScheduleSpec;
 use crate::object::Object;
 
@@ -22,44 +25,48 @@ pub(super) const DIALECT: Dialect = Dialect {
     group: "ps.percona.com",
     kind: KIND,
     versions: &["v1"],
-    notation: FIVE_FIELDS,
-    makers: &[],
-    restores: Some(Restores {
+    cron_syntax: FIVE_FIELDS,
+    parent_kinds: &[],
+    restores: Some(RestoreKind {
         kind: "PerconaServerMySQLRestore",
-        database: "/spec/clusterName",
-        is_over: |restore| is_any(restore, "/status/state", &["Succeeded", "Failed", "Error"]),
+        database_pointer: "/spec/clusterName",
+        is_finished: |restore| {
+            has_state(restore, "/status/state", &["Succeeded", "Failed", "Error"])
+        },
     }),
-    rests: is_paused,
-    refuses: refuses_nothing,
-    notes: no_notes,
+    inactive_reason: paused_reason,
+    unsupported_setting: no_unsupported_setting,
+    caveat: no_caveat,
     propose,
     companions: no_companions,
-    clashes: |spec| unknown_storage(&spec.get("backup"), "schedule"),
-    lacks,
+    find_conflict: |spec| unknown_storage(&spec.get("backup"), "schedule"),
+    unprotected_reason: unprotected_reason,
 };
 
-fn lacks(object: &Object, _: &dyn Around) -> Option<String> {
+fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {
     let backup = object.spec().get("backup");
     if backup.get("enabled").boolean() != Ok(Some(true)) {
         return Some("spec.backup.enabled is not true".to_owned());
     }
-    let none = backup
+    let is_empty = backup
         .get("schedule")
         .items()
         .unwrap_or_default()
         .is_empty();
-    none.then(|| "spec.backup.schedule has no entry".to_owned())
+    is_empty.then(|| "spec.backup.schedule has no entry".to_owned())
 }
 
-fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
-    let backup = case.spec().get("backup");
+fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
+    let backup = ctx.spec().get("backup");
     backup.entries()?;
     let mut proposal = Proposal::default();
     if backup.get("enabled").boolean()? == Some(false) {
-        proposal.off("spec.backup.enabled is false: left unchanged, so no backups are taken");
+        proposal.warn_unchanged(
+            "spec.backup.enabled is false: left unchanged, so no backups are taken",
+        );
         return Ok(proposal);
     }
-    names_known_storages(&backup, "schedule")?;
+    check_storage_references(&backup, "schedule")?;
     if is_declined(&backup.get("schedule"), &mut proposal)? {
         return Ok(proposal);
     }
@@ -69,15 +76,15 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
         section.insert("enabled".to_owned(), json!(true));
     }
     if !backup.get("image").is_set() {
-        section.insert("image".to_owned(), json!(image(case)?));
+        section.insert("image".to_owned(), json!(backup_image(ctx)?));
     }
     let storage = if backup.get("storages").is_set() {
-        theirs(case, &backup, "schedule", &mut proposal)?
+        user_storage(ctx, &backup, "schedule", &mut proposal)?
     } else if backup.get("schedule").is_set() {
         None
     } else {
-        section.insert("storages".to_owned(), storages(case, &mut proposal)?);
-        Some(Storage::Ours)
+        section.insert("storages".to_owned(), build_storages(ctx, &mut proposal)?);
+        Some(TargetStorage::Injected)
     };
     if proposal.restarts && storage.is_none() && !backup.get("schedule").is_set() {
         // Enabling backups would restart a running cluster without scheduling any.
@@ -90,17 +97,18 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
         if !backup.get("schedule").is_set()
             && let Some(storage) = &storage
         {
-            let entries = schedule(case, storage.name(case), &mut proposal)?;
+            let entries = build_schedule(ctx, storage.name(ctx), &mut proposal)?;
             proposal.add(&["spec", "backup", "schedule"], entries);
         }
-        fill_overrides(case, &mut proposal);
+        fill_overrides(ctx, &mut proposal);
     } else {
-        let name = &case.one.spec.storage.name;
-        let entries = schedule(case, name, &mut proposal)?;
+        let name = &ctx.defaults.spec.storage.name;
+        let entries = build_schedule(ctx, name, &mut proposal)?;
         section.insert("schedule".to_owned(), entries);
-        add_section(case, section, &mut proposal);
+        add_section(ctx, section, &mut proposal);
     }
-    if case.one.has_logs() && !proposal.additions.is_empty() && !backup.get("pitr").is_set() {
+    if ctx.defaults.pitr_enabled() && !proposal.additions.is_empty() && !backup.get("pitr").is_set()
+    {
         proposal.warn(
             "spec.backup.pitr: not added, because binlog archiving is a preview feature of this \
              operator; point-in-time recovery is not possible",
@@ -109,29 +117,34 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
     Ok(proposal)
 }
 
-fn image<'a>(case: &Case<'a>) -> Result<&'a str, Left> {
-    let server = case.spec().get("mysql").get("image").text()?;
-    let found = case.image(server, server.and_then(Release::of_image));
+fn backup_image<'a>(ctx: &DialectContext<'a>) -> Result<&'a str, BackupSkip> {
+    let server = ctx.spec().get("mysql").get("image").string()?;
+    let found = ctx.image(server, server.and_then(Release::from_image));
     found.ok_or_else(|| {
         let message = format!(
             "spec.mysql.image {:?}: {} has no matching backup image (images.{KIND}); no backups are added",
             server.unwrap_or_default(),
-            case.one
+            ctx.defaults
         );
-        Left::new(Why::Image, message)
+        BackupSkip::new(BackupSkipReason::Image, message)
     })
 }
 
-fn schedule(case: &Case<'_>, storage: &str, proposal: &mut Proposal) -> Result<Value, Left> {
-    if case.one.spec.storage.delete_data == Some(false) {
+fn build_schedule(
+    ctx: &DialectContext<'_>,
+    storage: &str,
+    proposal: &mut Proposal,
+) -> Result<Value, BackupSkip> {
+    if ctx.defaults.spec.storage.delete_data == Some(false) {
         proposal
             .warn("spec.backup.schedule: keep also deletes the backup data; this operator cannot honor storage.deleteData: false");
     }
-    let entry = |it: &ScheduleSpec| -> Result<Value, Left> {
+    let entry = |it: &ScheduleSpec| -> Result<Value, BackupSkip> {
         Ok(json!({
-            "name": it.name, "schedule": case.cron(it)?, "storageName": storage, "keep": it.keep,
+            "name": it.name, "schedule": ctx.cron(it)?, "storageName": storage, "keep": it.keep,
         }))
     };
-    let entries: Result<Vec<Value>, Left> = case.one.spec.schedules.iter().map(entry).collect();
+    let entries: Result<Vec<Value>, BackupSkip> =
+        ctx.defaults.spec.schedules.iter().map(entry).collect();
     entries.map(Value::Array)
 }

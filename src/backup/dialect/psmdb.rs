@@ -6,71 +6,74 @@
 
 use serde_json::{Map, Value, json};
 
-use super::case::{Case, Proposal, incomplete};
+use super::context::{DialectContext, Proposal, incomplete};
 use super::percona::{
-    Storage, add_section, fill_overrides, is_declined, names_known_storages, retains, storages,
-    unknown_storage,
+    TargetStorage, add_section, build_storages, check_storage_references, fill_overrides,
+    is_declined, supports_retention, unknown_storage,
 };
 use super::release::Release;
-use super::{Dialect, Restores, is_any, is_paused, no_companions, no_notes, refuses_nothing};
-use crate::backup::cadence::{FIVE_FIELDS, Notation};
-use crate::backup::injection::{Left, Why};
-use crate::backup::known::Around;
+use super::{
+    Dialect, RestoreKind, has_state, no_caveat, no_companions, no_unsupported_setting,
+    paused_reason,
+};
+use crate::backup::cadence::{CronSyntax, FIVE_FIELDS};
+use crate::backup::context::ClusterLookup;
+use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::backup::spec::ScheduleSpec;
 use crate::object::{Field, Object};
 
 const KIND: &str = "PerconaServerMongoDB";
 /// First `crVersion` for which the operator honors `retention`.
-const RETENTION: Release = Release(1, 21, 0);
+const MIN_RETENTION_RELEASE: Release = Release(1, 21, 0);
 
 pub(super) const DIALECT: Dialect = Dialect {
     group: "psmdb.percona.com",
     kind: KIND,
     versions: &["v1"],
-    notation: Notation {
+    cron_syntax: CronSyntax {
         every: true,
         ..FIVE_FIELDS
     },
-    makers: &[],
-    restores: Some(Restores {
+    parent_kinds: &[],
+    restores: Some(RestoreKind {
         kind: "PerconaServerMongoDBRestore",
-        database: "/spec/clusterName",
-        is_over: |restore| is_any(restore, "/status/state", &["ready", "error", "rejected"]),
+        database_pointer: "/spec/clusterName",
+        is_finished: |restore| has_state(restore, "/status/state", &["ready", "error", "rejected"]),
     }),
-    rests,
-    refuses: refuses_nothing,
-    notes: no_notes,
+    inactive_reason: inactive_reason,
+    unsupported_setting: no_unsupported_setting,
+    caveat: no_caveat,
     propose,
     companions: no_companions,
-    clashes,
-    lacks,
+    find_conflict: find_conflict,
+    unprotected_reason: unprotected_reason,
 };
 
-fn lacks(object: &Object, _: &dyn Around) -> Option<String> {
+fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {
     let backup = object.spec().get("backup");
     if backup.get("enabled").boolean() != Ok(Some(true)) {
         return Some("spec.backup.enabled is not true".to_owned());
     }
     let tasks = backup.get("tasks").items().unwrap_or_default();
-    let is_on = |task: &Field<'_>| {
+    let is_enabled = |task: &Field<'_>| {
         task.get("enabled").boolean() == Ok(Some(true)) && task.get("schedule").is_set()
     };
-    let none = !tasks.iter().any(is_on);
-    none.then(|| "spec.backup.tasks has no enabled entry".to_owned())
+    let none_enabled = !tasks.iter().any(is_enabled);
+    none_enabled.then(|| "spec.backup.tasks has no enabled entry".to_owned())
 }
 
 /// An unmanaged cluster replicates a cluster elsewhere. The operator rejects it entirely if it has
 /// backups.
-fn rests(object: &Object) -> Option<String> {
-    let why = "spec.unmanaged is true, and the operator rejects backups for unmanaged clusters";
-    is_paused(object).or_else(|| is_unmanaged(&object.spec()).then(|| why.to_owned()))
+fn inactive_reason(object: &Object) -> Option<String> {
+    let reason = "spec.unmanaged is true, and the operator rejects backups for unmanaged clusters";
+    paused_reason(object).or_else(|| is_unmanaged(&object.spec()).then(|| reason.to_owned()))
 }
 
 fn is_unmanaged(spec: &Field<'_>) -> bool {
     spec.get("unmanaged").boolean() == Ok(Some(true))
 }
 
-fn clashes(spec: &Field<'_>) -> Option<String> {
+fn find_conflict(spec: &Field<'_>) -> Option<String> {
     let enabled = spec.get("backup").get("enabled");
     if is_unmanaged(spec) && enabled.boolean() == Ok(Some(true)) {
         return Some(format!(
@@ -82,9 +85,9 @@ fn clashes(spec: &Field<'_>) -> Option<String> {
     let found = storages.entries().unwrap_or_default();
     let mains = found.iter().filter(|(_, it)| is_main(it)).count();
     if found.len() > 1 && mains != 1 {
-        let (path, several) = (storages.path(), found.len());
+        let (path, count) = (storages.path(), found.len());
         return Some(format!(
-            "{path}: {several} storages without exactly one main storage"
+            "{path}: {count} storages without exactly one main storage"
         ));
     }
     unknown_storage(&spec.get("backup"), "tasks")
@@ -94,28 +97,32 @@ fn is_main(storage: &Field<'_>) -> bool {
     storage.get("main").boolean() == Ok(Some(true))
 }
 
-fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
-    let backup = case.spec().get("backup");
+fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
+    let backup = ctx.spec().get("backup");
     let mut proposal = Proposal::default();
     if backup.is_set() {
-        filled(case, &backup, &mut proposal)?;
+        fill_section(ctx, &backup, &mut proposal)?;
         return Ok(proposal);
     }
     let mut section = Map::new();
     section.insert("enabled".to_owned(), json!(true));
-    section.insert("image".to_owned(), json!(image(case)?));
-    section.insert("storages".to_owned(), storages(case, &mut proposal)?);
-    let name = &case.one.spec.storage.name;
-    section.insert("tasks".to_owned(), tasks(case, name, &mut proposal)?);
-    if case.one.has_logs() {
-        section.insert("pitr".to_owned(), logs(case, &mut proposal));
+    section.insert("image".to_owned(), json!(backup_image(ctx)?));
+    section.insert("storages".to_owned(), build_storages(ctx, &mut proposal)?);
+    let name = &ctx.defaults.spec.storage.name;
+    section.insert("tasks".to_owned(), build_tasks(ctx, name, &mut proposal)?);
+    if ctx.defaults.pitr_enabled() {
+        section.insert("pitr".to_owned(), build_pitr(ctx, &mut proposal));
     }
-    add_section(case, section, &mut proposal);
+    add_section(ctx, section, &mut proposal);
     proposal.restarts = true;
     Ok(proposal)
 }
 
-fn filled(case: &Case<'_>, backup: &Field<'_>, proposal: &mut Proposal) -> Result<(), Left> {
+fn fill_section(
+    ctx: &DialectContext<'_>,
+    backup: &Field<'_>,
+    proposal: &mut Proposal,
+) -> Result<(), BackupSkip> {
     for required in ["enabled", "image"] {
         backup.entries()?;
         if !backup.get(required).is_set() {
@@ -123,49 +130,55 @@ fn filled(case: &Case<'_>, backup: &Field<'_>, proposal: &mut Proposal) -> Resul
         }
     }
     if backup.get("enabled").boolean()? != Some(true) {
-        proposal.off("spec.backup.enabled is false: left unchanged, so no backups are taken");
+        proposal.warn_unchanged(
+            "spec.backup.enabled is false: left unchanged, so no backups are taken",
+        );
         return Ok(());
     }
-    names_known_storages(backup, "tasks")?;
+    check_storage_references(backup, "tasks")?;
     if is_declined(&backup.get("tasks"), proposal)? {
         return Ok(());
     }
     let storage = if backup.get("storages").is_set() {
-        main(backup, proposal)?
+        main_storage(backup, proposal)?
     } else if backup.get("tasks").is_set() {
         None
     } else {
-        let ours = storages(case, proposal)?;
-        proposal.add(&["spec", "backup", "storages"], ours);
-        Some(Storage::Ours)
+        let injected = build_storages(ctx, proposal)?;
+        proposal.add(&["spec", "backup", "storages"], injected);
+        Some(TargetStorage::Injected)
     };
     if !backup.get("tasks").is_set()
         && let Some(storage) = &storage
     {
-        let entries = tasks(case, storage.name(case), proposal)?;
+        let entries = build_tasks(ctx, storage.name(ctx), proposal)?;
         proposal.add(&["spec", "backup", "tasks"], entries);
     }
     let pitr = backup.get("pitr");
-    if case.one.has_logs() && pitr.is_set() && pitr.get("enabled").boolean()? != Some(true) {
-        proposal.off("spec.backup.pitr is not enabled: left unchanged, so point-in-time recovery is not possible");
-    } else if case.one.has_logs() && !pitr.is_set() && storage.is_some() {
-        let logs = logs(case, proposal);
-        proposal.add(&["spec", "backup", "pitr"], logs);
+    if ctx.defaults.pitr_enabled() && pitr.is_set() && pitr.get("enabled").boolean()? != Some(true)
+    {
+        proposal.warn_unchanged("spec.backup.pitr is not enabled: left unchanged, so point-in-time recovery is not possible");
+    } else if ctx.defaults.pitr_enabled() && !pitr.is_set() && storage.is_some() {
+        let pitr_section = build_pitr(ctx, proposal);
+        proposal.add(&["spec", "backup", "pitr"], pitr_section);
     }
-    fill_overrides(case, proposal);
+    fill_overrides(ctx, proposal);
     Ok(())
 }
 
 /// Returns the user's main storage, or else their only storage.
-fn main<'a>(backup: &Field<'a>, proposal: &mut Proposal) -> Result<Option<Storage<'a>>, Left> {
+fn main_storage<'a>(
+    backup: &Field<'a>,
+    proposal: &mut Proposal,
+) -> Result<Option<TargetStorage<'a>>, BackupSkip> {
     let found = backup.get("storages").entries()?;
     let mains: Vec<_> = found.iter().filter(|(_, it)| is_main(it)).collect();
     match (mains.as_slice(), found.as_slice()) {
         ([(name, field)], _) | ([], [(name, field)]) => {
-            Ok(Some(Storage::Theirs(name, field.clone())))
+            Ok(Some(TargetStorage::UserDefined(name, field.clone())))
         }
         (_, several) => {
-            proposal.off(format!(
+            proposal.warn_unchanged(format!(
                 "spec.backup: not extended, because spec.backup.storages has {} storages without exactly one main storage",
                 several.len()
             ));
@@ -175,50 +188,55 @@ fn main<'a>(backup: &Field<'a>, proposal: &mut Proposal) -> Result<Option<Storag
 }
 
 /// Returns the image of the backup agent, which must match the operator release in `crVersion`.
-fn image<'a>(case: &Case<'a>) -> Result<&'a str, Left> {
-    let version = case.spec().get("crVersion").text()?;
-    let found = case.image(None, version.and_then(Release::read));
+fn backup_image<'a>(ctx: &DialectContext<'a>) -> Result<&'a str, BackupSkip> {
+    let version = ctx.spec().get("crVersion").string()?;
+    let found = ctx.image(None, version.and_then(Release::parse));
     found.ok_or_else(|| {
         let message = format!(
             "spec.crVersion {:?}: {} has no backup image for this release (images.{KIND}); no backups are added",
             version.unwrap_or_default(),
-            case.one
+            ctx.defaults
         );
-        Left::new(Why::Image, message)
+        BackupSkip::new(BackupSkipReason::Image, message)
     })
 }
 
-fn tasks(case: &Case<'_>, storage: &str, proposal: &mut Proposal) -> Result<Value, Left> {
-    let retains = retains(case, "spec.backup.tasks", RETENTION)?;
-    if !retains {
+fn build_tasks(
+    ctx: &DialectContext<'_>,
+    storage: &str,
+    proposal: &mut Proposal,
+) -> Result<Value, BackupSkip> {
+    let use_retention = supports_retention(ctx, "spec.backup.tasks", MIN_RETENTION_RELEASE)?;
+    if !use_retention {
         proposal
             .warn("spec.backup.tasks: using keep, because this release does not support retention");
     }
-    if !retains && case.one.spec.storage.delete_data == Some(false) {
+    if !use_retention && ctx.defaults.spec.storage.delete_data == Some(false) {
         proposal
             .warn("spec.backup.tasks: keep also deletes the backup data; this operator cannot honor storage.deleteData: false");
     }
-    let task = |it: &ScheduleSpec| -> Result<Value, Left> {
+    let task = |it: &ScheduleSpec| -> Result<Value, BackupSkip> {
         let mut task = json!({
-            "name": it.name, "enabled": true, "schedule": case.cron(it)?, "storageName": storage,
+            "name": it.name, "enabled": true, "schedule": ctx.cron(it)?, "storageName": storage,
         });
-        let (key, value) = if retains {
-            ("retention", case.retention(it.keep))
+        let (key, value) = if use_retention {
+            ("retention", ctx.retention(it.keep))
         } else {
             ("keep", json!(it.keep))
         };
         task[key] = value;
         Ok(task)
     };
-    let tasks: Result<Vec<Value>, Left> = case.one.spec.schedules.iter().map(task).collect();
+    let tasks: Result<Vec<Value>, BackupSkip> =
+        ctx.defaults.spec.schedules.iter().map(task).collect();
     tasks.map(Value::Array)
 }
 
 /// Builds the `pitr` section. The oplog is written to the main storage, at an interval of whole
 /// minutes.
-fn logs(case: &Case<'_>, proposal: &mut Proposal) -> Value {
+fn build_pitr(ctx: &DialectContext<'_>, proposal: &mut Proposal) -> Value {
     let mut pitr = json!({"enabled": true});
-    if let Some(seconds) = case.log_interval() {
+    if let Some(seconds) = ctx.pitr_interval_secs() {
         let minutes = seconds.div_ceil(60);
         pitr["oplogSpanMin"] = json!(minutes);
         if seconds % 60 != 0 {

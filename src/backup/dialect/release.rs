@@ -7,7 +7,7 @@ pub(super) struct Release(pub(super) u32, pub(super) u32, pub(super) u32);
 impl Release {
     /// Parses `1.19.0`, `8.4.7-7.1`, `v1.18` or `18`. Returns `None` if `text` does not start with
     /// a number.
-    pub(super) fn read(text: &str) -> Option<Self> {
+    pub(super) fn parse(text: &str) -> Option<Self> {
         let text = text.strip_prefix('v').unwrap_or(text);
         let end = text
             .find(|c: char| !c.is_ascii_digit() && c != '.')
@@ -20,13 +20,13 @@ impl Release {
 
     /// Parses the release from an image tag. Returns `None` if the image has a digest or the tag is
     /// not a release.
-    pub(super) fn of_image(image: &str) -> Option<Self> {
+    pub(super) fn from_image(image: &str) -> Option<Self> {
         if image.contains('@') {
             return None;
         }
         let name = image.rsplit('/').next()?;
         let (_, tag) = name.split_once(':')?;
-        tag.contains('.').then(|| Self::read(tag)).flatten()
+        tag.contains('.').then(|| Self::parse(tag)).flatten()
     }
 
     /// Returns `major.minor`, the form in which BackupDefaults name a release.
@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tag_tells_a_release_and_a_digest_does_not() {
+    fn release_is_parsed_from_tag_but_not_from_digest() {
         let cases = [
             (
                 "percona/percona-xtradb-cluster:8.4.7-7.1",
@@ -53,10 +53,10 @@ mod tests {
             ("pxc:8", None),
         ];
         for (image, expected) in cases {
-            assert_eq!(Release::of_image(image), expected, "{image}");
+            assert_eq!(Release::from_image(image), expected, "{image}");
         }
-        assert_eq!(Release::read("1.19.0"), Some(Release(1, 19, 0)));
-        assert_eq!(Release::read("99999999999"), None);
+        assert_eq!(Release::parse("1.19.0"), Some(Release(1, 19, 0)));
+        assert_eq!(Release::parse("99999999999"), None);
         assert!(Release(1, 18, 0) > Release(1, 17, 9));
     }
 }

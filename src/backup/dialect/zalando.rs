@@ -3,11 +3,11 @@
 
 use serde_json::json;
 
-use super::case::{Case, Proposal};
-use super::{Dialect, never_clashes, no_companions, no_notes, refuses_nothing};
-use crate::backup::cadence::{Fields, Notation, by_frequency, oldest};
-use crate::backup::injection::{Left, Why};
-use crate::backup::known::Around;
+use super::context::{DialectContext, Proposal};
+use super::{Dialect, no_caveat, no_companions, no_conflict, no_unsupported_setting};
+use crate::backup::cadence::{CronFields, CronSyntax, by_frequency, retention_age};
+use crate::backup::context::ClusterLookup;
+use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::object::Object;
 
 const KIND: &str = "postgresql";
@@ -17,75 +17,75 @@ pub(super) const DIALECT: Dialect = Dialect {
     group: "acid.zalan.do",
     kind: KIND,
     versions: &["v1"],
-    notation: Notation {
+    cron_syntax: CronSyntax {
         every: false,
         descriptors: false,
-        fields: Fields::Plain,
+        fields: CronFields::Plain,
     },
-    makers: &[],
+    parent_kinds: &[],
     restores: None,
-    rests,
-    refuses: refuses_nothing,
-    notes: no_notes,
+    inactive_reason: inactive_reason,
+    unsupported_setting: no_unsupported_setting,
+    caveat: no_caveat,
     propose,
     companions: no_companions,
-    clashes: never_clashes,
-    lacks,
+    find_conflict: no_conflict,
+    unprotected_reason: unprotected_reason,
 };
 
-fn lacks(object: &Object, _: &dyn Around) -> Option<String> {
+fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {
     let enabled = object.spec().get(ENABLE).boolean() == Ok(Some(true));
     (!enabled)
         .then(|| format!("spec.{ENABLE} is not true, and there is no evidence of physical backups"))
 }
 
-fn rests(object: &Object) -> Option<String> {
+fn inactive_reason(object: &Object) -> Option<String> {
     let spec = object.spec();
     if spec.get("numberOfInstances").integer() == Ok(Some(0)) {
         return Some("spec.numberOfInstances is 0".to_owned());
     }
-    let begins = ["standby", "clone"]
+    let source_key = ["standby", "clone"]
         .into_iter()
         .find(|key| spec.get(key).is_set());
-    begins.map(|key| format!("spec.{key} is set, so the cluster is not an independent primary"))
+    source_key.map(|key| format!("spec.{key} is set, so the cluster is not an independent primary"))
 }
 
-fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
-    let spec = case.spec();
+fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
+    let spec = ctx.spec();
     let mut proposal = Proposal::default();
     let enabled = spec.get(ENABLE);
     if enabled.is_set() {
         if enabled.boolean()? != Some(true) {
-            proposal.off(format!(
+            proposal.warn_unchanged(format!(
                 "spec.{ENABLE} is false: left unchanged, so no dumps are taken"
             ));
         }
         return Ok(proposal);
     }
     if spec.get("logicalBackupSchedule").is_set() {
-        proposal.off(format!(
+        proposal.warn_unchanged(format!(
             "spec.logicalBackupSchedule is set without {ENABLE}: left unchanged"
         ));
         return Ok(proposal);
     }
-    if case.own_field(ENABLE) != Some(&json!(true)) {
+    if ctx.override_field(ENABLE) != Some(&json!(true)) {
         let message = format!(
             "spec.{ENABLE}: {} does not declare that the operator has a bucket \
              (overrides.{KIND}.{ENABLE}: true); no backups are added",
-            case.one
+            ctx.defaults
         );
-        return Err(Left::new(Why::Storage, message));
+        return Err(BackupSkip::new(BackupSkipReason::Storage, message));
     }
-    let sorted = by_frequency(&case.one.spec.schedules);
+    let sorted = by_frequency(&ctx.defaults.spec.schedules);
     let Some(first) = sorted.first() else {
         return Ok(proposal);
     };
     proposal.add(&["spec", ENABLE], json!(true));
-    proposal.add(&["spec", "logicalBackupSchedule"], json!(case.cron(first)?));
+    proposal.add(&["spec", "logicalBackupSchedule"], json!(ctx.cron(first)?));
     let retention = "spec.logicalBackupRetention";
-    let days = oldest(first).map(|age| age.as_secs().div_ceil(24 * 60 * 60));
+    let days = retention_age(first).map(|age| age.as_secs().div_ceil(24 * 60 * 60));
     match days {
-        Some(days) if case.schema.has(retention) => {
+        Some(days) if ctx.schema.has(retention) => {
             proposal.add(
                 &["spec", "logicalBackupRetention"],
                 json!(format!("{days} days")),
@@ -101,7 +101,7 @@ fn propose(case: &Case<'_>) -> Result<Proposal, Left> {
             first.name
         ));
     }
-    if case.one.has_logs() {
+    if ctx.defaults.pitr_enabled() {
         proposal.warn(
             "dumps do not provide point-in-time recovery, which can only be enabled operator-wide",
         );

@@ -2,203 +2,228 @@
 
 use std::sync::Arc;
 
-use super::super::budget::{Budget, Failure};
+use super::super::ast::{Ast, AstNode};
+use super::super::budget::{CostBudget, EvalError};
+use super::super::error::{CompileError, did_you_mean};
 use super::super::functions::opaque::Opaque;
-use super::super::functions::{Literal, ordered, patterns, text_format};
-use super::super::program::{Code, Step};
-use super::super::refusal::{Refusal, nearest};
-use super::super::signature::{self, Entry, called, sign};
-use super::super::tree::{Node, Tree};
+use super::super::functions::{LiteralHandling, ordered, patterns, text_format};
+use super::super::program::{CheckedExpr, Op};
+use super::super::signature::{self, FunctionEntry, format_call, operator_symbol};
 use super::super::types::Type;
 use super::super::value::Value;
-use super::names::{dotted, root};
-use super::{Checked, Checker, Typed, callable};
+use super::names::{dotted_name, root_ident};
+use super::{CheckResult, Checker, TypedExpr, callable_names};
 
 /// Receiver, name and arguments of a call.
-type Written<'t> = (Option<&'t Tree>, &'t str, &'t [Tree]);
+type CallParts<'t> = (Option<&'t Ast>, &'t str, &'t [Ast]);
 
 /// Cost limit for constant-folding one call.
-const BEFOREHAND: u64 = 10_000;
+const CONST_FOLD_COST_LIMIT: u64 = 10_000;
 
 impl Checker<'_> {
-    pub(super) fn call(&mut self, tree: &Tree, written: Written<'_>) -> Checked {
-        let (target, name, arguments) = written;
+    pub(super) fn call(&mut self, ast: &Ast, parts: CallParts<'_>) -> CheckResult {
+        let (target, name, arguments) = parts;
         if let ("_[_]", [operand, key]) = (name, arguments) {
-            return self.index(tree, (operand, key), false);
+            return self.index(ast, operand, key, false);
         }
-        let found = self.function(tree, target, name)?;
-        let target = target.filter(|_| found.member);
-        let mut given = Vec::with_capacity(arguments.len() + 1);
-        let formats = usize::from(name == "format");
-        self.formats += formats;
+        let callee = self.resolve_function(ast, target, name)?;
+        let target = target.filter(|_| callee.member);
+        let mut args = Vec::with_capacity(arguments.len() + 1);
+        let format_depth = usize::from(name == "format");
+        self.format_depth += format_depth;
         for part in target.into_iter().chain(arguments) {
-            given.push(self.tree(part)?);
+            args.push(self.check_expr(part)?);
         }
-        self.formats -= formats;
-        let kinds: Vec<Type> = given.iter().map(|it| it.kind.clone()).collect();
-        let kind = self.overload(tree, &found, &kinds)?;
-        if let ("format", Some(format), [values]) = (found.name, target, arguments) {
-            self.format(tree, format, values)?;
+        self.format_depth -= format_depth;
+        let types: Vec<Type> = args.iter().map(|it| it.ty.clone()).collect();
+        let ty = self.resolve_overload(ast, &callee, &types)?;
+        if let ("format", Some(format), [values]) = (callee.name, target, arguments) {
+            self.check_format(ast, format, values)?;
         }
-        let mut steps: Vec<Step> = given.into_iter().map(|it| it.step).collect();
-        if found.name == "sum" {
-            steps.push(Step {
-                code: Code::Constant(ordered::zero(&kind)),
-                span: tree.span,
+        let mut exprs: Vec<CheckedExpr> = args.into_iter().map(|it| it.expr).collect();
+        if callee.name == "sum" {
+            exprs.push(CheckedExpr {
+                op: Op::Constant(ordered::zero(&ty)),
+                span: ast.span,
             });
         }
-        let code = self.beforehand(tree, &found, steps)?;
-        Ok(Typed {
-            step: Step {
-                code,
-                span: tree.span,
-            },
-            kind,
+        let op = self.fold_constants(ast, &callee, exprs)?;
+        Ok(TypedExpr {
+            expr: CheckedExpr { op, span: ast.span },
+            ty,
         })
     }
 
     /// Resolves the called function, trying the qualified name first.
-    fn function(&self, tree: &Tree, target: Option<&Tree>, name: &str) -> Result<Found, Refusal> {
-        let prefix = target.and_then(dotted);
+    fn resolve_function(
+        &self,
+        ast: &Ast,
+        target: Option<&Ast>,
+        name: &str,
+    ) -> Result<Callee, CompileError> {
+        let prefix = target.and_then(dotted_name);
         let full = prefix.map(|prefix| format!("{}.{name}", prefix.trim_start_matches('.')));
-        let qualified = full.as_deref().and_then(Found::named);
-        if let Some(found) = qualified {
-            return Ok(found);
+        let qualified = full.as_deref().and_then(Callee::lookup);
+        if let Some(callee) = qualified {
+            return Ok(callee);
         }
         let member = target.is_some();
-        match Found::named(name.trim_start_matches('.')) {
-            Some(found) => Ok(Found { member, ..found }),
-            None => self.unknown_function(tree, target, name),
+        match Callee::lookup(name.trim_start_matches('.')) {
+            Some(callee) => Ok(Callee { member, ..callee }),
+            None => self.unknown_function(ast, target, name),
         }
     }
 
     fn unknown_function<T>(
         &self,
-        tree: &Tree,
-        target: Option<&Tree>,
+        ast: &Ast,
+        target: Option<&Ast>,
         name: &str,
-    ) -> Result<T, Refusal> {
-        let prefix = target.and_then(dotted).unwrap_or_default();
-        let root = target.and_then(root);
-        if let Some(why) = root.and_then(super::names::elsewhere) {
-            return self.refuse(tree.at, why);
+    ) -> Result<T, CompileError> {
+        let prefix = target.and_then(dotted_name).unwrap_or_default();
+        let root = target.and_then(root_ident);
+        if let Some(reason) = root.and_then(super::names::unsupported_reason) {
+            return self.error(ast.at, reason);
         }
         let full = format!("{prefix}.{name}");
-        let near = [nearest(&full, callable()), nearest(name, callable())];
-        let near = near.into_iter().find(|near| !near.is_empty());
-        let near = near.unwrap_or_default();
-        self.refuse(tree.at, format!("undeclared function `{name}`{near}"))
+        let suggestion = [
+            did_you_mean(&full, callable_names()),
+            did_you_mean(name, callable_names()),
+        ];
+        let suggestion = suggestion
+            .into_iter()
+            .find(|suggestion| !suggestion.is_empty());
+        let suggestion = suggestion.unwrap_or_default();
+        self.error(ast.at, format!("undeclared function `{name}`{suggestion}"))
     }
 
     /// Returns the result type of the matching overloads, or `dyn` if they disagree.
-    fn overload(&mut self, tree: &Tree, found: &Found, given: &[Type]) -> Result<Type, Refusal> {
-        let mut gives: Option<Type> = None;
-        for signature in &found.entry.signatures {
-            if signature.member != found.member {
+    fn resolve_overload(
+        &mut self,
+        ast: &Ast,
+        callee: &Callee,
+        args: &[Type],
+    ) -> Result<Type, CompileError> {
+        let mut result: Option<Type> = None;
+        for overload in &callee.entry.overloads {
+            if overload.member != callee.member {
                 continue;
             }
-            let mut letters = Vec::new();
-            let takes = signature.takes.iter();
-            let takes = takes.map(|kind| self.types.instance(kind, &mut letters));
-            let takes: Vec<Type> = takes.collect();
-            if self.types.accepts(given, &takes) {
-                let kind = self.types.instance(&signature.gives, &mut letters);
-                let kind = self.types.known(&kind);
-                gives = Some(match gives {
-                    Some(other) if other != kind => Type::Dyn,
-                    _ => kind,
+            let mut substitutions = Vec::new();
+            let params = overload.params.iter();
+            let params = params.map(|ty| self.types.instantiate(ty, &mut substitutions));
+            let params: Vec<Type> = params.collect();
+            if self.types.unify_all(args, &params) {
+                let ty = self.types.instantiate(&overload.result, &mut substitutions);
+                let ty = self.types.resolve(&ty);
+                result = Some(match result {
+                    Some(other) if other != ty => Type::Dyn,
+                    _ => ty,
                 });
             }
         }
-        match gives {
-            Some(kind) => Ok(kind),
-            None => self.refuse(tree.at, self.unfit(found, given)),
+        match result {
+            Some(ty) => Ok(ty),
+            None => self.error(ast.at, self.no_overload_message(callee, args)),
         }
     }
 
     /// Checks a literal format string against the types of a literal argument list.
-    fn format(&self, tree: &Tree, format: &Tree, values: &Tree) -> Result<(), Refusal> {
-        let (Node::Literal(Value::String(format)), Node::List(_)) = (&format.node, &values.node)
+    fn check_format(&self, ast: &Ast, format: &Ast, values: &Ast) -> Result<(), CompileError> {
+        let (AstNode::Literal(Value::String(format)), AstNode::List(_)) =
+            (&format.node, &values.node)
         else {
             return Ok(());
         };
-        let kinds = self.listed.iter().map(|kind| self.types.settle(kind));
-        let checked = text_format::check_clauses(format, &kinds.collect::<Vec<_>>());
-        checked.or_else(|why| self.refuse(tree.at, why.to_string()))
+        let types = self
+            .last_list_types
+            .iter()
+            .map(|ty| self.types.finalize(ty));
+        let checked = text_format::check_clauses(format, &types.collect::<Vec<_>>());
+        checked.or_else(|reason| self.error(ast.at, reason.to_string()))
     }
 
     /// Builds the error message for a call that matches no overload.
-    fn unfit(&self, found: &Found, given: &[Type]) -> String {
-        let kinds = given.iter().map(|kind| self.types.settle(kind).to_string());
-        let kinds: Vec<String> = kinds.collect();
-        let name = found.name;
-        let called = match kinds.split_first() {
-            Some((target, rest)) if found.member => format!("{target}.{}", called(name, rest)),
-            _ => called(name, &kinds),
+    fn no_overload_message(&self, callee: &Callee, args: &[Type]) -> String {
+        let types = args.iter().map(|ty| self.types.finalize(ty).to_string());
+        let types: Vec<String> = types.collect();
+        let name = callee.name;
+        let call = match types.split_first() {
+            Some((target, rest)) if callee.member => {
+                format!("{target}.{}", format_call(name, rest))
+            }
+            _ => format_call(name, &types),
         };
-        let known = found.entry.signatures.iter().map(|it| it.text);
-        let known: Vec<&str> = known.take(4).collect();
-        if sign(name).is_some() {
-            return format!("no matching overload for `{called}`");
+        let candidates = callee.entry.overloads.iter().map(|it| it.text);
+        let candidates: Vec<&str> = candidates.take(4).collect();
+        if operator_symbol(name).is_some() {
+            return format!("no matching overload for `{call}`");
         }
         format!(
-            "no matching overload for `{called}`; candidates include `{}`",
-            known.join("`, `")
+            "no matching overload for `{call}`; candidates include `{}`",
+            candidates.join("`, `")
         )
     }
 
     /// Precompiles a literal regular expression and folds a call whose arguments are all constants.
-    fn beforehand(
+    fn fold_constants(
         &self,
-        tree: &Tree,
-        found: &Found,
-        mut steps: Vec<Step>,
-    ) -> Result<Code, Refusal> {
-        let function = found.entry.function;
-        if let Literal::Pattern(index) = function.literal {
-            self.pattern(tree, steps.get_mut(index))?;
+        ast: &Ast,
+        callee: &Callee,
+        mut exprs: Vec<CheckedExpr>,
+    ) -> Result<Op, CompileError> {
+        let function = callee.entry.function;
+        if let LiteralHandling::Pattern(index) = function.literal {
+            self.precompile_regex(ast, exprs.get_mut(index))?;
         }
-        let folds = matches!(function.literal, Literal::Folded | Literal::Checked);
-        let constants = steps.iter().map(constant).collect::<Option<Vec<_>>>();
-        if let (true, Some(values)) = (folds, constants) {
-            match (function.run)(&values, &mut Budget::new(BEFOREHAND)) {
-                Ok(value) => return Ok(Code::Constant(value)),
-                Err(Failure::Wrong(why)) if function.literal == Literal::Checked => {
-                    return self.refuse(tree.at, why);
+        let foldable = matches!(
+            function.literal,
+            LiteralHandling::Folded | LiteralHandling::Checked
+        );
+        let constants = exprs.iter().map(as_constant).collect::<Option<Vec<_>>>();
+        if let (true, Some(values)) = (foldable, constants) {
+            match (function.run)(&values, &mut CostBudget::new(CONST_FOLD_COST_LIMIT)) {
+                Ok(value) => return Ok(Op::Constant(value)),
+                Err(EvalError::Wrong(reason)) if function.literal == LiteralHandling::Checked => {
+                    return self.error(ast.at, reason);
                 }
                 Err(_) => {}
             }
         }
-        Ok(Code::Call(found.name, function, steps))
+        Ok(Op::Call(callee.name, function, exprs))
     }
 
     /// Compiles a regular expression if it is a literal.
-    fn pattern(&self, tree: &Tree, step: Option<&mut Step>) -> Result<(), Refusal> {
-        let Some(step) = step else { return Ok(()) };
-        let Code::Constant(Value::String(text)) = &step.code else {
+    fn precompile_regex(
+        &self,
+        ast: &Ast,
+        expr: Option<&mut CheckedExpr>,
+    ) -> Result<(), CompileError> {
+        let Some(expr) = expr else { return Ok(()) };
+        let Op::Constant(Value::String(text)) = &expr.op else {
             return Ok(());
         };
         match patterns::compile(text) {
             Ok(pattern) => {
                 let opaque = Opaque::Pattern(pattern);
-                step.code = Code::Constant(Value::Opaque(Arc::new(opaque)));
+                expr.op = Op::Constant(Value::Opaque(Arc::new(opaque)));
                 Ok(())
             }
-            Err(why) => self.refuse(tree.at, why.to_string()),
+            Err(reason) => self.error(ast.at, reason.to_string()),
         }
     }
 }
 
 /// A resolved function.
-struct Found {
+struct Callee {
     name: &'static str,
-    entry: &'static Entry,
+    entry: &'static FunctionEntry,
     /// Whether it is called on a receiver. Otherwise any prefix before a dot is part of its name.
     member: bool,
 }
 
-impl Found {
-    fn named(name: &str) -> Option<Self> {
+impl Callee {
+    fn lookup(name: &str) -> Option<Self> {
         signature::find(name).map(|(name, entry)| Self {
             name,
             entry,
@@ -207,9 +232,9 @@ impl Found {
     }
 }
 
-fn constant(step: &Step) -> Option<Value<'static>> {
-    match &step.code {
-        Code::Constant(value) => Some(value.clone()),
+fn as_constant(expr: &CheckedExpr) -> Option<Value<'static>> {
+    match &expr.op {
+        Op::Constant(value) => Some(value.clone()),
         _ => None,
     }
 }

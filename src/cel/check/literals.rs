@@ -1,14 +1,14 @@
 //! Checks scalar, list and map literals.
 
-use super::super::program::{Code, Step};
-use super::super::refusal::Refusal;
-use super::super::tree::Tree;
+use super::super::ast::Ast;
+use super::super::error::CompileError;
+use super::super::program::{CheckedExpr, Op};
 use super::super::types::Type;
 use super::super::value::Value;
-use super::{Checked, Checker, Typed};
+use super::{CheckResult, Checker, TypedExpr};
 
 /// Returns the type of a scalar literal.
-pub(super) fn kind(value: &Value<'_>) -> Type {
+pub(super) fn literal_type(value: &Value<'_>) -> Type {
     match value {
         Value::Null => Type::Null,
         Value::Bool(_) => Type::Bool,
@@ -22,108 +22,109 @@ pub(super) fn kind(value: &Value<'_>) -> Type {
 }
 
 /// Returns the type of a list element as written, so an optional element has an optional type.
-fn listed(((maybe, _), (_, kind)): (&(bool, Tree), &(usize, Type))) -> Type {
-    match maybe {
-        true => Type::Optional(Box::new(kind.clone())),
-        false => kind.clone(),
+fn element_type(((optional, _), (_, ty)): (&(bool, Ast), &(usize, Type))) -> Type {
+    match optional {
+        true => Type::Optional(Box::new(ty.clone())),
+        false => ty.clone(),
     }
 }
 
 impl Checker<'_> {
-    pub(super) fn list(&mut self, tree: &Tree, items: &[(bool, Tree)]) -> Checked {
-        let mut steps = Vec::with_capacity(items.len());
-        let mut kinds = Vec::with_capacity(items.len());
-        for (maybe, item) in items {
-            let (step, kind) = self.entry(*maybe, item)?;
-            steps.push((*maybe, step));
-            kinds.push((item.at, kind));
+    pub(super) fn list(&mut self, ast: &Ast, items: &[(bool, Ast)]) -> CheckResult {
+        let mut exprs = Vec::with_capacity(items.len());
+        let mut types = Vec::with_capacity(items.len());
+        for (optional, item) in items {
+            let (expr, ty) = self.entry(*optional, item)?;
+            exprs.push((*optional, expr));
+            types.push((item.at, ty));
         }
-        let kind = self.joined(&kinds);
-        self.listed = items.iter().zip(&kinds).map(listed).collect();
-        if self.formats == 0 {
-            self.literals.push(kinds);
+        let ty = self.common_type(&types);
+        self.last_list_types = items.iter().zip(&types).map(element_type).collect();
+        if self.format_depth == 0 {
+            self.literals.push(types);
         }
-        Ok(Typed {
-            step: Step {
-                code: Code::List(steps),
-                span: tree.span,
+        Ok(TypedExpr {
+            expr: CheckedExpr {
+                op: Op::List(exprs),
+                span: ast.span,
             },
-            kind: Type::List(Box::new(kind)),
+            ty: Type::List(Box::new(ty)),
         })
     }
 
-    pub(super) fn map(&mut self, tree: &Tree, entries: &[(bool, Tree, Tree)]) -> Checked {
-        let mut steps = Vec::with_capacity(entries.len());
+    pub(super) fn map(&mut self, ast: &Ast, entries: &[(bool, Ast, Ast)]) -> CheckResult {
+        let mut exprs = Vec::with_capacity(entries.len());
         let (mut keys, mut values) = (Vec::new(), Vec::new());
-        for (maybe, key, value) in entries {
+        for (optional, key, value) in entries {
             let at = (key.at, value.at);
-            let key = self.tree(key)?;
-            let (step, kind) = self.entry(*maybe, value)?;
-            keys.push((at.0, key.kind));
-            values.push((at.1, kind));
-            steps.push((*maybe, key.step, step));
+            let key = self.check_expr(key)?;
+            let (expr, ty) = self.entry(*optional, value)?;
+            keys.push((at.0, key.ty));
+            values.push((at.1, ty));
+            exprs.push((*optional, key.expr, expr));
         }
-        let kind = Type::Map(Box::new(self.key(&keys)), Box::new(self.joined(&values)));
-        if self.formats == 0 {
+        let ty = Type::Map(
+            Box::new(self.key_type(&keys)),
+            Box::new(self.common_type(&values)),
+        );
+        if self.format_depth == 0 {
             self.literals.extend([keys, values]);
         }
-        Ok(Typed {
-            step: Step {
-                code: Code::Map(steps),
-                span: tree.span,
+        Ok(TypedExpr {
+            expr: CheckedExpr {
+                op: Op::Map(exprs),
+                span: ast.span,
             },
-            kind,
+            ty,
         })
     }
 
     /// Checks a list element or map value. For an optional one, returns the type inside the
     /// optional.
-    fn entry(&mut self, maybe: bool, tree: &Tree) -> Result<(Step, Type), Refusal> {
-        let typed = self.tree(tree)?;
-        if !maybe {
-            return Ok((typed.step, typed.kind));
+    fn entry(&mut self, optional: bool, ast: &Ast) -> Result<(CheckedExpr, Type), CompileError> {
+        let typed = self.check_expr(ast)?;
+        if !optional {
+            return Ok((typed.expr, typed.ty));
         }
-        match self.types.known(&typed.kind) {
-            Type::Optional(inner) => Ok((typed.step, *inner)),
-            Type::Dyn | Type::Param(_) => Ok((typed.step, Type::Dyn)),
-            kind => self.refuse(tree.at, format!("expected an optional, found {kind}")),
+        match self.types.resolve(&typed.ty) {
+            Type::Optional(inner) => Ok((typed.expr, *inner)),
+            Type::Dyn | Type::Param(_) => Ok((typed.expr, Type::Dyn)),
+            ty => self.error(ast.at, format!("expected an optional, found {ty}")),
         }
     }
 
     /// Returns the common type of the keys, or `dyn` for a type that cannot be a key and fails at
     /// runtime. Retaining that type would double the size of the map's type with each enclosing
     /// map, until memory runs out.
-    fn key(&mut self, keys: &[(usize, Type)]) -> Type {
-        let joined = self.joined(keys);
-        match self.types.known(&joined) {
+    fn key_type(&mut self, keys: &[(usize, Type)]) -> Type {
+        let joined = self.common_type(keys);
+        match self.types.resolve(&joined) {
             Type::List(_) | Type::Map(..) | Type::Optional(_) | Type::Type(_) => Type::Dyn,
             _ => joined,
         }
     }
 
     /// Returns the common type of the elements.
-    fn joined(&mut self, kinds: &[(usize, Type)]) -> Type {
-        let mut kinds = kinds.iter().map(|(_, kind)| kind);
-        let Some(first) = kinds.next() else {
+    fn common_type(&mut self, types: &[(usize, Type)]) -> Type {
+        let mut types = types.iter().map(|(_, ty)| ty);
+        let Some(first) = types.next() else {
             return self.types.fresh();
         };
-        kinds.fold(first.clone(), |joined, kind| self.types.join(&joined, kind))
+        types.fold(first.clone(), |joined, ty| self.types.join(&joined, ty))
     }
 
     /// Rejects list and map literals with mixed element types, as Kubernetes does.
-    pub(super) fn literals_are_alike(&self) -> Result<(), Refusal> {
+    pub(super) fn check_homogeneous_literals(&self) -> Result<(), CompileError> {
         for values in &self.literals {
-            let mut kinds = values
-                .iter()
-                .map(|(at, kind)| (at, self.types.settle(kind)));
-            let Some((_, first)) = kinds.next() else {
+            let mut types = values.iter().map(|(at, ty)| (at, self.types.finalize(ty)));
+            let Some((_, first)) = types.next() else {
                 continue;
             };
-            if let Some((at, kind)) = kinds.find(|(_, kind)| *kind != first) {
+            if let Some((at, ty)) = types.find(|(_, ty)| *ty != first) {
                 let message = format!(
-                    "expected {first} like the first element, found {kind}; wrap each element in `dyn(…)` to mix types"
+                    "expected {first} like the first element, found {ty}; wrap each element in `dyn(…)` to mix types"
                 );
-                return self.refuse(*at, message);
+                return self.error(*at, message);
             }
         }
         Ok(())

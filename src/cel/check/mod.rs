@@ -5,12 +5,12 @@ mod literals;
 mod names;
 mod selections;
 
+use super::ast::{Ast, AstNode, ComprehensionAst, ComprehensionKind};
 use super::environment::Environment;
-use super::lexis::NESTING;
+use super::error::CompileError;
 use super::macros;
-use super::program::{Code, Fold, Program, Step};
-use super::refusal::Refusal;
-use super::tree::{FoldKind, FoldTree, Node, Tree};
+use super::prescan::MAX_NESTING_DEPTH;
+use super::program::{CheckedExpr, Comprehension, Op, Program};
 use super::types::Type;
 use super::unify::Unifier;
 
@@ -22,8 +22,8 @@ use super::unify::Unifier;
 pub(super) fn check(
     environment: &Environment,
     source: &str,
-    tree: &Tree,
-) -> Result<Program, Refusal> {
+    ast: &Ast,
+) -> Result<Program, CompileError> {
     let mut checker = Checker {
         environment,
         source,
@@ -32,26 +32,26 @@ pub(super) fn check(
         reads: Vec::new(),
         literals: Vec::new(),
         depth: 0,
-        nesting: 0,
-        formats: 0,
-        listed: Vec::new(),
+        max_depth: 0,
+        format_depth: 0,
+        last_list_types: Vec::new(),
     };
-    let typed = checker.tree(tree)?;
-    checker.literals_are_alike()?;
-    let output = checker.types.settle(&typed.kind);
+    let typed = checker.check_expr(ast)?;
+    checker.check_homogeneous_literals()?;
+    let output = checker.types.finalize(&typed.ty);
     Ok(Program {
         source: source.to_owned(),
-        step: typed.step,
+        root: typed.expr,
         output,
         reads: checker.reads,
-        nesting: checker.nesting,
+        nesting: checker.max_depth,
     })
 }
 
 /// A program node with its inferred type.
-struct Typed {
-    step: Step,
-    kind: Type,
+struct TypedExpr {
+    expr: CheckedExpr,
+    ty: Type,
 }
 
 struct Checker<'e> {
@@ -66,258 +66,280 @@ struct Checker<'e> {
     literals: Vec<Vec<(usize, Type)>>,
     /// Number of nodes that enclose the current one.
     depth: usize,
-    nesting: usize,
+    max_depth: usize,
     /// Number of enclosing `format` calls. Inside one, list literals may mix element types.
-    formats: usize,
+    format_depth: usize,
     /// Element types of the most recently checked list literal.
-    listed: Vec<Type>,
+    last_list_types: Vec<Type>,
 }
 
-type Checked = Result<Typed, Refusal>;
+type CheckResult = Result<TypedExpr, CompileError>;
 
 impl Checker<'_> {
-    fn refuse<T>(&self, at: usize, message: impl Into<String>) -> Result<T, Refusal> {
-        Err(Refusal::at(self.source, at, message))
+    fn error<T>(&self, at: usize, message: impl Into<String>) -> Result<T, CompileError> {
+        Err(CompileError::at(self.source, at, message))
     }
 
     /// Records a nesting depth of `extra` below the current node and enforces the limit.
-    fn reaches(&mut self, more: usize, at: usize) -> Result<(), Refusal> {
-        let depth = self.depth + more;
-        self.nesting = self.nesting.max(depth);
-        if depth <= NESTING {
+    fn record_depth(&mut self, extra: usize, at: usize) -> Result<(), CompileError> {
+        let depth = self.depth + extra;
+        self.max_depth = self.max_depth.max(depth);
+        if depth <= MAX_NESTING_DEPTH {
             return Ok(());
         }
         let message = format!(
-            "expression is nested {depth} levels deep, including the variables it reads; the limit is {NESTING}"
+            "expression is nested {depth} levels deep, including the variables it reads; the limit is {MAX_NESTING_DEPTH}"
         );
-        self.refuse(at, message)
+        self.error(at, message)
     }
 
-    fn tree(&mut self, tree: &Tree) -> Checked {
-        self.reaches(1, tree.at)?;
+    fn check_expr(&mut self, ast: &Ast) -> CheckResult {
+        self.record_depth(1, ast.at)?;
         self.depth += 1;
-        let checked = self.node(tree);
+        let checked = self.check_node(ast);
         self.depth -= 1;
         checked
     }
 
-    fn node(&mut self, tree: &Tree) -> Checked {
-        let typed = |code: Code, kind: Type| Typed {
-            step: Step {
-                code,
-                span: tree.span,
-            },
-            kind,
+    fn check_node(&mut self, ast: &Ast) -> CheckResult {
+        let typed = |op: Op, ty: Type| TypedExpr {
+            expr: CheckedExpr { op, span: ast.span },
+            ty,
         };
-        match &tree.node {
-            Node::Literal(value) => Ok(typed(Code::Constant(value.clone()), literals::kind(value))),
-            Node::Name(name) => {
-                let found = self.name(name, tree)?;
+        match &ast.node {
+            AstNode::Literal(value) => Ok(typed(
+                Op::Constant(value.clone()),
+                literals::literal_type(value),
+            )),
+            AstNode::Ident(name) => {
+                let found = self.resolve_ident(name, ast)?;
                 Ok(typed(found.0, found.1))
             }
-            Node::Field(operand, field) => self.field(tree, operand, field),
-            Node::OptionalField(operand, field) => self.optional_field(tree, operand, field),
-            Node::Has(operand, field) => self.has(tree, operand, field),
-            Node::OptionalIndex(pair) => self.index(tree, (&pair[0], &pair[1]), true),
-            Node::And(pair) => {
-                let pair = self.truths(pair)?;
-                Ok(typed(Code::And(pair), Type::Bool))
+            AstNode::Field(operand, field) => self.field(ast, operand, field),
+            AstNode::OptionalField(operand, field) => self.optional_field(ast, operand, field),
+            AstNode::Has(operand, field) => self.has(ast, operand, field),
+            AstNode::OptionalIndex(pair) => self.index(ast, &pair[0], &pair[1], true),
+            AstNode::And(pair) => {
+                let pair = self.check_bool_pair(pair)?;
+                Ok(typed(Op::And(pair), Type::Bool))
             }
-            Node::Or(pair) => {
-                let pair = self.truths(pair)?;
-                Ok(typed(Code::Or(pair), Type::Bool))
+            AstNode::Or(pair) => {
+                let pair = self.check_bool_pair(pair)?;
+                Ok(typed(Op::Or(pair), Type::Bool))
             }
-            Node::Choice(parts) => self.choice(tree, parts),
-            Node::Call(target, name, arguments) => {
-                self.call(tree, (target.as_deref(), name, arguments))
+            AstNode::Conditional(parts) => self.conditional(ast, parts),
+            AstNode::Call(target, name, arguments) => {
+                self.call(ast, (target.as_deref(), name, arguments))
             }
-            Node::List(items) => self.list(tree, items),
-            Node::Map(entries) => self.map(tree, entries),
-            Node::Message(name) => self.message(tree, name),
-            Node::Fold(fold) => self.fold(tree, fold),
-            Node::Inside {
+            AstNode::List(items) => self.list(ast, items),
+            AstNode::Map(entries) => self.map(ast, entries),
+            AstNode::Message(name) => self.message(ast, name),
+            AstNode::Comprehension(comprehension) => self.comprehension(ast, comprehension),
+            AstNode::OptMap {
                 optional,
                 name,
                 body,
                 flat,
-            } => self.inside(tree, (optional, name, body, *flat)),
+            } => self.opt_map(ast, optional, name, body, *flat),
         }
     }
 
     /// Checks an expression that must be a bool.
-    fn truth(&mut self, tree: &Tree) -> Result<Step, Refusal> {
-        let typed = self.tree(tree)?;
-        if self.types.accept(&typed.kind, &Type::Bool) {
-            return Ok(typed.step);
+    fn check_bool(&mut self, ast: &Ast) -> Result<CheckedExpr, CompileError> {
+        let typed = self.check_expr(ast)?;
+        if self.types.unify(&typed.ty, &Type::Bool) {
+            return Ok(typed.expr);
         }
-        let kind = self.types.settle(&typed.kind);
-        self.refuse(tree.at, format!("expected bool, found {kind}"))
+        let ty = self.types.finalize(&typed.ty);
+        self.error(ast.at, format!("expected bool, found {ty}"))
     }
 
-    fn truths(&mut self, pair: &[Tree; 2]) -> Result<Box<[Step; 2]>, Refusal> {
+    fn check_bool_pair(&mut self, pair: &[Ast; 2]) -> Result<Box<[CheckedExpr; 2]>, CompileError> {
         let [a, b] = pair;
-        Ok(Box::new([self.truth(a)?, self.truth(b)?]))
+        Ok(Box::new([self.check_bool(a)?, self.check_bool(b)?]))
     }
 
-    fn choice(&mut self, tree: &Tree, parts: &[Tree; 3]) -> Checked {
+    fn conditional(&mut self, ast: &Ast, parts: &[Ast; 3]) -> CheckResult {
         let [condition, yes, no] = parts;
-        let condition = self.truth(condition)?;
-        let yes = self.tree(yes)?;
-        let no = self.tree(no)?;
-        let letter = self.types.fresh();
-        let given = [yes.kind.clone(), no.kind.clone()];
+        let condition = self.check_bool(condition)?;
+        let yes = self.check_expr(yes)?;
+        let no = self.check_expr(no)?;
+        let var = self.types.fresh();
+        let branch_types = [yes.ty.clone(), no.ty.clone()];
         if !self
             .types
-            .accepts(&given, &[letter.clone(), letter.clone()])
+            .unify_all(&branch_types, &[var.clone(), var.clone()])
         {
-            let [yes, no] = given.map(|kind| self.types.settle(&kind));
+            let [yes, no] = branch_types.map(|ty| self.types.finalize(&ty));
             let message = format!("conditional branches have different types: {yes} and {no}");
-            return self.refuse(tree.at, message);
+            return self.error(ast.at, message);
         }
-        Ok(Typed {
-            step: Step {
-                code: Code::Choice(Box::new([condition, yes.step, no.step])),
-                span: tree.span,
+        Ok(TypedExpr {
+            expr: CheckedExpr {
+                op: Op::Conditional(Box::new([condition, yes.expr, no.expr])),
+                span: ast.span,
             },
-            kind: self.types.known(&letter),
+            ty: self.types.resolve(&var),
         })
     }
 
-    fn message(&mut self, tree: &Tree, name: &str) -> Checked {
+    fn message(&mut self, ast: &Ast, name: &str) -> CheckResult {
         let message = if name == "Object" || name == "JSONPatch" {
             format!("`{name}{{…}}` is for mutations, which rules do not support")
         } else {
             format!("unknown message type `{name}`")
         };
-        self.refuse(tree.at, message)
+        self.error(ast.at, message)
     }
 
     /// Returns the types of a comprehension's iteration variables.
-    fn ranged(&mut self, range: &Type, pairs: bool, tree: &Tree) -> Result<(Type, Type), Refusal> {
-        match (self.types.known(range), pairs) {
+    fn iteration_types(
+        &mut self,
+        range: &Type,
+        two_variables: bool,
+        ast: &Ast,
+    ) -> Result<(Type, Type), CompileError> {
+        match (self.types.resolve(range), two_variables) {
             (Type::List(item), false) => Ok((*item, Type::Dyn)),
             (Type::List(item), true) => Ok((Type::Int, *item)),
             (Type::Map(key, value), _) => Ok((*key, *value)),
             (Type::Dyn | Type::Param(_), _) => Ok((Type::Dyn, Type::Dyn)),
-            (kind, _) => {
-                let message = format!("expected a list or map, found {kind}");
-                self.refuse(tree.at, message)
+            (ty, _) => {
+                let message = format!("expected a list or map, found {ty}");
+                self.error(ast.at, message)
             }
         }
     }
 
-    fn fold(&mut self, tree: &Tree, fold: &FoldTree) -> Checked {
-        let range = self.tree(&fold.range)?;
-        let pairs = fold.second.is_some();
-        let (first, second) = self.ranged(&range.kind, pairs, &fold.range)?;
-        if let (FoldKind::Sort, kind @ Type::Map(..)) = (fold.kind, self.types.known(&range.kind)) {
-            let message = format!("expected a list, found {kind}");
-            return self.refuse(fold.range.at, message);
+    fn comprehension(&mut self, ast: &Ast, comprehension: &ComprehensionAst) -> CheckResult {
+        let range = self.check_expr(&comprehension.range)?;
+        let two_variables = comprehension.second.is_some();
+        let (first, second) =
+            self.iteration_types(&range.ty, two_variables, &comprehension.range)?;
+        if let (ComprehensionKind::Sort, ty @ Type::Map(..)) =
+            (comprehension.kind, self.types.resolve(&range.ty))
+        {
+            let message = format!("expected a list, found {ty}");
+            return self.error(comprehension.range.at, message);
         }
         let outer = self.locals.len();
-        self.locals.push((fold.first.clone(), first.clone()));
-        if let Some(name) = &fold.second {
+        self.locals
+            .push((comprehension.first.clone(), first.clone()));
+        if let Some(name) = &comprehension.second {
             self.locals.push((name.clone(), second));
         }
-        let filter = fold.filter.as_ref();
-        let filter = filter.map(|filter| self.truth(filter)).transpose()?;
-        let holds = matches!(
-            fold.kind,
-            FoldKind::All | FoldKind::Exists | FoldKind::ExistsOne | FoldKind::Filter
+        let filter = comprehension.filter.as_ref();
+        let filter = filter.map(|filter| self.check_bool(filter)).transpose()?;
+        let is_predicate = matches!(
+            comprehension.kind,
+            ComprehensionKind::All
+                | ComprehensionKind::Exists
+                | ComprehensionKind::ExistsOne
+                | ComprehensionKind::Filter
         );
-        let body = if holds {
-            let step = self.truth(&fold.body)?;
-            let kind = Type::Bool;
-            Typed { step, kind }
+        let body = if is_predicate {
+            let expr = self.check_bool(&comprehension.body)?;
+            let ty = Type::Bool;
+            TypedExpr { expr, ty }
         } else {
-            self.tree(&fold.body)?
+            self.check_expr(&comprehension.body)?
         };
         self.locals.truncate(outer);
-        let kind = self.folded(fold, &first, &body.kind)?;
-        Ok(Typed {
-            step: Step {
-                code: Code::Fold(Box::new(Fold {
-                    kind: fold.kind,
-                    range: range.step,
-                    pairs,
+        let ty = self.comprehension_type(comprehension, &first, &body.ty)?;
+        Ok(TypedExpr {
+            expr: CheckedExpr {
+                op: Op::Comprehension(Box::new(Comprehension {
+                    kind: comprehension.kind,
+                    range: range.expr,
+                    two_variables,
                     filter,
-                    body: body.step,
+                    body: body.expr,
                 })),
-                span: tree.span,
+                span: ast.span,
             },
-            kind,
+            ty,
         })
     }
 
     /// Returns the result type of a comprehension.
-    fn folded(&mut self, fold: &FoldTree, first: &Type, body: &Type) -> Result<Type, Refusal> {
-        let list = |kind: Type| Type::List(Box::new(kind));
-        Ok(match fold.kind {
-            FoldKind::All | FoldKind::Exists | FoldKind::ExistsOne => Type::Bool,
-            FoldKind::Filter => list(first.clone()),
-            FoldKind::List => list(body.clone()),
-            FoldKind::Map => Type::Map(Box::new(first.clone()), Box::new(body.clone())),
-            FoldKind::Entries => match self.types.known(body) {
+    fn comprehension_type(
+        &mut self,
+        comprehension: &ComprehensionAst,
+        first: &Type,
+        body: &Type,
+    ) -> Result<Type, CompileError> {
+        let list = |ty: Type| Type::List(Box::new(ty));
+        Ok(match comprehension.kind {
+            ComprehensionKind::All | ComprehensionKind::Exists | ComprehensionKind::ExistsOne => {
+                Type::Bool
+            }
+            ComprehensionKind::Filter => list(first.clone()),
+            ComprehensionKind::List => list(body.clone()),
+            ComprehensionKind::Map => Type::Map(Box::new(first.clone()), Box::new(body.clone())),
+            ComprehensionKind::Entries => match self.types.resolve(body) {
                 Type::Map(key, value) => Type::Map(key, value),
                 Type::Dyn | Type::Param(_) => Type::Map(Box::new(Type::Dyn), Box::new(Type::Dyn)),
-                kind => {
-                    let message = format!("expected a map of entries, found {kind}");
-                    return self.refuse(fold.body.at, message);
+                ty => {
+                    let message = format!("expected a map of entries, found {ty}");
+                    return self.error(comprehension.body.at, message);
                 }
             },
-            FoldKind::Sort => match self.types.known(body) {
-                kind @ (Type::List(_)
+            ComprehensionKind::Sort => match self.types.resolve(body) {
+                ty @ (Type::List(_)
                 | Type::Map(..)
                 | Type::Null
                 | Type::Optional(_)
                 | Type::Type(_)
                 | Type::Opaque(_)
                 | Type::Record(_)) => {
-                    let message = format!("cannot sort by {kind}, which is not an ordered type");
-                    return self.refuse(fold.body.at, message);
+                    let message = format!("cannot sort by {ty}, which is not an ordered type");
+                    return self.error(comprehension.body.at, message);
                 }
                 _ => list(first.clone()),
             },
         })
     }
 
-    fn inside(
+    fn opt_map(
         &mut self,
-        tree: &Tree,
-        (optional, name, body, flat): (&Tree, &str, &Tree, bool),
-    ) -> Checked {
-        let target = self.tree(optional)?;
-        let inner = match self.types.known(&target.kind) {
+        ast: &Ast,
+        optional: &Ast,
+        name: &str,
+        body: &Ast,
+        flat: bool,
+    ) -> CheckResult {
+        let target = self.check_expr(optional)?;
+        let inner = match self.types.resolve(&target.ty) {
             Type::Optional(inner) => *inner,
             Type::Dyn | Type::Param(_) => Type::Dyn,
-            kind => {
-                let message = format!("expected an optional, found {kind}");
-                return self.refuse(optional.at, message);
+            ty => {
+                let message = format!("expected an optional, found {ty}");
+                return self.error(optional.at, message);
             }
         };
         self.locals.push((name.to_owned(), inner));
-        let result = self.tree(body)?;
+        let result = self.check_expr(body)?;
         self.locals.pop();
-        let kind = match (flat, self.types.known(&result.kind)) {
-            (false, kind) => Type::Optional(Box::new(kind)),
-            (true, kind @ (Type::Optional(_) | Type::Dyn | Type::Param(_))) => kind,
-            (true, kind) => {
-                let message = format!("expected an optional, found {kind}");
-                return self.refuse(body.at, message);
+        let ty = match (flat, self.types.resolve(&result.ty)) {
+            (false, ty) => Type::Optional(Box::new(ty)),
+            (true, ty @ (Type::Optional(_) | Type::Dyn | Type::Param(_))) => ty,
+            (true, ty) => {
+                let message = format!("expected an optional, found {ty}");
+                return self.error(body.at, message);
             }
         };
-        Ok(Typed {
-            step: Step {
-                code: Code::Inside(Box::new([target.step, result.step]), flat),
-                span: tree.span,
+        Ok(TypedExpr {
+            expr: CheckedExpr {
+                op: Op::OptMap(Box::new([target.expr, result.expr]), flat),
+                span: ast.span,
             },
-            kind,
+            ty,
         })
     }
 }
 
 /// Returns the names of all functions and macros, excluding operators.
-fn callable() -> impl Iterator<Item = &'static str> {
+fn callable_names() -> impl Iterator<Item = &'static str> {
     let functions = super::signature::names().filter(|name| name.starts_with(char::is_alphabetic));
     functions.chain(macros::names())
 }

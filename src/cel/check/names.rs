@@ -1,15 +1,15 @@
 //! Resolves identifiers to iteration variables, declared variables and types.
 
-use super::super::program::Code;
-use super::super::refusal::{Refusal, nearest};
+use super::super::ast::{Ast, AstNode};
+use super::super::error::{CompileError, did_you_mean};
+use super::super::program::Op;
 use super::super::signature::named_type;
-use super::super::tree::{Node, Tree};
 use super::super::types::Type;
 use super::super::value::Value;
 use super::Checker;
 
 /// Names that other CEL environments provide and firebreak does not, each with its error message.
-const ELSEWHERE: &[(&str, &str)] = &[
+const UNSUPPORTED_NAMES: &[(&str, &str)] = &[
     (
         "authorizer",
         "`authorizer` is not available: it queries the API server, and rules read only their inputs so that verdicts are reproducible; use `limits.accounts` to restrict who may start chaos",
@@ -42,28 +42,35 @@ const ELSEWHERE: &[(&str, &str)] = &[
 
 impl Checker<'_> {
     /// Resolves an identifier.
-    pub(super) fn name(&mut self, name: &str, tree: &Tree) -> Result<(Code, Type), Refusal> {
+    pub(super) fn resolve_ident(
+        &mut self,
+        name: &str,
+        ast: &Ast,
+    ) -> Result<(Op, Type), CompileError> {
         if let Some(found) = self.local(name) {
             return Ok(found);
         }
-        let plain = name.trim_start_matches('.');
-        match self.variable(plain, tree)? {
+        let bare = name.trim_start_matches('.');
+        match self.variable(bare, ast)? {
             Some(found) => Ok(found),
-            None => match typed(plain) {
+            None => match type_constant(bare) {
                 Some(found) => Ok(found),
-                None => self.unknown(plain, tree),
+                None => self.undeclared(bare, ast),
             },
         }
     }
 
-    fn local(&self, name: &str) -> Option<(Code, Type)> {
-        let index = self.locals.iter().rposition(|(own, _)| own == name)?;
-        let (_, kind) = self.locals.get(index)?;
-        Some((Code::Local(index), kind.clone()))
+    fn local(&self, name: &str) -> Option<(Op, Type)> {
+        let index = self
+            .locals
+            .iter()
+            .rposition(|(candidate, _)| candidate == name)?;
+        let (_, ty) = self.locals.get(index)?;
+        Some((Op::Local(index), ty.clone()))
     }
 
     /// Resolves a declared variable and records that it is read.
-    fn variable(&mut self, name: &str, tree: &Tree) -> Result<Option<(Code, Type)>, Refusal> {
+    fn variable(&mut self, name: &str, ast: &Ast) -> Result<Option<(Op, Type)>, CompileError> {
         let environment = self.environment;
         let Some(slot) = environment.slot(name) else {
             return Ok(None);
@@ -71,77 +78,85 @@ impl Checker<'_> {
         let Some(variable) = environment.variables.get(slot) else {
             return Ok(None);
         };
-        self.reaches(variable.nesting, tree.at)?;
+        self.record_depth(variable.nesting, ast.at)?;
         if !self.reads.contains(&slot) {
             self.reads.push(slot);
         }
-        Ok(Some((Code::Global(slot), variable.kind.clone())))
+        Ok(Some((Op::Global(slot), variable.ty.clone())))
     }
 
     /// Resolves a selection chain such as `variables.owner` or `google.protobuf.Duration` as one
     /// qualified name. Returns `None` if no such name exists.
-    pub(super) fn qualified(&mut self, tree: &Tree) -> Result<Option<(Code, Type)>, Refusal> {
-        let Some(name) = dotted(tree) else {
+    pub(super) fn resolve_qualified(
+        &mut self,
+        ast: &Ast,
+    ) -> Result<Option<(Op, Type)>, CompileError> {
+        let Some(name) = dotted_name(ast) else {
             return Ok(None);
         };
         let root = name.split('.').next().unwrap_or_default();
         if self.local(root).is_some() {
             return Ok(None);
         }
-        let plain = name.trim_start_matches('.');
-        let found = self.variable(plain, tree)?;
-        Ok(found.or_else(|| typed(plain)))
+        let bare = name.trim_start_matches('.');
+        let found = self.variable(bare, ast)?;
+        Ok(found.or_else(|| type_constant(bare)))
     }
 
-    fn unknown<T>(&self, name: &str, tree: &Tree) -> Result<T, Refusal> {
-        if let Some(why) = elsewhere(name) {
-            return self.refuse(tree.at, why);
+    fn undeclared<T>(&self, name: &str, ast: &Ast) -> Result<T, CompileError> {
+        if let Some(reason) = unsupported_reason(name) {
+            return self.error(ast.at, reason);
         }
         let declared = self.environment.variables.iter();
         let declared = declared.map(|variable| variable.name.as_str());
         let locals = self.locals.iter().map(|(name, _)| name.as_str());
-        let near = nearest(name, locals.chain(declared));
-        self.refuse(tree.at, format!("undeclared variable `{name}`{near}"))
+        let suggestion = did_you_mean(name, locals.chain(declared));
+        self.error(ast.at, format!("undeclared variable `{name}`{suggestion}"))
     }
 
     /// Reports a field of `variables` that has not been declared yet.
-    pub(super) fn unknown_variable<T>(&self, name: &str, tree: &Tree) -> Result<T, Refusal> {
+    pub(super) fn unknown_variable<T>(&self, name: &str, ast: &Ast) -> Result<T, CompileError> {
         let declared = self.environment.variables.iter();
         let declared = declared.filter_map(|variable| variable.name.strip_prefix("variables."));
-        let near = nearest(name, declared);
-        let message = format!("variable `{name}` is not declared before this expression{near}");
-        self.refuse(tree.at, message)
+        let suggestion = did_you_mean(name, declared);
+        let message =
+            format!("variable `{name}` is not declared before this expression{suggestion}");
+        self.error(ast.at, message)
     }
 }
 
 /// Returns the error message for a name that only other CEL environments provide.
-pub(super) fn elsewhere(name: &str) -> Option<&'static str> {
-    let found = ELSEWHERE.iter().find(|(own, _)| *own == name);
-    found.map(|(_, why)| *why)
+pub(super) fn unsupported_reason(name: &str) -> Option<&'static str> {
+    let found = UNSUPPORTED_NAMES
+        .iter()
+        .find(|(candidate, _)| *candidate == name);
+    found.map(|(_, reason)| *reason)
 }
 
-fn typed(name: &str) -> Option<(Code, Type)> {
-    let (name, kind) = named_type(name)?;
-    let code = Code::Constant(Value::Type(name));
-    Some((code, Type::Type(Box::new(kind))))
+fn type_constant(name: &str) -> Option<(Op, Type)> {
+    let (name, ty) = named_type(name)?;
+    let op = Op::Constant(Value::Type(name));
+    Some((op, Type::Type(Box::new(ty))))
 }
 
 /// Joins a selection chain into a dotted name.
-pub(super) fn dotted(tree: &Tree) -> Option<String> {
-    match &tree.node {
-        Node::Name(name) => Some(name.clone()),
-        Node::Field(operand, field) => dotted(operand).map(|name| format!("{name}.{field}")),
+pub(super) fn dotted_name(ast: &Ast) -> Option<String> {
+    match &ast.node {
+        AstNode::Ident(name) => Some(name.clone()),
+        AstNode::Field(operand, field) => {
+            dotted_name(operand).map(|name| format!("{name}.{field}"))
+        }
         _ => None,
     }
 }
 
 /// Returns the identifier at the start of a chain of selections and calls.
-pub(super) fn root(tree: &Tree) -> Option<&str> {
-    let mut tree = tree;
+pub(super) fn root_ident(ast: &Ast) -> Option<&str> {
+    let mut ast = ast;
     loop {
-        tree = match &tree.node {
-            Node::Name(name) => return Some(name),
-            Node::Field(operand, _) | Node::Call(Some(operand), ..) => operand,
+        ast = match &ast.node {
+            AstNode::Ident(name) => return Some(name),
+            AstNode::Field(operand, _) | AstNode::Call(Some(operand), ..) => operand,
             _ => return None,
         };
     }

@@ -1,71 +1,72 @@
 //! Checks field selection and indexing.
 
-use super::super::program::{Code, Step};
-use super::super::refusal::{Refusal, nearest};
-use super::super::tree::{Node, Tree};
+use super::super::ast::{Ast, AstNode};
+use super::super::error::{CompileError, did_you_mean};
+use super::super::program::{CheckedExpr, Op};
 use super::super::types::Type;
 use super::super::value::Text;
-use super::{Checked, Checker, Typed};
+use super::{CheckResult, Checker, TypedExpr};
 
 impl Checker<'_> {
-    pub(super) fn field(&mut self, tree: &Tree, operand: &Tree, name: &str) -> Checked {
-        if let Some((code, kind)) = self.qualified(tree)? {
-            let span = tree.span;
-            let step = Step { code, span };
-            return Ok(Typed { step, kind });
+    pub(super) fn field(&mut self, ast: &Ast, operand: &Ast, name: &str) -> CheckResult {
+        if let Some((op, ty)) = self.resolve_qualified(ast)? {
+            let span = ast.span;
+            let expr = CheckedExpr { op, span };
+            return Ok(TypedExpr { expr, ty });
         }
-        let (operand, kind) = self.selected(tree, operand, name)?;
-        let code = Code::Field(operand, text(name));
-        Ok(typed(tree, code, kind))
+        let (operand, ty) = self.check_selection(ast, operand, name)?;
+        let op = Op::Field(operand, shared_text(name));
+        Ok(typed(ast, op, ty))
     }
 
-    pub(super) fn optional_field(&mut self, tree: &Tree, operand: &Tree, name: &str) -> Checked {
-        let (operand, kind) = self.selected(tree, operand, name)?;
-        let code = Code::OptionalField(operand, text(name));
-        Ok(typed(tree, code, optional(kind)))
+    pub(super) fn optional_field(&mut self, ast: &Ast, operand: &Ast, name: &str) -> CheckResult {
+        let (operand, ty) = self.check_selection(ast, operand, name)?;
+        let op = Op::OptionalField(operand, shared_text(name));
+        Ok(typed(ast, op, optional(ty)))
     }
 
-    pub(super) fn has(&mut self, tree: &Tree, operand: &Tree, name: &str) -> Checked {
-        let (operand, _) = self.selected(tree, operand, name)?;
-        Ok(typed(tree, Code::Has(operand, text(name)), Type::Bool))
+    pub(super) fn has(&mut self, ast: &Ast, operand: &Ast, name: &str) -> CheckResult {
+        let (operand, _) = self.check_selection(ast, operand, name)?;
+        Ok(typed(ast, Op::Has(operand, shared_text(name)), Type::Bool))
     }
 
     /// Checks a selection and returns its operand and the type of the field.
-    fn selected(
+    fn check_selection(
         &mut self,
-        tree: &Tree,
-        operand: &Tree,
+        ast: &Ast,
+        operand: &Ast,
         name: &str,
-    ) -> Result<(Box<Step>, Type), Refusal> {
-        if matches!(&operand.node, Node::Name(name) if name == "variables")
+    ) -> Result<(Box<CheckedExpr>, Type), CompileError> {
+        if matches!(&operand.node, AstNode::Ident(name) if name == "variables")
             && self.environment.slot("variables").is_none()
         {
-            return self.unknown_variable(name, tree);
+            return self.unknown_variable(name, ast);
         }
-        let operand = self.tree(operand)?;
-        let kind = match self.types.known(&operand.kind) {
-            Type::Optional(inner) => optional(self.field_of(tree, &inner, name)?),
-            kind => self.field_of(tree, &kind, name)?,
+        let operand = self.check_expr(operand)?;
+        let ty = match self.types.resolve(&operand.ty) {
+            Type::Optional(inner) => optional(self.field_type(ast, &inner, name)?),
+            ty => self.field_type(ast, &ty, name)?,
         };
-        Ok((Box::new(operand.step), kind))
+        Ok((Box::new(operand.expr), ty))
     }
 
     /// Returns the type of the field `name` of `ty`.
-    fn field_of(&self, tree: &Tree, kind: &Type, name: &str) -> Result<Type, Refusal> {
-        match kind {
+    fn field_type(&self, ast: &Ast, ty: &Type, name: &str) -> Result<Type, CompileError> {
+        match ty {
             Type::Map(_, value) => Ok((**value).clone()),
             Type::Dyn | Type::Param(_) => Ok(Type::Dyn),
             Type::Record(record) => record.field(name).cloned().map_or_else(
                 || {
-                    let near = nearest(name, record.fields.iter().map(|(name, _)| *name));
-                    let message = format!("{} has no field `{name}`{near}", record.name);
-                    self.refuse(tree.at, message)
+                    let suggestion =
+                        did_you_mean(name, record.fields.iter().map(|(name, _)| *name));
+                    let message = format!("{} has no field `{name}`{suggestion}", record.name);
+                    self.error(ast.at, message)
                 },
                 Ok,
             ),
-            kind => self.refuse(
-                tree.at,
-                format!("cannot select `{name}`: type {kind} does not support field selection"),
+            ty => self.error(
+                ast.at,
+                format!("cannot select `{name}`: type {ty} does not support field selection"),
             ),
         }
     }
@@ -73,55 +74,53 @@ impl Checker<'_> {
     /// `operand[key]` or `operand[?key]`.
     pub(super) fn index(
         &mut self,
-        tree: &Tree,
-        (operand, key): (&Tree, &Tree),
-        maybe: bool,
-    ) -> Checked {
-        let operand = self.tree(operand)?;
-        let key = self.tree(key)?;
-        let (inner, was_optional) = match self.types.known(&operand.kind) {
+        ast: &Ast,
+        operand: &Ast,
+        key: &Ast,
+        is_optional: bool,
+    ) -> CheckResult {
+        let operand = self.check_expr(operand)?;
+        let key = self.check_expr(key)?;
+        let (inner, was_optional) = match self.types.resolve(&operand.ty) {
             Type::Optional(inner) => (*inner, true),
-            kind => (kind, false),
+            ty => (ty, false),
         };
-        let (taken, gives) = match &inner {
+        let (expected, value_type) = match &inner {
             Type::List(item) => (Type::Int, (**item).clone()),
             Type::Map(key, value) => ((**key).clone(), (**value).clone()),
             Type::Dyn | Type::Param(_) => (Type::Dyn, Type::Dyn),
-            kind => return self.refuse(tree.at, format!("type {kind} does not support indexing")),
+            ty => return self.error(ast.at, format!("type {ty} does not support indexing")),
         };
-        if !self.types.accept(&key.kind, &taken) {
-            let (found, taken) = (self.types.settle(&key.kind), self.types.settle(&taken));
-            let message = format!("cannot index {inner} with {found}; expected {taken}");
-            return self.refuse(tree.at, message);
+        if !self.types.unify(&key.ty, &expected) {
+            let (found, expected) = (self.types.finalize(&key.ty), self.types.finalize(&expected));
+            let message = format!("cannot index {inner} with {found}; expected {expected}");
+            return self.error(ast.at, message);
         }
-        let kind = if maybe || was_optional {
-            optional(gives)
+        let ty = if is_optional || was_optional {
+            optional(value_type)
         } else {
-            gives
+            value_type
         };
-        let pair = Box::new([operand.step, key.step]);
-        Ok(typed(tree, Code::Index(pair, maybe), kind))
+        let pair = Box::new([operand.expr, key.expr]);
+        Ok(typed(ast, Op::Index(pair, is_optional), ty))
     }
 }
 
-fn typed(tree: &Tree, code: Code, kind: Type) -> Typed {
-    Typed {
-        step: Step {
-            code,
-            span: tree.span,
-        },
-        kind,
+fn typed(ast: &Ast, op: Op, ty: Type) -> TypedExpr {
+    TypedExpr {
+        expr: CheckedExpr { op, span: ast.span },
+        ty,
     }
 }
 
 /// Wraps a type in an optional, unless it already is one.
-fn optional(kind: Type) -> Type {
-    match kind {
-        Type::Optional(_) => kind,
-        kind => Type::Optional(Box::new(kind)),
+fn optional(ty: Type) -> Type {
+    match ty {
+        Type::Optional(_) => ty,
+        ty => Type::Optional(Box::new(ty)),
     }
 }
 
-fn text(name: &str) -> Text<'static> {
+fn shared_text(name: &str) -> Text<'static> {
     Text::Shared(name.into())
 }

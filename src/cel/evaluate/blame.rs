@@ -1,90 +1,90 @@
 //! Finds the subexpression that made an expression false or made it fail.
 
-use super::super::budget::Failure;
-use super::super::program::{Code, Step};
-use super::Run;
+use super::super::budget::EvalError;
+use super::super::program::{CheckedExpr, Op};
+use super::Evaluator;
 
-impl<'a> Run<'_, 'a> {
+impl<'a> Evaluator<'_, 'a> {
     /// Returns the smallest subexpression that fails, or that is false and makes `expr` false.
-    pub(super) fn blame(&mut self, step: &'a Step) -> &'a Step {
-        if self.errs(step) {
-            return self.culprit(step);
+    pub(super) fn blame(&mut self, expr: &'a CheckedExpr) -> &'a CheckedExpr {
+        if self.fails(expr) {
+            return self.innermost_failure(expr);
         }
-        match &step.code {
-            Code::And(pair) => {
+        match &expr.op {
+            Op::And(pair) => {
                 let [a, b] = &**pair;
                 let part = if self.is_false(a) { a } else { b };
                 self.blame(part)
             }
-            Code::Choice(parts) => {
+            Op::Conditional(parts) => {
                 let [condition, yes, no] = &**parts;
                 let taken = if self.is_false(condition) { no } else { yes };
                 self.blame(taken)
             }
-            _ => step,
+            _ => expr,
         }
     }
 
-    fn is_false(&mut self, step: &'a Step) -> bool {
-        self.truth(step) == Ok(false)
+    fn is_false(&mut self, expr: &'a CheckedExpr) -> bool {
+        self.eval_bool(expr) == Ok(false)
     }
 
-    fn errs(&mut self, step: &'a Step) -> bool {
-        matches!(self.step(step), Err(Failure::Wrong(_)))
+    fn fails(&mut self, expr: &'a CheckedExpr) -> bool {
+        matches!(self.eval(expr), Err(EvalError::Wrong(_)))
     }
 
     /// Returns the smallest failing subexpression of a failing expression.
-    fn culprit(&mut self, step: &'a Step) -> &'a Step {
-        let mut parts = match &step.code {
+    fn innermost_failure(&mut self, expr: &'a CheckedExpr) -> &'a CheckedExpr {
+        let mut parts = match &expr.op {
             // Only the branch that was taken can be the cause.
-            Code::Choice(parts) => {
+            Op::Conditional(parts) => {
                 let [condition, yes, no] = &**parts;
                 let taken = if self.is_false(condition) { no } else { yes };
                 vec![condition, taken]
             }
-            _ => parts(step),
+            _ => children(expr),
         }
         .into_iter();
-        match parts.find(|part| self.errs(part)) {
-            Some(part) => self.culprit(part),
-            None => step,
+        match parts.find(|part| self.fails(part)) {
+            Some(part) => self.innermost_failure(part),
+            None => expr,
         }
     }
 }
 
 /// Returns the children that are evaluated in the same scope as `expr`.
-fn parts(step: &Step) -> Vec<&Step> {
-    match &step.code {
-        Code::Constant(_) | Code::Global(_) | Code::Local(_) | Code::Choice(_) => Vec::new(),
-        Code::Field(operand, _) | Code::OptionalField(operand, _) | Code::Has(operand, _) => {
+fn children(expr: &CheckedExpr) -> Vec<&CheckedExpr> {
+    match &expr.op {
+        Op::Constant(_) | Op::Global(_) | Op::Local(_) | Op::Conditional(_) => Vec::new(),
+        Op::Field(operand, _) | Op::OptionalField(operand, _) | Op::Has(operand, _) => {
             vec![operand]
         }
-        Code::Index(pair, _) | Code::And(pair) | Code::Or(pair) => pair.iter().collect(),
-        Code::Inside(pair, _) => pair.iter().take(1).collect(),
-        Code::Call(_, _, arguments) => arguments.iter().collect(),
-        Code::List(items) => items.iter().map(|(_, item)| item).collect(),
-        Code::Map(entries) => entries
+        Op::Index(pair, _) | Op::And(pair) | Op::Or(pair) => pair.iter().collect(),
+        Op::OptMap(pair, _) => pair.iter().take(1).collect(),
+        Op::Call(_, _, arguments) => arguments.iter().collect(),
+        Op::List(items) => items.iter().map(|(_, item)| item).collect(),
+        Op::Map(entries) => entries
             .iter()
             .flat_map(|(_, key, value)| [key, value])
             .collect(),
-        Code::Fold(fold) => vec![&fold.range],
+        Op::Comprehension(comprehension) => vec![&comprehension.range],
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::cel::{Answer, Budget, Environment, Scope};
+    use crate::cel::{CostBudget, Environment, EvalResult, Scope};
 
-    struct Nothing;
+    struct EmptyScope;
 
-    impl<'a> Scope<'a> for Nothing {
-        fn variable(&self, _: usize, _: &mut Budget) -> Answer<'a> {
+    impl<'a> Scope<'a> for EmptyScope {
+        fn variable(&self, _: usize, _: &mut CostBudget) -> EvalResult<'a> {
             unreachable!("no variable is declared")
         }
     }
 
     #[test]
-    fn the_smallest_part_is_blamed() {
+    fn smallest_subexpression_is_blamed() {
         let blamed = [
             ("1 < 2 && 2 < 1", "2 < 1"),
             ("(true && (1 > 2 || 2 > 3)) && true", "1 > 2 || 2 > 3"),
@@ -103,7 +103,7 @@ mod tests {
         ];
         for (expression, part) in blamed {
             let program = Environment::default().compile(expression).unwrap();
-            let found = program.blame(&Nothing, &mut Budget::new(1_000));
+            let found = program.blame(&EmptyScope, &mut CostBudget::new(1_000));
             assert_eq!(found, Some(part), "{expression}");
         }
     }

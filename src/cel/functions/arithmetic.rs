@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use super::elements::written;
-use crate::cel::budget::{Answer, Budget, Failure, wrong};
+use super::elements::display_value;
+use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
 use crate::cel::list::List;
 use crate::cel::value::Value;
 
-pub(super) fn add<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn add<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     use Value::{Bytes, Double, Duration, Int, List, String, Timestamp, Uint};
     let sum = match args {
         [Int(a), Int(b)] => a.checked_add(*b).map(Int),
@@ -16,20 +16,24 @@ pub(super) fn add<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
         [Duration(a), Duration(b)] => a.checked_add(*b).map(Duration),
         [Timestamp(a), Duration(b)] | [Duration(b), Timestamp(a)] => a.plus(*b).map(Timestamp),
         [String(a), String(b)] => {
-            budget.charge_text(a.len().saturating_add(b.len()))?;
+            budget.charge_bytes(a.len().saturating_add(b.len()))?;
             Some(Value::text([&**a, &**b].concat()))
         }
         [Bytes(a), Bytes(b)] => {
-            budget.charge_text(a.len().saturating_add(b.len()))?;
+            budget.charge_bytes(a.len().saturating_add(b.len()))?;
             Some(Bytes(Arc::from([&**a, &**b].concat())))
         }
-        [List(a), List(b)] => Some(List(joined(a, b, budget)?)),
-        _ => return Err(Failure::Unfit),
+        [List(a), List(b)] => Some(List(concat_lists(a, b, budget)?)),
+        _ => return Err(EvalError::Unfit),
     };
-    sum.ok_or_else(|| beyond(args, "+"))
+    sum.ok_or_else(|| overflow(args, "+"))
 }
 
-fn joined<'a>(a: &List<'a>, b: &List<'a>, budget: &mut Budget) -> Result<List<'a>, Failure> {
+fn concat_lists<'a>(
+    a: &List<'a>,
+    b: &List<'a>,
+    budget: &mut CostBudget,
+) -> Result<List<'a>, EvalError> {
     if a.is_empty() {
         return Ok(b.clone());
     }
@@ -40,7 +44,7 @@ fn joined<'a>(a: &List<'a>, b: &List<'a>, budget: &mut Budget) -> Result<List<'a
     Ok(List::Built(a.iter().chain(b.iter()).collect()))
 }
 
-pub(super) fn subtract<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+pub(super) fn subtract<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     use Value::{Double, Duration, Int, Timestamp, Uint};
     let difference = match args {
         [Int(a), Int(b)] => a.checked_sub(*b).map(Int),
@@ -52,133 +56,140 @@ pub(super) fn subtract<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
             earlier.map(Timestamp)
         }
         [Timestamp(a), Timestamp(b)] => a.since(*b).map(Duration),
-        _ => return Err(Failure::Unfit),
+        _ => return Err(EvalError::Unfit),
     };
-    difference.ok_or_else(|| beyond(args, "-"))
+    difference.ok_or_else(|| overflow(args, "-"))
 }
 
-pub(super) fn multiply<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+pub(super) fn multiply<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     let product = match args {
         [Value::Int(a), Value::Int(b)] => a.checked_mul(*b).map(Value::Int),
         [Value::Uint(a), Value::Uint(b)] => a.checked_mul(*b).map(Value::Uint),
         [Value::Double(a), Value::Double(b)] => Some(Value::Double(a * b)),
-        _ => return Err(Failure::Unfit),
+        _ => return Err(EvalError::Unfit),
     };
-    product.ok_or_else(|| beyond(args, "*"))
+    product.ok_or_else(|| overflow(args, "*"))
 }
 
-pub(super) fn divide<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+pub(super) fn divide<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     let quotient = match args {
         [Value::Int(_), Value::Int(0)] | [Value::Uint(_), Value::Uint(0)] => {
-            return Err(by_zero(args, "/"));
+            return Err(division_by_zero(args, "/"));
         }
         [Value::Int(a), Value::Int(b)] => a.checked_div(*b).map(Value::Int),
         [Value::Uint(a), Value::Uint(b)] => a.checked_div(*b).map(Value::Uint),
         [Value::Double(a), Value::Double(b)] => Some(Value::Double(a / b)),
-        _ => return Err(Failure::Unfit),
+        _ => return Err(EvalError::Unfit),
     };
-    quotient.ok_or_else(|| beyond(args, "/"))
+    quotient.ok_or_else(|| overflow(args, "/"))
 }
 
-pub(super) fn remain<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+pub(super) fn remainder<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     let rest = match args {
         [Value::Int(_), Value::Int(0)] | [Value::Uint(_), Value::Uint(0)] => {
-            return Err(by_zero(args, "%"));
+            return Err(division_by_zero(args, "%"));
         }
         [Value::Int(a), Value::Int(b)] => a.checked_rem(*b).map(Value::Int),
         [Value::Uint(a), Value::Uint(b)] => a.checked_rem(*b).map(Value::Uint),
-        _ => return Err(Failure::Unfit),
+        _ => return Err(EvalError::Unfit),
     };
-    rest.ok_or_else(|| beyond(args, "%"))
+    rest.ok_or_else(|| overflow(args, "%"))
 }
 
-pub(super) fn negate<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+pub(super) fn negate<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     let negative = match args {
         [Value::Int(number)] => number.checked_neg().map(Value::Int),
         [Value::Double(number)] => Some(Value::Double(-number)),
         // No overload declares this, but Kubernetes negates a duration whose static type is `dyn`.
         [Value::Duration(nanos)] => nanos.checked_neg().map(Value::Duration),
-        _ => return Err(Failure::Unfit),
+        _ => return Err(EvalError::Unfit),
     };
-    negative.ok_or_else(|| beyond(args, "-"))
+    negative.ok_or_else(|| overflow(args, "-"))
 }
 
-fn by_zero(args: &[Value<'_>], sign: &str) -> Failure {
-    wrong(format!("division by zero: {}", operation(args, sign)))
+fn division_by_zero(args: &[Value<'_>], operator: &str) -> EvalError {
+    eval_error(format!(
+        "division by zero: {}",
+        format_operation(args, operator)
+    ))
 }
 
-fn beyond(args: &[Value<'_>], sign: &str) -> Failure {
-    wrong(format!("out of range: {}", operation(args, sign)))
+fn overflow(args: &[Value<'_>], operator: &str) -> EvalError {
+    eval_error(format!(
+        "out of range: {}",
+        format_operation(args, operator)
+    ))
 }
 
-fn operation(args: &[Value<'_>], sign: &str) -> String {
+fn format_operation(args: &[Value<'_>], operator: &str) -> String {
     match args {
-        [a, b] => format!("{} {sign} {}", written(a), written(b)),
-        args => format!("{sign}({})", args.iter().map(written).collect::<String>()),
+        [a, b] => format!("{} {operator} {}", display_value(a), display_value(b)),
+        args => format!(
+            "{operator}({})",
+            args.iter().map(display_value).collect::<String>()
+        ),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::Run;
+    use super::super::FunctionImpl;
     use super::*;
 
-    fn of_ints(run: Run, a: i64, b: i64) -> Option<i64> {
-        match run(&[Value::Int(a), Value::Int(b)], &mut Budget::new(0)) {
+    fn apply_to_ints(run: FunctionImpl, a: i64, b: i64) -> Option<i64> {
+        match run(&[Value::Int(a), Value::Int(b)], &mut CostBudget::new(0)) {
             Ok(Value::Int(result)) => Some(result),
             _ => None,
         }
     }
 
     #[test]
-    fn whole_numbers_never_leave_their_range() {
-        let (least, most) = (i64::MIN, i64::MAX);
-        assert_eq!(of_ints(add, most, 1), None);
-        assert_eq!(of_ints(add, most, -1), Some(most - 1));
-        assert_eq!(of_ints(subtract, 0, least), None);
-        assert_eq!(of_ints(multiply, most, -1), Some(-most));
-        assert_eq!(of_ints(multiply, least, -1), None);
-        assert_eq!(of_ints(divide, least, -1), None);
-        assert_eq!(of_ints(remain, least, -1), None);
-        assert_eq!(of_ints(divide, -7, 2), Some(-3));
-        assert_eq!(of_ints(remain, -7, 4), Some(-3));
+    fn integer_overflow_is_an_error() {
+        let (min, max) = (i64::MIN, i64::MAX);
+        assert_eq!(apply_to_ints(add, max, 1), None);
+        assert_eq!(apply_to_ints(add, max, -1), Some(max - 1));
+        assert_eq!(apply_to_ints(subtract, 0, min), None);
+        assert_eq!(apply_to_ints(multiply, max, -1), Some(-max));
+        assert_eq!(apply_to_ints(multiply, min, -1), None);
+        assert_eq!(apply_to_ints(divide, min, -1), None);
+        assert_eq!(apply_to_ints(remainder, min, -1), None);
+        assert_eq!(apply_to_ints(divide, -7, 2), Some(-3));
+        assert_eq!(apply_to_ints(remainder, -7, 4), Some(-3));
     }
 
     #[test]
     fn errors_name_the_operation() {
-        let fail =
-            |run: Run, args: &[Value<'_>]| run(args, &mut Budget::new(0)).unwrap_err().to_string();
+        let fail = |run: FunctionImpl, args: &[Value<'_>]| {
+            run(args, &mut CostBudget::new(0)).unwrap_err().to_string()
+        };
         let ints = [Value::Int(7), Value::Int(0)];
         assert_eq!(fail(divide, &ints), "division by zero: 7 / 0");
-        assert_eq!(fail(remain, &ints), "division by zero: 7 % 0");
+        assert_eq!(fail(remainder, &ints), "division by zero: 7 % 0");
         let uints = [Value::Uint(1), Value::Uint(2)];
         assert_eq!(fail(subtract, &uints), "out of range: 1u - 2u");
-        let least = [Value::Int(i64::MIN)];
-        assert_eq!(
-            fail(negate, &least),
-            "out of range: -(-9223372036854775808)"
-        );
+        let min = [Value::Int(i64::MIN)];
+        assert_eq!(fail(negate, &min), "out of range: -(-9223372036854775808)");
         let mixed = [Value::Int(1), Value::Double(2.0)];
-        assert_eq!(fail(add, &mixed), Failure::Unfit.to_string());
+        assert_eq!(fail(add, &mixed), EvalError::Unfit.to_string());
     }
 
     #[test]
     fn doubles_divide_by_zero_to_infinity() {
         let args = [Value::Double(1.0), Value::Double(0.0)];
-        let quotient = divide(&args, &mut Budget::new(0));
+        let quotient = divide(&args, &mut CostBudget::new(0));
         assert!(matches!(quotient, Ok(Value::Double(f64::INFINITY))));
     }
 
     #[test]
-    fn a_text_is_paid_for_before_it_is_made() {
+    fn concatenation_is_charged_before_allocating() {
         let text = Value::text("a".repeat(100));
         let args = [text.clone(), text];
         assert_eq!(
-            add(&args, &mut Budget::new(19)).unwrap_err(),
-            Failure::Exhausted
+            add(&args, &mut CostBudget::new(19)).unwrap_err(),
+            EvalError::Exhausted
         );
         assert!(
-            matches!(add(&args, &mut Budget::new(20)), Ok(Value::String(both)) if both.len() == 200)
+            matches!(add(&args, &mut CostBudget::new(20)), Ok(Value::String(both)) if both.len() == 200)
         );
     }
 }

@@ -1,7 +1,7 @@
 //! Escaping of keys for JSON Patch paths.
 
 use super::{Function, function};
-use crate::cel::budget::{Answer, Budget, Failure};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult};
 use crate::cel::value::Value;
 
 pub(super) const FUNCTIONS: &[Function] = &[function(
@@ -9,7 +9,7 @@ pub(super) const FUNCTIONS: &[Function] = &[function(
     "Escapes a key for use in a JSON Patch path: `/` becomes `~1` and `~` becomes `~0`.",
     escape_key,
 )
-.shown(&[
+.with_examples(&[
     (
         "jsonpatch.escapeKey('k8s.io/my~label')",
         "\"k8s.io~1my~0label\"",
@@ -20,12 +20,12 @@ pub(super) const FUNCTIONS: &[Function] = &[function(
     ),
 ])];
 
-fn escape_key<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn escape_key<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::String(key)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     let escapes = key.bytes().filter(|c| matches!(c, b'~' | b'/')).count();
-    budget.charge_text(key.len().saturating_add(escapes))?;
+    budget.charge_bytes(key.len().saturating_add(escapes))?;
     Ok(Value::text(key.replace('~', "~0").replace('/', "~1")))
 }
 
@@ -34,18 +34,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tilde_that_stands_for_a_slash_is_not_escaped_again() {
+    fn escaped_slash_is_not_escaped_twice() {
         for (key, escaped) in [("", ""), ("a/b~c", "a~1b~0c"), ("~1/", "~01~1"), ("é", "é")] {
-            let answer = escape_key(&[Value::text(key)], &mut Budget::new(10));
-            assert!(matches!(answer, Ok(Value::String(text)) if *text == *escaped));
+            let result = escape_key(&[Value::text(key)], &mut CostBudget::new(10));
+            assert!(matches!(result, Ok(Value::String(text)) if *text == *escaped));
         }
     }
 
     #[test]
-    fn what_is_made_is_paid_for() {
+    fn escape_key_is_charged_by_output_length() {
         let key = "/".repeat(100);
-        let answer = escape_key(&[Value::text(key.as_str())], &mut Budget::new(19));
-        assert_eq!(answer.err(), Some(Failure::Exhausted));
-        assert!(escape_key(&[Value::Int(1)], &mut Budget::new(19)).is_err());
+        let result = escape_key(&[Value::text(key.as_str())], &mut CostBudget::new(19));
+        assert_eq!(result.err(), Some(EvalError::Exhausted));
+        assert!(escape_key(&[Value::Int(1)], &mut CostBudget::new(19)).is_err());
     }
 }

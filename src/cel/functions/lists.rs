@@ -5,7 +5,7 @@
 //! overload per element type, so calling them on any other list is a compile error.
 
 use super::{Function, function, ordered};
-use crate::cel::budget::{Answer, Budget, Failure, wrong};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
 use crate::cel::list::List;
 use crate::cel::order::equal;
 use crate::cel::value::Value;
@@ -25,7 +25,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the list is in non-descending order.",
         ordered::is_sorted,
     )
-    .shown(&[
+    .with_examples(&[
         ("[1, 2, 3].isSorted()", "true"),
         ("['a', 'b', 'b', 'c'].isSorted()", "true"),
         ("[2.0, 1.0].isSorted()", "false"),
@@ -42,7 +42,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The sum of the elements. An empty list yields the zero of its element type, or int 0 if that type is unknown.",
         ordered::sum,
     )
-    .shown(&[
+    .with_examples(&[
         ("[1, 3].sum()", "4"),
         ("[1.0, 3.0].sum()", "4.0"),
         ("[duration('1m'), duration('1s')].sum() == duration('1m1s')", "true"),
@@ -66,7 +66,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The smallest element. An empty list is an error.",
         ordered::min,
     )
-    .shown(&[
+    .with_examples(&[
         ("[1, 3].min()", "1"),
         ("[1].min()", "1"),
         ("([0] + []).min()", "0"),
@@ -85,7 +85,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The largest element. An empty list is an error.",
         ordered::max,
     )
-    .shown(&[("[1, 3].max()", "3"), ("['b', 'a'].max()", "\"b\"")]),
+    .with_examples(&[("[1, 3].max()", "3"), ("['b', 'a'].max()", "\"b\"")]),
     function(
         &[
             "<list(int)>.sort() -> list(int)",
@@ -100,7 +100,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The elements in ascending order.",
         ordered::sort,
     )
-    .shown(&[
+    .with_examples(&[
         ("[3, 2, 1].sort()", "[1, 2, 3]"),
         ("['b', 'c', 'a'].sort()", "[\"a\", \"b\", \"c\"]"),
     ]),
@@ -109,7 +109,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The elements from the start index (inclusive) to the end index (exclusive).",
         slice,
     )
-    .shown(&[
+    .with_examples(&[
         ("[1, 2, 3, 4].slice(1, 3)", "[2, 3]"),
         ("[1, 2, 3, 4].slice(2, 4)", "[3, 4]"),
     ]),
@@ -121,7 +121,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The list with nested lists flattened, by one level or to the given depth.",
         flatten,
     )
-    .shown(&[
+    .with_examples(&[
         ("[dyn(1), dyn([2, 3]), dyn([4])].flatten()", "[1, 2, 3, 4]"),
         (
             "[dyn(1), dyn([dyn(2), dyn([3, 4])])].flatten()",
@@ -141,7 +141,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The list without duplicates. The first occurrence of each element is retained.",
         distinct,
     )
-    .shown(&[
+    .with_examples(&[
         ("[1, 2, 2, 3, 3, 3].distinct()", "[1, 2, 3]"),
         (
             "['b', 'b', 'c', 'a', 'c'].distinct()",
@@ -157,13 +157,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The elements in reverse order.",
         reverse,
     )
-    .shown(&[("[5, 3, 1, 2].reverse()", "[2, 1, 3, 5]")]),
+    .with_examples(&[("[5, 3, 1, 2].reverse()", "[2, 1, 3, 5]")]),
     function(
         &["lists.range(int) -> list(int)"],
         "The integers from 0 up to, but not including, the argument.",
         range,
     )
-    .shown(&[
+    .with_examples(&[
         ("lists.range(5)", "[0, 1, 2, 3, 4]"),
         ("lists.range(-1)", "[]"),
     ]),
@@ -172,7 +172,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The first element, as an optional.",
         first,
     )
-    .shown(&[
+    .with_examples(&[
         ("[1, 2, 3].first().value()", "1"),
         ("[].first().hasValue()", "false"),
     ]),
@@ -181,27 +181,27 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The last element, as an optional.",
         last,
     )
-    .shown(&[
+    .with_examples(&[
         ("[1, 2, 3].last().value()", "3"),
         ("[].last().hasValue()", "false"),
     ]),
 ];
 
-fn slice<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn slice<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::List(list), Value::Int(start), Value::Int(end)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     let length = list.len();
     let (from, to) = bounds(*start, *end)
         .filter(|(_, to)| *to <= length)
         .ok_or_else(|| {
-            wrong(format!(
+            eval_error(format!(
                 "invalid slice from {start} to {end} of a list of length {length}"
             ))
         })?;
     budget.charge(to.saturating_sub(from))?;
     Ok(Value::list(
-        (from..to).map_while(|place| list.get(place)).collect(),
+        (from..to).map_while(|index| list.get(index)).collect(),
     ))
 }
 
@@ -211,58 +211,59 @@ fn bounds(start: i64, end: i64) -> Option<(usize, usize)> {
     (bounds.0 <= bounds.1).then_some(bounds)
 }
 
-fn flatten<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn flatten<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     match args {
-        [Value::List(list)] => flat(list, 1, budget),
+        [Value::List(list)] => flatten_to_depth(list, 1, budget),
         [Value::List(list), Value::Int(depth)] => {
-            let depth = usize::try_from(*depth)
-                .map_err(|_| wrong(format!("flatten depth must not be negative, got {depth}")))?;
-            flat(list, depth, budget)
+            let depth = usize::try_from(*depth).map_err(|_| {
+                eval_error(format!("flatten depth must not be negative, got {depth}"))
+            })?;
+            flatten_to_depth(list, depth, budget)
         }
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn flat<'a>(list: &List<'a>, depth: usize, budget: &mut Budget) -> Answer<'a> {
-    let mut open = vec![(list.clone(), 0)];
+fn flatten_to_depth<'a>(list: &List<'a>, depth: usize, budget: &mut CostBudget) -> EvalResult<'a> {
+    let mut stack = vec![(list.clone(), 0)];
     let mut values = Vec::new();
-    while let Some((list, place)) = open.last_mut() {
-        let item = list.get(*place);
-        *place += 1;
+    while let Some((list, index)) = stack.last_mut() {
+        let item = list.get(*index);
+        *index += 1;
         budget.charge(1)?;
         match item {
-            None => drop(open.pop()),
-            Some(Value::List(inner)) if open.len() <= depth => open.push((inner, 0)),
+            None => drop(stack.pop()),
+            Some(Value::List(inner)) if stack.len() <= depth => stack.push((inner, 0)),
             Some(item) => values.push(item),
         }
     }
     Ok(Value::list(values))
 }
 
-fn distinct<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn distinct<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::List(list)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
-    let mut kept: Vec<Value<'a>> = Vec::new();
+    let mut unique: Vec<Value<'a>> = Vec::new();
     for item in list.iter() {
         budget.charge(1)?;
-        let mut seen = false;
-        for other in &kept {
-            seen = equal(&item, other, budget)?;
-            if seen {
+        let mut duplicate = false;
+        for other in &unique {
+            duplicate = equal(&item, other, budget)?;
+            if duplicate {
                 break;
             }
         }
-        if !seen {
-            kept.push(item);
+        if !duplicate {
+            unique.push(item);
         }
     }
-    Ok(Value::list(kept))
+    Ok(Value::list(unique))
 }
 
-fn reverse<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn reverse<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::List(list)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     budget.charge(list.len())?;
     let mut values: Vec<_> = list.iter().collect();
@@ -270,29 +271,33 @@ fn reverse<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
     Ok(Value::list(values))
 }
 
-fn range<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn range<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::Int(count)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     // Charge before allocating: the count is unbounded.
     budget.charge(usize::try_from((*count).max(0)).unwrap_or(usize::MAX))?;
     Ok(Value::list((0..*count).map(Value::Int).collect()))
 }
 
-fn first<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    end_of(args, |_| 0, budget)
+fn first<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    optional_element(args, |_| 0, budget)
 }
 
-fn last<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    end_of(args, |length| length.saturating_sub(1), budget)
+fn last<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    optional_element(args, |length| length.saturating_sub(1), budget)
 }
 
-fn end_of<'a>(args: &[Value<'a>], place: fn(usize) -> usize, budget: &mut Budget) -> Answer<'a> {
+fn optional_element<'a>(
+    args: &[Value<'a>],
+    index: fn(usize) -> usize,
+    budget: &mut CostBudget,
+) -> EvalResult<'a> {
     let [Value::List(list)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     budget.charge(1)?;
-    let end = list.get(place(list.len()));
+    let end = list.get(index(list.len()));
     Ok(end.map_or(Value::Optional(None), Value::some))
 }
 
@@ -305,66 +310,66 @@ mod tests {
     }
 
     fn run(
-        run: crate::cel::functions::Run,
+        run: crate::cel::functions::FunctionImpl,
         args: &[Value<'static>],
         steps: u64,
-    ) -> Result<String, Failure> {
-        run(args, &mut Budget::new(steps)).map(|value| format!("{value:?}"))
+    ) -> Result<String, EvalError> {
+        run(args, &mut CostBudget::new(steps)).map(|value| format!("{value:?}"))
     }
 
     #[test]
-    fn a_slice_ends_where_the_list_does() {
-        let ask = |start, end| {
+    fn slice_rejects_invalid_bounds() {
+        let call = |start, end| {
             let args = [list(&[1, 2, 3, 4]), Value::Int(start), Value::Int(end)];
             run(slice, &args, 100)
         };
-        assert_eq!(ask(1, 3).unwrap(), "List([Int(2), Int(3)])");
-        assert_eq!(ask(4, 4).unwrap(), "List([])");
+        assert_eq!(call(1, 3).unwrap(), "List([Int(2), Int(3)])");
+        assert_eq!(call(4, 4).unwrap(), "List([])");
         for (start, end) in [(2, 5), (5, 5), (-1, 2), (0, -1), (3, 1), (0, i64::MAX)] {
             assert!(
-                matches!(ask(start, end), Err(Failure::Wrong(_))),
+                matches!(call(start, end), Err(EvalError::Wrong(_))),
                 "{start} {end}"
             );
         }
     }
 
     #[test]
-    fn flattening_goes_as_deep_as_it_is_asked_to() {
+    fn flatten_respects_depth() {
         let deep = Value::list(vec![Value::Int(1), Value::list(vec![list(&[2])])]);
-        let ask = |depth| run(flatten, &[deep.clone(), Value::Int(depth)], 100);
-        assert_eq!(ask(0).unwrap(), "List([Int(1), List([List([Int(2)])])])");
-        assert_eq!(ask(1).unwrap(), "List([Int(1), List([Int(2)])])");
-        assert_eq!(ask(2).unwrap(), "List([Int(1), Int(2)])");
-        assert_eq!(ask(i64::MAX).unwrap(), "List([Int(1), Int(2)])");
-        assert!(matches!(ask(-1), Err(Failure::Wrong(_))));
+        let call = |depth| run(flatten, &[deep.clone(), Value::Int(depth)], 100);
+        assert_eq!(call(0).unwrap(), "List([Int(1), List([List([Int(2)])])])");
+        assert_eq!(call(1).unwrap(), "List([Int(1), List([Int(2)])])");
+        assert_eq!(call(2).unwrap(), "List([Int(1), Int(2)])");
+        assert_eq!(call(i64::MAX).unwrap(), "List([Int(1), Int(2)])");
+        assert!(matches!(call(-1), Err(EvalError::Wrong(_))));
     }
 
     #[test]
-    fn a_range_is_paid_for_before_it_is_made() {
-        let ask = |count| run(range, &[Value::Int(count)], 3);
-        assert_eq!(ask(3).unwrap(), "List([Int(0), Int(1), Int(2)])");
-        assert_eq!(ask(-5).unwrap(), "List([])");
-        assert_eq!(ask(4), Err(Failure::Exhausted));
-        assert_eq!(ask(i64::MAX), Err(Failure::Exhausted));
+    fn range_is_charged_before_allocating() {
+        let call = |count| run(range, &[Value::Int(count)], 3);
+        assert_eq!(call(3).unwrap(), "List([Int(0), Int(1), Int(2)])");
+        assert_eq!(call(-5).unwrap(), "List([])");
+        assert_eq!(call(4), Err(EvalError::Exhausted));
+        assert_eq!(call(i64::MAX), Err(EvalError::Exhausted));
     }
 
     #[test]
-    fn numbers_that_count_the_same_are_not_distinct() {
+    fn distinct_removes_numerically_equal_values() {
         let numbers = vec![Value::Int(1), Value::Double(1.0), Value::Uint(1)];
-        let answer = run(distinct, &[Value::list(numbers)], 100);
-        assert_eq!(answer.unwrap(), "List([Int(1)])");
+        let result = run(distinct, &[Value::list(numbers)], 100);
+        assert_eq!(result.unwrap(), "List([Int(1)])");
     }
 
     #[test]
-    fn what_is_no_list_is_refused() {
-        for odd in [Value::text("abc"), Value::Int(1), Value::Null] {
+    fn list_functions_reject_other_receivers() {
+        for invalid in [Value::text("abc"), Value::Int(1), Value::Null] {
             let members = FUNCTIONS
                 .iter()
-                .filter(|own| own.signatures[0].starts_with('<'));
+                .filter(|row| row.signatures[0].starts_with('<'));
             for function in members {
                 assert_eq!(
-                    run(function.run, std::slice::from_ref(&odd), 10),
-                    Err(Failure::Unfit)
+                    run(function.run, std::slice::from_ref(&invalid), 10),
+                    Err(EvalError::Unfit)
                 );
             }
         }

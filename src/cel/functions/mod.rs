@@ -7,10 +7,10 @@ mod operators;
 mod numbers;
 mod conversions;
 mod positions;
-mod pieces;
+mod split_join;
 mod strings;
-mod written;
-mod numerals;
+mod format_values;
+mod format_numbers;
 pub(super) mod text_format;
 pub(super) mod ordered;
 mod lists;
@@ -26,7 +26,7 @@ mod versions;
 mod jsonpatch;
 pub(super) mod opaque;
 
-use super::budget::{Answer, Budget};
+use super::budget::{CostBudget, EvalResult};
 use super::value::Value;
 
 /// A function with its overloads, documentation and implementation.
@@ -40,24 +40,24 @@ pub struct Function {
     /// Example expressions with their results as JSON.
     pub examples: &'static [(&'static str, &'static str)],
     /// Compile-time handling of literal arguments.
-    pub literal: Literal,
+    pub literal: LiteralHandling,
     /// The implementation. A member function gets its receiver as the first argument. Arguments
     /// that match no overload are rejected with `EvalError::Unfit`, never coerced.
-    pub(super) run: Run,
+    pub(super) run: FunctionImpl,
     /// Computes the result from the first of two arguments, if possible, so that the second is not
     /// evaluated.
-    pub(super) early: Option<Early>,
+    pub(super) short_circuit: Option<ShortCircuit>,
 }
 
 /// Implementation of a function.
-pub(super) type Run = for<'a> fn(&[Value<'a>], &mut Budget) -> Answer<'a>;
+pub(super) type FunctionImpl = for<'a> fn(&[Value<'a>], &mut CostBudget) -> EvalResult<'a>;
 
 /// Returns the result of a call if its first argument alone determines it.
-pub(super) type Early = for<'a> fn(&Value<'a>) -> Option<Value<'a>>;
+pub(super) type ShortCircuit = for<'a> fn(&Value<'a>) -> Option<Value<'a>>;
 
 /// Compile-time handling of a call's literal arguments.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Literal {
+pub enum LiteralHandling {
     /// No special handling.
     Unread,
     /// A call whose arguments are all constant is folded at compile time. If it fails, it is left
@@ -73,43 +73,46 @@ pub enum Literal {
 /// Creates a table row from signatures, a description and an implementation.
 pub(super) const fn function(
     signatures: &'static [&'static str],
-    says: &'static str,
-    run: Run,
+    description: &'static str,
+    run: FunctionImpl,
 ) -> Function {
     Function {
         signatures,
-        says,
+        says: description,
         examples: &[],
-        literal: Literal::Unread,
+        literal: LiteralHandling::Unread,
         run,
-        early: None,
+        short_circuit: None,
     }
 }
 
 impl Function {
     /// Sets the example expressions and their results as JSON.
-    pub(super) const fn shown(self, examples: &'static [(&'static str, &'static str)]) -> Self {
+    pub(super) const fn with_examples(
+        self,
+        examples: &'static [(&'static str, &'static str)],
+    ) -> Self {
         Self { examples, ..self }
     }
 
     /// Sets the short-circuit check on the first of two arguments.
-    pub(super) const fn early(self, early: Early) -> Self {
+    pub(super) const fn short_circuit(self, short_circuit: ShortCircuit) -> Self {
         Self {
-            early: Some(early),
+            short_circuit: Some(short_circuit),
             ..self
         }
     }
 
     /// Sets the compile-time handling of literal arguments.
-    pub(super) const fn literal(self, literal: Literal) -> Self {
+    pub(super) const fn literal(self, literal: LiteralHandling) -> Self {
         Self { literal, ..self }
     }
 }
 
 /// Calls a function with one argument.
 #[cfg(test)]
-pub(super) fn made(run: Run, value: Value<'_>) -> Answer<'_> {
-    run(&[value], &mut Budget::new(1_000))
+pub(super) fn call_unary(run: FunctionImpl, value: Value<'_>) -> EvalResult<'_> {
+    run(&[value], &mut CostBudget::new(1_000))
 }
 
 /// All libraries, each with its name and functions.

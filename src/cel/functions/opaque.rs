@@ -3,14 +3,14 @@
 use std::cmp::Ordering;
 use std::net::IpAddr;
 
-use super::format::Format;
+use super::format::NamedFormat;
 use super::network::cidr::Cidr;
 use super::patterns::Pattern;
 use super::quantity::Quantity;
-use super::url::read::Url;
+use super::url::parse::Url;
 use super::versions::Version;
-use crate::cel::budget::wrong;
-use crate::cel::{Budget, Failure, Value};
+use crate::cel::budget::eval_error;
+use crate::cel::{CostBudget, EvalError, Value};
 
 /// A library value that is not a number, string, list or map.
 #[derive(Debug, Clone, PartialEq)]
@@ -23,7 +23,7 @@ pub enum Opaque {
     /// A semantic version.
     Version(Version),
     /// A named string format.
-    Format(&'static Format),
+    Format(&'static NamedFormat),
     /// An IP address.
     Ip(IpAddr),
     /// A CIDR range.
@@ -61,8 +61,8 @@ impl Opaque {
     pub(in crate::cel) fn equal(
         &self,
         other: &Value<'_>,
-        budget: &mut Budget,
-    ) -> Result<bool, Failure> {
+        budget: &mut CostBudget,
+    ) -> Result<bool, EvalError> {
         match (self, other) {
             (Self::Quantity(a), Value::Opaque(b)) if let Self::Quantity(b) = &**b => {
                 a.equal(b, budget)
@@ -73,7 +73,7 @@ impl Opaque {
             (Self::Url(a), Value::Opaque(b)) if let Self::Url(b) = &**b => a.equal(b, budget),
             (a, Value::Opaque(b)) if a.type_name() == b.type_name() => Ok(*a == **b),
             (_, Value::Null) => Ok(false),
-            (a, b) => Err(wrong(format!(
+            (a, b) => Err(eval_error(format!(
                 "cannot compare {} with {}",
                 a.type_name(),
                 b.type_name()
@@ -82,11 +82,15 @@ impl Opaque {
     }
 
     /// Compares two quantities or two versions.
-    pub(super) fn order(&self, other: &Self, budget: &mut Budget) -> Result<Ordering, Failure> {
+    pub(super) fn order(
+        &self,
+        other: &Self,
+        budget: &mut CostBudget,
+    ) -> Result<Ordering, EvalError> {
         match (self, other) {
             (Self::Quantity(a), Self::Quantity(b)) => a.order(b, budget),
             (Self::Version(a), Self::Version(b)) => a.order(b, budget),
-            _ => Err(Failure::Unfit),
+            _ => Err(EvalError::Unfit),
         }
     }
 }

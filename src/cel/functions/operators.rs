@@ -3,11 +3,11 @@
 
 use std::cmp::Ordering;
 
-use super::arithmetic::{add, divide, multiply, negate, remain, subtract};
-use super::elements::{contained, index};
+use super::arithmetic::{add, divide, multiply, negate, remainder, subtract};
+use super::elements::{index, is_in};
 
 use super::{Function, function};
-use crate::cel::budget::{Answer, Budget, Failure, wrong};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
 use crate::cel::order;
 use crate::cel::value::Value;
 
@@ -49,7 +49,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Adds two numbers or time values, or concatenates two strings, byte sequences or lists.",
         add,
     )
-    .shown(&[
+    .with_examples(&[
         ("1 + 2", "3"),
         ("'a' + 'b'", "\"ab\""),
         ("[1] + [2, 3]", "[1, 2, 3]"),
@@ -67,7 +67,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Subtracts two numbers or time values.",
         subtract,
     )
-    .shown(&[
+    .with_examples(&[
         ("1 - 2", "-1"),
         (
             "timestamp('2026-01-02T00:00:00Z') - timestamp('2026-01-01T00:00:00Z') == duration('24h')",
@@ -83,7 +83,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Multiplies two numbers.",
         multiply,
     )
-    .shown(&[("3 * 4", "12"), ("1.5 * 2.0 == 3.0", "true")]),
+    .with_examples(&[("3 * 4", "12"), ("1.5 * 2.0 == 3.0", "true")]),
     function(
         &[
             "_/_(int, int) -> int",
@@ -93,107 +93,107 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Divides two numbers. Integer division truncates.",
         divide,
     )
-    .shown(&[("7 / 2", "3"), ("-7 / 2", "-3"), ("7.0 / 2.0", "3.5")]),
+    .with_examples(&[("7 / 2", "3"), ("-7 / 2", "-3"), ("7.0 / 2.0", "3.5")]),
     function(
         &["_%_(int, int) -> int", "_%_(uint, uint) -> uint"],
         "The remainder of a division, with the sign of the dividend.",
-        remain,
+        remainder,
     )
-    .shown(&[("7 % 4", "3"), ("-7 % 4", "-3")]),
+    .with_examples(&[("7 % 4", "3"), ("-7 % 4", "-3")]),
     function(
         &["-_(int) -> int", "-_(double) -> double"],
         "Negates a number.",
         negate,
     )
-    .shown(&[("-(3)", "-3"), ("-(2.5)", "-2.5")]),
-    function(&["!_(bool) -> bool"], "Logical NOT.", not).shown(&[("!true", "false")]),
+    .with_examples(&[("-(3)", "-3"), ("-(2.5)", "-2.5")]),
+    function(&["!_(bool) -> bool"], "Logical NOT.", not).with_examples(&[("!true", "false")]),
     function(
         &["_==_(A, A) -> bool"],
         "Whether two values are equal. Lists and maps are compared element by element.",
         equal,
     )
-    .shown(&[("[1, 2] == [1, 2]", "true"), ("dyn(1) == 1.0", "true")]),
+    .with_examples(&[("[1, 2] == [1, 2]", "true"), ("dyn(1) == 1.0", "true")]),
     function(
         &["_!=_(A, A) -> bool"],
         "Whether two values differ.",
         |args, budget| invert(&equal(args, budget)?),
     )
-    .shown(&[("'a' != 'b'", "true")]),
+    .with_examples(&[("'a' != 'b'", "true")]),
     function(comparison!("_<_"), "Whether the left operand is less than the right.", |args, budget| {
         Ok(Value::Bool(order(args, budget)?.is_lt()))
     })
-    .shown(&[("1 < 2", "true"), ("1 < 1.5", "true"), ("'a' < 'B'", "false")]),
+    .with_examples(&[("1 < 2", "true"), ("1 < 1.5", "true"), ("'a' < 'B'", "false")]),
     function(
         comparison!("_<=_"),
         "Whether the left operand is less than or equal to the right.",
         |args, budget| Ok(Value::Bool(order(args, budget)?.is_le())),
     )
-    .shown(&[("2 <= 2u", "true")]),
+    .with_examples(&[("2 <= 2u", "true")]),
     function(comparison!("_>_"), "Whether the left operand is greater than the right.", |args, budget| {
         Ok(Value::Bool(order(args, budget)?.is_gt()))
     })
-    .shown(&[("duration('90s') > duration('1m')", "true")]),
+    .with_examples(&[("duration('90s') > duration('1m')", "true")]),
     function(
         comparison!("_>=_"),
         "Whether the left operand is greater than or equal to the right.",
         |args, budget| Ok(Value::Bool(order(args, budget)?.is_ge())),
     )
-    .shown(&[("'b' >= 'a'", "true")]),
+    .with_examples(&[("'b' >= 'a'", "true")]),
     function(
         &["@in(A, list(A)) -> bool", "@in(A, map(A, B)) -> bool"],
         "Whether a list contains the element, or a map contains the key.",
-        contained,
+        is_in,
     )
-    .shown(&[("2 in [1, 2]", "true"), ("'a' in {'b': 1}", "false")]),
+    .with_examples(&[("2 in [1, 2]", "true"), ("'a' in {'b': 1}", "false")]),
     function(
         &["_[_](list(A), int) -> A", "_[_](map(A, B), A) -> B"],
         "The element at a zero-based list index or at a map key. A missing index or key is an error.",
         index,
     )
-    .shown(&[("[3, 1, 2][1]", "1"), ("{'a': 5}['a']", "5")]),
+    .with_examples(&[("[3, 1, 2][1]", "1"), ("{'a': 5}['a']", "5")]),
 ];
 
-fn not<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+fn not<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     match args {
-        [truth] => invert(truth),
-        _ => Err(Failure::Unfit),
+        [operand] => invert(operand),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn invert<'a>(truth: &Value<'_>) -> Answer<'a> {
-    match truth {
-        Value::Bool(truth) => Ok(Value::Bool(!truth)),
-        _ => Err(Failure::Unfit),
+fn invert<'a>(operand: &Value<'_>) -> EvalResult<'a> {
+    match operand {
+        Value::Bool(operand) => Ok(Value::Bool(!operand)),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn equal<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn equal<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     match args {
         [a, b] => Ok(Value::Bool(order::equal(a, b, budget)?)),
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn order(args: &[Value<'_>], budget: &mut Budget) -> Result<Ordering, Failure> {
+fn order(args: &[Value<'_>], budget: &mut CostBudget) -> Result<Ordering, EvalError> {
     let [a, b] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     match (a, b) {
-        (Value::String(a), Value::String(b)) => budget.charge_text(a.len().min(b.len()))?,
-        (Value::Bytes(a), Value::Bytes(b)) => budget.charge_text(a.len().min(b.len()))?,
+        (Value::String(a), Value::String(b)) => budget.charge_bytes(a.len().min(b.len()))?,
+        (Value::Bytes(a), Value::Bytes(b)) => budget.charge_bytes(a.len().min(b.len()))?,
         _ => {}
     }
     order::compare(a, b).ok_or_else(|| unordered(args))
 }
 
 /// Returns the error for two unordered values: one is NaN, or their types are not comparable.
-fn unordered(args: &[Value<'_>]) -> Failure {
+fn unordered(args: &[Value<'_>]) -> EvalError {
     let number =
         |value: &Value<'_>| matches!(value, Value::Int(_) | Value::Uint(_) | Value::Double(_));
     if args.iter().all(number) {
-        wrong("NaN values cannot be ordered")
+        eval_error("NaN values cannot be ordered")
     } else {
-        Failure::Unfit
+        EvalError::Unfit
     }
 }
 
@@ -201,12 +201,12 @@ fn unordered(args: &[Value<'_>]) -> Failure {
 mod tests {
     use super::*;
 
-    fn compared(a: Value<'_>, b: Value<'_>) -> Result<Ordering, Failure> {
-        order(&[a, b], &mut Budget::new(100))
+    fn compared(a: Value<'_>, b: Value<'_>) -> Result<Ordering, EvalError> {
+        order(&[a, b], &mut CostBudget::new(100))
     }
 
     #[test]
-    fn numbers_are_compared_whatever_their_types() {
+    fn numbers_are_compared_across_types() {
         use Value::{Double, Int, Uint};
         let less = Ok(Ordering::Less);
         assert_eq!(compared(Int(-1), Uint(u64::MAX)), less);
@@ -220,13 +220,13 @@ mod tests {
     }
 
     #[test]
-    fn no_number_has_no_order() {
+    fn nan_and_mismatched_types_are_unordered() {
         let nan = compared(Value::Double(f64::NAN), Value::Int(1));
-        assert!(matches!(nan, Err(Failure::Wrong(_))));
+        assert!(matches!(nan, Err(EvalError::Wrong(_))));
         assert_eq!(
             compared(Value::Int(1), Value::text("1")),
-            Err(Failure::Unfit)
+            Err(EvalError::Unfit)
         );
-        assert_eq!(compared(Value::Null, Value::Null), Err(Failure::Unfit));
+        assert_eq!(compared(Value::Null, Value::Null), Err(EvalError::Unfit));
     }
 }

@@ -1,7 +1,7 @@
 //! Optional values.
 
 use super::{Function, function};
-use crate::cel::budget::{Answer, Budget, Failure, wrong};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
 use crate::cel::instant::Instant;
 use crate::cel::value::Value;
 
@@ -9,9 +9,9 @@ pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["optional.of(A) -> optional(A)"],
         "An optional that contains the value.",
-        |args, _| only(args).map(|value| value.clone().some()),
+        |args, _| single_arg(args).map(|value| value.clone().some()),
     )
-    .shown(&[
+    .with_examples(&[
         ("optional.of(1).value()", "1"),
         ("optional.of(null).hasValue()", "true"),
     ]),
@@ -20,13 +20,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "An empty optional.",
         none,
     )
-    .shown(&[("optional.none().hasValue()", "false")]),
+    .with_examples(&[("optional.none().hasValue()", "false")]),
     function(
         &["optional.ofNonZeroValue(A) -> optional(A)"],
         "An optional that contains the value, or an empty one if the value is empty, false, null or zero.",
         of_non_zero_value,
     )
-    .shown(&[
+    .with_examples(&[
         ("optional.ofNonZeroValue('').hasValue()", "false"),
         ("optional.ofNonZeroValue('a').value()", "\"a\""),
     ]),
@@ -35,63 +35,63 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the optional contains a value.",
         |args, _| match args {
             [Value::Optional(held)] => Ok(Value::Bool(held.is_some())),
-            _ => Err(Failure::Unfit),
+            _ => Err(EvalError::Unfit),
         },
     )
-    .shown(&[("optional.of(0).hasValue()", "true")]),
+    .with_examples(&[("optional.of(0).hasValue()", "true")]),
     function(
         &["<optional(A)>.value() -> A"],
         "The contained value. An empty optional is an error.",
         value,
     )
-    .shown(&[("optional.of('a').value()", "\"a\"")]),
+    .with_examples(&[("optional.of('a').value()", "\"a\"")]),
     function(
         &["<optional(A)>.or(optional(A)) -> optional(A)"],
         "The receiver if it contains a value, otherwise the argument.",
         or,
     )
-    .shown(&[("optional.none().or(optional.of(2)).value()", "2")])
-    .early(itself),
+    .with_examples(&[("optional.none().or(optional.of(2)).value()", "2")])
+    .short_circuit(unless_empty),
     function(
         &["<optional(A)>.orValue(A) -> A"],
         "The contained value, or the argument if the optional is empty.",
         or_value,
     )
-    .shown(&[
+    .with_examples(&[
         ("{'a': 1}[?'b'].orValue(0)", "0"),
         ("optional.of(1).orValue(1 / 0)", "1"),
     ])
-    .early(held),
+    .short_circuit(inner_value),
     function(
         &["optional.unwrap(list(optional(A))) -> list(A)"],
         "The values of the non-empty optionals in a list.",
         unwrap,
     )
-    .shown(&[("optional.unwrap([optional.of(1), optional.none()])", "[1]")]),
+    .with_examples(&[("optional.unwrap([optional.of(1), optional.none()])", "[1]")]),
     function(
         &["<list(optional(A))>.unwrapOpt() -> list(A)"],
         "The values of the non-empty optionals in a list.",
         unwrap,
     )
-    .shown(&[("[optional.of(1), optional.none()].unwrapOpt()", "[1]")]),
+    .with_examples(&[("[optional.of(1), optional.none()].unwrapOpt()", "[1]")]),
 ];
 
-fn only<'v, 'a>(args: &'v [Value<'a>]) -> Result<&'v Value<'a>, Failure> {
+fn single_arg<'v, 'a>(args: &'v [Value<'a>]) -> Result<&'v Value<'a>, EvalError> {
     match args {
         [value] => Ok(value),
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn none<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+fn none<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     match args {
         [] => Ok(Value::Optional(None)),
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn of_non_zero_value<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
-    let value = only(args)?;
+fn of_non_zero_value<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
+    let value = single_arg(args)?;
     Ok(if is_zero(value) {
         Value::Optional(None)
     } else {
@@ -103,7 +103,7 @@ fn of_non_zero_value<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
 fn is_zero(value: &Value<'_>) -> bool {
     match value {
         Value::Null => true,
-        Value::Bool(truth) => !truth,
+        Value::Bool(boolean) => !boolean,
         Value::Int(number) | Value::Duration(number) => *number == 0,
         Value::Uint(number) => *number == 0,
         Value::Double(number) => *number == 0.0,
@@ -111,60 +111,60 @@ fn is_zero(value: &Value<'_>) -> bool {
         Value::Bytes(bytes) => bytes.is_empty(),
         Value::List(list) => list.is_empty(),
         Value::Map(map) => map.is_empty(),
-        Value::Timestamp(instant) => Instant::first() == *instant,
+        Value::Timestamp(instant) => Instant::earliest() == *instant,
         Value::Optional(_) | Value::Type(_) | Value::Opaque(_) => false,
     }
 }
 
-fn value<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+fn value<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     match args {
-        [Value::Optional(Some(held))] => Ok((**held).clone()),
-        [Value::Optional(None)] => Err(wrong("cannot get the value of an empty optional")),
-        _ => Err(Failure::Unfit),
+        [Value::Optional(Some(inner))] => Ok((**inner).clone()),
+        [Value::Optional(None)] => Err(eval_error("cannot get the value of an empty optional")),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn or<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+fn or<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     match args {
-        [own, other] => Ok(itself(own).unwrap_or_else(|| other.clone())),
-        _ => Err(Failure::Unfit),
+        [receiver, other] => Ok(unless_empty(receiver).unwrap_or_else(|| other.clone())),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn or_value<'a>(args: &[Value<'a>], _: &mut Budget) -> Answer<'a> {
+fn or_value<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     match args {
-        [own, other] => Ok(held(own).unwrap_or_else(|| other.clone())),
-        _ => Err(Failure::Unfit),
+        [receiver, other] => Ok(inner_value(receiver).unwrap_or_else(|| other.clone())),
+        _ => Err(EvalError::Unfit),
     }
 }
 
 /// Returns `value` unless it is an empty optional.
-fn itself<'a>(value: &Value<'a>) -> Option<Value<'a>> {
+fn unless_empty<'a>(value: &Value<'a>) -> Option<Value<'a>> {
     match value {
         Value::Optional(None) => None,
-        own => Some(own.clone()),
+        receiver => Some(receiver.clone()),
     }
 }
 
 /// Returns the value inside an optional. Any other value is returned as is, as Kubernetes does for
 /// a `dyn` receiver.
-fn held<'a>(value: &Value<'a>) -> Option<Value<'a>> {
+fn inner_value<'a>(value: &Value<'a>) -> Option<Value<'a>> {
     match value {
-        Value::Optional(held) => held.as_deref().cloned(),
+        Value::Optional(inner) => inner.as_deref().cloned(),
         plain => Some(plain.clone()),
     }
 }
 
-fn unwrap<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn unwrap<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::List(list)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     budget.charge(list.len())?;
     let mut values = Vec::new();
     for item in list.iter() {
         match item {
-            Value::Optional(held) => values.extend(held.as_deref().cloned()),
-            _ => return Err(Failure::Unfit),
+            Value::Optional(inner) => values.extend(inner.as_deref().cloned()),
+            _ => return Err(EvalError::Unfit),
         }
     }
     Ok(Value::list(values))
@@ -174,68 +174,69 @@ fn unwrap<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
 mod tests {
     use super::*;
 
-    fn budget() -> Budget {
-        Budget::new(10)
+    fn budget() -> CostBudget {
+        CostBudget::new(10)
     }
 
     #[test]
-    fn what_a_type_begins_with_is_zero() {
+    fn zero_values_are_recognized() {
         let json = serde_json::json!([null, false, 0, 0.0, -0.0, "", [], {}]);
         for value in json.as_array().into_iter().flatten() {
-            assert!(is_zero(&Value::of(value)), "{value}");
+            assert!(is_zero(&Value::from_json(value)), "{value}");
         }
         assert!(is_zero(&Value::Uint(0)) && is_zero(&Value::Duration(0)));
-        assert!(is_zero(&Value::Timestamp(Instant::first())));
+        assert!(is_zero(&Value::Timestamp(Instant::earliest())));
         let json = serde_json::json!([true, 1, 0.5, " ", [null], {"a": null}]);
         for value in json.as_array().into_iter().flatten() {
-            assert!(!is_zero(&Value::of(value)), "{value}");
+            assert!(!is_zero(&Value::from_json(value)), "{value}");
         }
         assert!(!is_zero(&Value::Double(f64::NAN)));
         assert!(!is_zero(&Value::Optional(None)));
     }
 
     #[test]
-    fn what_is_not_there_has_another_value() {
+    fn empty_optional_uses_the_fallback() {
         let (one, empty) = (Value::Int(1).some(), Value::Optional(None));
         let two = Value::Int(2);
-        let given = |own: &Value<'static>| or_value(&[own.clone(), two.clone()], &mut budget());
-        assert!(matches!(given(&one), Ok(Value::Int(1))));
-        assert!(matches!(given(&empty), Ok(Value::Int(2))));
-        assert!(matches!(given(&Value::Int(3)), Ok(Value::Int(3))));
+        let or_two =
+            |receiver: &Value<'static>| or_value(&[receiver.clone(), two.clone()], &mut budget());
+        assert!(matches!(or_two(&one), Ok(Value::Int(1))));
+        assert!(matches!(or_two(&empty), Ok(Value::Int(2))));
+        assert!(matches!(or_two(&Value::Int(3)), Ok(Value::Int(3))));
         let other = or(&[empty.clone(), one.clone()], &mut budget());
         assert!(matches!(other, Ok(Value::Optional(Some(_)))));
         assert!(matches!(
             value(&[empty], &mut budget()),
-            Err(Failure::Wrong(_))
+            Err(EvalError::Wrong(_))
         ));
-        assert_eq!(value(&[two], &mut budget()).unwrap_err(), Failure::Unfit);
+        assert_eq!(value(&[two], &mut budget()).unwrap_err(), EvalError::Unfit);
     }
 
     #[test]
-    fn the_other_value_is_worked_out_only_when_it_is_asked_for() {
+    fn fallback_is_evaluated_lazily() {
         let environment = crate::cel::Environment::new(&[], &[]);
-        let answer = |expression: &str| {
+        let eval = |expression: &str| {
             let program = environment.compile(expression).expect(expression);
-            let value = program.evaluate(&Nothing, &mut Budget::new(100));
+            let value = program.evaluate(&EmptyScope, &mut CostBudget::new(100));
             value.map(|value| format!("{value:?}"))
         };
         assert_eq!(
-            answer("optional.of(1).orValue(1 / 0)").as_deref(),
+            eval("optional.of(1).orValue(1 / 0)").as_deref(),
             Ok("Int(1)")
         );
         assert_eq!(
-            answer("optional.of(1).or(optional.of(1 / 0)).value()").as_deref(),
+            eval("optional.of(1).or(optional.of(1 / 0)).value()").as_deref(),
             Ok("Int(1)")
         );
-        assert_eq!(answer("dyn(3).orValue(1 / 0)").as_deref(), Ok("Int(3)"));
-        assert!(answer("optional.none().orValue(1 / 0)").is_err());
+        assert_eq!(eval("dyn(3).orValue(1 / 0)").as_deref(), Ok("Int(3)"));
+        assert!(eval("optional.none().orValue(1 / 0)").is_err());
     }
 
-    struct Nothing;
+    struct EmptyScope;
 
-    impl<'a> crate::cel::Scope<'a> for Nothing {
-        fn variable(&self, _: usize, _: &mut Budget) -> Answer<'a> {
-            Err(Failure::Unfit)
+    impl<'a> crate::cel::Scope<'a> for EmptyScope {
+        fn variable(&self, _: usize, _: &mut CostBudget) -> EvalResult<'a> {
+            Err(EvalError::Unfit)
         }
     }
 }

@@ -7,18 +7,18 @@ use std::cmp::Ordering;
 use std::mem::discriminant;
 
 use super::arithmetic::add;
-use crate::cel::budget::{Answer, Budget, Failure, wrong};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
 use crate::cel::order::compare;
 use crate::cel::types::Type;
 use crate::cel::value::Value;
 
-pub(super) fn is_sorted<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn is_sorted<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::List(list)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     let mut left: Option<Value<'a>> = None;
     for right in list.iter() {
-        pay(&right, budget)?;
+        charge_comparison(&right, budget)?;
         if left.is_some_and(|left| compare(&left, &right) == Some(Ordering::Greater)) {
             return Ok(Value::Bool(false));
         }
@@ -27,53 +27,53 @@ pub(super) fn is_sorted<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'
     Ok(Value::Bool(true))
 }
 
-pub(super) fn min<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn min<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     extreme(args, Ordering::Less, budget)
 }
 
-pub(super) fn max<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn max<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     extreme(args, Ordering::Greater, budget)
 }
 
 /// Returns the first minimum or maximum, depending on `side`.
-fn extreme<'a>(args: &[Value<'a>], side: Ordering, budget: &mut Budget) -> Answer<'a> {
+fn extreme<'a>(args: &[Value<'a>], side: Ordering, budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::List(list)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     let mut best: Option<Value<'a>> = None;
     for item in list.iter() {
-        pay(&item, budget)?;
+        charge_comparison(&item, budget)?;
         match &best {
             Some(best) if compare(&item, best) != Some(side) => {}
             _ => best = Some(item),
         }
     }
-    best.ok_or_else(|| wrong("cannot take the minimum or maximum of an empty list"))
+    best.ok_or_else(|| eval_error("cannot take the minimum or maximum of an empty list"))
 }
 
 /// Charges for comparing a value. Rejects a value of an unordered type.
-fn pay(value: &Value<'_>, budget: &mut Budget) -> Result<(), Failure> {
+fn charge_comparison(value: &Value<'_>, budget: &mut CostBudget) -> Result<(), EvalError> {
     budget.charge(1)?;
     match value {
-        Value::String(text) => budget.charge_text(text.len()),
-        Value::Bytes(bytes) => budget.charge_text(bytes.len()),
+        Value::String(text) => budget.charge_bytes(text.len()),
+        Value::Bytes(bytes) => budget.charge_bytes(bytes.len()),
         Value::Bool(_)
         | Value::Int(_)
         | Value::Uint(_)
         | Value::Double(_)
         | Value::Timestamp(_)
         | Value::Duration(_) => Ok(()),
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
 /// Sums a list. The type checker appends the [`zero`] of the element type as the result for an
 /// empty list.
-pub(super) fn sum<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn sum<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let (list, zero) = match args {
         [Value::List(list)] => (list, Value::Int(0)),
         [Value::List(list), zero] => (list, zero.clone()),
-        _ => return Err(Failure::Unfit),
+        _ => return Err(EvalError::Unfit),
     };
     let mut sum = match list.get(0) {
         None => zero,
@@ -81,7 +81,7 @@ pub(super) fn sum<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
         Some(Value::Uint(_)) => Value::Uint(0),
         Some(Value::Double(_)) => Value::Double(0.0),
         Some(Value::Duration(_)) => Value::Duration(0),
-        Some(_) => return Err(Failure::Unfit),
+        Some(_) => return Err(EvalError::Unfit),
     };
     for item in list.iter() {
         budget.charge(1)?;
@@ -91,8 +91,8 @@ pub(super) fn sum<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
 }
 
 /// Returns the sum of an empty list of `ty`, which is an int if the type is unknown.
-pub(in crate::cel) fn zero(kind: &Type) -> Value<'static> {
-    match kind {
+pub(in crate::cel) fn zero(ty: &Type) -> Value<'static> {
+    match ty {
         Type::Uint => Value::Uint(0),
         Type::Double => Value::Double(0.0),
         Type::Duration => Value::Duration(0),
@@ -100,26 +100,26 @@ pub(in crate::cel) fn zero(kind: &Type) -> Value<'static> {
     }
 }
 
-pub(super) fn sort<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn sort<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::List(list)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     budget.charge(list.len())?;
-    by_keys(list.iter().map(|key| (key.clone(), key)).collect(), budget)
+    sort_by_keys(list.iter().map(|key| (key.clone(), key)).collect(), budget)
 }
 
 /// Sorts (key, value) pairs by key and returns the values. All keys must have the same type. The
 /// sort is stable.
-pub(in crate::cel) fn by_keys<'a>(
+pub(in crate::cel) fn sort_by_keys<'a>(
     mut pairs: Vec<(Value<'a>, Value<'a>)>,
-    budget: &mut Budget,
-) -> Answer<'a> {
+    budget: &mut CostBudget,
+) -> EvalResult<'a> {
     let steps = pairs.len().checked_ilog2().unwrap_or(0);
     for (key, _) in &pairs {
         // Sorting needs a total order, so check for one first.
-        orderly(&pairs, key)?;
+        check_sortable(&pairs, key)?;
         for _ in 0..=steps {
-            pay(key, budget)?;
+            charge_comparison(key, budget)?;
         }
     }
     pairs.sort_by(|(a, _), (b, _)| compare(a, b).unwrap_or(Ordering::Equal));
@@ -128,15 +128,15 @@ pub(in crate::cel) fn by_keys<'a>(
 }
 
 /// Checks that `key` has the same type as the first key and is not NaN.
-fn orderly(pairs: &[(Value<'_>, Value<'_>)], key: &Value<'_>) -> Result<(), Failure> {
+fn check_sortable(pairs: &[(Value<'_>, Value<'_>)], key: &Value<'_>) -> Result<(), EvalError> {
     if matches!(key, Value::Double(number) if number.is_nan()) {
-        return Err(wrong("cannot sort NaN"));
+        return Err(eval_error("cannot sort NaN"));
     }
     match pairs.first() {
         Some((first, _)) if discriminant(first) != discriminant(key) => {
-            let (first, kind) = (first.type_name(), key.type_name());
-            Err(wrong(format!(
-                "cannot sort values of mixed types \"{first}\" and \"{kind}\""
+            let (first, ty) = (first.type_name(), key.type_name());
+            Err(eval_error(format!(
+                "cannot sort values of mixed types \"{first}\" and \"{ty}\""
             )))
         }
         _ => Ok(()),
@@ -147,17 +147,20 @@ fn orderly(pairs: &[(Value<'_>, Value<'_>)], key: &Value<'_>) -> Result<(), Fail
 mod tests {
     use super::*;
 
-    fn run(run: crate::cel::functions::Run, items: &[Value<'static>]) -> Result<String, Failure> {
+    fn run(
+        run: crate::cel::functions::FunctionImpl,
+        items: &[Value<'static>],
+    ) -> Result<String, EvalError> {
         let list = Value::list(items.to_vec());
-        run(&[list], &mut Budget::new(1_000)).map(|value| format!("{value:?}"))
+        run(&[list], &mut CostBudget::new(1_000)).map(|value| format!("{value:?}"))
     }
 
-    fn texts(items: &[&'static str]) -> Vec<Value<'static>> {
+    fn strings(items: &[&'static str]) -> Vec<Value<'static>> {
         items.iter().map(|item| Value::text(*item)).collect()
     }
 
     #[test]
-    fn values_without_an_order_between_them_keep_their_places() {
+    fn mutually_unordered_values_are_treated_as_ties() {
         let mixed = [Value::Int(1), Value::text("a"), Value::Int(0)];
         assert_eq!(run(is_sorted, &mixed).unwrap(), "Bool(true)");
         assert_eq!(run(max, &mixed[..2]).unwrap(), "Int(1)");
@@ -166,11 +169,11 @@ mod tests {
     }
 
     #[test]
-    fn a_value_of_a_type_without_an_order_is_refused() {
-        for odd in [Value::Null, Value::list(Vec::new()), Value::Type("int")] {
-            let items = [Value::Int(1), odd];
+    fn unordered_element_type_is_rejected() {
+        for unordered in [Value::Null, Value::list(Vec::new()), Value::Type("int")] {
+            let items = [Value::Int(1), unordered];
             for function in [is_sorted, min, max, sum] {
-                assert_eq!(run(function, &items), Err(Failure::Unfit));
+                assert_eq!(run(function, &items), Err(EvalError::Unfit));
             }
             assert!(run(sort, &items).is_err());
             assert!(run(sort, &items[1..]).is_err());
@@ -181,59 +184,59 @@ mod tests {
     fn numbers_of_two_types_are_compared_but_neither_added_nor_sorted() {
         let items = [Value::Int(1), Value::Double(2.0)];
         assert_eq!(run(max, &items).unwrap(), "Double(2.0)");
-        assert_eq!(run(sum, &items), Err(Failure::Unfit));
+        assert_eq!(run(sum, &items), Err(EvalError::Unfit));
         assert!(run(sort, &items).is_err());
     }
 
     #[test]
-    fn a_sum_beyond_its_type_is_an_error() {
-        for (most, one) in [
+    fn sum_overflow_is_an_error() {
+        for (limit, one) in [
             (Value::Int(i64::MAX), Value::Int(1)),
             (Value::Uint(u64::MAX), Value::Uint(1)),
             (Value::Duration(i64::MIN), Value::Duration(-1)),
         ] {
-            assert!(matches!(run(sum, &[most, one]), Err(Failure::Wrong(_))));
+            assert!(matches!(run(sum, &[limit, one]), Err(EvalError::Wrong(_))));
         }
     }
 
     #[test]
-    fn the_empty_list_has_no_extremes() {
-        assert!(matches!(run(min, &[]), Err(Failure::Wrong(_))));
-        assert!(matches!(run(max, &[]), Err(Failure::Wrong(_))));
+    fn min_and_max_of_empty_list_are_errors() {
+        assert!(matches!(run(min, &[]), Err(EvalError::Wrong(_))));
+        assert!(matches!(run(max, &[]), Err(EvalError::Wrong(_))));
         assert_eq!(run(sum, &[]).unwrap(), "Int(0)");
     }
 
     #[test]
-    fn the_sum_of_no_values_is_of_the_type_of_the_list() {
-        for kind in [Type::Uint, Type::Double, Type::Duration, Type::Dyn] {
-            let args = [Value::list(Vec::new()), zero(&kind)];
-            let sum = sum(&args, &mut Budget::new(10)).unwrap();
-            assert_eq!(format!("{sum:?}"), format!("{:?}", zero(&kind)));
+    fn sum_of_empty_list_has_the_element_type() {
+        for ty in [Type::Uint, Type::Double, Type::Duration, Type::Dyn] {
+            let args = [Value::list(Vec::new()), zero(&ty)];
+            let sum = sum(&args, &mut CostBudget::new(10)).unwrap();
+            assert_eq!(format!("{sum:?}"), format!("{:?}", zero(&ty)));
         }
     }
 
     #[test]
-    fn capital_letters_are_sorted_before_small_ones() {
-        let sorted = run(sort, &texts(&["b", "a", "B"])).unwrap();
+    fn uppercase_sorts_before_lowercase() {
+        let sorted = run(sort, &strings(&["b", "a", "B"])).unwrap();
         assert_eq!(sorted, r#"List([String("B"), String("a"), String("b")])"#);
     }
 
     #[test]
-    fn no_list_is_sorted_by_something_without_a_total_order() {
+    fn sort_rejects_nan() {
         let nan = [
             Value::Double(2.0),
             Value::Double(f64::NAN),
             Value::Double(1.0),
         ];
-        assert!(matches!(run(sort, &nan), Err(Failure::Wrong(_))));
+        assert!(matches!(run(sort, &nan), Err(EvalError::Wrong(_))));
     }
 
     #[test]
-    fn sorting_long_texts_costs_more_than_sorting_short_ones() {
+    fn sort_cost_grows_with_string_length() {
         let cost = |items: &[&'static str]| {
-            let mut budget = Budget::new(100_000);
-            sort(&[Value::list(texts(items))], &mut budget).unwrap();
-            100_000 - budget.left()
+            let mut budget = CostBudget::new(100_000);
+            sort(&[Value::list(strings(items))], &mut budget).unwrap();
+            100_000 - budget.remaining()
         };
         let long: &'static str = "a".repeat(1_000).leak();
         assert!(cost(&[long, long]) > cost(&["a", "a"]) + 100);

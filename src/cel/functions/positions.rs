@@ -2,55 +2,55 @@
 
 use std::ops::Range;
 
-use crate::cel::budget::{Answer, Budget, Failure, wrong};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
 use crate::cel::list::List;
 use crate::cel::order::equal;
 use crate::cel::value::{Text, Value};
 
-pub(super) fn char_at<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn char_at<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::String(text), Value::Int(at)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
-    budget.charge_text(text.len())?;
-    let start = place(text, *at)?;
+    budget.charge_bytes(text.len())?;
+    let start = byte_offset(text, *at)?;
     let rest = text.get(start..).unwrap_or_default();
     let length = rest.chars().next().map_or(0, char::len_utf8);
-    Ok(Value::String(text.part(start..start + length)))
+    Ok(Value::String(text.slice(start..start + length)))
 }
 
-pub(super) fn substring<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn substring<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let (text, start, end) = match args {
         [Value::String(text), Value::Int(start)] => (text, *start, None),
         [Value::String(text), Value::Int(start), Value::Int(end)] => (text, *start, Some(*end)),
-        _ => return Err(Failure::Unfit),
+        _ => return Err(EvalError::Unfit),
     };
-    budget.charge_text(text.len())?;
+    budget.charge_bytes(text.len())?;
     if let Some(end) = end.filter(|end| *end < start) {
-        return Err(wrong(format!(
+        return Err(eval_error(format!(
             "substring end {end} is before start {start}"
         )));
     }
-    let end = end.map_or(Ok(text.len()), |end| place(text, end))?;
-    Ok(Value::String(text.part(place(text, start)?..end)))
+    let end = end.map_or(Ok(text.len()), |end| byte_offset(text, end))?;
+    Ok(Value::String(text.slice(byte_offset(text, start)?..end)))
 }
 
-pub(super) fn index_of<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn index_of<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let found = match args {
-        [Value::String(text), Value::String(part)] => first(text, part, 0, budget)?,
+        [Value::String(text), Value::String(part)] => find_first(text, part, 0, budget)?,
         [Value::String(text), Value::String(part), Value::Int(from)] => {
-            first(text, part, *from, budget)?
+            find_first(text, part, *from, budget)?
         }
-        [Value::List(list), value] => among(list, value, 0..list.len(), budget)?,
-        _ => return Err(Failure::Unfit),
+        [Value::List(list), value] => find_in_list(list, value, 0..list.len(), budget)?,
+        _ => return Err(EvalError::Unfit),
     };
     Ok(Value::Int(found))
 }
 
-pub(super) fn last_index_of<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+pub(super) fn last_index_of<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let found = match args {
         [Value::String(text), Value::String(part)] => {
-            budget.charge_text(text.len())?;
-            let end = count(text);
+            budget.charge_bytes(text.len())?;
+            let end = char_count(text);
             // A non-empty match starts at the last character at the latest; the empty string
             // matches at the end.
             let from = if part.is_empty() {
@@ -58,40 +58,45 @@ pub(super) fn last_index_of<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answ
             } else {
                 (end - 1).max(0)
             };
-            last(text, part, from, budget)?
+            find_last(text, part, from, budget)?
         }
         [Value::String(text), Value::String(part), Value::Int(from)] => {
-            last(text, part, *from, budget)?
+            find_last(text, part, *from, budget)?
         }
-        [Value::List(list), value] => among(list, value, (0..list.len()).rev(), budget)?,
-        _ => return Err(Failure::Unfit),
+        [Value::List(list), value] => find_in_list(list, value, (0..list.len()).rev(), budget)?,
+        _ => return Err(EvalError::Unfit),
     };
     Ok(Value::Int(found))
 }
 
 /// Returns the index of the first match at or after `from`. As in Kubernetes, the empty string
 /// matches at `from`, even if that is out of range.
-fn first(text: &str, part: &str, from: i64, budget: &mut Budget) -> Result<i64, Failure> {
+fn find_first(
+    text: &str,
+    part: &str,
+    from: i64,
+    budget: &mut CostBudget,
+) -> Result<i64, EvalError> {
     if part.is_empty() {
         return Ok(from);
     }
-    budget.charge_text(text.len().saturating_add(part.len()))?;
-    let Some(start) = searched(text, from)? else {
+    budget.charge_bytes(text.len().saturating_add(part.len()))?;
+    let Some(start) = search_start(text, from)? else {
         return Ok(-1);
     };
     let rest = text.get(start..).unwrap_or_default();
     Ok(rest.find(part).map_or(-1, |at| {
-        from.saturating_add(count(rest.get(..at).unwrap_or_default()))
+        from.saturating_add(char_count(rest.get(..at).unwrap_or_default()))
     }))
 }
 
 /// Returns the index of the last match that starts at or before `from`.
-fn last(text: &str, part: &str, from: i64, budget: &mut Budget) -> Result<i64, Failure> {
+fn find_last(text: &str, part: &str, from: i64, budget: &mut CostBudget) -> Result<i64, EvalError> {
     if part.is_empty() {
         return Ok(from);
     }
-    budget.charge_text(text.len().saturating_add(part.len()))?;
-    let Some(start) = searched(text, from)? else {
+    budget.charge_bytes(text.len().saturating_add(part.len()))?;
+    let Some(start) = search_start(text, from)? else {
         return Ok(-1);
     };
     // A match that starts at `from` extends past it by the length of the substring.
@@ -100,48 +105,48 @@ fn last(text: &str, part: &str, from: i64, budget: &mut Budget) -> Result<i64, F
         end -= 1;
     }
     let found = text.get(..end).unwrap_or_default().rfind(part);
-    Ok(found.map_or(-1, |at| count(text.get(..at).unwrap_or_default())))
+    Ok(found.map_or(-1, |at| char_count(text.get(..at).unwrap_or_default())))
 }
 
 /// Returns the byte offset at which a search starts, or `None` past the last character. A negative
 /// index is an error.
-fn searched(text: &str, from: i64) -> Result<Option<usize>, Failure> {
+fn search_start(text: &str, from: i64) -> Result<Option<usize>, EvalError> {
     let from = usize::try_from(from)
-        .map_err(|_| wrong(format!("search index must not be negative, got {from}")))?;
+        .map_err(|_| eval_error(format!("search index must not be negative, got {from}")))?;
     Ok(text.char_indices().nth(from).map(|(byte, _)| byte))
 }
 
 /// Converts a character index to a byte offset. The index may equal the length.
-fn place(text: &str, at: i64) -> Result<usize, Failure> {
+fn byte_offset(text: &str, at: i64) -> Result<usize, EvalError> {
     let ends = text.char_indices().map(|(byte, _)| byte);
     usize::try_from(at)
         .ok()
         .and_then(|at| ends.chain([text.len()]).nth(at))
         .ok_or_else(|| {
-            let length = count(text);
-            wrong(format!(
+            let length = char_count(text);
+            eval_error(format!(
                 "index {at} is out of range for a string of length {length}"
             ))
         })
 }
 
-fn count(text: &str) -> i64 {
+fn char_count(text: &str) -> i64 {
     i64::try_from(text.chars().count()).unwrap_or(i64::MAX)
 }
 
 /// Returns the first of `indices` at which the list contains `value`, or -1.
-fn among(
+fn find_in_list(
     list: &List<'_>,
     value: &Value<'_>,
-    mut places: impl Iterator<Item = usize>,
-    budget: &mut Budget,
-) -> Result<i64, Failure> {
+    mut indices: impl Iterator<Item = usize>,
+    budget: &mut CostBudget,
+) -> Result<i64, EvalError> {
     let found = loop {
-        let Some(place) = places.next() else {
+        let Some(index) = indices.next() else {
             return Ok(-1);
         };
-        match list.get(place) {
-            Some(own) if equal(&own, value, budget)? => break place,
+        match list.get(index) {
+            Some(element) if equal(&element, value, budget)? => break index,
             _ => budget.charge(1)?,
         }
     };
@@ -150,7 +155,7 @@ fn among(
 
 impl Text<'_> {
     /// Returns a byte range of the string. A borrowed string stays borrowed.
-    pub(super) fn part(&self, range: Range<usize>) -> Self {
+    pub(super) fn slice(&self, range: Range<usize>) -> Self {
         match self {
             Self::Borrowed(text) => Self::Borrowed(text.get(range).unwrap_or_default()),
             Self::Shared(text) => text.get(range).unwrap_or_default().to_owned().into(),
@@ -162,25 +167,25 @@ impl Text<'_> {
 mod tests {
     use super::*;
 
-    fn found(
-        run: crate::cel::functions::Run,
+    fn call(
+        run: crate::cel::functions::FunctionImpl,
         text: &'static str,
         args: &[Value<'static>],
-    ) -> Result<String, Failure> {
+    ) -> Result<String, EvalError> {
         let mut all = vec![Value::text(text)];
         all.extend_from_slice(args);
-        run(&all, &mut Budget::new(100)).map(|value| format!("{value:?}"))
+        run(&all, &mut CostBudget::new(100)).map(|value| format!("{value:?}"))
     }
 
     fn at(
-        run: crate::cel::functions::Run,
+        run: crate::cel::functions::FunctionImpl,
         text: &'static str,
         part: &'static str,
         from: i64,
     ) -> i64 {
         let args = [Value::text(text), Value::text(part), Value::Int(from)];
-        match run(&args, &mut Budget::new(100)) {
-            Ok(Value::Int(place)) => place,
+        match run(&args, &mut CostBudget::new(100)) {
+            Ok(Value::Int(index)) => index,
             other => panic!("{other:?}"),
         }
     }
@@ -192,12 +197,12 @@ mod tests {
         assert_eq!(at(last_index_of, "ta©o©αT", "©", 3), 2);
         assert_eq!(at(last_index_of, "ta©o©αT", "©α", 4), 4);
         assert_eq!(at(last_index_of, "bananananana", "nana", 7), 6);
-        let part = found(substring, "ta©o©αT", &[Value::Int(2), Value::Int(6)]);
+        let part = call(substring, "ta©o©αT", &[Value::Int(2), Value::Int(6)]);
         assert_eq!(part.unwrap(), r#"String("©o©α")"#);
     }
 
     #[test]
-    fn a_search_from_beyond_the_end_finds_nothing() {
+    fn search_past_the_end_finds_nothing() {
         for from in [3, 4, i64::MAX] {
             assert_eq!(at(index_of, "abc", "b", from), -1);
             assert_eq!(at(last_index_of, "abc", "b", from), -1);
@@ -207,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn the_empty_text_is_wherever_it_is_looked_for() {
+    fn empty_string_matches_at_any_start_index() {
         for from in [-7, -1, 0, 20] {
             assert_eq!(at(index_of, "abc", "", from), from);
             assert_eq!(at(last_index_of, "abc", "", from), from);
@@ -215,24 +220,24 @@ mod tests {
     }
 
     #[test]
-    fn the_empty_text_holds_nothing_but_itself() {
-        let ask = |part| found(last_index_of, "", &[Value::text(part)]).unwrap();
-        assert_eq!(ask("@@"), "Int(-1)");
-        assert_eq!(ask(""), "Int(0)");
+    fn empty_string_contains_only_itself() {
+        let search = |part| call(last_index_of, "", &[Value::text(part)]).unwrap();
+        assert_eq!(search("@@"), "Int(-1)");
+        assert_eq!(search(""), "Int(0)");
         assert_eq!(at(last_index_of, "", "l", 2), -1);
         assert_eq!(at(index_of, "", "l", 3), -1);
     }
 
     #[test]
-    fn characters_are_paid_for_before_they_are_counted() {
+    fn character_count_is_charged_first() {
         let args = [Value::text("a".repeat(1_000)), Value::text("")];
-        let answer = last_index_of(&args, &mut Budget::new(99));
-        assert_eq!(answer.err(), Some(Failure::Exhausted));
+        let result = last_index_of(&args, &mut CostBudget::new(99));
+        assert_eq!(result.err(), Some(EvalError::Exhausted));
     }
 
     #[test]
-    fn a_position_outside_the_text_is_an_error() {
-        let outside: [(crate::cel::functions::Run, &[i64]); 7] = [
+    fn index_out_of_range_is_an_error() {
+        let outside: [(crate::cel::functions::FunctionImpl, &[i64]); 7] = [
             (char_at, &[6]),
             (char_at, &[-1]),
             (substring, &[6]),
@@ -241,39 +246,39 @@ mod tests {
             (substring, &[-2, -1]),
             (substring, &[3, 2]),
         ];
-        for (run, places) in outside {
-            let args: Vec<_> = places.iter().copied().map(Value::Int).collect();
+        for (run, indices) in outside {
+            let args: Vec<_> = indices.iter().copied().map(Value::Int).collect();
             assert!(
-                matches!(found(run, "hello", &args), Err(Failure::Wrong(_))),
-                "{places:?}"
+                matches!(call(run, "hello", &args), Err(EvalError::Wrong(_))),
+                "{indices:?}"
             );
         }
         let before = [Value::text("l"), Value::Int(-1)];
         assert!(matches!(
-            found(index_of, "hello", &before),
-            Err(Failure::Wrong(_))
+            call(index_of, "hello", &before),
+            Err(EvalError::Wrong(_))
         ));
         assert!(matches!(
-            found(last_index_of, "hello", &before),
-            Err(Failure::Wrong(_))
+            call(last_index_of, "hello", &before),
+            Err(EvalError::Wrong(_))
         ));
     }
 
     #[test]
-    fn a_list_has_no_positions_to_search_from() {
+    fn list_index_of_takes_no_start_index() {
         let list = Value::list(vec![Value::text("a")]);
         let args = [list, Value::text("a"), Value::Int(0)];
         assert!(matches!(
-            index_of(&args, &mut Budget::new(100)),
-            Err(Failure::Unfit)
+            index_of(&args, &mut CostBudget::new(100)),
+            Err(EvalError::Unfit)
         ));
     }
 
     #[test]
-    fn a_part_of_a_text_of_an_object_is_not_copied() {
+    fn substring_of_borrowed_string_is_not_copied() {
         let object = String::from("chaos-mesh");
         let args = [Value::text(object.as_str()), Value::Int(6)];
-        let part = substring(&args, &mut Budget::new(100)).unwrap();
+        let part = substring(&args, &mut CostBudget::new(100)).unwrap();
         assert!(matches!(part, Value::String(Text::Borrowed("mesh"))));
     }
 }

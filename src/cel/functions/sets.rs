@@ -1,8 +1,8 @@
 //! Set operations on lists, which ignore order and duplicates.
 
-use super::elements::among;
+use super::elements::list_contains;
 use super::{Function, function};
-use crate::cel::budget::{Answer, Budget, Failure};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult};
 use crate::cel::list::List;
 use crate::cel::value::Value;
 
@@ -12,7 +12,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the first list contains every element of the second.",
         contains,
     )
-    .shown(&[
+    .with_examples(&[
         ("sets.contains([], [])", "true"),
         ("sets.contains([], [1])", "false"),
         ("sets.contains([1, 2, 3, 4], [2, 3])", "true"),
@@ -26,7 +26,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether two lists contain the same elements, ignoring order and duplicates.",
         equivalent,
     )
-    .shown(&[
+    .with_examples(&[
         ("sets.equivalent([], [])", "true"),
         ("sets.equivalent([1], [1, 1])", "true"),
         ("sets.equivalent([1], [dyn(1u), dyn(1.0)])", "true"),
@@ -41,46 +41,50 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether two lists have an element in common.",
         intersects,
     )
-    .shown(&[
+    .with_examples(&[
         ("sets.intersects([1], [])", "false"),
         ("sets.intersects([1], [1, 2])", "true"),
         ("sets.intersects([[1], [2, 3]], [[1, 2], [2, 3]])", "true"),
     ]),
 ];
 
-fn contains<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    let [Value::List(whole), Value::List(part)] = args else {
-        return Err(Failure::Unfit);
+fn contains<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    let [Value::List(superset), Value::List(subset)] = args else {
+        return Err(EvalError::Unfit);
     };
-    Ok(Value::Bool(holds_all(whole, part, budget)?))
+    Ok(Value::Bool(contains_all(superset, subset, budget)?))
 }
 
-fn equivalent<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn equivalent<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::List(a), Value::List(b)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     Ok(Value::Bool(
-        holds_all(a, b, budget)? && holds_all(b, a, budget)?,
+        contains_all(a, b, budget)? && contains_all(b, a, budget)?,
     ))
 }
 
-fn intersects<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn intersects<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::List(a), Value::List(b)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     for item in a.iter() {
         budget.charge(1)?;
-        if among(&item, b, budget)? {
+        if list_contains(&item, b, budget)? {
             return Ok(Value::Bool(true));
         }
     }
     Ok(Value::Bool(false))
 }
 
-fn holds_all(whole: &List<'_>, part: &List<'_>, budget: &mut Budget) -> Result<bool, Failure> {
-    for item in part.iter() {
+fn contains_all(
+    superset: &List<'_>,
+    subset: &List<'_>,
+    budget: &mut CostBudget,
+) -> Result<bool, EvalError> {
+    for item in subset.iter() {
         budget.charge(1)?;
-        if !among(&item, whole, budget)? {
+        if !list_contains(&item, superset, budget)? {
             return Ok(false);
         }
     }
@@ -96,30 +100,33 @@ mod tests {
     }
 
     #[test]
-    fn what_equals_nothing_is_in_no_set() {
+    fn nan_is_in_no_set() {
         let nan = numbers(&[f64::NAN]);
         for function in FUNCTIONS {
-            let answer = (function.run)(&[nan.clone(), nan.clone()], &mut Budget::new(100));
-            assert!(matches!(answer, Ok(Value::Bool(false))));
+            let result = (function.run)(&[nan.clone(), nan.clone()], &mut CostBudget::new(100));
+            assert!(matches!(result, Ok(Value::Bool(false))));
         }
     }
 
     #[test]
-    fn only_lists_are_sets() {
+    fn set_functions_reject_non_lists() {
         for function in FUNCTIONS {
-            for odd in [Value::text("a"), Value::Null] {
-                let answer = (function.run)(&[numbers(&[1.0]), odd.clone()], &mut Budget::new(100));
-                assert!(matches!(answer, Err(Failure::Unfit)));
-                let answer = (function.run)(&[odd, numbers(&[1.0])], &mut Budget::new(100));
-                assert!(matches!(answer, Err(Failure::Unfit)));
+            for invalid in [Value::text("a"), Value::Null] {
+                let result = (function.run)(
+                    &[numbers(&[1.0]), invalid.clone()],
+                    &mut CostBudget::new(100),
+                );
+                assert!(matches!(result, Err(EvalError::Unfit)));
+                let result = (function.run)(&[invalid, numbers(&[1.0])], &mut CostBudget::new(100));
+                assert!(matches!(result, Err(EvalError::Unfit)));
             }
         }
     }
 
     #[test]
-    fn every_comparison_is_paid_for() {
+    fn every_comparison_is_charged() {
         let (a, b) = (numbers(&[1.0; 50]), numbers(&[2.0; 50]));
-        let answer = intersects(&[a, b], &mut Budget::new(2_000));
-        assert!(matches!(answer, Err(Failure::Exhausted)));
+        let result = intersects(&[a, b], &mut CostBudget::new(2_000));
+        assert!(matches!(result, Err(EvalError::Exhausted)));
     }
 }

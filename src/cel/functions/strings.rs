@@ -3,8 +3,8 @@
 //! `indexOf` and `lastIndexOf` also apply to lists: they are declared once, here, and `positions`
 //! dispatches on the receiver. Strings have no `reverse`, because Kubernetes has none.
 
-use super::{Function, function, pieces, positions};
-use crate::cel::budget::{Answer, Budget, Failure};
+use super::{Function, function, positions, split_join};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult};
 use crate::cel::value::Value;
 
 pub(super) const FUNCTIONS: &[Function] = &[
@@ -13,7 +13,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the string starts with the prefix.",
         starts_with,
     )
-    .shown(&[
+    .with_examples(&[
         ("'chaos-mesh'.startsWith('chaos')", "true"),
         ("'chaos-mesh'.startsWith('')", "true"),
     ]),
@@ -22,7 +22,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the string ends with the suffix.",
         ends_with,
     )
-    .shown(&[
+    .with_examples(&[
         ("'chaos-mesh'.endsWith('mesh')", "true"),
         ("'chaos-mesh'.endsWith('Mesh')", "false"),
     ]),
@@ -31,7 +31,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the string contains the substring.",
         contains,
     )
-    .shown(&[
+    .with_examples(&[
         ("'pod-kill'.contains('-')", "true"),
         ("'pod-kill'.contains('_')", "false"),
     ]),
@@ -40,7 +40,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The character at an index. An index equal to the length yields the empty string; any other index out of range is an error.",
         positions::char_at,
     )
-    .shown(&[
+    .with_examples(&[
         ("'hello'.charAt(4)", "\"o\""),
         ("'hello'.charAt(5)", "\"\""),
         ("'ÿß€😀'.charAt(2)", "\"€\""),
@@ -54,7 +54,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The index of the first occurrence of a substring or list element, or -1. A string search can start at a given index. The empty string matches where the search starts.",
         positions::index_of,
     )
-    .shown(&[
+    .with_examples(&[
         ("'hello mellow'.indexOf('')", "0"),
         ("'hello mellow'.indexOf('ello')", "1"),
         ("'hello mellow'.indexOf('jello')", "-1"),
@@ -74,7 +74,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The index of the last occurrence of a substring or list element, or -1. A string search can be limited to matches that start at or before a given index. The empty string matches where the search starts.",
         positions::last_index_of,
     )
-    .shown(&[
+    .with_examples(&[
         ("'hello mellow'.lastIndexOf('')", "12"),
         ("'hello mellow'.lastIndexOf('ello')", "7"),
         ("'hello mellow'.lastIndexOf('jello')", "-1"),
@@ -89,7 +89,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The substring from the start index (inclusive) to the end of the string or to the end index (exclusive).",
         positions::substring,
     )
-    .shown(&[
+    .with_examples(&[
         ("'tacocat'.substring(4)", "\"cat\""),
         ("'tacocat'.substring(7)", "\"\""),
         ("'tacocat'.substring(0, 4)", "\"taco\""),
@@ -100,7 +100,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The string with the letters A to Z converted to lowercase.",
         lower_ascii,
     )
-    .shown(&[
+    .with_examples(&[
         ("'TacoCat'.lowerAscii()", "\"tacocat\""),
         ("'TacoCÆt Xii'.lowerAscii()", "\"tacocÆt xii\""),
     ]),
@@ -109,7 +109,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The string with the letters a to z converted to uppercase.",
         upper_ascii,
     )
-    .shown(&[
+    .with_examples(&[
         ("'TacoCat'.upperAscii()", "\"TACOCAT\""),
         ("'TacoCÆt Xii'.upperAscii()", "\"TACOCÆT XII\""),
     ]),
@@ -118,16 +118,16 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The string without leading and trailing whitespace.",
         trim,
     )
-    .shown(&[("'  \\ttrim\\n    '.trim()", "\"trim\"")]),
+    .with_examples(&[("'  \\ttrim\\n    '.trim()", "\"trim\"")]),
     function(
         &[
             "<string>.replace(string, string) -> string",
             "<string>.replace(string, string, int) -> string",
         ],
         "Replaces all occurrences of a substring, or at most the given number.",
-        pieces::replace,
+        split_join::replace,
     )
-    .shown(&[
+    .with_examples(&[
         ("'hello hello'.replace('he', 'we')", "\"wello wello\""),
         ("'hello hello'.replace('he', 'we', -1)", "\"wello wello\""),
         ("'hello hello'.replace('he', 'we', 1)", "\"wello hello\""),
@@ -140,9 +140,9 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<string>.split(string, int) -> list(string)",
         ],
         "Splits the string at a separator. With a limit, the last part holds the remainder. An empty separator splits into characters.",
-        pieces::split,
+        split_join::split,
     )
-    .shown(&[
+    .with_examples(&[
         (
             "'hello hello hello'.split(' ')",
             "[\"hello\", \"hello\", \"hello\"]",
@@ -167,9 +167,9 @@ pub(super) const FUNCTIONS: &[Function] = &[
             "<list(string)>.join(string) -> string",
         ],
         "Concatenates a list of strings, with an optional separator.",
-        pieces::join,
+        split_join::join,
     )
-    .shown(&[
+    .with_examples(&[
         ("['hello', 'mellow'].join()", "\"hellomellow\""),
         ("['hello', 'mellow'].join(' ')", "\"hello mellow\""),
         ("[].join()", "\"\""),
@@ -180,7 +180,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The string as a double-quoted CEL literal, with escapes.",
         quote,
     )
-    .shown(&[
+    .with_examples(&[
         (
             "strings.quote('single-quote with \"double quote\"')",
             r#""\"single-quote with \\\"double quote\\\"\"""#,
@@ -192,60 +192,60 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
 ];
 
-fn starts_with<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn starts_with<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     match args {
         [Value::String(text), Value::String(start)] => {
-            budget.charge_text(start.len())?;
+            budget.charge_bytes(start.len())?;
             Ok(Value::Bool(text.starts_with(&**start)))
         }
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn ends_with<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn ends_with<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     match args {
         [Value::String(text), Value::String(end)] => {
-            budget.charge_text(end.len())?;
+            budget.charge_bytes(end.len())?;
             Ok(Value::Bool(text.ends_with(&**end)))
         }
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn contains<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn contains<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     match args {
         [Value::String(text), Value::String(part)] => {
-            budget.charge_text(text.len().saturating_add(part.len()))?;
+            budget.charge_bytes(text.len().saturating_add(part.len()))?;
             Ok(Value::Bool(text.contains(&**part)))
         }
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
-fn lower_ascii<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn lower_ascii<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::String(text)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
-    budget.charge_text(text.len())?;
+    budget.charge_bytes(text.len())?;
     Ok(Value::text(text.to_ascii_lowercase()))
 }
 
-fn upper_ascii<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn upper_ascii<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::String(text)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
-    budget.charge_text(text.len())?;
+    budget.charge_bytes(text.len())?;
     Ok(Value::text(text.to_ascii_uppercase()))
 }
 
-fn trim<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn trim<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::String(text)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
-    budget.charge_text(text.len())?;
+    budget.charge_bytes(text.len())?;
     let start = text.len() - text.trim_start().len();
     let end = start + text.trim().len();
-    Ok(Value::String(text.part(start..end)))
+    Ok(Value::String(text.slice(start..end)))
 }
 
 /// Characters that are escaped, with their escape sequences.
@@ -262,17 +262,17 @@ const ESCAPES: &[(char, &str)] = &[
 ];
 
 /// Returns the escape sequence for a character, if it has one.
-pub(super) fn escape(of: char) -> Option<&'static str> {
-    let found = ESCAPES.iter().find(|(own, _)| *own == of);
+pub(super) fn escape(c: char) -> Option<&'static str> {
+    let found = ESCAPES.iter().find(|(candidate, _)| *candidate == c);
     found.map(|(_, escape)| *escape)
 }
 
-fn quote<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn quote<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::String(text)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     // Escaping at most doubles the length, and two quotes are added.
-    budget.charge_text(text.len().saturating_mul(2).saturating_add(2))?;
+    budget.charge_bytes(text.len().saturating_mul(2).saturating_add(2))?;
     let mut quoted = String::with_capacity(text.len().saturating_add(2));
     quoted.push('"');
     for character in text.chars() {
@@ -289,52 +289,52 @@ fn quote<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
 mod tests {
     use super::*;
 
-    fn ask(run: crate::cel::functions::Run, text: &'static str) -> String {
-        match run(&[Value::text(text)], &mut Budget::new(100)).unwrap() {
+    fn call(run: crate::cel::functions::FunctionImpl, text: &'static str) -> String {
+        match run(&[Value::text(text)], &mut CostBudget::new(100)).unwrap() {
             Value::String(text) => text.to_string(),
             other => panic!("{other:?}"),
         }
     }
 
     #[test]
-    fn white_space_is_what_unicode_says() {
-        assert_eq!(ask(trim, " \u{c}\n\r\t\u{b}text  "), "text");
+    fn trim_removes_unicode_whitespace() {
+        assert_eq!(call(trim, " \u{c}\n\r\t\u{b}text  "), "text");
         assert_eq!(
-            ask(trim, "\u{85}\u{a0}\u{1680}text\u{2000}\u{2009}"),
+            call(trim, "\u{85}\u{a0}\u{1680}text\u{2000}\u{2009}"),
             "text"
         );
         assert_eq!(
-            ask(trim, "\u{200a}text\u{2028}\u{2029}\u{202f}\u{205f}\u{3000}"),
+            call(trim, "\u{200a}text\u{2028}\u{2029}\u{202f}\u{205f}\u{3000}"),
             "text"
         );
-        let kept = "\u{180e}text\u{200b}\u{200c}\u{200d}\u{2060}\u{feff}";
-        assert_eq!(ask(trim, kept), kept);
-        assert_eq!(ask(trim, " \t "), "");
+        let untrimmed = "\u{180e}text\u{200b}\u{200c}\u{200d}\u{2060}\u{feff}";
+        assert_eq!(call(trim, untrimmed), untrimmed);
+        assert_eq!(call(trim, " \t "), "");
     }
 
     #[test]
-    fn only_what_an_expression_escapes_is_escaped() {
+    fn quote_uses_only_cel_escapes() {
         assert_eq!(
-            ask(quote, "\u{7}\u{8}\u{c}\n\r\t\u{b}"),
+            call(quote, "\u{7}\u{8}\u{c}\n\r\t\u{b}"),
             r#""\a\b\f\n\r\t\v""#
         );
-        assert_eq!(ask(quote, "\0\u{7f}\u{200b}'"), "\"\0\u{7f}\u{200b}'\"");
-        assert_eq!(ask(quote, "\\ starts with"), r#""\\ starts with""#);
+        assert_eq!(call(quote, "\0\u{7f}\u{200b}'"), "\"\0\u{7f}\u{200b}'\"");
+        assert_eq!(call(quote, "\\ starts with"), r#""\\ starts with""#);
     }
 
     #[test]
-    fn letters_beyond_ascii_keep_their_case() {
-        assert_eq!(ask(lower_ascii, "ſKÆ"), "ſkÆ");
-        assert_eq!(ask(upper_ascii, "ıæk"), "ıæK");
+    fn non_ascii_letters_keep_their_case() {
+        assert_eq!(call(lower_ascii, "ſKÆ"), "ſkÆ");
+        assert_eq!(call(upper_ascii, "ıæk"), "ıæK");
     }
 
     #[test]
-    fn other_values_are_refused() {
+    fn string_functions_reject_other_types() {
         for function in FUNCTIONS {
             for args in [&[][..], &[Value::Null], &[Value::Int(1), Value::Int(1)]] {
-                let answer = (function.run)(args, &mut Budget::new(100));
+                let result = (function.run)(args, &mut CostBudget::new(100));
                 assert!(
-                    matches!(answer, Err(Failure::Unfit)),
+                    matches!(result, Err(EvalError::Unfit)),
                     "{}",
                     function.signatures[0]
                 );

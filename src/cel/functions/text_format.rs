@@ -2,19 +2,19 @@
 //! separates thousands with commas, and `%e` always has six decimals and treats its precision as a
 //! width to pad with spaces. A precision above 255 is rejected; Kubernetes loses digits there.
 
-use crate::cel::budget::{Answer, Budget, Failure, wrong};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
 use crate::cel::types::Type;
 use crate::cel::value::Value;
 
-use super::written::Page;
-use super::{Function, function, numerals, written};
+use super::format_values::Output;
+use super::{Function, format_numbers, format_values, function};
 
 pub(super) const FUNCTIONS: &[Function] = &[function(
     &["<string>.format(list(dyn)) -> string"],
     "Substitutes values for formatting clauses: %s for any value, %d for integers, %b, %o, %x and %X for integers in base 2, 8 and 16, %f and %e for doubles, and %% for a percent sign. A precision follows the percent sign, as in %.2f.",
     format,
 )
-.shown(&[
+.with_examples(&[
     (
         "'this is a string: %s\\nand an integer: %d'.format(['str', 42])",
         "\"this is a string: str\\nand an integer: 42\"",
@@ -56,20 +56,20 @@ pub(super) const FUNCTIONS: &[Function] = &[function(
 ])];
 
 /// Writes a value with an optional precision. Returns `Unfit` for an unsupported type.
-type Write = fn(&Value<'_>, Option<usize>, &mut Page<'_>) -> Result<(), Failure>;
+type Write = fn(&Value<'_>, Option<usize>, &mut Output<'_>) -> Result<(), EvalError>;
 
 /// A formatting clause, identified by the letter after the percent sign.
 struct Clause {
     letter: char,
     /// Accepted types, as a description and as a predicate.
-    takes: (&'static str, fn(&Type) -> bool),
+    accepts: (&'static str, fn(&Type) -> bool),
     write: Write,
 }
 
-const fn clause(letter: char, takes: (&'static str, fn(&Type) -> bool), write: Write) -> Clause {
+const fn clause(letter: char, accepts: (&'static str, fn(&Type) -> bool), write: Write) -> Clause {
     Clause {
         letter,
-        takes,
+        accepts,
         write,
     }
 }
@@ -77,212 +77,216 @@ const fn clause(letter: char, takes: (&'static str, fn(&Type) -> bool), write: W
 const CLAUSES: &[Clause] = &[
     clause(
         's',
-        ("values that convert to string", has_text),
-        written::plain,
+        ("values that convert to string", is_stringable),
+        format_values::write_value,
     ),
-    clause('d', ("integers", is_whole), numerals::decimal),
-    clause('f', ("doubles", is_double), numerals::fixed),
-    clause('e', ("doubles", is_double), numerals::scientific),
+    clause('d', ("integers", is_integer), format_numbers::decimal),
+    clause('f', ("doubles", is_double), format_numbers::fixed),
+    clause('e', ("doubles", is_double), format_numbers::scientific),
     clause(
         'b',
-        ("integers and bools", is_whole_or_bool),
-        numerals::binary,
+        ("integers and bools", is_integer_or_bool),
+        format_numbers::binary,
     ),
-    clause('o', ("integers", is_whole), numerals::octal),
+    clause('o', ("integers", is_integer), format_numbers::octal),
     clause(
         'x',
-        ("integers, strings and bytes", has_digits),
-        numerals::hex,
+        ("integers, strings and bytes", supports_hex),
+        format_numbers::hex,
     ),
     clause(
         'X',
-        ("integers, strings and bytes", has_digits),
-        numerals::upper_hex,
+        ("integers, strings and bytes", supports_hex),
+        format_numbers::upper_hex,
     ),
 ];
 
-fn has_text(kind: &Type) -> bool {
-    match kind {
+fn is_stringable(ty: &Type) -> bool {
+    match ty {
         Type::Optional(_) | Type::Opaque(_) | Type::Record(_) => false,
-        Type::List(item) => has_text(item),
-        Type::Map(_, value) => has_text(value),
+        Type::List(item) => is_stringable(item),
+        Type::Map(_, value) => is_stringable(value),
         _ => true,
     }
 }
 
-fn is_whole(kind: &Type) -> bool {
-    matches!(kind, Type::Dyn | Type::Int | Type::Uint)
+fn is_integer(ty: &Type) -> bool {
+    matches!(ty, Type::Dyn | Type::Int | Type::Uint)
 }
 
 /// Strings are accepted for the non-finite values, such as `'NaN'`.
-fn is_double(kind: &Type) -> bool {
-    matches!(kind, Type::Dyn | Type::Double | Type::String)
+fn is_double(ty: &Type) -> bool {
+    matches!(ty, Type::Dyn | Type::Double | Type::String)
 }
 
-fn is_whole_or_bool(kind: &Type) -> bool {
-    is_whole(kind) || *kind == Type::Bool
+fn is_integer_or_bool(ty: &Type) -> bool {
+    is_integer(ty) || *ty == Type::Bool
 }
 
-fn has_digits(kind: &Type) -> bool {
-    is_whole(kind) || matches!(kind, Type::String | Type::Bytes)
+fn supports_hex(ty: &Type) -> bool {
+    is_integer(ty) || matches!(ty, Type::String | Type::Bytes)
 }
 
 /// A segment of a format string.
-enum Piece<'f> {
+enum Segment<'f> {
     Text(&'f str),
     Clause(&'static Clause, Option<usize>),
 }
 
-fn format<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn format<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::String(format), Value::List(values)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
-    let mut page = Page::new(budget);
-    let mut given = values.iter();
+    let mut out = Output::new(budget);
+    let mut arguments = values.iter();
     let mut rest = &**format;
-    while let Some((piece, left)) = next(rest)? {
-        rest = left;
-        match piece {
-            Piece::Text(text) => page.write(text)?,
-            Piece::Clause(clause, precision) => {
-                let value = given.next().ok_or_else(|| missing(values.len()))?;
-                (clause.write)(&value, precision, &mut page)
-                    .map_err(|failure| clause.refused(&value, failure))?;
+    while let Some((segment, remaining)) = next_segment(rest)? {
+        rest = remaining;
+        match segment {
+            Segment::Text(text) => out.write(text)?,
+            Segment::Clause(clause, precision) => {
+                let value = arguments
+                    .next()
+                    .ok_or_else(|| missing_argument(values.len()))?;
+                (clause.write)(&value, precision, &mut out)
+                    .map_err(|error| clause.map_error(&value, error))?;
             }
         }
     }
-    Ok(Value::text(page.text))
+    Ok(Value::text(out.text))
 }
 
 impl Clause {
     /// Replaces a type mismatch with an error that names the clause.
-    fn refused(&self, value: &Value<'_>, failure: Failure) -> Failure {
-        match failure {
-            Failure::Unfit => self.unfit(value.type_name()),
-            failure => failure,
+    fn map_error(&self, value: &Value<'_>, error: EvalError) -> EvalError {
+        match error {
+            EvalError::Unfit => self.type_mismatch(value.type_name()),
+            error => error,
         }
     }
 
-    fn unfit(&self, kind: &str) -> Failure {
-        let (letter, takes) = (self.letter, self.takes.0);
-        wrong(format!(
-            "\"%{letter}\" takes {takes}, not a value of type \"{kind}\""
+    fn type_mismatch(&self, ty: &str) -> EvalError {
+        let (letter, accepts) = (self.letter, self.accepts.0);
+        eval_error(format!(
+            "\"%{letter}\" takes {accepts}, not a value of type \"{ty}\""
         ))
     }
 }
 
-fn missing(values: usize) -> Failure {
-    wrong(format!(
+fn missing_argument(values: usize) -> EvalError {
+    eval_error(format!(
         "format string has more clauses than arguments ({values} given)"
     ))
 }
 
 /// Checks that a format string takes exactly the given number and types of arguments.
-pub(in crate::cel) fn check_clauses(format: &str, kinds: &[Type]) -> Result<(), Failure> {
-    let mut left = kinds.iter();
+pub(in crate::cel) fn check_clauses(format: &str, types: &[Type]) -> Result<(), EvalError> {
+    let mut remaining = types.iter();
     let mut rest = format;
-    while let Some((piece, after)) = next(rest)? {
+    while let Some((segment, after)) = next_segment(rest)? {
         rest = after;
-        if let Piece::Clause(clause, _) = piece {
-            let kind = left.next().ok_or_else(|| missing(kinds.len()))?;
-            if !(clause.takes.1)(kind) {
-                return Err(clause.unfit(&kind.to_string()));
+        if let Segment::Clause(clause, _) = segment {
+            let ty = remaining
+                .next()
+                .ok_or_else(|| missing_argument(types.len()))?;
+            if !(clause.accepts.1)(ty) {
+                return Err(clause.type_mismatch(&ty.to_string()));
             }
         }
     }
-    match (kinds.len(), left.len()) {
+    match (types.len(), remaining.len()) {
         (_, 0) => Ok(()),
-        (values, more) => Err(wrong(format!(
+        (values, unused) => Err(eval_error(format!(
             "wrong number of format arguments: expected {}, got {values}",
-            values - more
+            values - unused
         ))),
     }
 }
 
 /// Returns the next segment of a format string and the remainder, or `None` at the end.
-fn next(format: &str) -> Result<Option<(Piece<'_>, &str)>, Failure> {
+fn next_segment(format: &str) -> Result<Option<(Segment<'_>, &str)>, EvalError> {
     let Some(after) = format.strip_prefix('%') else {
-        let (text, left) = format.split_at(format.find('%').unwrap_or(format.len()));
-        return Ok((!text.is_empty()).then_some((Piece::Text(text), left)));
+        let (text, remaining) = format.split_at(format.find('%').unwrap_or(format.len()));
+        return Ok((!text.is_empty()).then_some((Segment::Text(text), remaining)));
     };
-    if let Some(left) = after.strip_prefix('%') {
-        return Ok(Some((Piece::Text("%"), left)));
+    if let Some(remaining) = after.strip_prefix('%') {
+        return Ok(Some((Segment::Text("%"), remaining)));
     }
-    let (precision, after) = precision(after)?;
+    let (precision, after) = parse_precision(after)?;
     let mut letters = after.chars();
     let letter = letters.next().ok_or_else(|| {
-        wrong("format string ends inside a clause; use \"%%\" for a percent sign")
+        eval_error("format string ends inside a clause; use \"%%\" for a percent sign")
     })?;
     let found = CLAUSES.iter().find(|clause| clause.letter == letter);
     let clause = found.ok_or_else(|| {
         let letters: String = CLAUSES.iter().map(|clause| clause.letter).collect();
-        wrong(format!(
+        eval_error(format!(
             "unrecognized formatting clause \"%{letter}\"; \"%\" must be followed by one of \"{letters}%\""
         ))
     })?;
-    Ok(Some((Piece::Clause(clause, precision), letters.as_str())))
+    Ok(Some((Segment::Clause(clause, precision), letters.as_str())))
 }
 
-fn precision(after: &str) -> Result<(Option<usize>, &str), Failure> {
+fn parse_precision(after: &str) -> Result<(Option<usize>, &str), EvalError> {
     let Some(after) = after.strip_prefix('.') else {
         return Ok((None, after));
     };
-    let end = after.find(|sign: char| !sign.is_ascii_digit());
+    let end = after.find(|c: char| !c.is_ascii_digit());
     let (digits, rest) = after.split_at(end.unwrap_or(after.len()));
-    let read = digits.parse::<u8>().map_err(|_| {
-        wrong(format!(
+    let parsed = digits.parse::<u8>().map_err(|_| {
+        eval_error(format!(
             "invalid precision \"{digits}\"; expected a number from 0 to 255"
         ))
     })?;
-    Ok((Some(usize::from(read)), rest))
+    Ok((Some(usize::from(parsed)), rest))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn written(text: &'static str, values: &[Value<'static>]) -> Result<String, Failure> {
+    fn render(text: &'static str, values: &[Value<'static>]) -> Result<String, EvalError> {
         let args = [Value::text(text), Value::list(values.to_vec())];
-        match format(&args, &mut Budget::new(1_000))? {
+        match format(&args, &mut CostBudget::new(1_000))? {
             Value::String(text) => Ok(text.to_string()),
             other => panic!("{other:?}"),
         }
     }
 
     #[test]
-    fn percent_signs_are_written_twice() {
+    fn double_percent_is_a_literal_percent() {
         let text = Value::text("text");
         assert_eq!(
-            written("%%%s%%", std::slice::from_ref(&text)).unwrap(),
+            render("%%%s%%", std::slice::from_ref(&text)).unwrap(),
             "%text%"
         );
-        assert_eq!(written("%% and %%", &[]).unwrap(), "% and %");
-        assert_eq!(written("%%s", &[text]).unwrap(), "%s");
+        assert_eq!(render("%% and %%", &[]).unwrap(), "% and %");
+        assert_eq!(render("%%s", &[text]).unwrap(), "%s");
     }
 
     #[test]
-    fn a_precision_is_read_where_it_means_nothing() {
-        assert_eq!(written("%.3s", &[Value::text("abcdef")]).unwrap(), "abcdef");
-        assert_eq!(written("%.3x", &[Value::Int(12)]).unwrap(), "c");
+    fn precision_is_ignored_by_other_clauses() {
+        assert_eq!(render("%.3s", &[Value::text("abcdef")]).unwrap(), "abcdef");
+        assert_eq!(render("%.3x", &[Value::Int(12)]).unwrap(), "c");
     }
 
     #[test]
-    fn values_that_are_left_over_are_left_out() {
-        assert_eq!(written("%d", &[Value::Int(1), Value::Int(2)]).unwrap(), "1");
-        assert_eq!(written("", &[Value::Int(1)]).unwrap(), "");
+    fn extra_arguments_are_ignored_at_runtime() {
+        assert_eq!(render("%d", &[Value::Int(1), Value::Int(2)]).unwrap(), "1");
+        assert_eq!(render("", &[Value::Int(1)]).unwrap(), "");
     }
 
     #[test]
     fn a_clause_without_a_value_is_an_error() {
-        let failure = written("%d %d", &[Value::Int(1)]).unwrap_err();
+        let error = render("%d %d", &[Value::Int(1)]).unwrap_err();
         assert_eq!(
-            failure.to_string(),
+            error.to_string(),
             "format string has more clauses than arguments (1 given)"
         );
     }
 
     #[test]
-    fn every_clause_refuses_what_it_does_not_take() {
+    fn every_clause_rejects_unsupported_values() {
         for (clause, value) in [
             ("%d", Value::Double(1.0)),
             ("%d", Value::text("1")),
@@ -297,22 +301,22 @@ mod tests {
             ("%e", Value::Uint(1)),
             ("%s", Value::Null.some()),
         ] {
-            let failure = written(clause, &[value]).unwrap_err();
-            let begins = failure
+            let error = render(clause, &[value]).unwrap_err();
+            let has_prefix = error
                 .to_string()
                 .starts_with(&format!("\"{clause}\" takes "));
-            assert!(begins, "{failure}");
+            assert!(has_prefix, "{error}");
         }
         for clause in ["%d", "%e", "%f", "%x", "%X", "%b", "%o"] {
             assert!(matches!(
-                written(clause, &[Value::Null]),
-                Err(Failure::Wrong(_))
+                render(clause, &[Value::Null]),
+                Err(EvalError::Wrong(_))
             ));
         }
     }
 
     #[test]
-    fn a_format_is_checked_before_it_has_values() {
+    fn format_string_is_checked_statically() {
         for (format, values) in [("", 0), ("%%", 0), ("%s", 1), ("%.2f%d", 2), ("%s %s", 2)] {
             assert_eq!(
                 check_clauses(format, &[Type::Dyn, Type::Dyn][..values]),
@@ -336,15 +340,15 @@ mod tests {
             ("%.256f", 1),
             ("%.99999999999999999999f", 1),
         ] {
-            let kinds = [Type::Dyn, Type::Dyn, Type::Dyn];
-            assert!(check_clauses(format, &kinds[..values]).is_err(), "{format}");
+            let types = [Type::Dyn, Type::Dyn, Type::Dyn];
+            assert!(check_clauses(format, &types[..values]).is_err(), "{format}");
         }
     }
 
     #[test]
-    fn a_clause_takes_values_of_its_types() {
-        let list = |kind| Type::List(Box::new(kind));
-        for (format, kind, takes) in [
+    fn clause_argument_types_are_checked_statically() {
+        let list = |ty| Type::List(Box::new(ty));
+        for (format, ty, accepts) in [
             ("%d", Type::Uint, true),
             ("%d", Type::Double, false),
             ("%d", list(Type::Int), false),
@@ -361,16 +365,16 @@ mod tests {
             ("%s", Type::Opaque("Quantity"), false),
             ("%s", list(Type::Optional(Box::new(Type::Int))), false),
         ] {
-            let checked = check_clauses(format, std::slice::from_ref(&kind));
-            assert_eq!(checked.is_ok(), takes, "{format} {kind}");
+            let checked = check_clauses(format, std::slice::from_ref(&ty));
+            assert_eq!(checked.is_ok(), accepts, "{format} {ty}");
         }
     }
 
     #[test]
-    fn what_is_written_is_paid_for() {
+    fn output_is_charged() {
         let long = Value::text("x".repeat(1_000));
         let args = [Value::text("%s%s"), Value::list(vec![long.clone(), long])];
-        let answer = format(&args, &mut Budget::new(150));
-        assert!(matches!(answer, Err(Failure::Exhausted)));
+        let result = format(&args, &mut CostBudget::new(150));
+        assert!(matches!(result, Err(EvalError::Exhausted)));
     }
 }

@@ -3,11 +3,11 @@
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 
-use super::elements::written;
-use super::{Function, Literal, function};
+use super::elements::display_value;
+use super::{Function, LiteralHandling, function};
 use crate::calendar;
-use crate::cel::budget::{Answer, Budget, Failure, wrong};
-use crate::cel::instant::{Instant, Shown};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
+use crate::cel::instant::{CivilTime, Instant};
 use crate::cel::value::Value;
 
 /// Expands to the signatures of a timestamp accessor, and optionally of the duration accessor with
@@ -32,11 +32,11 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Converts an RFC 3339 string or Unix seconds to a timestamp.",
         timestamp,
     )
-    .shown(&[
+    .with_examples(&[
         ("timestamp('2026-11-21T10:00:00+02:00') == timestamp('2026-11-21T08:00:00Z')", "true"),
         ("timestamp(0) == timestamp('1970-01-01T00:00:00Z')", "true"),
     ])
-    .literal(Literal::Checked),
+    .literal(LiteralHandling::Checked),
     function(
         &[
             "duration(duration) -> duration",
@@ -46,55 +46,55 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Parses a duration with the units h, m, s, ms, us and ns. As in Kubernetes, the int overload is declared but always fails.",
         duration,
     )
-    .shown(&[
+    .with_examples(&[
         ("duration('1h30m') == duration('90m')", "true"),
         ("duration('1.5s') > duration('1s')", "true"),
     ])
-    .literal(Literal::Checked),
+    .literal(LiteralHandling::Checked),
     function(
         reads!("getFullYear"),
         "The year of a timestamp, in UTC or the given time zone.",
-        |args, budget| of_instant(args, budget, Shown::year),
+        |args, budget| timestamp_field(args, budget, CivilTime::year),
     )
-    .shown(&[("timestamp('2026-11-21T10:00:00Z').getFullYear()", "2026")]),
+    .with_examples(&[("timestamp('2026-11-21T10:00:00Z').getFullYear()", "2026")]),
     function(
         reads!("getMonth"),
         "The month of a timestamp, in UTC or the given time zone; January is 0.",
-        |args, budget| of_instant(args, budget, |at| i64::from(at.in_its_year().month()) - 1),
+        |args, budget| timestamp_field(args, budget, |at| i64::from(at.shifted().month()) - 1),
     )
-    .shown(&[("timestamp('2026-11-21T10:00:00Z').getMonth()", "10")]),
+    .with_examples(&[("timestamp('2026-11-21T10:00:00Z').getMonth()", "10")]),
     function(
         reads!("getDate"),
         "The one-based day of the month, in UTC or the given time zone.",
-        |args, budget| of_instant(args, budget, |at| at.in_its_year().day().into()),
+        |args, budget| timestamp_field(args, budget, |at| at.shifted().day().into()),
     )
-    .shown(&[("timestamp('2026-11-21T10:00:00Z').getDate()", "21")]),
+    .with_examples(&[("timestamp('2026-11-21T10:00:00Z').getDate()", "21")]),
     function(
         reads!("getDayOfMonth"),
         "The zero-based day of the month, in UTC or the given time zone.",
-        |args, budget| of_instant(args, budget, |at| i64::from(at.in_its_year().day()) - 1),
+        |args, budget| timestamp_field(args, budget, |at| i64::from(at.shifted().day()) - 1),
     )
-    .shown(&[("timestamp('2026-11-21T10:00:00Z').getDayOfMonth()", "20")]),
+    .with_examples(&[("timestamp('2026-11-21T10:00:00Z').getDayOfMonth()", "20")]),
     function(
         reads!("getDayOfYear"),
         "The zero-based day of the year, in UTC or the given time zone.",
-        |args, budget| of_instant(args, budget, |at| i64::from(at.in_its_year().day_of_year()) - 1),
+        |args, budget| timestamp_field(args, budget, |at| i64::from(at.shifted().day_of_year()) - 1),
     )
-    .shown(&[("timestamp('2026-02-01T10:00:00Z').getDayOfYear()", "31")]),
+    .with_examples(&[("timestamp('2026-02-01T10:00:00Z').getDayOfYear()", "31")]),
     function(
         reads!("getDayOfWeek"),
         "The day of the week, in UTC or the given time zone; Sunday is 0.",
         |args, budget| {
-            of_instant(args, budget, |at| at.in_its_year().weekday().to_sunday_zero_offset().into())
+            timestamp_field(args, budget, |at| at.shifted().weekday().to_sunday_zero_offset().into())
         },
     )
-    .shown(&[("timestamp('2026-11-21T10:00:00Z').getDayOfWeek()", "6")]),
+    .with_examples(&[("timestamp('2026-11-21T10:00:00Z').getDayOfWeek()", "6")]),
     function(
         reads!("getHours", "duration"),
         "The hour of a timestamp, in UTC or the given time zone, or the total hours of a duration.",
-        |args, budget| of_either(args, budget, 3_600_000_000_000, DateTime::hour),
+        |args, budget| timestamp_or_duration_field(args, budget, 3_600_000_000_000, DateTime::hour),
     )
-    .shown(&[
+    .with_examples(&[
         ("timestamp('2026-11-21T10:00:00Z').getHours('Europe/Prague')", "11"),
         ("timestamp('2026-11-21T10:00:00Z').getHours('-02:30')", "7"),
         ("duration('90m').getHours()", "1"),
@@ -102,18 +102,18 @@ pub(super) const FUNCTIONS: &[Function] = &[
     function(
         reads!("getMinutes", "duration"),
         "The minute of a timestamp, in UTC or the given time zone, or the total minutes of a duration.",
-        |args, budget| of_either(args, budget, 60_000_000_000, DateTime::minute),
+        |args, budget| timestamp_or_duration_field(args, budget, 60_000_000_000, DateTime::minute),
     )
-    .shown(&[
+    .with_examples(&[
         ("timestamp('2026-11-21T10:20:30Z').getMinutes()", "20"),
         ("duration('90m').getMinutes()", "90"),
     ]),
     function(
         reads!("getSeconds", "duration"),
         "The second of a timestamp, in UTC or the given time zone, or the total seconds of a duration.",
-        |args, budget| of_either(args, budget, 1_000_000_000, DateTime::second),
+        |args, budget| timestamp_or_duration_field(args, budget, 1_000_000_000, DateTime::second),
     )
-    .shown(&[
+    .with_examples(&[
         ("timestamp('2026-11-21T10:20:30Z').getSeconds()", "30"),
         ("duration('90m').getSeconds()", "5400"),
     ]),
@@ -122,105 +122,109 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The millisecond of a timestamp, or the total milliseconds of a duration.",
         milliseconds,
     )
-    .shown(&[
+    .with_examples(&[
         ("timestamp('2026-11-21T10:20:30.125Z').getMilliseconds()", "125"),
         ("duration('1.5s').getMilliseconds()", "1500"),
     ]),
 ];
 
-fn timestamp<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn timestamp<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let instant = match args {
         [Value::Timestamp(same)] => Some(*same),
-        [Value::Int(seconds)] => Instant::of(*seconds, 0),
+        [Value::Int(seconds)] => Instant::from_unix(*seconds, 0),
         [Value::String(text)] => {
-            budget.charge_text(text.len())?;
+            budget.charge_bytes(text.len())?;
             Instant::parse(text)
         }
-        _ => return Err(Failure::Unfit),
+        _ => return Err(EvalError::Unfit),
     };
     instant.map(Value::Timestamp).ok_or_else(|| {
-        let given: String = args.iter().map(written).collect();
-        wrong(format!(
-            "{given} is not a timestamp in the years 1 to 9999, such as \"2026-11-21T10:00:00Z\""
+        let input: String = args.iter().map(display_value).collect();
+        eval_error(format!(
+            "{input} is not a timestamp in the years 1 to 9999, such as \"2026-11-21T10:00:00Z\""
         ))
     })
 }
 
-fn duration<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn duration<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     match args {
         [Value::Duration(nanos)] => Ok(Value::Duration(*nanos)),
         // Kubernetes declares this overload but does not implement it.
-        [Value::Int(number)] => Err(wrong(format!(
+        [Value::Int(number)] => Err(eval_error(format!(
             "{number} is not a duration; use a string with a unit, such as \"90s\""
         ))),
         [Value::String(text)] => {
-            budget.charge_text(text.len())?;
+            budget.charge_bytes(text.len())?;
             match calendar::parse_go_duration(text) {
                 Ok(duration) => Ok(Value::Duration(duration.nanoseconds())),
-                Err(error) => Err(wrong(error.to_string())),
+                Err(error) => Err(eval_error(error.to_string())),
             }
         }
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
 /// Returns the civil time of the timestamp argument, in UTC or the given time zone.
-fn shown(args: &[Value<'_>], budget: &mut Budget) -> Result<Shown, Failure> {
+fn civil_time(args: &[Value<'_>], budget: &mut CostBudget) -> Result<CivilTime, EvalError> {
     match args {
-        [Value::Timestamp(instant)] => Ok(instant.shown_at(0)),
+        [Value::Timestamp(instant)] => Ok(instant.to_civil(0)),
         [Value::Timestamp(instant), Value::String(zone)] => {
-            budget.charge_text(zone.len())?;
-            Ok(instant.shown_at(offset(zone, *instant)?))
+            budget.charge_bytes(zone.len())?;
+            Ok(instant.to_civil(zone_offset(zone, *instant)?))
         }
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
 /// Returns a time zone's offset at `at`, in seconds east of UTC. `zone` is a name, or hours and
 /// minutes.
-fn offset(zone: &str, at: Instant) -> Result<i32, Failure> {
+fn zone_offset(zone: &str, at: Instant) -> Result<i32, EvalError> {
     if zone.is_empty() {
         return Ok(0);
     }
     if let Some((hours, minutes)) = zone.split_once(':') {
-        let east = fixed(hours, minutes);
+        let east = fixed_offset(hours, minutes);
         return east.ok_or_else(|| {
-            let zone = written(&Value::text(zone));
-            wrong(format!("{zone} is not a UTC offset such as \"+02:00\""))
+            let zone = display_value(&Value::text(zone));
+            eval_error(format!("{zone} is not a UTC offset such as \"+02:00\""))
         });
     }
-    let zone = calendar::zone(zone).map_err(|error| wrong(error.to_string()))?;
+    let zone = calendar::zone(zone).map_err(|error| eval_error(error.to_string()))?;
     let at = Timestamp::from_second(at.seconds()).unwrap_or(Timestamp::MAX);
     Ok(zone.to_offset(at).seconds())
 }
 
 /// Parses optionally signed hours and minutes into an offset in seconds.
-fn fixed(hours: &str, minutes: &str) -> Option<i32> {
+fn fixed_offset(hours: &str, minutes: &str) -> Option<i32> {
     let (count, minutes): (i32, i32) = (hours.parse().ok()?, minutes.parse().ok()?);
-    let within = (-24..=24).contains(&count) && (0..60).contains(&minutes);
+    let in_range = (-24..=24).contains(&count) && (0..60).contains(&minutes);
     let minutes = if hours.starts_with('-') {
         -minutes
     } else {
         minutes
     };
-    within.then_some((count * 60 + minutes) * 60)
+    in_range.then_some((count * 60 + minutes) * 60)
 }
 
-fn of_instant<'a>(args: &[Value<'a>], budget: &mut Budget, read: fn(&Shown) -> i64) -> Answer<'a> {
-    shown(args, budget).map(|shown| Value::Int(read(&shown)))
-}
-
-fn of_either<'a>(
+fn timestamp_field<'a>(
     args: &[Value<'a>],
-    budget: &mut Budget,
+    budget: &mut CostBudget,
+    read: fn(&CivilTime) -> i64,
+) -> EvalResult<'a> {
+    civil_time(args, budget).map(|civil| Value::Int(read(&civil)))
+}
+
+fn timestamp_or_duration_field<'a>(
+    args: &[Value<'a>],
+    budget: &mut CostBudget,
     unit: i64,
     read: fn(DateTime) -> i8,
-) -> Answer<'a> {
+) -> EvalResult<'a> {
     if let [Value::Duration(nanos)] = args {
-        return Ok(Value::Int(total(*nanos, unit)));
+        return Ok(Value::Int(total_units(*nanos, unit)));
     }
-    let shown = shown(args, budget)?;
-    Ok(Value::Int(read(shown.in_its_year()).into()))
+    let civil = civil_time(args, budget)?;
+    Ok(Value::Int(read(civil.shifted()).into()))
 }
 
 /// Returns the number of complete units in `nanos`. Like Go it goes through a float, so a value
@@ -230,19 +234,19 @@ fn of_either<'a>(
     clippy::cast_possible_truncation,
     reason = "Go computes this in floats"
 )]
-fn total(nanos: i64, unit: i64) -> i64 {
-    let (whole, rest) = (nanos / unit, nanos % unit);
-    (whole as f64 + rest as f64 / unit as f64) as i64
+fn total_units(nanos: i64, unit: i64) -> i64 {
+    let (units, rest) = (nanos / unit, nanos % unit);
+    (units as f64 + rest as f64 / unit as f64) as i64
 }
 
-fn milliseconds<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn milliseconds<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     match args {
         [Value::Duration(nanos)] => Ok(Value::Int(nanos / 1_000_000)),
         [Value::Timestamp(instant), ..] => {
-            shown(args, budget)?;
+            civil_time(args, budget)?;
             Ok(Value::Int(i64::from(instant.nanos() / 1_000_000)))
         }
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
@@ -251,14 +255,14 @@ mod tests {
     use super::*;
 
     /// Calls a function of this library.
-    fn call<'a>(name: &str, args: &[Value<'a>]) -> Answer<'a> {
+    fn call<'a>(name: &str, args: &[Value<'a>]) -> EvalResult<'a> {
         let named = |row: &&Function| {
             row.signatures
                 .iter()
-                .all(|own| own.contains(&format!("{name}(")))
+                .all(|signature| signature.contains(&format!("{name}(")))
         };
         let row = FUNCTIONS.iter().find(named).expect(name);
-        (row.run)(args, &mut Budget::new(1_000))
+        (row.run)(args, &mut CostBudget::new(1_000))
     }
 
     fn read(name: &str, time: &str, zone: &str) -> Option<i64> {
@@ -276,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn instants_are_read_in_utc_and_in_zones() {
+    fn timestamp_accessors_work_in_utc_and_time_zones() {
         let (evening, first) = ("2009-02-13T23:31:30Z", "0001-01-01T00:00:00Z");
         let (dawn, last) = ("2009-02-13T02:00:00Z", "9999-12-31T23:59:59Z");
         for (name, time, zone, number) in [
@@ -311,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_zone_is_an_error() {
+    fn invalid_time_zone_is_an_error() {
         for zone in [
             "Nope/Zone",
             "utc",
@@ -333,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn durations_are_counted_whole() {
+    fn duration_accessors_return_totals() {
         let count = |name, nanos| match call(name, &[Value::Duration(nanos)]) {
             Ok(Value::Int(number)) => number,
             other => panic!("{other:?}"),
@@ -351,27 +355,31 @@ mod tests {
     }
 
     #[test]
-    fn texts_and_numbers_become_times() {
-        let made = |name, value| call(name, &[value]).is_ok();
-        for (seconds, fits) in [
+    fn timestamp_and_duration_validate_their_input() {
+        let converts = |name, value| call(name, &[value]).is_ok();
+        for (seconds, valid) in [
             (-62_135_596_801, false),
             (-62_135_596_800, true),
             (253_402_300_799, true),
             (253_402_300_800, false),
         ] {
-            assert_eq!(made("timestamp", Value::Int(seconds)), fits, "{seconds}");
+            assert_eq!(
+                converts("timestamp", Value::Int(seconds)),
+                valid,
+                "{seconds}"
+            );
         }
-        assert!(!made("timestamp", Value::text("2026-11-21")));
-        assert!(!made("timestamp", Value::Double(0.0)));
+        assert!(!converts("timestamp", Value::text("2026-11-21")));
+        assert!(!converts("timestamp", Value::Double(0.0)));
         for text in ["", "1", "1d", "1h ", "9999999h", "-320000000000s"] {
-            assert!(!made("duration", Value::text(text)), "{text}");
+            assert!(!converts("duration", Value::text(text)), "{text}");
         }
         let nanos = call("duration", &[Value::text("-1.5h")]);
         assert!(matches!(nanos, Ok(Value::Duration(-5_400_000_000_000))));
     }
 
     #[test]
-    fn errors_quote_what_was_given() {
+    fn errors_quote_the_input() {
         let error = call("timestamp", &[Value::text("soon")])
             .unwrap_err()
             .to_string();

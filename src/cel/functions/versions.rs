@@ -5,9 +5,9 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 
 use super::opaque::Opaque;
-use super::{Function, Literal, function};
-use crate::cel::budget::wrong;
-use crate::cel::{Answer, Budget, Failure, Value};
+use super::{Function, LiteralHandling, function};
+use crate::cel::budget::eval_error;
+use crate::cel::{CostBudget, EvalError, EvalResult, Value};
 
 /// A semantic version. Build metadata, after the `+`, is ignored in comparisons.
 #[derive(Debug, Clone)]
@@ -15,7 +15,7 @@ pub struct Version(semver::Version);
 
 impl PartialEq for Version {
     fn eq(&self, other: &Self) -> bool {
-        self.rank(other).is_eq()
+        self.precedence(other).is_eq()
     }
 }
 
@@ -26,20 +26,20 @@ pub(super) const FUNCTIONS: &[Function] = &[
          zeros, and may omit the patch or the minor and patch numbers.",
         semver,
     )
-    .shown(&[
+    .with_examples(&[
         ("semver('1.0.0') == semver('1.0.0+build.5')", "true"),
         ("semver('0.1.0-alpha.1').minor()", "1"),
         ("semver('v1.0.0', true) == semver('1.0.0')", "true"),
         ("semver('1.0', true) == semver('1.0.0')", "true"),
         ("semver('01.01.01', true) == semver('1.1.1')", "true"),
     ])
-    .literal(Literal::Folded),
+    .literal(LiteralHandling::Folded),
     function(
         &["isSemver(string) -> bool", "isSemver(string, bool) -> bool"],
         "Whether `semver` accepts the string.",
         is_semver,
     )
-    .shown(&[
+    .with_examples(&[
         ("isSemver('1.0.0')", "true"),
         ("isSemver('hello')", "false"),
         ("isSemver('200K')", "false"),
@@ -48,43 +48,47 @@ pub(super) const FUNCTIONS: &[Function] = &[
         ("isSemver('1.0', true)", "true"),
         ("isSemver('01.01.01', true)", "true"),
     ])
-    .literal(Literal::Folded),
+    .literal(LiteralHandling::Folded),
     function(&["<Semver>.major() -> int"], "The major version.", major)
-        .shown(&[("semver('1.2.3').major()", "1")]),
+        .with_examples(&[("semver('1.2.3').major()", "1")]),
     function(&["<Semver>.minor() -> int"], "The minor version.", minor)
-        .shown(&[("semver('1.2.3').minor()", "2")]),
+        .with_examples(&[("semver('1.2.3').minor()", "2")]),
     function(&["<Semver>.patch() -> int"], "The patch version.", patch)
-        .shown(&[("semver('1.2.3').patch()", "3")]),
+        .with_examples(&[("semver('1.2.3').patch()", "3")]),
 ];
 
 impl Version {
-    fn read(text: &str) -> Option<Self> {
+    fn parse(text: &str) -> Option<Self> {
         let version = semver::Version::parse(text).ok()?;
         // The `semver` crate accepts numeric pre-release identifiers of any length; Kubernetes
         // limits them to 64 bits.
-        let numeric = |part: &str| part.bytes().all(|letter| letter.is_ascii_digit());
+        let numeric = |part: &str| part.bytes().all(|c| c.is_ascii_digit());
         let mut parts = version.pre.split('.').filter(|part| !part.is_empty());
-        let fits = parts.all(|part| !numeric(part) || part.parse::<u64>().is_ok());
-        fits.then_some(Self(version))
+        let valid = parts.all(|part| !numeric(part) || part.parse::<u64>().is_ok());
+        valid.then_some(Self(version))
     }
 
     /// Compares by semver precedence.
-    fn rank(&self, other: &Self) -> Ordering {
+    fn precedence(&self, other: &Self) -> Ordering {
         self.0.cmp_precedence(&other.0)
     }
 
     /// Compares by semver precedence and charges for it.
-    pub(super) fn order(&self, other: &Self, budget: &mut Budget) -> Result<Ordering, Failure> {
-        budget.charge_text(self.0.pre.len().min(other.0.pre.len()))?;
-        Ok(self.rank(other))
+    pub(super) fn order(
+        &self,
+        other: &Self,
+        budget: &mut CostBudget,
+    ) -> Result<Ordering, EvalError> {
+        budget.charge_bytes(self.0.pre.len().min(other.0.pre.len()))?;
+        Ok(self.precedence(other))
     }
 }
 
 /// Normalizes a version string: strips the `v` prefix and leading zeros, and fills in missing
 /// numbers.
-fn normal(text: &str) -> Option<String> {
+fn normalize(text: &str) -> Option<String> {
     let text = text.strip_prefix('v').unwrap_or(text);
-    let mut parts: Vec<String> = text.splitn(3, '.').map(without_zeros).collect();
+    let mut parts: Vec<String> = text.splitn(3, '.').map(strip_leading_zeros).collect();
     let short = parts.len() < 3;
     if short && parts.last().is_some_and(|last| last.contains(['+', '-'])) {
         return None;
@@ -93,81 +97,85 @@ fn normal(text: &str) -> Option<String> {
     Some(parts.join("."))
 }
 
-fn without_zeros(part: &str) -> String {
+fn strip_leading_zeros(part: &str) -> String {
     let rest = part.trim_start_matches('0');
-    let counts = rest.starts_with(|letter: char| letter.is_ascii_digit());
-    let zero = if part.is_empty() || counts { "" } else { "0" };
+    let starts_with_digit = rest.starts_with(|c: char| c.is_ascii_digit());
+    let zero = if part.is_empty() || starts_with_digit {
+        ""
+    } else {
+        "0"
+    };
     format!("{zero}{rest}")
 }
 
-fn semver<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    let (text, version) = read(given, budget)?;
-    let why = || {
-        wrong(format!(
+fn semver<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    let (text, version) = parse_args(args, budget)?;
+    let error = || {
+        eval_error(format!(
             "'{text}' is not a semantic version such as 1.2.3 or 1.2.3-rc.1"
         ))
     };
-    let version = version.ok_or_else(why)?;
+    let version = version.ok_or_else(error)?;
     Ok(Value::Opaque(Arc::new(Opaque::Version(version))))
 }
 
-fn is_semver<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    let (_, version) = read(given, budget)?;
+fn is_semver<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    let (_, version) = parse_args(args, budget)?;
     Ok(Value::Bool(version.is_some()))
 }
 
-fn major<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    number(given, budget, |version| version.major)
+fn major<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    component(args, budget, |version| version.major)
 }
 
-fn minor<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    number(given, budget, |version| version.minor)
+fn minor<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    component(args, budget, |version| version.minor)
 }
 
-fn patch<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    number(given, budget, |version| version.patch)
+fn patch<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    component(args, budget, |version| version.patch)
 }
 
 /// Returns the string argument and, if it is valid, the parsed version.
-fn read<'v>(
-    given: &'v [Value<'_>],
-    budget: &mut Budget,
-) -> Result<(&'v str, Option<Version>), Failure> {
-    let (text, lenient) = match given {
+fn parse_args<'v>(
+    args: &'v [Value<'_>],
+    budget: &mut CostBudget,
+) -> Result<(&'v str, Option<Version>), EvalError> {
+    let (text, lenient) = match args {
         [Value::String(text)] => (text, false),
         [Value::String(text), Value::Bool(lenient)] => (text, *lenient),
-        _ => return Err(Failure::Unfit),
+        _ => return Err(EvalError::Unfit),
     };
-    budget.charge_text(text.len())?;
+    budget.charge_bytes(text.len())?;
     let version = if lenient {
-        normal(text).as_deref().and_then(Version::read)
+        normalize(text).as_deref().and_then(Version::parse)
     } else {
-        Version::read(text)
+        Version::parse(text)
     };
     Ok((text, version))
 }
 
 /// Returns one number of the version argument. As in Kubernetes, a number above 63 bits wraps to
 /// negative.
-fn number<'a>(
-    given: &[Value<'a>],
-    budget: &mut Budget,
-    of: fn(&semver::Version) -> u64,
-) -> Answer<'a> {
-    let [value] = given else {
-        return Err(Failure::Unfit);
+fn component<'a>(
+    args: &[Value<'a>],
+    budget: &mut CostBudget,
+    get: fn(&semver::Version) -> u64,
+) -> EvalResult<'a> {
+    let [value] = args else {
+        return Err(EvalError::Unfit);
     };
-    let Version(version) = version(value, budget)?;
-    Ok(Value::Int(of(version).cast_signed()))
+    let Version(version) = as_version(value, budget)?;
+    Ok(Value::Int(get(version).cast_signed()))
 }
 
 /// Extracts the version from a value and charges one step.
-fn version<'v>(value: &'v Value<'_>, budget: &mut Budget) -> Result<&'v Version, Failure> {
+fn as_version<'v>(value: &'v Value<'_>, budget: &mut CostBudget) -> Result<&'v Version, EvalError> {
     let Value::Opaque(opaque) = value else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     let Opaque::Version(version) = &**opaque else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     budget.charge(1)?;
     Ok(version)
@@ -177,16 +185,16 @@ fn version<'v>(value: &'v Value<'_>, budget: &mut Budget) -> Result<&'v Version,
 mod tests {
     use super::*;
 
-    const STEPS: u64 = 10_000;
+    const COST_LIMIT: u64 = 10_000;
 
-    fn given(text: &str, lenient: bool) -> Option<Version> {
-        let given = [Value::text(text), Value::Bool(lenient)];
-        let (_, version) = read(&given, &mut Budget::new(STEPS)).unwrap();
+    fn parsed(text: &str, lenient: bool) -> Option<Version> {
+        let args = [Value::text(text), Value::Bool(lenient)];
+        let (_, version) = parse_args(&args, &mut CostBudget::new(COST_LIMIT)).unwrap();
         version
     }
 
     #[test]
-    fn versions_are_read_strictly() {
+    fn versions_are_parsed_strictly() {
         for text in [
             "0.0.1",
             "1.2.3-alpha.1",
@@ -196,7 +204,7 @@ mod tests {
             "1.2.3-0a",
             "18446744073709551615.0.0",
         ] {
-            assert!(given(text, false).is_some(), "{text:?} should parse");
+            assert!(parsed(text, false).is_some(), "{text:?} should parse");
         }
         for text in [
             "",
@@ -216,12 +224,12 @@ mod tests {
             "1..3",
             "1.2.3-é",
         ] {
-            assert!(given(text, false).is_none(), "{text:?} should not parse");
+            assert!(parsed(text, false).is_none(), "{text:?} should not parse");
         }
     }
 
     #[test]
-    fn versions_are_made_normal_on_demand() {
+    fn lenient_mode_normalizes_versions() {
         for (text, normal) in [
             ("v1.2.3", "1.2.3"),
             ("1", "1.0.0"),
@@ -231,21 +239,21 @@ mod tests {
             ("1.2.00-rc", "1.2.0-rc"),
         ] {
             assert_eq!(
-                given(text, true),
-                given(normal, false),
+                parsed(text, true),
+                parsed(normal, false),
                 "{text} should normalize to {normal}"
             );
-            assert!(given(text, true).is_some(), "{text} should parse");
+            assert!(parsed(text, true).is_some(), "{text} should parse");
         }
         for text in [
             "", "v", "vv1.2.3", "1.2-rc", "1+b", " 1.2.3", "1.2.3.4", "V1.2.3", ".1", "1.2.3-01",
         ] {
-            assert!(given(text, true).is_none(), "{text:?} should not parse");
+            assert!(parsed(text, true).is_none(), "{text:?} should not parse");
         }
     }
 
     #[test]
-    fn each_version_comes_before_the_next() {
+    fn versions_follow_semver_precedence() {
         let ordered = [
             "0.0.1",
             "1.0.0-1",
@@ -264,18 +272,24 @@ mod tests {
             "1.10.0",
             "2.0.0",
         ];
-        let versions = ordered.map(|text| given(text, false).unwrap());
+        let versions = ordered.map(|text| parsed(text, false).unwrap());
         for (a, x) in versions.iter().enumerate() {
             for (b, y) in versions.iter().enumerate() {
-                assert_eq!(x.rank(y), a.cmp(&b), "{} and {}", ordered[a], ordered[b]);
+                assert_eq!(
+                    x.precedence(y),
+                    a.cmp(&b),
+                    "{} and {}",
+                    ordered[a],
+                    ordered[b]
+                );
             }
         }
-        assert_eq!(given("1.0.0+a", false), given("1.0.0+b", false));
+        assert_eq!(parsed("1.0.0+a", false), parsed("1.0.0+b", false));
     }
 
     #[test]
-    fn a_number_of_64_bits_comes_out_negative() {
-        let mut budget = Budget::new(STEPS);
+    fn number_above_63_bits_wraps_to_negative() {
+        let mut budget = CostBudget::new(COST_LIMIT);
         let version = semver(&[Value::text("18446744073709551615.2.3")], &mut budget).unwrap();
         assert!(matches!(major(&[version], &mut budget), Ok(Value::Int(-1))));
     }

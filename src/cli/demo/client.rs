@@ -22,9 +22,9 @@ impl Client {
     ///
     /// # Errors
     /// Fails if the PEM contains no certificate.
-    pub fn new(authority: &str) -> anyhow::Result<Self> {
+    pub fn new(ca_pem: &str) -> anyhow::Result<Self> {
         let connector = HttpsConnectorBuilder::new()
-            .with_tls_config(tls::client(authority)?)
+            .with_tls_config(tls::client_config_with_ca(ca_pem)?)
             .https_only()
             .enable_http1()
             .build();

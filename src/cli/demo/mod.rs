@@ -14,25 +14,25 @@ use serde_json::Value;
 use tokio::sync::watch;
 
 use super::Outcome;
-use super::examples::{Example, Expectation, NOW, examples, now, whole, world};
+use super::examples::{Example, Expectation, NOW, examples, now, require_all, world};
 use super::inputs::DEFAULT_POLICIES;
-use super::inputs::manifest::Reader;
+use super::inputs::manifest::ManifestReader;
 use super::style::Paint;
 use crate::inventory::{Inventory, Origin};
 use crate::judge::Decision;
 use crate::k8s::view::View;
 use crate::object::Object;
 use crate::policy::PolicySet;
-use crate::tls::Throwaway;
+use crate::tls::EphemeralCa;
 use crate::webhook::handlers;
-use crate::webhook::handlers::Guard;
-use crate::webhook::listener::{Bounds, Listener, Phase};
-use backup::{giver, show_database};
+use crate::webhook::handlers::ValidatingWebhook;
+use crate::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
+use backup::{mutating_webhook, show_database};
 use client::Client;
 
 /// Arguments of `demo`.
 #[derive(Debug, Clone, Args)]
-pub struct Demo {
+pub struct DemoArgs {
     /// Keep the webhook running afterwards and print a `curl` command to call it
     #[arg(long)]
     serve: bool,
@@ -42,16 +42,16 @@ pub struct Demo {
 }
 
 /// Time to wait for open connections at shutdown.
-const ENDING: Duration = Duration::from_secs(1);
+const SHUTDOWN_GRACE_PERIOD: Duration = Duration::from_secs(1);
 
 /// The parts of an AdmissionReview response that the demo checks.
-struct Reply {
+struct ParsedResponse {
     decision: Decision,
     reasons: Vec<String>,
     message: String,
 }
 
-impl Demo {
+impl DemoArgs {
     /// Starts the webhook, sends it every example and compares the responses with the expectations.
     ///
     /// # Errors
@@ -59,19 +59,19 @@ impl Demo {
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let runtime =
             tokio::runtime::Runtime::new().context("failed to start the async runtime")?;
-        runtime.block_on(self.play(out))
+        runtime.block_on(self.run_examples(out))
     }
 
-    async fn play(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let certificate = Throwaway::new(&["localhost", "127.0.0.1"])?;
-        let live = Some(Arc::clone(&certificate.live));
-        let webhook = Listener::bind(&self.listen, live, Bounds::default())?;
+    async fn run_examples(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let certificate = EphemeralCa::new(&["localhost", "127.0.0.1"])?;
+        let serving_cert = Some(Arc::clone(&certificate.live));
+        let webhook = Listener::bind(&self.listen, serving_cert, ConnectionLimits::default())?;
         let origin = format!("https://{}", webhook.address()?);
         let url = format!("{origin}/validate");
-        let (phase, phases) = watch::channel(Phase::Serving);
-        let routes = handlers::router(Arc::new(guard()?));
-        let routes = routes.merge(handlers::giving(Arc::new(giver()?)));
-        let serving = tokio::spawn(webhook.serve(routes, phases, ENDING));
+        let (phase, phases) = watch::channel(ListenerPhase::Serving);
+        let routes = handlers::validate_router(Arc::new(validating_webhook()?));
+        let routes = routes.merge(handlers::mutate_router(Arc::new(mutating_webhook()?)));
+        let serving = tokio::spawn(webhook.serve(routes, phases, SHUTDOWN_GRACE_PERIOD));
         let client = Client::new(&certificate.authority)?;
         writeln!(
             out,
@@ -80,16 +80,16 @@ impl Demo {
         let outcome = send_all(out, &client, &url).await?;
         show_database(out, &client, &format!("{origin}/mutate")).await?;
         if self.serve {
-            stay(out, &certificate, &url).await?;
+            serve_until_interrupted(out, &certificate, &url).await?;
         }
         drop(client);
-        phase.send_replace(Phase::Closing);
+        phase.send_replace(ListenerPhase::Closing);
         serving.await.context("webhook task failed")??;
         Ok(outcome)
     }
 }
 
-fn guard() -> anyhow::Result<Guard> {
+fn validating_webhook() -> anyhow::Result<ValidatingWebhook> {
     let objects: Vec<Object> = world()?
         .into_iter()
         .map(|manifest| manifest.object)
@@ -99,13 +99,16 @@ fn guard() -> anyhow::Result<Guard> {
         inventory: Inventory::from_objects(&objects, Origin::Recorded).into(),
         policies: policies.into(),
     };
-    Ok(Guard::new(Arc::new(view), Arc::new(now)))
+    Ok(ValidatingWebhook::new(Arc::new(view), Arc::new(now)))
 }
 
 /// Compiles the built-in default policies.
 fn default_policies() -> anyhow::Result<PolicySet> {
-    let reading = Reader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
-    let policies: Vec<Object> = whole(reading)?.into_iter().map(|m| m.object).collect();
+    let reading = ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
+    let policies: Vec<Object> = require_all(reading)?
+        .into_iter()
+        .map(|m| m.object)
+        .collect();
     PolicySet::compile(&policies).map_err(|problems| {
         anyhow::anyhow!(
             "policies/default.yaml: {}",
@@ -121,19 +124,19 @@ async fn send_all(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Re
     let examples = examples()?;
     for example in &examples {
         let body = serde_json::to_vec(&example.review)?;
-        let reply = reply(&client.post(url, body).await?)?;
-        let met = meets(&reply, &example.expected);
-        unexpected += usize::from(!met);
-        describe(out, example, &reply, met)?;
+        let reply = parse_response(&client.post(url, body).await?)?;
+        let as_expected = matches_expectation(&reply, &example.expected);
+        unexpected += usize::from(!as_expected);
+        write_result(out, example, &reply, as_expected)?;
     }
-    let verdict = if unexpected == 0 {
+    let summary = if unexpected == 0 {
         "all as expected"
     } else {
         "NOT all as expected"
     };
     writeln!(
         out,
-        "{} admission reviews sent over HTTPS, {verdict}",
+        "{} admission reviews sent over HTTPS, {summary}",
         examples.len()
     )?;
     Ok(if unexpected == 0 {
@@ -143,18 +146,18 @@ async fn send_all(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Re
     })
 }
 
-fn reply(answer: &Value) -> anyhow::Result<Reply> {
-    let response = answer
+fn parse_response(body: &Value) -> anyhow::Result<ParsedResponse> {
+    let response = body
         .get("response")
         .context("AdmissionReview has no response")?;
     let allowed = response
         .get("allowed")
         .and_then(Value::as_bool)
         .context("AdmissionReview response has no `allowed` field")?;
-    let warnings = response
+    let annotation = response
         .get("auditAnnotations")
         .and_then(|all| all.get("decision"));
-    let decision = match (allowed, warnings.and_then(Value::as_str)) {
+    let decision = match (allowed, annotation.and_then(Value::as_str)) {
         (false, _) => Decision::Deny,
         (true, Some("Warn")) => Decision::Warn,
         (true, _) => Decision::Allow,
@@ -169,30 +172,30 @@ fn reply(answer: &Value) -> anyhow::Result<Reply> {
             .map(str::to_owned)
     };
     let message = response.pointer("/status/message").and_then(Value::as_str);
-    Ok(Reply {
+    Ok(ParsedResponse {
         decision,
         reasons: causes.into_iter().flatten().filter_map(reason).collect(),
         message: message.unwrap_or_default().to_owned(),
     })
 }
 
-fn meets(reply: &Reply, expected: &Expectation) -> bool {
-    let given = |reason: &String| reply.reasons.contains(reason);
-    reply.decision.name() == expected.decision && expected.reasons.iter().all(given)
+fn matches_expectation(reply: &ParsedResponse, expected: &Expectation) -> bool {
+    let is_reported = |reason: &String| reply.reasons.contains(reason);
+    reply.decision.name() == expected.decision && expected.reasons.iter().all(is_reported)
 }
 
-fn describe(
+fn write_result(
     out: &mut dyn Write,
     example: &Example,
-    reply: &Reply,
-    met: bool,
+    reply: &ParsedResponse,
+    as_expected: bool,
 ) -> anyhow::Result<()> {
     let line = format!("{:5} examples/{}", reply.decision.name(), example.file);
     writeln!(out, "{}", Paint::decision(reply.decision, &line))?;
     for line in reply.message.lines() {
         writeln!(out, "      {line}")?;
     }
-    if !met {
+    if !as_expected {
         let expected = &example.expected;
         let text = format!(
             "      expected {} {}",
@@ -204,11 +207,15 @@ fn describe(
     Ok(())
 }
 
-async fn stay(out: &mut dyn Write, certificate: &Throwaway, url: &str) -> anyhow::Result<()> {
-    let folder = std::env::temp_dir().join(format!("firebreak-demo-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).context("failed to create temporary directory")?;
-    let (authority, review) = (folder.join("ca.crt"), folder.join("review.json"));
-    std::fs::write(&authority, &certificate.authority).context("failed to write CA certificate")?;
+async fn serve_until_interrupted(
+    out: &mut dyn Write,
+    certificate: &EphemeralCa,
+    url: &str,
+) -> anyhow::Result<()> {
+    let dir = std::env::temp_dir().join(format!("firebreak-demo-{}", std::process::id()));
+    std::fs::create_dir_all(&dir).context("failed to create temporary directory")?;
+    let (ca_file, review) = (dir.join("ca.crt"), dir.join("review.json"));
+    std::fs::write(&ca_file, &certificate.authority).context("failed to write CA certificate")?;
     let denied = |example: &Example| example.expected.decision == "Deny";
     let example = examples()?
         .into_iter()
@@ -219,20 +226,20 @@ async fn stay(out: &mut dyn Write, certificate: &Throwaway, url: &str) -> anyhow
     writeln!(
         out,
         "\nstill serving; press Ctrl-C to stop. Try:\n\n  {}\n",
-        curl(&authority, &review, url)
+        curl_command(&ca_file, &review, url)
     )?;
     out.flush()?;
     let interrupted = tokio::signal::ctrl_c()
         .await
         .context("failed to wait for Ctrl-C");
-    std::fs::remove_dir_all(&folder).context("failed to remove temporary directory")?;
+    std::fs::remove_dir_all(&dir).context("failed to remove temporary directory")?;
     interrupted
 }
 
-fn curl(authority: &Path, review: &Path, url: &str) -> String {
+fn curl_command(ca_file: &Path, review: &Path, url: &str) -> String {
     format!(
         "curl --silent --cacert {} --header 'Content-Type: application/json' --data @{} {url}",
-        authority.display(),
+        ca_file.display(),
         review.display()
     )
 }

@@ -9,20 +9,20 @@ use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
 
-use super::{guard, scenarios};
-use crate::cli::inputs::manifest::Reading;
-use crate::cli::windows::{Beside, Held};
+use super::{preview, read_scenarios};
+use crate::cli::inputs::manifest::ManifestSet;
+use crate::cli::windows::{ClusterPolicies, ClusterPolicyArgs};
 use crate::cli::{Outcome, schedule};
-use crate::object::{Object, on_one_line};
-use crate::run::disaster::{LOGIN, List, Scenario};
+use crate::object::{Object, escape_to_one_line};
+use crate::run::disaster::{PROBE_SECRET, Scenario, ScenarioList};
 use crate::run::spec::probe::ProbeSpec;
 
 /// Workload kinds. Any other kind is treated as a database.
-const WORKLOADS: [&str; 3] = ["Deployment", "StatefulSet", "DaemonSet"];
+const WORKLOAD_KINDS: [&str; 3] = ["Deployment", "StatefulSet", "DaemonSet"];
 
 /// Arguments of `dr import`.
 #[derive(Debug, Clone, Args)]
-pub struct Importing {
+pub struct DrImportArgs {
     /// JSON file with the scenario list
     file: PathBuf,
     /// Namespace of the generated experiments
@@ -36,7 +36,7 @@ pub struct Importing {
     #[arg(long)]
     target: Vec<String>,
     #[command(flatten)]
-    beside: Beside,
+    cluster_policies: ClusterPolicyArgs,
     /// Time to evaluate policies at, in RFC 3339 format. Defaults to the current time
     #[arg(long)]
     now: Option<Timestamp>,
@@ -44,34 +44,37 @@ pub struct Importing {
 
 /// The default target and the per-scenario overrides.
 struct Targets {
-    usual: (String, String),
-    others: BTreeMap<String, (String, String)>,
+    default_target: (String, String),
+    overrides: BTreeMap<String, (String, String)>,
 }
 
 impl Targets {
-    fn parse(database: &str, others: &[String]) -> anyhow::Result<Self> {
+    fn parse(database: &str, overrides: &[String]) -> anyhow::Result<Self> {
         let mut all = BTreeMap::new();
-        for other in others {
-            let Some((slug, target)) = other.split_once('=') else {
-                bail!("invalid --target {other:?}: expected SCENARIO=KIND/NAME");
+        for entry in overrides {
+            let Some((slug, target)) = entry.split_once('=') else {
+                bail!("invalid --target {entry:?}: expected SCENARIO=KIND/NAME");
             };
-            all.insert(slug.to_owned(), subject(target)?);
+            all.insert(slug.to_owned(), parse_kind_and_name(target)?);
         }
         Ok(Self {
-            usual: subject(database)?,
-            others: all,
+            default_target: parse_kind_and_name(database)?,
+            overrides: all,
         })
     }
 
-    fn of(&self, scenario: &Scenario) -> (&str, &str, &str) {
-        let (kind, name) = self.others.get(&scenario.slug).unwrap_or(&self.usual);
-        let workload = WORKLOADS.contains(&kind.as_str());
+    fn for_scenario(&self, scenario: &Scenario) -> (&str, &str, &str) {
+        let (kind, name) = self
+            .overrides
+            .get(&scenario.slug)
+            .unwrap_or(&self.default_target);
+        let workload = WORKLOAD_KINDS.contains(&kind.as_str());
         let key = if workload { "workload" } else { "database" };
         (key, kind, name)
     }
 }
 
-fn subject(text: &str) -> anyhow::Result<(String, String)> {
+fn parse_kind_and_name(text: &str) -> anyhow::Result<(String, String)> {
     match text.split_once('/') {
         Some((kind, name)) if !kind.is_empty() && !name.is_empty() => {
             Ok((kind.to_owned(), name.to_owned()))
@@ -80,7 +83,7 @@ fn subject(text: &str) -> anyhow::Result<(String, String)> {
     }
 }
 
-impl Importing {
+impl DrImportArgs {
     /// Prints the experiments, and a comment with the reason for each scenario that cannot be
     /// imported.
     ///
@@ -88,73 +91,77 @@ impl Importing {
     /// Fails if the list or the cluster cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let targets = Targets::parse(&self.database, &self.target)?;
-        let list = scenarios(&self.file)?;
-        let mut others = targets.others.keys();
-        let unknown = others.find(|slug| list.scenarios.iter().all(|it| it.slug != **slug));
+        let list = read_scenarios(&self.file)?;
+        let mut overrides = targets.overrides.keys();
+        let unknown = overrides.find(|slug| list.scenarios.iter().all(|it| it.slug != **slug));
         if let Some(slug) = unknown {
             bail!("--target names scenario {slug:?}, which is not in the list");
         }
-        let held = if self.beside.is_given()? {
-            Some(self.beside.read(&mut Reading::default())?)
+        let cluster = if self.cluster_policies.is_given()? {
+            Some(self.cluster_policies.read(&mut ManifestSet::default())?)
         } else {
             None
         };
         let mut failed = 0;
         for scenario in list.scenarios.iter().filter(|it| it.enabled) {
-            match self.imported((&list, scenario), &targets, held.as_ref()) {
+            match self.import_scenario(&list, scenario, &targets, cluster.as_ref()) {
                 Ok(text) => write!(out, "---\n{text}")?,
-                Err(why) => {
+                Err(reason) => {
                     failed += 1;
-                    let told = format!("{}: not imported: {why}", scenario.name);
-                    writeln!(out, "# {}", on_one_line(&told))?;
+                    let message = format!("{}: not imported: {reason}", scenario.name);
+                    writeln!(out, "# {}", escape_to_one_line(&message))?;
                 }
             }
         }
-        Ok(Outcome::of(0, failed))
+        Ok(Outcome::from_counts(0, failed))
     }
 
     /// Converts a scenario to the YAML of a valid experiment.
-    fn imported(
+    fn import_scenario(
         &self,
-        (list, scenario): (&List, &Scenario),
+        list: &ScenarioList,
+        scenario: &Scenario,
         targets: &Targets,
-        held: Option<&Held>,
+        cluster: Option<&ClusterPolicies>,
     ) -> Result<String, String> {
-        if let Some(error) = list.error(scenario) {
+        if let Some(error) = list.first_error(scenario) {
             return Err(format!("{}: {}", error.field, error.message));
         }
-        let value = scenario.experiment(&self.namespace, targets.of(scenario));
+        let (key, kind, name) = targets.for_scenario(scenario);
+        let value = scenario.to_experiment(&self.namespace, key, kind, name);
         let object = Object::new(value.clone()).map_err(|error| error.to_string())?;
-        let sanctioned = schedule::compiled(&object).map_err(|wrong| wrong.to_string())?;
-        if let Some(held) = held {
+        let sanctioned =
+            schedule::compile_experiment(&object).map_err(|invalid| invalid.to_string())?;
+        if let Some(cluster) = cluster {
             let now = self.now.unwrap_or_else(Timestamp::now);
-            let elsewhere = |why: String| {
+            let with_target_hint = |reason: String| {
                 let slug = &scenario.slug;
-                format!("{why}; use --target {slug}=KIND/NAME to choose another target")
+                format!("{reason}; use --target {slug}=KIND/NAME to choose another target")
             };
-            let denied = guard::denied(&sanctioned, held, now).map_err(elsewhere)?;
-            if !denied.is_empty() {
-                return Err(format!("its runs would be denied: {}", denied.join("; ")));
+            let denials =
+                preview::denial_reasons(&sanctioned, cluster, now).map_err(with_target_hint)?;
+            if !denials.is_empty() {
+                return Err(format!("its runs would be denied: {}", denials.join("; ")));
             }
         }
         let text = serde_saphyr::to_string(&value).map_err(|error| error.to_string())?;
         Ok(format!(
             "{}{text}",
-            remark(scenario, &sanctioned.spec.safety.probes)
+            data_loss_comment(scenario, &sanctioned.spec.safety.probes)
         ))
     }
 }
 
 /// Returns a YAML comment that tells the author how data loss is checked.
-fn remark(scenario: &Scenario, probes: &[ProbeSpec]) -> String {
-    match (scenario.keeps_data(), probes) {
+fn data_loss_comment(scenario: &Scenario, probes: &[ProbeSpec]) -> String {
+    match (scenario.forbids_data_loss(), probes) {
         (false, _) => String::new(),
         (true, []) => {
             "# This scenario allows no data loss, but no probe checks that. See docs/probes.md.\n"
                 .to_owned()
         }
         (true, _) => {
-            format!("# The probes log in with the Secret {LOGIN} in the same namespace.\n")
+            format!("# The probes log in with the Secret {PROBE_SECRET} in the same namespace.\n")
         }
     }
 }

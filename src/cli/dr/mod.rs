@@ -1,7 +1,7 @@
 //! `firebreak dr`: validates and imports lists of disaster recovery scenarios, and reports which
 //! scenarios are exercised.
 
-pub mod guard;
+pub mod preview;
 pub mod import;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,17 +12,17 @@ use anyhow::{Context as _, bail};
 use clap::{Args, Subcommand};
 
 use super::inputs::files;
-use super::shown::shown;
+use super::sanitize::write_sanitized;
 use super::{Outcome, schedule};
-use crate::object::on_one_line;
+use crate::object::escape_to_one_line;
 use crate::run::disaster;
-use crate::run::disaster::{Finding, Level, List, SCENARIO, Scenario};
+use crate::run::disaster::{FindingLevel, SCENARIO, Scenario, ScenarioFinding, ScenarioList};
 use crate::yaml::{self, Document};
-use import::Importing;
+use import::DrImportArgs;
 
 /// Arguments of `dr`.
 #[derive(Debug, Clone, Args)]
-pub struct Disasters {
+pub struct DrArgs {
     #[command(subcommand)]
     command: Command,
 }
@@ -43,7 +43,7 @@ enum Command {
     ///
     /// If a cluster is given, prints only those whose runs the validating webhook would admit
     /// there.
-    Import(Box<Importing>),
+    Import(Box<DrImportArgs>),
     /// Show which scenarios are exercised, highest risk first
     Coverage {
         /// JSON file with the scenario list
@@ -53,7 +53,7 @@ enum Command {
     },
 }
 
-impl Disasters {
+impl DrArgs {
     /// Runs the subcommand.
     ///
     /// # Errors
@@ -61,11 +61,11 @@ impl Disasters {
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match &self.command {
             Command::Validate { file, tests } => {
-                shown(out, |out| validate(out, file, tests.as_deref()))
+                write_sanitized(out, |out| validate(out, file, tests.as_deref()))
             }
-            Command::Import(importing) => importing.run(out),
+            Command::Import(args) => args.run(out),
             Command::Coverage { file, experiments } => {
-                shown(out, |out| coverage(out, file, experiments))
+                write_sanitized(out, |out| coverage(out, file, experiments))
             }
         }
     }
@@ -75,9 +75,10 @@ impl Disasters {
 ///
 /// # Errors
 /// Fails if the file cannot be read, or has no document or more than one.
-pub fn document(file: &Path) -> anyhow::Result<Document> {
-    let text = files::text(file).map_err(|why| anyhow::anyhow!("{}: {why}", file.display()))?;
-    let mut documents = yaml::read(&text, yaml::LARGEST).into_iter();
+pub fn read_document(file: &Path) -> anyhow::Result<Document> {
+    let text =
+        files::read_file(file).map_err(|cause| anyhow::anyhow!("{}: {cause}", file.display()))?;
+    let mut documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
     let (first, rest) = (documents.next(), documents.next());
     match (first, rest) {
         (Some(Ok(document)), None) => Ok(document),
@@ -90,8 +91,8 @@ pub fn document(file: &Path) -> anyhow::Result<Document> {
 ///
 /// # Errors
 /// Fails if the file cannot be read or contains no scenarios.
-pub fn scenarios(file: &Path) -> anyhow::Result<List> {
-    let list = disaster::read(&document(file)?.value, None);
+pub fn read_scenarios(file: &Path) -> anyhow::Result<ScenarioList> {
+    let list = disaster::read(&read_document(file)?.value, None);
     if list.scenarios.is_empty() {
         bail!(
             "{}: expected a list with at least one scenario",
@@ -102,16 +103,16 @@ pub fn scenarios(file: &Path) -> anyhow::Result<List> {
 }
 
 fn validate(out: &mut dyn Write, file: &Path, tests: Option<&Path>) -> anyhow::Result<Outcome> {
-    let document = document(file)?;
-    let tests = tests.map(names).transpose()?;
+    let document = read_document(file)?;
+    let tests = tests.map(file_names).transpose()?;
     let list = disaster::read(&document.value, tests.as_ref());
     for finding in &list.findings {
-        writeln!(out, "{}", told(file, &document, finding))?;
+        writeln!(out, "{}", format_finding(file, &document, finding))?;
     }
     let errors = list
         .findings
         .iter()
-        .filter(|it| it.level == Level::Error)
+        .filter(|it| it.level == FindingLevel::Error)
         .count();
     let warnings = list.findings.len() - errors;
     let count = list.scenarios.len();
@@ -119,12 +120,12 @@ fn validate(out: &mut dyn Write, file: &Path, tests: Option<&Path>) -> anyhow::R
         out,
         "{count} scenarios, {errors} errors, {warnings} warnings"
     )?;
-    Ok(Outcome::of(errors, 0))
+    Ok(Outcome::from_counts(errors, 0))
 }
 
 /// Returns the names of the files in a directory.
-fn names(folder: &Path) -> anyhow::Result<BTreeSet<String>> {
-    let entries = std::fs::read_dir(folder).with_context(|| folder.display().to_string())?;
+fn file_names(dir: &Path) -> anyhow::Result<BTreeSet<String>> {
+    let entries = std::fs::read_dir(dir).with_context(|| dir.display().to_string())?;
     let mut names = BTreeSet::new();
     for entry in entries {
         names.insert(entry?.file_name().to_string_lossy().into_owned());
@@ -132,81 +133,81 @@ fn names(folder: &Path) -> anyhow::Result<BTreeSet<String>> {
     Ok(names)
 }
 
-fn told(file: &Path, document: &Document, finding: &Finding) -> String {
-    let place = document.positions.locate(&finding.field);
+fn format_finding(file: &Path, document: &Document, finding: &ScenarioFinding) -> String {
+    let position = document.positions.locate(&finding.field);
     let level = match finding.level {
-        Level::Error => "error",
-        Level::Warning => "warning",
+        FindingLevel::Error => "error",
+        FindingLevel::Warning => "warning",
     };
     let field = match finding.field.as_str() {
         "" => String::new(),
         field => format!(" {field}:"),
     };
     format!(
-        "{}:{place}: {level}:{field} {}",
+        "{}:{position}: {level}:{field} {}",
         file.display(),
         finding.message
     )
 }
 
 fn coverage(out: &mut dyn Write, file: &Path, experiments: &[String]) -> anyhow::Result<Outcome> {
-    let list = scenarios(file)?;
-    let exercised = exercised(experiments)?;
+    let list = read_scenarios(file)?;
+    let exercised = experiments_by_scenario(experiments)?;
     let mut scenarios: Vec<&Scenario> = list.scenarios.iter().collect();
     scenarios.sort_by_key(|it| std::cmp::Reverse(it.risk()));
     let mut covered = 0;
     for it in &scenarios {
-        let by = exercised.get(&it.slug);
-        covered += usize::from(by.is_some());
-        let state = match (by, it.enabled) {
+        let experiment = exercised.get(&it.slug);
+        covered += usize::from(experiment.is_some());
+        let state = match (experiment, it.enabled) {
             (Some(name), _) => format!("exercised by {name}"),
             (None, true) => "marked as automated, but no experiment exercises it".to_owned(),
-            (None, false) => format!("not automated: {}", it.why_not()),
+            (None, false) => format!("not automated: {}", it.manual_reason()),
         };
-        let name = on_one_line(&it.name);
+        let name = escape_to_one_line(&it.name);
         writeln!(out, "{:>3}  {name:<40}  {state}", it.risk())?;
     }
-    let all = scenarios.len();
-    let percent = (covered * 100).checked_div(all).unwrap_or(0);
+    let total = scenarios.len();
+    let percent = (covered * 100).checked_div(total).unwrap_or(0);
     let automated = scenarios.iter().filter(|it| it.enabled).count();
     writeln!(out)?;
-    for (component, (exercised, of)) in components(&scenarios, &exercised) {
+    for (component, (exercised, affected)) in coverage_by_component(&scenarios, &exercised) {
         writeln!(
             out,
-            "     {component:<40}  exercised in {exercised} of {of}"
+            "     {component:<40}  exercised in {exercised} of {affected}"
         )?;
     }
     writeln!(out)?;
     writeln!(
         out,
-        "{covered} of {all} scenarios are exercised ({percent} %), {automated} are marked as automated"
+        "{covered} of {total} scenarios are exercised ({percent} %), {automated} are marked as automated"
     )?;
     Ok(Outcome::Fine)
 }
 
 /// Returns, for each component, the number of exercised scenarios and the total number of scenarios
 /// that affect it.
-fn components<'s>(
+fn coverage_by_component<'s>(
     scenarios: &[&'s Scenario],
     exercised: &BTreeMap<String, String>,
 ) -> BTreeMap<&'s str, (usize, usize)> {
     let mut counts = BTreeMap::new();
     for scenario in scenarios {
-        let by = usize::from(exercised.contains_key(&scenario.slug));
-        for component in scenario.words("affected_components") {
-            let (covered, all) = counts.entry(component).or_default();
-            *covered += by;
-            *all += 1;
+        let increment = usize::from(exercised.contains_key(&scenario.slug));
+        for component in scenario.list_items("affected_components") {
+            let (covered, total) = counts.entry(component).or_default();
+            *covered += increment;
+            *total += 1;
         }
     }
     counts
 }
 
 /// Reads the experiments from manifests and maps each scenario to the experiment that exercises it.
-fn exercised(paths: &[String]) -> anyhow::Result<BTreeMap<String, String>> {
-    let ours = schedule::experiments(paths)?;
-    let named = ours.iter().map(|it| (it.annotation(SCENARIO), it));
-    Ok(named
+fn experiments_by_scenario(paths: &[String]) -> anyhow::Result<BTreeMap<String, String>> {
+    let experiments = schedule::read_experiments(paths)?;
+    let annotated = experiments.iter().map(|it| (it.annotation(SCENARIO), it));
+    Ok(annotated
         .filter_map(|(slug, it)| Some((slug?.to_owned(), it.reference())))
         .map(|(slug, reference)| (slug, format!("{}/{}", reference.namespace, reference.name)))
         .collect())

@@ -2,25 +2,25 @@
 
 use std::fmt::Write as _;
 
-use super::place::{Place, Tree};
-use super::{once, visible};
-use crate::cli::backups::Unprotected;
-use crate::cli::report::{Failure, Source};
+use super::location::{FileLocation, RepoRoot};
+use super::{escape_invisible, unique};
+use crate::cli::backups::UnprotectedDatabase;
+use crate::cli::report::{InputFailure, SourceLocation};
 use crate::judge::{Decision, Verdict};
-use crate::object::on_one_line;
+use crate::object::escape_to_one_line;
 use crate::policy::{Enforcement, Violation};
 use crate::yaml::{Position, Positions};
 
 /// Result for one object or one unreadable input.
 #[derive(Debug, Clone)]
-pub struct Entry {
+pub struct ReportEntry {
     /// Location of the start of the object.
-    pub place: Place,
+    pub place: FileLocation,
     /// Display name, such as `PodChaos payments/kill-half`. Empty if the entry is about a whole
     /// input.
     pub name: String,
     /// Outcome for the object.
-    pub ending: Ending,
+    pub ending: EntryStatus,
     /// Full explanation, as printed to a terminal.
     pub text: String,
     /// Problems found in the object.
@@ -29,7 +29,7 @@ pub struct Entry {
 
 /// Outcome of an entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Ending {
+pub enum EntryStatus {
     /// Passed. Holds the label to display.
     Fine(&'static str),
     /// Failed, so the command exits with code 1. Holds the label to display.
@@ -42,7 +42,7 @@ pub enum Ending {
 
 /// Severity of a finding, ordered from lowest to highest. Reports list the highest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Weight {
+pub enum Severity {
     /// Informational.
     Note,
     /// Needs attention.
@@ -60,9 +60,9 @@ pub struct Finding {
     /// one.
     pub explained: &'static str,
     /// Severity.
-    pub weight: Weight,
+    pub weight: Severity,
     /// Location of the offending field.
-    pub place: Place,
+    pub place: FileLocation,
     /// One-sentence description, followed by separate lines for the remedy and the policy.
     pub message: String,
     /// The policy, limit and field concerned. Stable when values in the message change.
@@ -71,27 +71,32 @@ pub struct Finding {
     pub lifted_by: Option<String>,
 }
 
-impl Ending {
+impl EntryStatus {
     /// Returns the label to display.
     #[must_use]
-    pub fn word(&self) -> &'static str {
+    pub fn label(&self) -> &'static str {
         match self {
-            Self::Fine(word) | Self::Wrong(word) => word,
+            Self::Fine(label) | Self::Wrong(label) => label,
             Self::Unread => "unreadable",
             Self::LeftAside(_) => "not judged",
         }
     }
 }
 
-impl Entry {
+impl ReportEntry {
     /// Creates an entry whose text consists of the messages of its findings.
     #[must_use]
-    pub fn found(place: Place, name: &str, ending: Ending, findings: Vec<Finding>) -> Self {
+    pub fn from_findings(
+        location: FileLocation,
+        name: &str,
+        status: EntryStatus,
+        findings: Vec<Finding>,
+    ) -> Self {
         let text: Vec<&str> = findings.iter().map(|it| it.message.as_str()).collect();
         Self {
-            place,
-            name: on_one_line(name),
-            ending,
+            place: location,
+            name: escape_to_one_line(name),
+            ending: status,
             text: text.join("\n"),
             findings,
         }
@@ -99,84 +104,93 @@ impl Entry {
 
     /// Whether the input could be read.
     #[must_use]
-    pub fn is_read(&self) -> bool {
-        self.ending != Ending::Unread
+    pub fn is_readable(&self) -> bool {
+        self.ending != EntryStatus::Unread
     }
 
     /// Returns the distinct reasons of the findings that no Exemption lifts.
     #[must_use]
     pub fn reasons(&self) -> Vec<&str> {
-        let counting = self.findings.iter().filter(|it| it.lifted_by.is_none());
-        once(counting.map(|it| it.reason.as_str()))
+        let unexempted = self.findings.iter().filter(|it| it.lifted_by.is_none());
+        unique(unexempted.map(|it| it.reason.as_str()))
     }
 
     /// Returns the highest severity among the findings that no Exemption lifts.
     #[must_use]
-    pub fn weight(&self) -> Option<Weight> {
-        let counting = self.findings.iter().filter(|it| it.lifted_by.is_none());
-        counting.map(|it| it.weight).max()
+    pub fn max_severity(&self) -> Option<Severity> {
+        let unexempted = self.findings.iter().filter(|it| it.lifted_by.is_none());
+        unexempted.map(|it| it.weight).max()
     }
 
     /// Creates an entry from a verdict. Findings are located with `positions`, if available.
     #[must_use]
-    pub fn judged(
-        tree: &Tree,
-        (source, positions): (&Source, Option<&Positions>),
+    pub fn from_verdict(
+        repo: &RepoRoot,
+        source: &SourceLocation,
+        positions: Option<&Positions>,
         verdict: &Verdict,
     ) -> Self {
         // For a recorded AdmissionReview, field paths are relative to the object inside it.
         let positions = positions.map(|it| it.below("request.object").unwrap_or(it));
-        let place = |field: &str| {
-            let begins = Position {
+        let locate = |field: &str| {
+            let start = Position {
                 line: source.line,
                 column: 1,
             };
-            let found = positions.filter(|_| !field.is_empty());
-            tree.place(&source.file, found.map_or(begins, |it| it.locate(field)))
+            let field_positions = positions.filter(|_| !field.is_empty());
+            repo.locate(
+                &source.file,
+                field_positions.map_or(start, |it| it.locate(field)),
+            )
         };
         let violations = verdict.violations.iter();
-        let ending = match (verdict.passed, verdict.decision) {
-            (Some(why), _) => Ending::LeftAside(why.to_owned()),
-            (None, Decision::Allow) => Ending::Fine("allowed"),
-            (None, Decision::Warn) => Ending::Fine("allowed, with warnings"),
-            (None, Decision::Deny) => Ending::Wrong("denied"),
+        let status = match (verdict.passed, verdict.decision) {
+            (Some(reason), _) => EntryStatus::LeftAside(reason.to_owned()),
+            (None, Decision::Allow) => EntryStatus::Fine("allowed"),
+            (None, Decision::Warn) => EntryStatus::Fine("allowed, with warnings"),
+            (None, Decision::Deny) => EntryStatus::Wrong("denied"),
         };
         Self {
-            place: place(""),
-            name: visible(&verdict.subject.to_string()),
-            text: said(verdict),
-            ending,
+            place: locate(""),
+            name: escape_invisible(&verdict.subject.to_string()),
+            text: verdict_text(verdict),
+            ending: status,
             findings: violations
-                .map(|it| Finding::of(it, place(&it.field)))
+                .map(|it| Finding::from_violation(it, locate(&it.field)))
                 .collect(),
         }
     }
 
     /// Creates an entry for an input that could not be read.
     #[must_use]
-    pub fn unread(tree: &Tree, failure: &Failure) -> Self {
+    pub fn from_failure(repo: &RepoRoot, failure: &InputFailure) -> Self {
         let position = Position {
             line: failure.line,
             column: failure.column,
         };
-        let place = tree.place(&failure.file, position);
-        let (word, message) = ("InputUnreadable", &failure.message);
-        let finding = Finding::new(word, Weight::Error, place.clone(), message);
-        Self::found(place, "", Ending::Unread, vec![finding])
+        let location = repo.locate(&failure.file, position);
+        let (reason, message) = ("InputUnreadable", &failure.message);
+        let finding = Finding::new(reason, Severity::Error, location.clone(), message);
+        Self::from_findings(location, "", EntryStatus::Unread, vec![finding])
     }
 
     /// Creates an entry for a skipped document.
     #[must_use]
-    pub fn skipped(tree: &Tree, source: &Source, why: &str) -> Self {
-        let ending = Ending::LeftAside(why.to_owned());
-        Self::found(tree.start(source), "", ending, Vec::new())
+    pub fn skipped(repo: &RepoRoot, source: &SourceLocation, reason: &str) -> Self {
+        let status = EntryStatus::LeftAside(reason.to_owned());
+        Self::from_findings(repo.start(source), "", status, Vec::new())
     }
 
     /// Adds the finding that this database has no backups.
     #[must_use]
-    pub fn without_backups(mut self, found: &Unprotected) -> Self {
-        let place = self.place.clone();
-        let finding = Finding::new("NoBackups", Weight::Warning, place, &found.sentence());
+    pub fn without_backups(mut self, unprotected: &UnprotectedDatabase) -> Self {
+        let location = self.place.clone();
+        let finding = Finding::new(
+            "NoBackups",
+            Severity::Warning,
+            location,
+            &unprotected.message(),
+        );
         self.text = format!("{} has {}", self.name, finding.message);
         self.findings.push(finding);
         self
@@ -186,19 +200,24 @@ impl Entry {
 impl Finding {
     /// Creates a finding that is not a policy violation.
     #[must_use]
-    pub fn new(word: &'static str, weight: Weight, place: Place, message: &str) -> Self {
+    pub fn new(
+        reason: &'static str,
+        severity: Severity,
+        location: FileLocation,
+        message: &str,
+    ) -> Self {
         Self {
-            reason: word.to_owned(),
-            explained: word,
-            weight,
-            place,
-            message: visible(message),
+            reason: reason.to_owned(),
+            explained: reason,
+            weight: severity,
+            place: location,
+            message: escape_invisible(message),
             source: String::new(),
             lifted_by: None,
         }
     }
 
-    fn of(violation: &Violation, place: Place) -> Self {
+    fn from_violation(violation: &Violation, location: FileLocation) -> Self {
         let Violation { field, remedy, .. } = violation;
         let mut message = violation.message.clone();
         let advice = match (field.is_empty(), remedy.is_empty()) {
@@ -218,15 +237,15 @@ impl Finding {
             }
         }
         Self {
-            reason: violation.word().to_owned(),
+            reason: violation.reason_name().to_owned(),
             explained: violation.reason.name(),
             weight: match violation.enforcement {
-                Enforcement::Audit => Weight::Note,
-                Enforcement::Warn => Weight::Warning,
-                Enforcement::Deny => Weight::Error,
+                Enforcement::Audit => Severity::Note,
+                Enforcement::Warn => Severity::Warning,
+                Enforcement::Deny => Severity::Error,
             },
-            place,
-            message: visible(&message),
+            place: location,
+            message: escape_invisible(&message),
             source: format!("{policy} {field}"),
             lifted_by: violation.exempted_by.clone(),
         }
@@ -234,7 +253,7 @@ impl Finding {
 }
 
 /// Renders a verdict as for a terminal, without colors. Empty if the object was not judged.
-fn said(verdict: &Verdict) -> String {
+fn verdict_text(verdict: &Verdict) -> String {
     if verdict.passed.is_some() {
         return String::new();
     }
@@ -242,5 +261,5 @@ fn said(verdict: &Verdict) -> String {
     for warning in &verdict.warnings {
         let _ = write!(text, "\n  warning: {warning}");
     }
-    visible(text.trim_end())
+    escape_invisible(text.trim_end())
 }

@@ -8,23 +8,23 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use super::place::Place;
-use super::{Finding, Findings, Marked, Weight, visible};
-use crate::cli::shown::harmless;
+use super::location::FileLocation;
+use super::{Finding, Findings, KeyedFinding, Severity, escape_invisible};
+use crate::cli::sanitize::escape_ci_commands;
 
 /// Number of annotations of each level that GitHub shows per step.
-const MOST: usize = 10;
+const MAX_ANNOTATIONS: usize = 10;
 
-pub(super) fn written(findings: &Findings) -> String {
+pub(super) fn render(findings: &Findings) -> String {
     let (mut commands, mut lines) = (String::new(), String::new());
-    let mut room = room();
-    for marked in by_weight(&findings.marked()) {
-        let left = room.entry(marked.finding.weight).or_default();
-        if *left > 0 {
-            *left -= 1;
-            let _ = writeln!(commands, "{}", command(marked));
+    let mut quota = annotation_quota();
+    for keyed in by_severity(&findings.keyed()) {
+        let remaining = quota.entry(keyed.finding.weight).or_default();
+        if *remaining > 0 {
+            *remaining -= 1;
+            let _ = writeln!(commands, "{}", command(keyed));
         } else {
-            let _ = writeln!(lines, "{}", line(marked));
+            let _ = writeln!(lines, "{}", log_line(keyed));
         }
     }
     let mut summary = vec![findings.counts.clone()];
@@ -33,82 +33,93 @@ pub(super) fn written(findings: &Findings) -> String {
         let more = lines.lines().count();
         summary.push(format!("{more} more in the log of this step"));
     }
-    let (title, summary) = (property(findings.command), data(&summary.join("\n")));
+    let (title, summary) = (
+        escape_property(findings.command),
+        escape_data(&summary.join("\n")),
+    );
     format!("{commands}::notice title={title}::{summary}\n{lines}")
 }
 
 /// Returns the number of annotations available for each severity. The summary uses one notice.
-fn room() -> BTreeMap<Weight, usize> {
-    let kinds = [Weight::Error, Weight::Warning].map(|it| (it, MOST));
+fn annotation_quota() -> BTreeMap<Severity, usize> {
+    let kinds = [Severity::Error, Severity::Warning].map(|it| (it, MAX_ANNOTATIONS));
     kinds
         .into_iter()
-        .chain([(Weight::Note, MOST - 1)])
+        .chain([(Severity::Note, MAX_ANNOTATIONS - 1)])
         .collect()
 }
 
 /// Returns the findings that no Exemption lifts, errors first. Within a severity, the first finding
 /// of every object comes before the second of any.
-fn by_weight<'a, 'b>(marked: &'b [Marked<'a>]) -> Vec<&'b Marked<'a>> {
-    let objects = marked.chunk_by(|a, b| std::ptr::eq(a.entry, b.entry));
+fn by_severity<'a, 'b>(keyed: &'b [KeyedFinding<'a>]) -> Vec<&'b KeyedFinding<'a>> {
+    let objects = keyed.chunk_by(|a, b| std::ptr::eq(a.entry, b.entry));
     let ranked = objects.flat_map(|all| {
-        let counting = all.iter().filter(|it| it.finding.lifted_by.is_none());
-        counting.enumerate()
+        let unexempted = all.iter().filter(|it| it.finding.lifted_by.is_none());
+        unexempted.enumerate()
     });
-    let mut ranked: Vec<(usize, &Marked<'_>)> = ranked.collect();
+    let mut ranked: Vec<(usize, &KeyedFinding<'_>)> = ranked.collect();
     ranked.sort_by_key(|(rank, it)| (Reverse(it.finding.weight), *rank));
     ranked.into_iter().map(|(_, it)| it).collect()
 }
 
-fn command(marked: &Marked<'_>) -> String {
-    let Finding { place, message, .. } = marked.finding;
-    let Place { file, line, column } = place;
+fn command(keyed: &KeyedFinding<'_>) -> String {
+    let Finding {
+        place: location,
+        message,
+        ..
+    } = keyed.finding;
+    let FileLocation { file, line, column } = location;
     // Standard input has no path in the repository.
-    let place = match file.as_str() {
+    let location = match file.as_str() {
         "-" => String::new(),
-        file => format!("file={},line={line},col={column},", property(file)),
+        file => format!("file={},line={line},col={column},", escape_property(file)),
     };
-    let title = property(&title(marked));
-    let kind = kind(marked.finding.weight);
-    format!("::{kind} {place}title={title}::{}", data(message))
+    let title = escape_property(&title(keyed));
+    let kind = level(keyed.finding.weight);
+    format!("::{kind} {location}title={title}::{}", escape_data(message))
 }
 
 /// Formats a finding as a plain log line, escaped so that the runner finds no command anywhere in
 /// it.
-fn line(marked: &Marked<'_>) -> String {
-    let Finding { place, message, .. } = marked.finding;
+fn log_line(keyed: &KeyedFinding<'_>) -> String {
+    let Finding {
+        place: location,
+        message,
+        ..
+    } = keyed.finding;
     let text = format!(
         "{} {}:{}: {}\n{message}",
-        kind(marked.finding.weight),
-        place.file,
-        place.line,
-        title(marked),
+        level(keyed.finding.weight),
+        location.file,
+        location.line,
+        title(keyed),
     );
-    harmless(&visible(&text).replace('\n', "; "))
+    escape_ci_commands(&escape_invisible(&text).replace('\n', "; "))
 }
 
-fn title(marked: &Marked<'_>) -> String {
-    let reason = &marked.finding.reason;
-    match marked.entry.name.as_str() {
+fn title(keyed: &KeyedFinding<'_>) -> String {
+    let reason = &keyed.finding.reason;
+    match keyed.entry.name.as_str() {
         "" => reason.clone(),
         name => format!("{name}: {reason}"),
     }
 }
 
-fn kind(weight: Weight) -> &'static str {
-    match weight {
-        Weight::Note => "notice",
-        Weight::Warning => "warning",
-        Weight::Error => "error",
+fn level(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Note => "notice",
+        Severity::Warning => "warning",
+        Severity::Error => "error",
     }
 }
 
 /// Escapes the message of a command, which follows the second `::`.
-fn data(text: &str) -> String {
+fn escape_data(text: &str) -> String {
     let text = text.replace('%', "%25");
     text.replace('\r', "%0D").replace('\n', "%0A")
 }
 
 /// Escapes a property value of a command.
-fn property(text: &str) -> String {
-    data(text).replace(':', "%3A").replace(',', "%2C")
+fn escape_property(text: &str) -> String {
+    escape_data(text).replace(':', "%3A").replace(',', "%2C")
 }

@@ -2,19 +2,19 @@
 
 use serde_json::{Value, json};
 
-use super::{Findings, Marked, Weight};
-use crate::cli::shown::harmless_json;
+use super::{Findings, KeyedFinding, Severity};
+use crate::cli::sanitize::escape_ci_commands_in_json;
 
-pub(super) fn written(findings: &Findings) -> String {
-    let marked = findings.marked();
+pub(super) fn render(findings: &Findings) -> String {
+    let keyed = findings.keyed();
     // The format cannot represent a finding that an Exemption lifts.
-    let counting = marked.iter().filter(|it| it.finding.lifted_by.is_none());
-    let issues: Value = counting.map(issue).collect();
-    harmless_json(&format!("{issues:#}\n"))
+    let unexempted = keyed.iter().filter(|it| it.finding.lifted_by.is_none());
+    let issues: Value = unexempted.map(issue).collect();
+    escape_ci_commands_in_json(&format!("{issues:#}\n"))
 }
 
-fn issue(marked: &Marked<'_>) -> Value {
-    let Marked { entry, finding, .. } = marked;
+fn issue(keyed: &KeyedFinding<'_>) -> Value {
+    let KeyedFinding { entry, finding, .. } = keyed;
     let message = finding.message.replace('\n', "; ");
     json!({
         "check_name": finding.reason,
@@ -22,7 +22,7 @@ fn issue(marked: &Marked<'_>) -> Value {
             "" => message,
             name => format!("{name}: {message}"),
         },
-        "fingerprint": marked.fingerprint,
+        "fingerprint": keyed.fingerprint,
         "severity": severity(finding.weight),
         "location": {
             "path": finding.place.file,
@@ -31,10 +31,10 @@ fn issue(marked: &Marked<'_>) -> Value {
     })
 }
 
-fn severity(weight: Weight) -> &'static str {
+fn severity(weight: Severity) -> &'static str {
     match weight {
-        Weight::Note => "info",
-        Weight::Warning => "minor",
-        Weight::Error => "critical",
+        Severity::Note => "info",
+        Severity::Warning => "minor",
+        Severity::Error => "critical",
     }
 }

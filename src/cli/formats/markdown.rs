@@ -4,22 +4,22 @@
 use std::cmp::Reverse;
 use std::fmt::Write as _;
 
-use super::explained::explanation;
-use super::{Ending, Entry, Finding, Findings, once, visible};
-use crate::cli::shown::harmless;
+use super::explanations::explanation;
+use super::{EntryStatus, Finding, Findings, ReportEntry, escape_invisible, unique};
+use crate::cli::sanitize::escape_ci_commands;
 
 /// Maximum length of a comment in characters. GitHub accepts 65,536.
-const LONGEST: usize = 60_000;
+const MAX_COMMENT_LENGTH: usize = 60_000;
 
 /// Maximum length of the table in characters.
-const TABLE: usize = 20_000;
+const MAX_TABLE_LENGTH: usize = 20_000;
 
 /// Characters reserved for the footer.
-const END: usize = 3_000;
+const FOOTER_LENGTH: usize = 3_000;
 
 /// Maximum lengths, in characters, of a table cell and of the details of one object.
-const CELL: usize = 200;
-const DETAILS: usize = 20_000;
+const MAX_CELL_LENGTH: usize = 200;
+const MAX_DETAILS_LENGTH: usize = 20_000;
 
 /// Builder of a comment that tracks its length in characters.
 struct Comment {
@@ -27,10 +27,10 @@ struct Comment {
     length: usize,
 }
 
-pub(super) fn written(findings: &Findings) -> String {
+pub(super) fn render(findings: &Findings) -> String {
     let entries = findings.entries.iter();
-    let mut told: Vec<&Entry> = entries.filter(|it| !it.findings.is_empty()).collect();
-    told.sort_by_key(|it| Reverse(it.weight()));
+    let mut reported: Vec<&ReportEntry> = entries.filter(|it| !it.findings.is_empty()).collect();
+    reported.sort_by_key(|it| Reverse(it.max_severity()));
     let mut comment = Comment {
         text: String::new(),
         length: 0,
@@ -38,16 +38,19 @@ pub(super) fn written(findings: &Findings) -> String {
     // The first line is a marker by which a CI job can find its previous comment.
     let (command, counts) = (findings.command, &findings.counts);
     comment.add(&format!("<!-- {command} -->\n**{command}**: {counts}\n"));
-    if !told.is_empty() {
+    if !reported.is_empty() {
         comment.add("\n| | object | location | reasons |\n|---|---|---|---|\n");
         let docs = findings.docs.as_deref();
-        let left = comment.fill(TABLE, told.iter().map(|it| row(it, docs)));
-        comment.tell(left, "more rows");
+        let omitted = comment.fill(MAX_TABLE_LENGTH, reported.iter().map(|it| row(it, docs)));
+        comment.note_omitted(omitted, "more rows");
         comment.add("\n");
-        let left = comment.fill(LONGEST - END, told.iter().map(|it| details(it)));
-        comment.tell(left, "more explanations");
+        let omitted = comment.fill(
+            MAX_COMMENT_LENGTH - FOOTER_LENGTH,
+            reported.iter().map(|it| details(it)),
+        );
+        comment.note_omitted(omitted, "more explanations");
     }
-    let remarks = shortened(&findings.remarks.join("\n"), END / 2);
+    let remarks = truncate(&findings.remarks.join("\n"), FOOTER_LENGTH / 2);
     if !remarks.is_empty() {
         comment.add(&format!("\n{}", fenced("text", &remarks)));
     }
@@ -61,51 +64,51 @@ impl Comment {
     }
 
     /// Appends the parts that fit within `max_length` characters. Returns how many were omitted.
-    fn fill(&mut self, longest: usize, parts: impl Iterator<Item = String>) -> usize {
-        let mut left = 0;
+    fn fill(&mut self, max_length: usize, parts: impl Iterator<Item = String>) -> usize {
+        let mut omitted = 0;
         for part in parts {
-            if self.length + part.chars().count() > longest {
-                left += 1;
+            if self.length + part.chars().count() > max_length {
+                omitted += 1;
             } else {
                 self.add(&part);
             }
         }
-        left
+        omitted
     }
 
-    fn tell(&mut self, left: usize, what: &str) {
-        if left > 0 {
-            let why = "omitted for length; run the command without `--format` to see all of them";
-            self.add(&format!("\n{left} {what} {why}.\n"));
+    fn note_omitted(&mut self, omitted: usize, noun: &str) {
+        if omitted > 0 {
+            let hint = "omitted for length; run the command without `--format` to see all of them";
+            self.add(&format!("\n{omitted} {noun} {hint}.\n"));
         }
     }
 }
 
-fn row(entry: &Entry, docs: Option<&str>) -> String {
-    let place = format!("{}:{}", entry.place.file, entry.place.line);
+fn row(entry: &ReportEntry, docs: Option<&str>) -> String {
+    let location = format!("{}:{}", entry.place.file, entry.place.line);
     let name = match entry.name.as_str() {
         "" => String::new(),
         name => code(name),
     };
-    let word = entry.ending.word();
+    let label = entry.ending.label();
     format!(
-        "| {word} | {name} | {} | {} |\n",
-        code(&place),
+        "| {label} | {name} | {} | {} |\n",
+        code(&location),
         reasons(entry, docs)
     )
 }
 
 /// Formats the reasons of an entry, separating those that count from those that each Exemption
 /// lifts.
-fn reasons(entry: &Entry, docs: Option<&str>) -> String {
-    let parts = once(entry.findings.iter().map(|it| &it.lifted_by));
+fn reasons(entry: &ReportEntry, docs: Option<&str>) -> String {
+    let parts = unique(entry.findings.iter().map(|it| &it.lifted_by));
     let parts = parts.into_iter().map(|exemption| {
         let findings = entry.findings.iter();
         let findings = findings.filter(|it| it.lifted_by == *exemption);
-        let words = once(findings.map(|it| reason(it, docs))).join(", ");
+        let labels = unique(findings.map(|it| reason(it, docs))).join(", ");
         match exemption {
-            Some(exemption) => format!("{words} (lifted by {})", code(exemption)),
-            None => words,
+            Some(exemption) => format!("{labels} (lifted by {})", code(exemption)),
+            None => labels,
         }
     });
     parts.collect::<Vec<_>>().join("; ")
@@ -113,26 +116,26 @@ fn reasons(entry: &Entry, docs: Option<&str>) -> String {
 
 /// Formats the reason of a finding, linked to its explanation if the base URL `docs` is given.
 fn reason(finding: &Finding, docs: Option<&str>) -> String {
-    let word = inert(&finding.reason);
+    let label = escape(&finding.reason);
     let link = docs.zip(explanation(finding.explained));
     match link {
-        Some((docs, explained)) => format!("[{word}]({})", explained.link(docs)),
-        None => word,
+        Some((docs, entry)) => format!("[{label}]({})", entry.link(docs)),
+        None => label,
     }
 }
 
-fn details(entry: &Entry) -> String {
+fn details(entry: &ReportEntry) -> String {
     let title = match entry.name.as_str() {
         "" => code(&entry.place.file),
         name => code(name),
     };
     let title = match &entry.ending {
-        Ending::LeftAside(_) => title,
-        Ending::Fine(_) | Ending::Wrong(_) | Ending::Unread => {
-            format!("{title} is {}", entry.ending.word())
+        EntryStatus::LeftAside(_) => title,
+        EntryStatus::Fine(_) | EntryStatus::Wrong(_) | EntryStatus::Unread => {
+            format!("{title} is {}", entry.ending.label())
         }
     };
-    let text = fenced("text", &shortened(&entry.text, DETAILS));
+    let text = fenced("text", &truncate(&entry.text, MAX_DETAILS_LENGTH));
     format!("<details><summary>{title}</summary>\n\n{text}\n</details>\n")
 }
 
@@ -141,7 +144,7 @@ fn details(entry: &Entry) -> String {
 /// runner commands are neutralized.
 #[must_use]
 pub fn fenced(language: &str, text: &str) -> String {
-    let text = harmless(text);
+    let text = escape_ci_commands(text);
     let runs = text.split(|c: char| c != '`').map(str::len);
     let fence = "`".repeat(runs.max().unwrap_or(0).max(2) + 1);
     format!("{fence}{language}\n{text}\n{fence}\n")
@@ -151,30 +154,30 @@ pub fn fenced(language: &str, text: &str) -> String {
 /// autolinked.
 #[must_use]
 pub fn code(text: &str) -> String {
-    format!("<code>{}</code>", inert(text))
+    format!("<code>{}</code>", escape(text))
 }
 
 /// Escapes `text` for a table cell, a line or HTML. Every character that could be markup is written
 /// as a numeric character reference.
 #[must_use]
-pub fn inert(text: &str) -> String {
-    let mut inert = String::new();
-    for c in shortened(&visible(text), CELL).chars() {
+pub fn escape(text: &str) -> String {
+    let mut escaped = String::new();
+    for c in truncate(&escape_invisible(text), MAX_CELL_LENGTH).chars() {
         if c == '\n' {
-            inert.push(' ');
+            escaped.push(' ');
         } else if c.is_ascii_punctuation() && !".,:;/-()".contains(c) {
-            let _ = write!(inert, "&#{};", u32::from(c));
+            let _ = write!(escaped, "&#{};", u32::from(c));
         } else {
-            inert.push(c);
+            escaped.push(c);
         }
     }
-    inert
+    escaped
 }
 
 /// Truncates `text` to `max_length` characters, and appends an ellipsis if anything was cut.
 #[must_use]
-pub fn shortened(text: &str, longest: usize) -> String {
-    match text.char_indices().nth(longest) {
+pub fn truncate(text: &str, max_length: usize) -> String {
+    match text.char_indices().nth(max_length) {
         Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),
         None => text.to_owned(),
     }

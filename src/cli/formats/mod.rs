@@ -4,12 +4,12 @@
 //! all formats report the same things. Findings contain names and messages, never whole objects.
 
 pub mod entry;
-pub mod explained;
+pub mod explanations;
 mod github;
 mod gitlab;
 mod junit;
 pub mod markdown;
-pub mod place;
+pub mod location;
 mod sarif;
 
 use std::collections::BTreeMap;
@@ -19,12 +19,12 @@ use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
 use super::Format;
-pub use crate::object::visible;
-pub use entry::{Ending, Entry, Finding, Weight};
+pub use crate::object::escape_invisible;
+pub use entry::{EntryStatus, Finding, ReportEntry, Severity};
 
 /// Output format for a CI system.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum Form {
+pub enum CiFormat {
     /// SARIF 2.1.0, for code scanning.
     Sarif,
     /// JUnit XML, for test reports.
@@ -39,29 +39,29 @@ pub enum Form {
 
 /// Value of `--format` for commands that support the CI formats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Written {
+pub enum ReportFormat {
     /// Text or JSON.
     Plain(Format),
     /// A format for a CI system.
-    In(Form),
+    In(CiFormat),
 }
 
-impl Default for Written {
+impl Default for ReportFormat {
     fn default() -> Self {
         Self::Plain(Format::Text)
     }
 }
 
-impl ValueEnum for Written {
+impl ValueEnum for ReportFormat {
     fn value_variants<'a>() -> &'a [Self] {
         &[
             Self::Plain(Format::Text),
             Self::Plain(Format::Json),
-            Self::In(Form::Sarif),
-            Self::In(Form::Junit),
-            Self::In(Form::Github),
-            Self::In(Form::Gitlab),
-            Self::In(Form::Markdown),
+            Self::In(CiFormat::Sarif),
+            Self::In(CiFormat::Junit),
+            Self::In(CiFormat::Github),
+            Self::In(CiFormat::Gitlab),
+            Self::In(CiFormat::Markdown),
         ]
     }
 
@@ -79,7 +79,7 @@ pub struct Findings {
     /// The command, such as `firebreak check`.
     pub command: &'static str,
     /// One entry for each object and each unreadable input, sorted by file and line.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<ReportEntry>,
     /// One-line summary with the count of each outcome.
     pub counts: String,
     /// Notes about the invocation as a whole, one per line.
@@ -90,8 +90,8 @@ pub struct Findings {
 
 /// A finding with its entry and a unique fingerprint.
 #[derive(Debug, Clone)]
-struct Marked<'a> {
-    entry: &'a Entry,
+struct KeyedFinding<'a> {
+    entry: &'a ReportEntry,
     finding: &'a Finding,
     /// Stable when line numbers or values in the message change.
     fingerprint: String,
@@ -102,51 +102,51 @@ impl Findings {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn write(&self, out: &mut dyn Write, form: Form) -> io::Result<()> {
+    pub fn write(&self, out: &mut dyn Write, form: CiFormat) -> io::Result<()> {
         let text = match form {
-            Form::Sarif => sarif::written(self),
-            Form::Junit => junit::written(self),
-            Form::Github => github::written(self),
-            Form::Gitlab => gitlab::written(self),
-            Form::Markdown => markdown::written(self),
+            CiFormat::Sarif => sarif::render(self),
+            CiFormat::Junit => junit::render(self),
+            CiFormat::Github => github::render(self),
+            CiFormat::Gitlab => gitlab::render(self),
+            CiFormat::Markdown => markdown::render(self),
         };
         out.write_all(text.as_bytes())
     }
 
-    fn marked(&self) -> Vec<Marked<'_>> {
-        let mut seen: BTreeMap<String, usize> = BTreeMap::new();
+    fn keyed(&self) -> Vec<KeyedFinding<'_>> {
+        let mut occurrences: BTreeMap<String, usize> = BTreeMap::new();
         let all = self.entries.iter();
         let all = all.flat_map(|entry| entry.findings.iter().map(move |it| (entry, it)));
-        let marked = all.map(|(entry, finding)| {
+        let keyed = all.map(|(entry, finding)| {
             let Finding { reason, source, .. } = finding;
             let parts = [reason, source, &finding.place.file, &entry.name];
             let identity = parts.map(String::as_str).join("\0");
-            let count = seen.entry(identity.clone()).or_default();
+            let count = occurrences.entry(identity.clone()).or_default();
             *count += 1;
-            Marked {
+            KeyedFinding {
                 entry,
                 finding,
-                fingerprint: digest(&format!("{identity}\0{count}")),
+                fingerprint: fnv1a(&format!("{identity}\0{count}")),
             }
         });
-        marked.collect()
+        keyed.collect()
     }
 }
 
 /// Removes duplicates, keeping the first occurrence of each item.
-fn once<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
-    let mut once = Vec::new();
+fn unique<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
+    let mut distinct = Vec::new();
     for item in items {
-        if !once.contains(&item) {
-            once.push(item);
+        if !distinct.contains(&item) {
+            distinct.push(item);
         }
     }
-    once
+    distinct
 }
 
 /// FNV-1a hash, which is stable across machines and versions. It is not cryptographic and does not
 /// hide its input.
-fn digest(text: &str) -> String {
+fn fnv1a(text: &str) -> String {
     let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, step))
 }
@@ -156,8 +156,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn digests_are_those_that_the_authors_of_fnv_published() {
-        assert_eq!(digest(""), "cbf29ce484222325");
-        assert_eq!(digest("foobar"), "85944171f73967e8");
+    fn fnv1a_matches_published_test_vectors() {
+        assert_eq!(fnv1a(""), "cbf29ce484222325");
+        assert_eq!(fnv1a("foobar"), "85944171f73967e8");
     }
 }

@@ -5,10 +5,10 @@ use std::fmt::Write as _;
 
 use serde_json::{Value, json};
 
-use super::explained::explanation;
-use super::place::Place;
-use super::{Entry, Finding, Findings, Marked, Weight};
-use crate::cli::shown::harmless_json;
+use super::explanations::explanation;
+use super::location::FileLocation;
+use super::{Finding, Findings, KeyedFinding, ReportEntry, Severity};
+use crate::cli::sanitize::escape_ci_commands_in_json;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
@@ -16,15 +16,19 @@ const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 /// uploader, which warns about every value that it did not compute itself.
 const FINGERPRINT: &str = "firebreak/v1";
 
-pub(super) fn written(findings: &Findings) -> String {
-    let marked = findings.marked();
-    let words = marked.iter().map(|it| it.finding);
-    let words: BTreeMap<&str, &str> = words.map(|it| (&*it.reason, it.explained)).collect();
+pub(super) fn render(findings: &Findings) -> String {
+    let keyed = findings.keyed();
+    let reasons = keyed.iter().map(|it| it.finding);
+    let reasons: BTreeMap<&str, &str> = reasons.map(|it| (&*it.reason, it.explained)).collect();
     let docs = findings.docs.as_deref();
-    let rules: Vec<Value> = words.iter().map(|it| rule(it, docs)).collect();
-    let index = |it: &Marked<'_>| words.keys().position(|word| *word == it.finding.reason);
-    let results: Vec<Value> = marked.iter().map(|it| result(it, index(it))).collect();
-    let whole = findings.entries.iter().all(Entry::is_read);
+    let rules: Vec<Value> = reasons.iter().map(|it| rule(it.0, it.1, docs)).collect();
+    let index = |it: &KeyedFinding<'_>| {
+        reasons
+            .keys()
+            .position(|reason| *reason == it.finding.reason)
+    };
+    let results: Vec<Value> = keyed.iter().map(|it| result(it, index(it))).collect();
+    let all_readable = findings.entries.iter().all(ReportEntry::is_readable);
     let log = json!({
         "$schema": SCHEMA,
         "version": "2.1.0",
@@ -34,37 +38,37 @@ pub(super) fn written(findings: &Findings) -> String {
                 "semanticVersion": env!("CARGO_PKG_VERSION"),
                 "rules": rules,
             }},
-            "invocations": [{"executionSuccessful": whole}],
+            "invocations": [{"executionSuccessful": all_readable}],
             "columnKind": "unicodeCodePoints",
             "results": results,
         }],
     });
-    harmless_json(&format!("{log:#}\n"))
+    escape_ci_commands_in_json(&format!("{log:#}\n"))
 }
 
-fn rule((word, explained): (&&str, &&str), docs: Option<&str>) -> Value {
-    let mut rule = json!({"id": word});
-    if let Some(found) = explanation(explained) {
-        let meaning = json!({"text": found.meaning()});
-        rule["shortDescription"] = meaning.clone();
-        rule["fullDescription"] = meaning;
-        rule["help"] = json!({"text": found.plain(), "markdown": found.markdown(docs)});
+fn rule(reason: &&str, documented_as: &&str, docs: Option<&str>) -> Value {
+    let mut rule = json!({"id": reason});
+    if let Some(help) = explanation(documented_as) {
+        let summary = json!({"text": help.summary()});
+        rule["shortDescription"] = summary.clone();
+        rule["fullDescription"] = summary;
+        rule["help"] = json!({"text": help.plain(), "markdown": help.markdown(docs)});
         if let Some(docs) = docs {
-            rule["helpUri"] = json!(found.link(docs));
+            rule["helpUri"] = json!(help.link(docs));
         }
     }
     rule
 }
 
-fn result(marked: &Marked<'_>, rule: Option<usize>) -> Value {
-    let Marked { entry, finding, .. } = marked;
+fn result(keyed: &KeyedFinding<'_>, rule: Option<usize>) -> Value {
+    let KeyedFinding { entry, finding, .. } = keyed;
     let mut result = json!({
         "ruleId": finding.reason,
         "ruleIndex": rule,
         "level": level(finding.weight),
         "message": {"text": message(entry, finding)},
         "locations": [{"physicalLocation": location(&finding.place)}],
-        "partialFingerprints": {FINGERPRINT: marked.fingerprint},
+        "partialFingerprints": {FINGERPRINT: keyed.fingerprint},
         // If any result has `suppressions`, all results must.
         "suppressions": suppressions(finding),
     });
@@ -75,17 +79,17 @@ fn result(marked: &Marked<'_>, rule: Option<usize>) -> Value {
     result
 }
 
-fn level(weight: Weight) -> &'static str {
-    match weight {
-        Weight::Note => "note",
-        Weight::Warning => "warning",
-        Weight::Error => "error",
+fn level(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Note => "note",
+        Severity::Warning => "warning",
+        Severity::Error => "error",
     }
 }
 
 /// Formats the message of a result. `[a](1)` is broken up, because SARIF would treat it as a link
 /// to another location.
-fn message(entry: &Entry, finding: &Finding) -> String {
+fn message(entry: &ReportEntry, finding: &Finding) -> String {
     let text = match entry.name.as_str() {
         "" => finding.message.clone(),
         name => format!("{name}: {}", finding.message),
@@ -93,8 +97,8 @@ fn message(entry: &Entry, finding: &Finding) -> String {
     text.replace("](", "] (")
 }
 
-fn location(Place { file, line, column }: &Place) -> Value {
-    let mut artifact = json!({"uri": address(file)});
+fn location(FileLocation { file, line, column }: &FileLocation) -> Value {
+    let mut artifact = json!({"uri": file_uri(file)});
     if !file.starts_with('/') {
         artifact["uriBaseId"] = json!("%SRCROOT%");
     }
@@ -105,20 +109,20 @@ fn location(Place { file, line, column }: &Place) -> Value {
 }
 
 /// Converts a path to a URI reference, which is relative if the path is.
-fn address(file: &str) -> String {
-    let mut address = if file.starts_with('/') {
+fn file_uri(file: &str) -> String {
+    let mut uri = if file.starts_with('/') {
         "file://".to_owned()
     } else {
         String::new()
     };
     for byte in file.bytes() {
         if byte.is_ascii_alphanumeric() || b"/-._~".contains(&byte) {
-            address.push(char::from(byte));
+            uri.push(char::from(byte));
         } else {
-            let _ = write!(address, "%{byte:02X}");
+            let _ = write!(uri, "%{byte:02X}");
         }
     }
-    address
+    uri
 }
 
 fn suppressions(finding: &Finding) -> Value {
@@ -138,9 +142,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_is_a_reference_whatever_it_is_called() {
-        assert_eq!(address("a/b-1.yaml"), "a/b-1.yaml");
-        assert_eq!(address("a b/c:50%.yaml"), "a%20b/c%3A50%25.yaml");
-        assert_eq!(address("/é.yaml"), "file:///%C3%A9.yaml");
+    fn file_uri_percent_encodes_special_characters() {
+        assert_eq!(file_uri("a/b-1.yaml"), "a/b-1.yaml");
+        assert_eq!(file_uri("a b/c:50%.yaml"), "a%20b/c%3A50%25.yaml");
+        assert_eq!(file_uri("/é.yaml"), "file:///%C3%A9.yaml");
     }
 }

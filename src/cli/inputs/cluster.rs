@@ -5,23 +5,23 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, bail};
 
 use super::files;
-use super::live::{Found, Live};
-use super::manifest::{Manifest, ReadFailure, Reader, Reading};
-use super::policies::{Permitted, is_rule};
-use crate::inventory::{Cluster, Inventory, Origin};
+use super::live::{LiveClusterArgs, LiveClusterState};
+use super::manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure};
+use super::policies::{WorldPolicies, is_policy_kind};
+use crate::inventory::{ClusterCache, Inventory, Origin};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 
 /// Error for an input path that is inside the world.
-const WITHIN: &str = "path is inside --world, whose objects are not judged; expected a --world that does not contain it";
+const INSIDE_WORLD: &str = "path is inside --world, whose objects are not judged; expected a --world that does not contain it";
 
 /// Error for an input directory that contains only the world.
-const NOTHING_ELSE: &str =
+const ONLY_WORLD: &str =
     "directory contains only --world, whose objects are not judged; expected other manifests in it";
 
 /// Arguments that select the cluster.
 #[derive(Debug, Clone, Default, clap::Args)]
-pub struct Meant {
+pub struct ClusterArgs {
     /// Files or directories with the cluster state, from `kubectl get -o yaml` or
     /// `firebreak snapshot`. If neither this nor a live cluster is given, the manifests in PATHS
     /// are used as the world
@@ -29,16 +29,16 @@ pub struct Meant {
     pub world: Vec<String>,
     /// Arguments that select a live cluster.
     #[command(flatten)]
-    pub live: Live,
+    pub live: LiveClusterArgs,
 }
 
-impl Meant {
+impl ClusterArgs {
     /// Whether a live cluster is selected.
     ///
     /// # Errors
     /// Fails if `--world` is combined with a live cluster, or `--read-as` is given without one.
     pub fn is_live(&self) -> anyhow::Result<bool> {
-        let live = self.live.is_asked()?;
+        let live = self.live.is_selected()?;
         if live && !self.world.is_empty() {
             bail!(
                 "--world cannot be combined with --context or --kubeconfig, expected only one cluster"
@@ -63,109 +63,122 @@ impl Meant {
     /// Fails if the cluster cannot be read.
     pub fn read(
         &self,
-        manifests: &mut Reading,
-        policed: bool,
-    ) -> anyhow::Result<(Inventory, Permitted)> {
+        manifests: &mut ManifestSet,
+        with_policies: bool,
+    ) -> anyhow::Result<(Inventory, WorldPolicies)> {
         if self.is_live()? {
-            let Found { cluster, permitted } = self.live.read(policed)?;
-            return Ok((cluster.inventory(), permitted));
+            let LiveClusterState {
+                cluster,
+                permitted: world_policies,
+            } = self.live.read(with_policies)?;
+            return Ok((cluster.inventory(), world_policies));
         }
         if self.world.is_empty() {
-            return Ok(told(manifests, Origin::Manifests));
+            return Ok(split_policies(manifests, Origin::Manifests));
         }
-        let mut world = recorded(&Reader::default(), &self.world)?;
-        Ok(told(&mut world, Origin::Recorded))
+        let mut world = read_world(&ManifestReader::default(), &self.world)?;
+        Ok(split_policies(&mut world, Origin::Recorded))
     }
 }
 
 /// Builds an inventory from manifests. Policies are removed from `source` and returned separately,
 /// because they are not judged.
 #[must_use]
-pub fn told(source: &mut Reading, origin: Origin) -> (Inventory, Permitted) {
-    let permitted = Permitted {
+pub fn split_policies(source: &mut ManifestSet, origin: Origin) -> (Inventory, WorldPolicies) {
+    let world_policies = WorldPolicies {
         found: take_policies(source),
         untold: None,
     };
-    (inventory(source, origin), permitted)
+    (inventory(source, origin), world_policies)
 }
 
 /// Reads all manifests of a recorded world.
 ///
 /// # Errors
 /// Fails if any of them cannot be read.
-pub fn recorded(reader: &Reader<'_>, paths: &[String]) -> anyhow::Result<Reading> {
-    let reader = reader.of_worlds();
+pub fn read_world(reader: &ManifestReader<'_>, paths: &[String]) -> anyhow::Result<ManifestSet> {
+    let reader = reader.without_size_limit();
     let world = reader.read(paths, &mut std::io::stdin().lock());
-    world.whole().context("failed to read world")
+    world.into_result().context("failed to read world")
 }
 
 /// Reads the inventory of a recorded world.
 ///
 /// # Errors
 /// Fails if any of its files cannot be read.
-pub fn world(reader: &Reader<'_>, paths: &[String]) -> anyhow::Result<Inventory> {
-    let world = recorded(reader, paths)?;
+pub fn read_world_inventory(
+    reader: &ManifestReader<'_>,
+    paths: &[String],
+) -> anyhow::Result<Inventory> {
+    let world = read_world(reader, paths)?;
     Ok(inventory(&world, Origin::Recorded))
 }
 
 /// Removes the inputs that are part of the world, which is trusted rather than judged. An input
 /// path with nothing left to judge is recorded as a failure.
-pub fn believed(given: &mut Reading, paths: &[String], world: &[String]) {
+pub fn exclude_world(inputs: &mut ManifestSet, paths: &[String], world: &[String]) {
     let canonical = |path: &String| Path::new(path).canonicalize().ok();
     let roots: Vec<PathBuf> = world.iter().filter_map(canonical).collect();
     if roots.is_empty() {
         return;
     }
-    let judged = |file: &Path| {
+    let is_outside_world = |file: &Path| {
         let file = file.canonicalize();
         file.map_or(true, |file| {
             !roots.iter().any(|root| file.starts_with(root))
         })
     };
-    given.manifests.retain(|it| judged(Path::new(&it.file)));
-    given.skipped.retain(|it| judged(Path::new(&it.file)));
+    inputs
+        .manifests
+        .retain(|it| is_outside_world(Path::new(&it.file)));
+    inputs
+        .skipped
+        .retain(|it| is_outside_world(Path::new(&it.file)));
     // The world is read separately, with a higher size limit.
-    given.failures.retain(|it| judged(Path::new(&it.file)));
-    let unjudged = |path: &Path| {
-        if !judged(path) {
-            return Some(WITHIN);
+    inputs
+        .failures
+        .retain(|it| is_outside_world(Path::new(&it.file)));
+    let path_error = |path: &Path| {
+        if !is_outside_world(path) {
+            return Some(INSIDE_WORLD);
         }
-        let below = files::below(path).files;
-        let nothing_else = !below.is_empty() && !below.iter().any(|file| judged(file));
-        nothing_else.then_some(NOTHING_ELSE)
+        let contained = files::find_manifests(path).files;
+        let only_world =
+            !contained.is_empty() && !contained.iter().any(|file| is_outside_world(file));
+        only_world.then_some(ONLY_WORLD)
     };
-    let believed = paths.iter().filter_map(|path| {
+    let path_failures = paths.iter().filter_map(|path| {
         Some(ReadFailure {
             file: path.clone(),
             position: None,
-            message: unjudged(Path::new(path))?.to_owned(),
+            message: path_error(Path::new(path))?.to_owned(),
         })
     });
-    given.failures.extend(believed);
+    inputs.failures.extend(path_failures);
 }
 
 /// Removes and returns the objects that others are judged by.
-fn take_policies(reading: &mut Reading) -> Vec<Object> {
-    let rules = |it: &mut Manifest| is_rule(&it.object);
-    let taken = reading.manifests.extract_if(.., rules);
+fn take_policies(manifest_set: &mut ManifestSet) -> Vec<Object> {
+    let is_policy = |it: &mut Manifest| is_policy_kind(&it.object);
+    let taken = manifest_set.manifests.extract_if(.., is_policy);
     taken.map(|manifest| manifest.object).collect()
 }
 
 /// Builds the inventory of these manifests, ignoring firebreak's own kinds. In a recorded world, a
 /// chaos object counts as a live experiment.
 #[must_use]
-pub fn inventory(reading: &Reading, origin: Origin) -> Inventory {
-    let objects = reading.manifests.iter().map(|it| &it.object);
+pub fn inventory(manifest_set: &ManifestSet, origin: Origin) -> Inventory {
+    let objects = manifest_set.manifests.iter().map(|it| &it.object);
     let objects = objects.filter(|it| it.reference().group != GROUP).cloned();
     match origin {
         Origin::Manifests => Inventory::from_objects(&objects.collect::<Vec<_>>(), origin),
         Origin::Recorded => {
-            let mut cluster = Cluster::default();
-            for (group, kind) in &reading.none {
-                cluster.adopt(group, kind, Cluster::default());
+            let mut cluster = ClusterCache::default();
+            for (group, kind) in &manifest_set.none {
+                cluster.replace_kind(group, kind, ClusterCache::default());
             }
             objects.for_each(|object| cluster.put(object));
-            cluster.told()
+            cluster.inventory_from_files()
         }
     }
 }

@@ -1,69 +1,71 @@
 //! Evaluates the backups of databases, in the context of either manifests or a live cluster.
 
-use super::Subject;
-use super::live::Live;
-use super::vicinity::Vicinity;
-use crate::backup::{self, Defaults, Known};
-use crate::cli::report::Source;
+use super::InputRequest;
+use super::live::LiveClusterArgs;
+use super::manifest_lookup::ManifestLookup;
+use crate::backup::{self, Defaults, InjectionContext};
+use crate::cli::report::SourceLocation;
 use crate::fault::Accounts;
-use crate::inventory::Cluster;
-use crate::k8s::backup_cache::Beside;
+use crate::inventory::ClusterCache;
+use crate::k8s::backup_cache::BackupCache;
 use crate::object::Object;
 use crate::request::{Request, User};
 use crate::webhook::backup::Injector;
 
 /// Source of the objects that the backups of databases depend on.
-pub enum Sight {
+pub enum BackupContextSource {
     /// Manifests read from files.
-    Files(Box<Vicinity>),
+    Files(Box<ManifestLookup>),
     /// A live cluster, with the objects already listed from it.
-    Cluster(Live, Box<Beside>),
+    Cluster(LiveClusterArgs, Box<BackupCache>),
 }
 
 /// A database with the context needed to evaluate its backups.
-pub struct Asked<'a> {
+pub struct DatabaseQuery<'a> {
     /// The database.
-    pub subject: &'a Subject,
+    pub subject: &'a InputRequest,
     /// The compiled BackupDefaults.
     pub defaults: &'a Defaults,
     /// Schema of the database and the cluster state that it depends on.
-    pub known: &'a Known<'a>,
-    vicinity: Option<&'a Vicinity>,
+    pub known: &'a InjectionContext<'a>,
+    lookup: Option<&'a ManifestLookup>,
 }
 
-impl Asked<'_> {
+impl DatabaseQuery<'_> {
     /// Returns the assumptions made so far about state that the manifests do not contain.
     #[must_use]
-    pub fn assumed(&self) -> Vec<String> {
-        self.vicinity.map(Vicinity::assumed).unwrap_or_default()
+    pub fn assumptions(&self) -> Vec<String> {
+        self.lookup
+            .map(ManifestLookup::take_assumptions)
+            .unwrap_or_default()
     }
 
     /// Whether the input is manifests and the CRD of the database is not among them.
     #[must_use]
-    pub fn is_undefined(&self) -> bool {
-        self.vicinity.is_some() && self.known.schema.is_none()
+    pub fn is_crd_missing(&self) -> bool {
+        self.lookup.is_some() && self.known.schema.is_none()
     }
 }
 
 /// Function that inspects a database. Returns `None` for objects that are not databases.
-pub type Tell<T> = fn(&Asked<'_>) -> Option<T>;
+pub type InspectFn<T> = fn(&DatabaseQuery<'_>) -> Option<T>;
 
-impl Sight {
+impl BackupContextSource {
     /// Creates a source for a live cluster.
     #[must_use]
-    pub fn of(live: &Live, cluster: &Cluster) -> Self {
-        Self::Cluster(live.clone(), Box::new(Beside::of(cluster)))
+    pub fn from_cluster(live: &LiveClusterArgs, cluster: &ClusterCache) -> Self {
+        Self::Cluster(live.clone(), Box::new(BackupCache::from_cluster(cluster)))
     }
 
     /// Returns the databases of a live cluster. Empty for manifests.
     #[must_use]
-    pub fn databases(&self) -> Vec<Subject> {
-        let Self::Cluster(_, beside) = self else {
+    pub fn databases(&self) -> Vec<InputRequest> {
+        let Self::Cluster(_, cache) = self else {
             return Vec::new();
         };
-        let all = backup::kinds().filter_map(|it| beside.objects((it.group, it.kind), ""));
-        let subject = |object: Object| Subject {
-            source: Source::whole(""),
+        let all = backup::kinds().filter_map(|it| cache.objects_of_kind(it.group, it.kind, ""));
+        let subject = |object: Object| InputRequest {
+            source: SourceLocation::without_line(""),
             request: Request::create(object, User::default()),
         };
         all.flatten().map(subject).collect()
@@ -73,54 +75,55 @@ impl Sight {
     ///
     /// # Errors
     /// Fails if the live cluster is no longer reachable.
-    pub fn tell<T>(
+    pub fn inspect_all<T>(
         &self,
-        subjects: &[Subject],
+        subjects: &[InputRequest],
         defaults: &Defaults,
-        tell: Tell<T>,
+        inspect: InspectFn<T>,
     ) -> anyhow::Result<Vec<T>> {
         match self {
-            Self::Files(vicinity) => Ok(by_files(subjects, defaults, (vicinity, tell))),
-            Self::Cluster(live, beside) => live.asking(async |client| {
+            Self::Files(lookup) => Ok(inspect_offline(subjects, defaults, lookup, inspect)),
+            Self::Cluster(live, cache) => live.with_client(async |client| {
                 let injector = Injector::new(client, &Accounts::default());
-                let mut told = Vec::new();
+                let mut results = Vec::new();
                 for subject in subjects {
-                    let about = |known: &Known<'_>| {
-                        tell(&Asked {
+                    let with_context = |context: &InjectionContext<'_>| {
+                        inspect(&DatabaseQuery {
                             subject,
                             defaults,
-                            known,
-                            vicinity: None,
+                            known: context,
+                            lookup: None,
                         })
                     };
                     let target = &subject.request.target;
-                    told.extend(injector.settled(target, beside, about).await);
+                    results.extend(injector.with_context(target, cache, with_context).await);
                 }
-                told
+                results
             }),
         }
     }
 }
 
 /// Calls `inspect` for each database among the subjects, using manifests as context.
-fn by_files<T>(
-    subjects: &[Subject],
+fn inspect_offline<T>(
+    subjects: &[InputRequest],
     defaults: &Defaults,
-    (vicinity, tell): (&Vicinity, Tell<T>),
+    lookup: &ManifestLookup,
+    inspect: InspectFn<T>,
 ) -> Vec<T> {
-    let each = subjects.iter().filter_map(|subject| {
-        let schema = vicinity.schema(subject.request.object.as_ref()?.reference());
-        let known = Known {
+    let results = subjects.iter().filter_map(|subject| {
+        let schema = lookup.schema(subject.request.object.as_ref()?.reference());
+        let context = InjectionContext {
             schema: schema.as_ref(),
-            around: vicinity,
+            around: lookup,
             operators: &[],
         };
-        tell(&Asked {
+        inspect(&DatabaseQuery {
             subject,
             defaults,
-            known: &known,
-            vicinity: Some(vicinity),
+            known: &context,
+            lookup: Some(lookup),
         })
     });
-    each.collect()
+    results.collect()
 }

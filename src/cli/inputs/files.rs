@@ -6,14 +6,14 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 /// Maximum size of a file in bytes.
-const LARGEST_FILE: u64 = 256 << 20;
+const MAX_FILE_BYTES: u64 = 256 << 20;
 
 /// File extensions of manifests.
-pub const MANIFESTS: &[&str] = &["yaml", "yml", "json"];
+pub const MANIFEST_EXTENSIONS: &[&str] = &["yaml", "yml", "json"];
 
 /// Result of walking a directory.
 #[derive(Debug, Default)]
-pub struct Found {
+pub struct DirListing {
     /// Files, sorted by path.
     pub files: Vec<PathBuf>,
     /// Directories that could not be read and symlinks that could not be followed.
@@ -23,8 +23,8 @@ pub struct Found {
 /// Finds the manifests in a directory, recursively and following symlinks. Each directory is
 /// visited once. Hidden files and directories are skipped.
 #[must_use]
-pub fn below(directory: &Path) -> Found {
-    with_endings(directory, MANIFESTS)
+pub fn find_manifests(directory: &Path) -> DirListing {
+    find_by_extension(directory, MANIFEST_EXTENSIONS)
 }
 
 /// Expands path arguments in order. A file is returned as is, and a directory is searched for files
@@ -32,46 +32,46 @@ pub fn below(directory: &Path) -> Found {
 ///
 /// # Errors
 /// Fails if a directory cannot be read.
-pub fn given(paths: &[String], endings: &[&str]) -> anyhow::Result<Vec<PathBuf>> {
-    let mut all = Vec::new();
+pub fn expand_paths(paths: &[String], extensions: &[&str]) -> anyhow::Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
     for path in paths.iter().map(Path::new) {
         if !path.is_dir() {
-            all.push(path.to_owned());
+            files.push(path.to_owned());
             continue;
         }
-        let found = with_endings(path, endings);
-        if let Some((path, error)) = found.failures.first() {
+        let listing = find_by_extension(path, extensions);
+        if let Some((path, error)) = listing.failures.first() {
             anyhow::bail!("{}: {error}", path.display());
         }
-        all.extend(found.files);
+        files.extend(listing.files);
     }
-    Ok(all)
+    Ok(files)
 }
 
 /// Finds the files with these extensions in a directory, recursively and following symlinks. Each
 /// directory is visited once. Hidden files and directories are skipped.
 #[must_use]
-pub fn with_endings(directory: &Path, endings: &[&str]) -> Found {
-    let mut found = Found::default();
-    let mut seen = BTreeSet::new();
-    let mut waiting = vec![directory.to_owned()];
-    while let Some(next) = waiting.pop() {
-        match children(&next, &mut seen) {
-            Err(error) => found.failures.push((next, error)),
+pub fn find_by_extension(directory: &Path, extensions: &[&str]) -> DirListing {
+    let mut listing = DirListing::default();
+    let mut visited = BTreeSet::new();
+    let mut pending = vec![directory.to_owned()];
+    while let Some(next) = pending.pop() {
+        match children(&next, &mut visited) {
+            Err(error) => listing.failures.push((next, error)),
             Ok(children) => {
                 for child in children {
-                    sort_in((child, endings), &mut found, &mut waiting);
+                    classify_entry(child, extensions, &mut listing, &mut pending);
                 }
             }
         }
     }
-    found.files.sort();
-    found
+    listing.files.sort();
+    listing
 }
 
 /// Returns the entries of a directory, or none if it was already visited under any path.
-fn children(directory: &Path, seen: &mut BTreeSet<PathBuf>) -> io::Result<Vec<PathBuf>> {
-    if !seen.insert(directory.canonicalize()?) {
+fn children(directory: &Path, visited: &mut BTreeSet<PathBuf>) -> io::Result<Vec<PathBuf>> {
+    if !visited.insert(directory.canonicalize()?) {
         return Ok(Vec::new());
     }
     let mut children = Vec::new();
@@ -86,12 +86,17 @@ fn children(directory: &Path, seen: &mut BTreeSet<PathBuf>) -> io::Result<Vec<Pa
     Ok(children)
 }
 
-fn sort_in((child, endings): (PathBuf, &[&str]), found: &mut Found, waiting: &mut Vec<PathBuf>) {
-    let wanted = ends_with(&child, endings);
+fn classify_entry(
+    child: PathBuf,
+    extensions: &[&str],
+    listing: &mut DirListing,
+    pending: &mut Vec<PathBuf>,
+) {
+    let matches = has_extension(&child, extensions);
     match fs::metadata(&child) {
-        Ok(metadata) if metadata.is_dir() => waiting.push(child),
-        Ok(metadata) if metadata.is_file() && wanted => found.files.push(child),
-        Err(error) if wanted => found.failures.push((child, error)),
+        Ok(metadata) if metadata.is_dir() => pending.push(child),
+        Ok(metadata) if metadata.is_file() && matches => listing.files.push(child),
+        Err(error) if matches => listing.failures.push((child, error)),
         // Ignore broken symlinks that do not have one of the extensions.
         Ok(_) | Err(_) => {}
     }
@@ -99,32 +104,32 @@ fn sort_in((child, endings): (PathBuf, &[&str]), found: &mut Found, waiting: &mu
 
 /// Whether a path has one of these extensions.
 #[must_use]
-pub fn ends_with(path: &Path, endings: &[&str]) -> bool {
-    let ending = path.extension().and_then(|ending| ending.to_str());
-    ending.is_some_and(|ending| endings.contains(&ending))
+pub fn has_extension(path: &Path, extensions: &[&str]) -> bool {
+    let extension = path.extension().and_then(|extension| extension.to_str());
+    extension.is_some_and(|extension| extensions.contains(&extension))
 }
 
 /// Reads a file as text.
 ///
 /// # Errors
 /// Fails if the file cannot be read, is too large or is not valid UTF-8.
-pub fn text(path: &Path) -> Result<String, String> {
+pub fn read_file(path: &Path) -> Result<String, String> {
     let file = fs::File::open(path).map_err(|error| error.to_string())?;
-    text_of(file)
+    read_stream(file)
 }
 
 /// Reads a stream as text.
 ///
 /// # Errors
 /// Fails if the stream cannot be read, is too large or is not valid UTF-8.
-pub fn text_of(stream: impl Read) -> Result<String, String> {
+pub fn read_stream(stream: impl Read) -> Result<String, String> {
     let mut bytes = Vec::new();
-    let mut bounded = stream.take(LARGEST_FILE + 1);
+    let mut bounded = stream.take(MAX_FILE_BYTES + 1);
     let length = bounded.read_to_end(&mut bytes);
     let length = length.map_err(|error| error.to_string())?;
-    if u64::try_from(length).map_or(true, |length| length > LARGEST_FILE) {
-        let largest = LARGEST_FILE >> 20;
-        return Err(format!("input exceeds the size limit of {largest} MiB"));
+    if u64::try_from(length).map_or(true, |length| length > MAX_FILE_BYTES) {
+        let max_mib = MAX_FILE_BYTES >> 20;
+        return Err(format!("input exceeds the size limit of {max_mib} MiB"));
     }
     String::from_utf8(bytes).map_err(|error| {
         let valid = error

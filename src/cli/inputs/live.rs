@@ -11,19 +11,19 @@ use kube::{Client, Config};
 use tokio::runtime::Runtime;
 use tokio::time::error::Elapsed;
 
-use super::policies::Permitted;
-use crate::cli::report::{Failure, Source};
-use crate::cli::shown::say;
+use super::policies::WorldPolicies;
+use crate::cli::report::{InputFailure, SourceLocation};
+use crate::cli::sanitize::print_diagnostic;
 use crate::fault;
-use crate::inventory::Cluster;
-use crate::k8s::client::{Access, Place, client, config};
-use crate::k8s::watch::{Seen, Served, read};
+use crate::inventory::ClusterCache;
+use crate::k8s::client::{ClientOptions, ConfigSource, client, config};
+use crate::k8s::watch::{ListedKind, ServedKind, read};
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY};
 
 /// Arguments that select a live cluster and the user to read it as.
 #[derive(Debug, Clone, Default, clap::Args)]
-pub struct Live {
+pub struct LiveClusterArgs {
     /// Name of the kubeconfig context whose live cluster to read instead of recorded files. Without
     /// a name, the current context is used
     #[arg(long, value_name = "NAME", num_args = 0..=1, default_missing_value = "")]
@@ -45,24 +45,24 @@ pub struct Live {
 
 /// State read from a live cluster.
 #[derive(Default)]
-pub struct Found {
+pub struct LiveClusterState {
     /// The objects that verdicts depend on.
-    pub cluster: Cluster,
+    pub cluster: ClusterCache,
     /// Policies and Exemptions of the cluster.
-    pub permitted: Permitted,
+    pub permitted: WorldPolicies,
 }
 
-impl Live {
+impl LiveClusterArgs {
     /// Whether a live cluster is selected.
     ///
     /// # Errors
     /// Fails if `--read-as` is given without `--context` or `--kubeconfig`.
-    pub fn is_asked(&self) -> anyhow::Result<bool> {
-        let asked = self.context.is_some() || self.kubeconfig.is_some();
-        if let (false, Some(user)) = (asked, &self.read_as) {
+    pub fn is_selected(&self) -> anyhow::Result<bool> {
+        let selected = self.context.is_some() || self.kubeconfig.is_some();
+        if let (false, Some(user)) = (selected, &self.read_as) {
             bail!("--read-as {user:?} requires a live cluster, expected --context or --kubeconfig");
         }
-        Ok(asked)
+        Ok(selected)
     }
 
     /// Reads the cluster, including its policies if `with_policies` is set. A kind that cannot be
@@ -70,29 +70,31 @@ impl Live {
     ///
     /// # Errors
     /// Fails if the API server does not respond.
-    pub fn read(&self, wanted: bool) -> anyhow::Result<Found> {
-        let put = |list: &mut Cluster, object| list.put(object);
-        let mut found = Found::default();
-        for Seen { served, objects } in self.lists(|it| wanted || it.group != GROUP, put)? {
+    pub fn read(&self, with_policies: bool) -> anyhow::Result<LiveClusterState> {
+        let put = |list: &mut ClusterCache, object| list.put(object);
+        let mut state = LiveClusterState::default();
+        for ListedKind { served, objects } in
+            self.lists(|it| with_policies || it.group != GROUP, put)?
+        {
             let (group, kind) = (served.group.as_str(), served.kind.as_str());
             match objects {
                 Ok(list) if group == GROUP => {
-                    found.permitted.found.extend(list.all(group, kind).cloned());
-                    found.cluster.adopt(group, kind, list);
+                    state.permitted.found.extend(list.all(group, kind).cloned());
+                    state.cluster.replace_kind(group, kind, list);
                 }
-                Ok(list) => found.cluster.adopt(group, kind, list),
-                Err(why) => {
-                    say(&format!(
-                        "{why}; verdicts assume the worst case for this kind"
+                Ok(list) => state.cluster.replace_kind(group, kind, list),
+                Err(reason) => {
+                    print_diagnostic(&format!(
+                        "{reason}; verdicts assume the worst case for this kind"
                     ));
                     if (group, kind) == (GROUP, POLICY) {
-                        found.permitted.untold = Some(why.clone());
+                        state.permitted.untold = Some(reason.clone());
                     }
-                    found.cluster.mark(group, kind, Some(why));
+                    state.cluster.set_list_error(group, kind, Some(reason));
                 }
             }
         }
-        Ok(found)
+        Ok(state)
     }
 
     /// Lists each kind that verdicts depend on and that `filter` accepts. `put` adds each object to
@@ -102,10 +104,10 @@ impl Live {
     /// Fails if the API server does not respond.
     pub fn lists<T: Default>(
         &self,
-        wanted: impl Fn(&Served) -> bool,
+        filter: impl Fn(&ServedKind) -> bool,
         put: impl Fn(&mut T, Object),
-    ) -> anyhow::Result<Vec<Seen<T>>> {
-        let lists = self.asking(async |client| read(&client, wanted, put).await)?;
+    ) -> anyhow::Result<Vec<ListedKind<T>>> {
+        let lists = self.with_client(async |client| read(&client, filter, put).await)?;
         lists.with_context(|| format!("no response from the API server of {}", self.access().place))
     }
 
@@ -113,12 +115,12 @@ impl Live {
     ///
     /// # Errors
     /// Fails if no client can be created.
-    pub fn asking<T>(&self, ask: impl AsyncFnOnce(Client) -> T) -> anyhow::Result<T> {
+    pub fn with_client<T>(&self, call: impl AsyncFnOnce(Client) -> T) -> anyhow::Result<T> {
         // Boxing the future instantiates `block_on` once per result type instead of once per
         // caller.
-        let asked: Pin<Box<dyn Future<Output = anyhow::Result<T>> + '_>> =
-            Box::pin(async { Ok(ask(self.client().await?).await) });
-        runtime()?.block_on(asked)
+        let future: Pin<Box<dyn Future<Output = anyhow::Result<T>> + '_>> =
+            Box::pin(async { Ok(call(self.client().await?).await) });
+        runtime()?.block_on(future)
     }
 
     /// Returns the namespace of the context, which kubectl uses for objects that do not specify
@@ -126,7 +128,7 @@ impl Live {
     ///
     /// # Errors
     /// Fails if the kubeconfig cannot be read or has no such context.
-    pub fn home(&self) -> anyhow::Result<String> {
+    pub fn default_namespace(&self) -> anyhow::Result<String> {
         let config = runtime()?.block_on(self.config())?;
         Ok(config.default_namespace)
     }
@@ -136,11 +138,11 @@ impl Live {
     }
 
     async fn config(&self) -> anyhow::Result<Config> {
-        if let Some(known) = self.known.get() {
-            return Ok(Config::clone(known));
+        if let Some(cached) = self.known.get() {
+            return Ok(Config::clone(cached));
         }
-        let read = config(&self.access().place).await?;
-        Ok(Config::clone(self.known.get_or_init(|| Box::new(read))))
+        let loaded = config(&self.access().place).await?;
+        Ok(Config::clone(self.known.get_or_init(|| Box::new(loaded))))
     }
 
     /// Runs a fallible `call` with an API client and blocks until it completes.
@@ -148,22 +150,27 @@ impl Live {
     /// # Errors
     /// Fails if no client can be created or `call` fails. Client errors and timeouts name the
     /// cluster.
-    pub fn told<T>(&self, ask: impl AsyncFnOnce(Client) -> anyhow::Result<T>) -> anyhow::Result<T> {
-        self.asking(ask)?.map_err(|error| {
+    pub fn try_with_client<T>(
+        &self,
+        call: impl AsyncFnOnce(Client) -> anyhow::Result<T>,
+    ) -> anyhow::Result<T> {
+        self.with_client(call)?.map_err(|error| {
             if error.is::<kube::Error>() || error.is::<Elapsed>() {
-                let place = self.access().place;
-                error.context(format!("no response from the API server of {place}"))
+                let config_source = self.access().place;
+                error.context(format!(
+                    "no response from the API server of {config_source}"
+                ))
             } else {
                 error
             }
         })
     }
 
-    fn access(&self) -> Access {
+    fn access(&self) -> ClientOptions {
         let context = self.context.clone().filter(|name| !name.is_empty());
         let path = self.kubeconfig.clone();
-        Access {
-            place: Place::Kubeconfig { path, context },
+        ClientOptions {
+            place: ConfigSource::Kubeconfig { path, context },
             user: self.read_as.clone(),
             groups: self.read_as_group.clone(),
         }
@@ -178,14 +185,14 @@ fn runtime() -> anyhow::Result<Runtime> {
 /// Returns a failure for each chaos kind that could not be listed. `missed` names what was not done
 /// to its objects, such as `judged`.
 #[must_use]
-pub fn unlisted(cluster: &Cluster, missed: &str) -> Vec<Failure> {
+pub fn list_failures(cluster: &ClusterCache, missed: &str) -> Vec<InputFailure> {
     let kinds: BTreeSet<(&str, &str)> = fault::kinds().collect();
-    let why = kinds
+    let reason = kinds
         .into_iter()
-        .filter_map(|(group, kind)| cluster.unlisted(group, kind));
-    let failure = |why: &str| {
-        let message = format!("{why}; objects of this kind were not {missed}");
-        Failure::at(Source::whole("the live cluster"), message)
+        .filter_map(|(group, kind)| cluster.list_error(group, kind));
+    let failure = |reason: &str| {
+        let message = format!("{reason}; objects of this kind were not {missed}");
+        InputFailure::at(SourceLocation::without_line("the live cluster"), message)
     };
-    why.map(failure).collect()
+    reason.map(failure).collect()
 }

@@ -55,7 +55,7 @@ impl std::error::Error for ReadFailure {}
 
 /// A document in a directory that is not a Kubernetes object.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Skipped {
+pub struct SkippedDocument {
     /// Path of the file.
     pub file: String,
     /// Line on which the document starts.
@@ -64,24 +64,24 @@ pub struct Skipped {
 
 /// Result of reading a set of path arguments.
 #[derive(Debug, Default)]
-pub struct Reading {
+pub struct ManifestSet {
     /// The objects, ordered by argument, then by path, then by position in the file.
     pub manifests: Vec<Manifest>,
     /// API group and kind of each typed list without items, which declares that no such objects
     /// exist.
     pub none: Vec<(String, String)>,
     /// Documents that are not objects and were not checked.
-    pub skipped: Vec<Skipped>,
+    pub skipped: Vec<SkippedDocument>,
     /// Inputs that could not be read.
     pub failures: Vec<ReadFailure>,
 }
 
-impl Reading {
+impl ManifestSet {
     /// Returns `self` if every input could be read.
     ///
     /// # Errors
     /// Returns the first failure.
-    pub fn whole(mut self) -> Result<Self, ReadFailure> {
+    pub fn into_result(mut self) -> Result<Self, ReadFailure> {
         match std::mem::take(&mut self.failures).into_iter().next() {
             Some(failure) => Err(failure),
             None => Ok(self),
@@ -91,18 +91,18 @@ impl Reading {
 
 /// Reads manifests.
 #[derive(Debug, Clone, Copy)]
-pub struct Reader<'a> {
+pub struct ManifestReader<'a> {
     /// Namespace for namespaced objects that do not specify one.
     pub namespace: &'a str,
     /// Maximum size of a document in bytes.
     pub largest: usize,
 }
 
-impl Default for Reader<'_> {
+impl Default for ManifestReader<'_> {
     fn default() -> Self {
         Self {
             namespace: "default",
-            largest: yaml::LARGEST,
+            largest: yaml::MAX_DOCUMENT_BYTES,
         }
     }
 }
@@ -117,10 +117,10 @@ enum Origin {
     Directory,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> ManifestReader<'a> {
     /// Creates a reader with this default namespace.
     #[must_use]
-    pub fn at(namespace: &'a str) -> Self {
+    pub fn with_namespace(namespace: &'a str) -> Self {
         Self {
             namespace,
             ..Self::default()
@@ -130,7 +130,7 @@ impl<'a> Reader<'a> {
     /// Removes the document size limit. In a recorded world, one list may hold all objects of a
     /// kind.
     #[must_use]
-    pub fn of_worlds(self) -> Self {
+    pub fn without_size_limit(self) -> Self {
         Self {
             largest: usize::MAX,
             ..self
@@ -139,96 +139,99 @@ impl<'a> Reader<'a> {
 
     /// Reads files and directories. `-` reads from `stdin`.
     #[must_use]
-    pub fn read(&self, inputs: &[String], stdin: &mut dyn Read) -> Reading {
-        let mut reading = Reading::default();
+    pub fn read(&self, inputs: &[String], stdin: &mut dyn Read) -> ManifestSet {
+        let mut output = ManifestSet::default();
         for input in inputs {
             let path = Path::new(input);
             if input == "-" {
-                let text = files::text_of(&mut *stdin);
-                self.source(input, &mut reading).named(text);
+                let text = files::read_stream(&mut *stdin);
+                self.parser(input, &mut output).read_named(text);
             } else if path.is_dir() {
-                self.directory(path, &mut reading);
+                self.directory(path, &mut output);
             } else {
-                self.source(input, &mut reading).named(files::text(path));
+                self.parser(input, &mut output)
+                    .read_named(files::read_file(path));
             }
         }
-        reading
+        output
     }
 
     /// Parses `text` as the content of `file`, which must contain only objects.
     #[must_use]
-    pub fn read_text(&self, file: &str, text: &str) -> Reading {
-        let mut reading = Reading::default();
-        self.source(file, &mut reading).named(Ok(text.to_owned()));
-        reading
+    pub fn read_text(&self, file: &str, text: &str) -> ManifestSet {
+        let mut output = ManifestSet::default();
+        self.parser(file, &mut output)
+            .read_named(Ok(text.to_owned()));
+        output
     }
 
     /// Parses `text` as the content of a file found in a directory. Documents that are not objects
     /// are skipped.
     #[must_use]
-    pub fn read_found(&self, file: &str, text: &str) -> Reading {
-        let mut reading = Reading::default();
-        self.source(file, &mut reading).found(Ok(text.to_owned()));
-        reading
+    pub fn read_discovered(&self, file: &str, text: &str) -> ManifestSet {
+        let mut output = ManifestSet::default();
+        self.parser(file, &mut output)
+            .read_discovered(Ok(text.to_owned()));
+        output
     }
 
     /// Reads an object or a list of objects that is embedded in a document of `file`.
     #[must_use]
-    pub fn read_part(&self, file: &str, value: Value, positions: Positions) -> Reading {
-        let mut reading = Reading::default();
+    pub fn read_embedded(&self, file: &str, value: Value, positions: Positions) -> ManifestSet {
+        let mut output = ManifestSet::default();
         let line = positions.start().line;
         let part = Document {
             value,
             line,
             positions,
         };
-        self.source(file, &mut reading)
-            .document(part, Origin::Named);
-        reading
+        self.parser(file, &mut output).document(part, Origin::Named);
+        output
     }
 
-    fn directory(&self, directory: &Path, reading: &mut Reading) {
-        let found = files::below(directory);
-        if found.files.is_empty() && found.failures.is_empty() {
+    fn directory(&self, directory: &Path, output: &mut ManifestSet) {
+        let listing = files::find_manifests(directory);
+        if listing.files.is_empty() && listing.failures.is_empty() {
             let file = directory.display().to_string();
-            self.source(&file, reading).fail(None, NO_FILES);
+            self.parser(&file, output).fail(None, NO_FILES);
         }
-        for path in found.files {
+        for path in listing.files {
             let file = path.display().to_string();
-            self.source(&file, reading).found(files::text(&path));
+            self.parser(&file, output)
+                .read_discovered(files::read_file(&path));
         }
-        for (path, error) in found.failures {
+        for (path, error) in listing.failures {
             let file = path.display().to_string();
-            self.source(&file, reading).fail(None, error.to_string());
+            self.parser(&file, output).fail(None, error.to_string());
         }
     }
 
-    fn source<'s>(&'s self, file: &'s str, reading: &'s mut Reading) -> Source<'s> {
-        Source {
+    fn parser<'s>(&'s self, file: &'s str, output: &'s mut ManifestSet) -> FileParser<'s> {
+        FileParser {
             file,
             reader: self,
-            reading,
+            output,
         }
     }
 }
 
 /// Parser state for one file.
-struct Source<'a> {
+struct FileParser<'a> {
     file: &'a str,
-    reader: &'a Reader<'a>,
-    reading: &'a mut Reading,
+    reader: &'a ManifestReader<'a>,
+    output: &'a mut ManifestSet,
 }
 
-impl Source<'_> {
+impl FileParser<'_> {
     /// Reads an explicitly named file, which must contain at least one object and nothing else.
-    fn named(&mut self, text: Result<String, String>) {
+    fn read_named(&mut self, text: Result<String, String>) {
         if self.documents(text, Origin::Named) == 0 {
             self.fail(None, "no objects found, expected at least one");
         }
     }
 
     /// Reads a file that was found in a directory.
-    fn found(&mut self, text: Result<String, String>) {
+    fn read_discovered(&mut self, text: Result<String, String>) {
         self.documents(text, Origin::Directory);
     }
 
@@ -253,7 +256,7 @@ impl Source<'_> {
     }
 
     fn fail(&mut self, position: Option<Position>, message: impl Into<String>) {
-        self.reading.failures.push(ReadFailure {
+        self.output.failures.push(ReadFailure {
             file: self.file.to_owned(),
             position,
             message: message.into(),
@@ -262,25 +265,28 @@ impl Source<'_> {
 
     /// Flattens a document. Lists may be nested, and items keep their order.
     fn document(&mut self, document: Document, origin: Origin) {
-        let mut waiting = vec![(document.value, document.positions, origin)];
-        while let Some((value, positions, origin)) = waiting.pop() {
-            match listed(value) {
-                Listed::Items(items) => {
-                    let below = positions.below("items").map_or(&[][..], Positions::items);
-                    let at = |index| below.get(index).unwrap_or(&positions).clone();
+        let mut pending = vec![(document.value, document.positions, origin)];
+        while let Some((value, positions, origin)) = pending.pop() {
+            match classify_list(value) {
+                ListShape::Items(items) => {
+                    let item_positions = positions.below("items").map_or(&[][..], Positions::items);
+                    let position_of =
+                        |index| item_positions.get(index).unwrap_or(&positions).clone();
                     let items = items.into_iter().enumerate().rev();
                     // A list item must be an object, even if the list was found in a directory.
-                    waiting.extend(items.map(|(index, item)| (item, at(index), Origin::Named)));
+                    pending.extend(
+                        items.map(|(index, item)| (item, position_of(index), Origin::Named)),
+                    );
                 }
-                Listed::Nothing(api_version, kind) => {
+                ListShape::Empty(api_version, kind) => {
                     let group = api_version.split_once('/').map_or("", |(group, _)| group);
-                    self.reading.none.push((group.to_owned(), kind));
+                    self.output.none.push((group.to_owned(), kind));
                 }
-                Listed::Not(value) => self.object(value, positions, origin),
-                Listed::Malformed => {
-                    let here = positions.locate("items");
+                ListShape::NotAList(value) => self.object(value, positions, origin),
+                ListShape::Malformed => {
+                    let position = positions.locate("items");
                     self.fail(
-                        Some(here),
+                        Some(position),
                         "items is not a list, expected a list of objects",
                     );
                 }
@@ -290,25 +296,28 @@ impl Source<'_> {
 
     fn object(&mut self, value: Value, positions: Positions, origin: Origin) {
         let start = positions.start();
-        if origin == Origin::Directory && value.get("kind").is_none() && !is_ours(&value) {
-            self.reading.skipped.push(Skipped {
+        if origin == Origin::Directory
+            && value.get("kind").is_none()
+            && !is_firebreak_object(&value)
+        {
+            self.output.skipped.push(SkippedDocument {
                 file: self.file.to_owned(),
                 line: start.line,
             });
             return;
         }
-        match named(value) {
-            Ok(object) => self.reading.manifests.push(Manifest {
+        match parse_object(value) {
+            Ok(object) => self.output.manifests.push(Manifest {
                 file: self.file.to_owned(),
                 line: start.line,
-                object: self.placed(object),
+                object: self.apply_namespace(object),
                 positions,
             }),
             Err((field, message)) => self.fail(Some(positions.locate(&field)), message),
         }
     }
 
-    fn placed(&self, object: Object) -> Object {
+    fn apply_namespace(&self, object: Object) -> Object {
         if is_cluster_scoped(object.reference()) {
             object
         } else {
@@ -319,7 +328,7 @@ impl Source<'_> {
 
 /// Whether a document is in firebreak's API group. Such a document is never skipped, because a
 /// skipped policy would allow what it forbids.
-fn is_ours(value: &Value) -> bool {
+fn is_firebreak_object(value: &Value) -> bool {
     let version = value.get("apiVersion").and_then(Value::as_str);
     let group = version.and_then(|it| it.split_once('/'));
     group.is_some_and(|(group, _)| group == GROUP)
@@ -327,7 +336,7 @@ fn is_ours(value: &Value) -> bool {
 
 /// Converts a value to an object, or returns the offending field and a message. A name that is not
 /// a string is usually one that YAML parses as another type, such as `n` or `007`.
-fn named(value: Value) -> Result<Object, (String, String)> {
+fn parse_object(value: Value) -> Result<Object, (String, String)> {
     let object = Object::new(value).map_err(|error| {
         let field = error.field.trim_start_matches('/').to_owned();
         let message = format!("{field}: {}, expected a Kubernetes object", error.problem);
@@ -335,51 +344,53 @@ fn named(value: Value) -> Result<Object, (String, String)> {
     })?;
     for key in ["name", "namespace"] {
         let field = object.root().get("metadata").get(key);
-        let text = field.text().map(drop);
+        let text = field.string().map(drop);
         text.map_err(|error| (error.field.clone(), error.to_string()))?;
     }
     Ok(object)
 }
 
 /// A value, classified by whether it is a list of objects.
-enum Listed {
+enum ListShape {
     Items(Vec<Value>),
     /// An empty typed list, with its API version and item kind.
-    Nothing(String, String),
-    Not(Value),
+    Empty(String, String),
+    NotAList(Value),
     Malformed,
 }
 
 /// Extracts the items of `List`, `PodChaosList` and so on, and of any other kind with `items`,
 /// because kubectl applies those regardless of the kind. Items without a kind get the kind that the
 /// list is named after.
-fn listed(mut value: Value) -> Listed {
+fn classify_list(mut value: Value) -> ListShape {
     let text = |key: &str| value.get(key).and_then(Value::as_str).map(str::to_owned);
     let kind = text("kind").unwrap_or_default();
     let item_kind = match kind.strip_suffix("List") {
-        None if kind.is_empty() || value.get("items").is_none() => return Listed::Not(value),
+        None if kind.is_empty() || value.get("items").is_none() => {
+            return ListShape::NotAList(value);
+        }
         item_kind => item_kind.unwrap_or_default(),
     };
     let api_version = text("apiVersion");
     match value.get_mut("items").map(Value::take) {
         Some(Value::Array(mut items)) if !items.is_empty() => {
             for item in &mut items {
-                name_kind(item, item_kind, api_version.as_deref());
+                set_missing_kind(item, item_kind, api_version.as_deref());
             }
-            Listed::Items(items)
+            ListShape::Items(items)
         }
         Some(Value::Null | Value::Array(_)) => match api_version {
             Some(api_version) if !item_kind.is_empty() => {
-                Listed::Nothing(api_version, item_kind.to_owned())
+                ListShape::Empty(api_version, item_kind.to_owned())
             }
-            Some(_) | None => Listed::Items(Vec::new()),
+            Some(_) | None => ListShape::Items(Vec::new()),
         },
-        None if !item_kind.is_empty() => Listed::Not(value),
-        Some(_) | None => Listed::Malformed,
+        None if !item_kind.is_empty() => ListShape::NotAList(value),
+        Some(_) | None => ListShape::Malformed,
     }
 }
 
-fn name_kind(item: &mut Value, kind: &str, api_version: Option<&str>) {
+fn set_missing_kind(item: &mut Value, kind: &str, api_version: Option<&str>) {
     let (Value::Object(item), Some(api_version)) = (item, api_version) else {
         return;
     };

@@ -8,35 +8,35 @@ pub mod live;
 pub mod manifest;
 pub mod policies;
 pub mod scope;
-pub mod vicinity;
+pub mod manifest_lookup;
 
 use std::collections::BTreeMap;
 
 use anyhow::{Context as _, bail};
 use jiff::Timestamp;
 
-use super::report::{Failure, Source};
+use super::report::{InputFailure, SourceLocation};
 use crate::inventory::{Inventory, Origin};
 use crate::object::Object;
 use crate::request::{Request, User};
 use crate::webhook::review;
 use crate::yaml::Positions;
-use cluster::{Meant, believed, recorded, told};
-use databases::{Sight, Tell};
-use live::Found;
-use manifest::{Manifest, ReadFailure, Reader, Reading, Skipped};
-use policies::{Permitted, Rules};
-use vicinity::{Vicinity, database};
+use cluster::{ClusterArgs, exclude_world, read_world, split_policies};
+use databases::{BackupContextSource, InspectFn};
+use live::LiveClusterState;
+use manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure, SkippedDocument};
+use manifest_lookup::{ManifestLookup, database_kind};
+use policies::{ActivePolicies, WorldPolicies};
 
 /// The built-in policies, used when no others are given.
 pub const DEFAULT_POLICIES: &str = include_str!("../../../policies/default.yaml");
 
 /// Arguments that select the cluster, the default namespace and the time.
 #[derive(Debug, Clone, clap::Args)]
-pub struct Inputs {
+pub struct InputArgs {
     /// Source of the cluster state.
     #[command(flatten)]
-    pub meant: Meant,
+    pub meant: ClusterArgs,
     /// Namespace for objects that do not specify one. Defaults to the namespace of the kubeconfig
     /// context when reading a live cluster, as with kubectl, and to `default` otherwise
     #[arg(long, short)]
@@ -48,7 +48,7 @@ pub struct Inputs {
 
 /// Arguments that identify the user who would submit the objects.
 #[derive(Debug, Clone, clap::Args)]
-pub struct Submitter {
+pub struct SubmitterArgs {
     /// Username to judge the objects as, for rules about users. To impersonate a user when reading
     /// the cluster, use --read-as
     #[arg(long = "as", value_name = "USER", default_value = "")]
@@ -58,7 +58,7 @@ pub struct Submitter {
     groups: Vec<String>,
 }
 
-impl Submitter {
+impl SubmitterArgs {
     /// Returns the submitting user.
     #[must_use]
     pub fn user(&self) -> User {
@@ -70,46 +70,46 @@ impl Submitter {
 }
 
 /// A request to judge, with its source location.
-pub struct Subject {
+pub struct InputRequest {
     /// File and line that the request was read from.
-    pub source: Source,
+    pub source: SourceLocation,
     /// The request.
     pub request: Request,
 }
 
 /// All inputs of a command.
-pub struct Loaded {
+pub struct LoadedInputs {
     /// Requests to judge, sorted by file and line.
-    pub subjects: Vec<Subject>,
+    pub subjects: Vec<InputRequest>,
     /// State of the cluster.
     pub inventory: Inventory,
     /// Policies and Exemptions found in the world, not yet compiled.
-    pub permitted: Permitted,
+    pub permitted: WorldPolicies,
     /// Source of the objects that the backups of databases depend on.
-    pub sight: Sight,
+    pub sight: BackupContextSource,
     /// Time at which to judge.
     pub now: Timestamp,
     /// Documents found in directories that are not Kubernetes objects.
-    pub skipped: Vec<Source>,
+    pub skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<InputFailure>,
     /// Field positions of the manifests, by file and line.
-    pub places: Places,
+    pub places: FieldPositions,
 }
 
 /// Field positions of manifests, keyed by the file and the first line of each manifest.
-pub type Places = BTreeMap<(String, usize), Positions>;
+pub type FieldPositions = BTreeMap<(String, usize), Positions>;
 
-impl Inputs {
+impl InputArgs {
     /// Returns the namespace for objects that do not specify one.
     ///
     /// # Errors
     /// Fails if it has to come from the kubeconfig and cannot be read from there.
-    pub fn home(&self) -> anyhow::Result<String> {
+    pub fn default_namespace(&self) -> anyhow::Result<String> {
         match &self.namespace {
             Some(namespace) => Ok(namespace.clone()),
-            None if self.meant.is_live()? => self.meant.live.home(),
-            None => Ok(Reader::default().namespace.to_owned()),
+            None if self.meant.is_live()? => self.meant.live.default_namespace(),
+            None => Ok(ManifestReader::default().namespace.to_owned()),
         }
     }
 
@@ -119,8 +119,13 @@ impl Inputs {
     /// # Errors
     /// Fails if the world cannot be read, because a verdict based on part of a cluster would be
     /// meaningless.
-    pub fn load(&self, paths: &[String], user: &User, policed: bool) -> anyhow::Result<Loaded> {
-        let Meant {
+    pub fn load(
+        &self,
+        paths: &[String],
+        user: &User,
+        with_policies: bool,
+    ) -> anyhow::Result<LoadedInputs> {
+        let ClusterArgs {
             world,
             live: access,
         } = &self.meant;
@@ -128,87 +133,99 @@ impl Inputs {
         if paths.is_empty() && !live && world.is_empty() {
             bail!("no input given, expected PATHS, --world or --context");
         }
-        let home = self.home()?;
-        let reader = Reader::at(&home);
-        let mut given = reader.read(paths, &mut std::io::stdin().lock());
-        believed(&mut given, paths, world);
-        let mut world = recorded(&reader, world)?;
+        let namespace = self.default_namespace()?;
+        let reader = ManifestReader::with_namespace(&namespace);
+        let mut inputs = reader.read(paths, &mut std::io::stdin().lock());
+        exclude_world(&mut inputs, paths, world);
+        let mut world = read_world(&reader, world)?;
         if paths.is_empty() {
             let databases = world.manifests.iter();
-            let databases = databases.filter(|it| database(&it.object).is_some());
-            given.manifests.extend(databases.cloned());
+            let databases = databases.filter(|it| database_kind(&it.object).is_some());
+            inputs.manifests.extend(databases.cloned());
         }
-        let mut vicinity = Vicinity::default();
-        for manifest in given.manifests.iter().chain(&world.manifests) {
-            vicinity.put(&manifest.object);
+        let mut lookup = ManifestLookup::default();
+        for manifest in inputs.manifests.iter().chain(&world.manifests) {
+            lookup.put(&manifest.object);
         }
-        let mut sight = Sight::Files(Box::new(vicinity));
-        let (inventory, permitted) = if live {
-            let Found { cluster, permitted } = access.read(policed)?;
-            sight = Sight::of(access, &cluster);
-            (cluster.inventory(), permitted)
+        let mut backup_source = BackupContextSource::Files(Box::new(lookup));
+        let (inventory, world_policies) = if live {
+            let LiveClusterState {
+                cluster,
+                permitted: world_policies,
+            } = access.read(with_policies)?;
+            backup_source = BackupContextSource::from_cluster(access, &cluster);
+            (cluster.inventory(), world_policies)
         } else if self.meant.world.is_empty() {
-            told(&mut given, Origin::Manifests)
+            split_policies(&mut inputs, Origin::Manifests)
         } else {
-            told(&mut world, Origin::Recorded)
+            split_policies(&mut world, Origin::Recorded)
         };
-        let input: Vec<&Object> = given.manifests.iter().map(|it| &it.object).collect();
-        let inventory = inventory.with_input(&input, !live && self.meant.world.is_empty());
-        let mut failures: Vec<Failure> = given.failures.iter().map(Failure::from).collect();
-        let skipped = given.skipped.iter().chain(&world.skipped);
-        let skipped = skipped.map(Source::from).collect();
-        let places = places(&given);
-        let mut subjects = subjects(given.manifests, user, &mut failures);
+        let objects: Vec<&Object> = inputs.manifests.iter().map(|it| &it.object).collect();
+        let inventory = inventory.with_input(&objects, !live && self.meant.world.is_empty());
+        let mut failures: Vec<InputFailure> =
+            inputs.failures.iter().map(InputFailure::from).collect();
+        let skipped = inputs.skipped.iter().chain(&world.skipped);
+        let skipped = skipped.map(SourceLocation::from).collect();
+        let positions = field_positions(&inputs);
+        let mut subjects = to_requests(inputs.manifests, user, &mut failures);
         if paths.is_empty() {
-            subjects.extend(sight.databases());
+            subjects.extend(backup_source.databases());
         }
-        Ok(Loaded {
+        Ok(LoadedInputs {
             subjects,
             inventory,
-            permitted,
-            sight,
+            permitted: world_policies,
+            sight: backup_source,
             now: self.now.unwrap_or_else(Timestamp::now),
             skipped,
             failures,
-            places,
+            places: positions,
         })
     }
 }
 
-impl Loaded {
+impl LoadedInputs {
     /// Calls `inspect` for each database among the subjects, using the BackupDefaults of `rules`.
     ///
     /// # Errors
     /// Fails if the BackupDefaults do not compile, or the live cluster is no longer reachable.
-    pub fn backups<T>(&mut self, rules: &Rules, tell: Tell<T>) -> anyhow::Result<Vec<T>> {
+    pub fn inspect_databases<T>(
+        &mut self,
+        rules: &ActivePolicies,
+        inspect: InspectFn<T>,
+    ) -> anyhow::Result<Vec<T>> {
         let defaults = rules.backup_defaults()?;
-        if let Sight::Files(vicinity) = &mut self.sight {
+        if let BackupContextSource::Files(lookup) = &mut self.sight {
             for object in &rules.defaults {
-                vicinity.put(object);
+                lookup.put(object);
             }
         }
         let databases = self.subjects.iter();
-        let any = databases
+        let has_databases = databases
             .filter_map(|it| it.request.object.as_ref())
-            .any(|it| database(it).is_some());
-        if any {
-            self.sight.tell(&self.subjects, &defaults, tell)
+            .any(|it| database_kind(it).is_some());
+        if has_databases {
+            self.sight.inspect_all(&self.subjects, &defaults, inspect)
         } else {
             Ok(Vec::new())
         }
     }
 }
 
-fn places(given: &Reading) -> Places {
-    let manifests = given.manifests.iter();
-    let places = manifests.map(|it| ((it.file.clone(), it.line), it.positions.clone()));
-    places.collect()
+fn field_positions(inputs: &ManifestSet) -> FieldPositions {
+    let manifests = inputs.manifests.iter();
+    let positions = manifests.map(|it| ((it.file.clone(), it.line), it.positions.clone()));
+    positions.collect()
 }
 
-fn subjects(given: Vec<Manifest>, user: &User, failures: &mut Vec<Failure>) -> Vec<Subject> {
+fn to_requests(
+    manifests: Vec<Manifest>,
+    user: &User,
+    failures: &mut Vec<InputFailure>,
+) -> Vec<InputRequest> {
     let mut subjects = Vec::new();
-    for manifest in given {
-        match Subject::of(Source::from(&manifest), manifest.object, user) {
+    for manifest in manifests {
+        match InputRequest::from_object(SourceLocation::from(&manifest), manifest.object, user) {
             Ok(subject) => subjects.push(subject),
             Err(failure) => failures.push(failure),
         }
@@ -216,15 +233,19 @@ fn subjects(given: Vec<Manifest>, user: &User, failures: &mut Vec<Failure>) -> V
     subjects
 }
 
-impl Subject {
+impl InputRequest {
     /// Builds the request in which `user` submits `object`.
     ///
     /// # Errors
     /// Fails if the object is an invalid AdmissionReview.
-    pub fn of(source: Source, object: Object, user: &User) -> Result<Self, Failure> {
+    pub fn from_object(
+        source: SourceLocation,
+        object: Object,
+        user: &User,
+    ) -> Result<Self, InputFailure> {
         match request(object, user) {
             Ok(request) => Ok(Self { source, request }),
-            Err(error) => Err(Failure::at(source, format!("{error:#}"))),
+            Err(error) => Err(InputFailure::at(source, format!("{error:#}"))),
         }
     }
 }
@@ -246,7 +267,7 @@ pub fn request(object: Object, user: &User) -> anyhow::Result<Request> {
     Ok(request)
 }
 
-impl From<&Manifest> for Source {
+impl From<&Manifest> for SourceLocation {
     fn from(manifest: &Manifest) -> Self {
         Self {
             file: manifest.file.clone(),
@@ -255,8 +276,8 @@ impl From<&Manifest> for Source {
     }
 }
 
-impl From<&Skipped> for Source {
-    fn from(skipped: &Skipped) -> Self {
+impl From<&SkippedDocument> for SourceLocation {
+    fn from(skipped: &SkippedDocument) -> Self {
         Self {
             file: skipped.file.clone(),
             line: skipped.line,
@@ -264,7 +285,7 @@ impl From<&Skipped> for Source {
     }
 }
 
-impl From<&ReadFailure> for Failure {
+impl From<&ReadFailure> for InputFailure {
     fn from(failure: &ReadFailure) -> Self {
         Self {
             file: failure.file.clone(),

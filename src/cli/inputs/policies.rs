@@ -4,7 +4,7 @@
 use anyhow::{Context as _, anyhow, bail};
 
 use super::DEFAULT_POLICIES;
-use super::manifest::{Reader, Reading};
+use super::manifest::{ManifestReader, ManifestSet};
 use crate::backup::{self, Defaults};
 use crate::cli::report::PolicyOrigin;
 use crate::object::Object;
@@ -12,9 +12,9 @@ use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
 
 /// The firebreak kinds that other objects are judged by.
-const RULES: [&str; 3] = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
+const POLICY_KINDS: [&str; 3] = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
 /// All other firebreak kinds.
-const OTHERS: [&str; 4] = [
+const OTHER_KINDS: [&str; 4] = [
     "BlastLedger",
     "EmergencyStop",
     "ExperimentRun",
@@ -23,23 +23,23 @@ const OTHERS: [&str; 4] = [
 
 /// Policies and Exemptions of a world.
 #[derive(Debug, Default)]
-pub struct Permitted {
+pub struct WorldPolicies {
     /// The objects found in the world.
     pub found: Vec<Object>,
     /// Reason why the policies could not be listed, if so.
     pub untold: Option<String>,
 }
 
-impl Permitted {
+impl WorldPolicies {
     /// Validates the objects, even if others override them. Each is compiled separately, so
     /// duplicate names, such as from several clusters, are not an error.
     ///
     /// # Errors
     /// Returns all problems of the first invalid object.
-    pub fn must_be_usable(&self) -> anyhow::Result<()> {
+    pub fn validate(&self) -> anyhow::Result<()> {
         for object in self.found.chunks(1) {
             compile(object)?;
-            compiled_defaults(object)?;
+            compile_defaults(object)?;
         }
         Ok(())
     }
@@ -47,14 +47,14 @@ impl Permitted {
 
 /// Policies and BackupDefaults given as arguments, which override those of the cluster.
 #[derive(Default)]
-pub struct Instead {
+pub struct PolicyOverride {
     /// Policies and Exemptions.
     set: PolicySet,
     /// BackupDefaults, or `None` if no paths were given.
     defaults: Option<Vec<Object>>,
 }
 
-impl Instead {
+impl PolicyOverride {
     /// Reads the objects at these paths.
     ///
     /// # Errors
@@ -64,7 +64,8 @@ impl Instead {
         if paths.is_empty() {
             return Ok(Self::default());
         }
-        let objects = whole(Reader::default().read(paths, &mut std::io::stdin().lock()))?;
+        let objects =
+            into_objects(ManifestReader::default().read(paths, &mut std::io::stdin().lock()))?;
         let (set, defaults) = (compile(&objects)?, backup_defaults(&objects));
         if set.is_empty() && defaults.is_empty() {
             bail!(
@@ -87,7 +88,7 @@ impl Instead {
 }
 
 /// The policies to judge with, and their origin.
-pub struct Rules {
+pub struct ActivePolicies {
     /// The policies.
     pub set: PolicySet,
     /// Origin of the policies.
@@ -96,26 +97,29 @@ pub struct Rules {
     pub defaults: Vec<Object>,
 }
 
-impl Rules {
+impl ActivePolicies {
     /// Selects the given policies, or else those of the world, or else the built-in default. If the
     /// policies of a live cluster cannot be listed, the resulting set permits nothing. Exemptions
     /// of the world also apply to the built-in default.
     ///
     /// # Errors
     /// Fails if an object of the world does not compile, listing every problem.
-    pub fn choose(instead: Instead, permitted: Permitted) -> anyhow::Result<Self> {
-        if instead.has_policies() {
+    pub fn choose(overrides: PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
+        if overrides.has_policies() {
             return Ok(Self {
-                set: instead.set,
+                set: overrides.set,
                 origin: PolicyOrigin::Given,
-                defaults: instead.defaults.unwrap_or_default(),
+                defaults: overrides.defaults.unwrap_or_default(),
             });
         }
-        let Permitted { found, untold } = permitted;
-        let defaults = instead.defaults;
+        let WorldPolicies {
+            found,
+            untold: list_error,
+        } = world;
+        let defaults = overrides.defaults;
         let defaults = defaults.unwrap_or_else(|| backup_defaults(&found));
-        let set = match untold {
-            Some(why) => PolicySet::unknown(&why),
+        let set = match list_error {
+            Some(reason) => PolicySet::unknown(&reason),
             None => compile(&found)?,
         };
         if !set.is_empty() {
@@ -126,8 +130,9 @@ impl Rules {
                 defaults,
             });
         }
-        let shipped = Reader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
-        let mut objects = whole(shipped)?;
+        let builtin =
+            ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
+        let mut objects = into_objects(builtin)?;
         objects.extend(found);
         Ok(Self {
             set: compile(&objects)?,
@@ -141,13 +146,13 @@ impl Rules {
     /// # Errors
     /// Fails if one does not compile, listing every problem.
     pub fn backup_defaults(&self) -> anyhow::Result<Defaults> {
-        compiled_defaults(&self.defaults)
+        compile_defaults(&self.defaults)
     }
 }
 
-fn compiled_defaults(objects: &[Object]) -> anyhow::Result<Defaults> {
+fn compile_defaults(objects: &[Object]) -> anyhow::Result<Defaults> {
     let defaults = Defaults::compile(objects);
-    defaults.map_err(|problems| listed("invalid BackupDefaults", &problems))
+    defaults.map_err(|problems| error_list("invalid BackupDefaults", &problems))
 }
 
 fn backup_defaults(objects: &[Object]) -> Vec<Object> {
@@ -155,37 +160,39 @@ fn backup_defaults(objects: &[Object]) -> Vec<Object> {
     all.cloned().collect()
 }
 
-fn whole(reading: Reading) -> anyhow::Result<Vec<Object>> {
-    let reading = reading.whole().context("failed to read policy")?;
-    let manifests = reading.manifests.into_iter();
+fn into_objects(manifest_set: ManifestSet) -> anyhow::Result<Vec<Object>> {
+    let manifest_set = manifest_set
+        .into_result()
+        .context("failed to read policy")?;
+    let manifests = manifest_set.manifests.into_iter();
     Ok(manifests.map(|manifest| manifest.object).collect())
 }
 
 /// Whether other objects are judged by this one. An unknown kind in firebreak's API group is
 /// assumed to be meant as a policy.
 #[must_use]
-pub fn is_rule(object: &Object) -> bool {
+pub fn is_policy_kind(object: &Object) -> bool {
     let it = object.reference();
-    it.group == GROUP && !OTHERS.contains(&it.kind.as_str())
+    it.group == GROUP && !OTHER_KINDS.contains(&it.kind.as_str())
 }
 
 fn compile(objects: &[Object]) -> anyhow::Result<PolicySet> {
-    let unknown = objects.iter().filter(|it| is_rule(it));
+    let unknown = objects.iter().filter(|it| is_policy_kind(it));
     let unknown = unknown.map(Object::reference);
-    let unknown = unknown.filter(|it| !RULES.contains(&it.kind.as_str()));
-    let expected = RULES.join(", ");
+    let unknown = unknown.filter(|it| !POLICY_KINDS.contains(&it.kind.as_str()));
+    let expected = POLICY_KINDS.join(", ");
     let unknown = unknown.map(|it| format!("{it}: unknown kind, expected {expected}"));
     let unknown: Vec<String> = unknown.collect();
     if !unknown.is_empty() {
-        return Err(listed("invalid policy", &unknown));
+        return Err(error_list("invalid policy", &unknown));
     }
-    PolicySet::compile(objects).map_err(|problems| listed("invalid policy", &problems))
+    PolicySet::compile(objects).map_err(|problems| error_list("invalid policy", &problems))
 }
 
 /// Builds an error from a summary, followed by one line per problem.
-fn listed(what: &str, problems: &[impl ToString]) -> anyhow::Error {
+fn error_list(summary: &str, problems: &[impl ToString]) -> anyhow::Error {
     let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
-    anyhow!("{what}:\n  {}", lines.join("\n  "))
+    anyhow!("{summary}:\n  {}", lines.join("\n  "))
 }
 
 #[cfg(test)]
@@ -193,10 +200,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_of_ours_is_known() {
+    fn kind_tables_cover_every_crd() {
         let defined = crate::run::crds().into_iter();
         let mut defined: Vec<String> = defined.map(|it| it.spec.names.kind).collect();
-        let mut known = [&RULES[..], &OTHERS[..]].concat();
+        let mut known = [&POLICY_KINDS[..], &OTHER_KINDS[..]].concat();
         defined.sort_unstable();
         known.sort_unstable();
         assert_eq!(defined, known);

@@ -5,7 +5,7 @@ use crate::object::ObjectRef;
 
 /// Cluster-scoped kinds, by API group, that manifests may contain in addition to those that the
 /// webhook knows. A kind in neither table is assumed to be namespaced.
-const OTHERS: [(&str, &[&str]); 8] = [
+const OTHER_CLUSTER_SCOPED: [(&str, &[&str]); 8] = [
     (
         "admissionregistration.k8s.io",
         &[
@@ -31,10 +31,10 @@ const OTHERS: [(&str, &[&str]); 8] = [
 #[must_use]
 pub fn is_cluster_scoped(reference: &ObjectRef) -> bool {
     let (group, kind) = (reference.group.as_str(), reference.kind.as_str());
-    let mut known = resources().filter(|it| it.scope == Scope::Cluster);
-    let mut others = OTHERS.iter();
-    known.any(|it| (it.group, it.kind) == (group, kind))
-        || others.any(|(of, kinds)| *of == group && kinds.contains(&kind))
+    let mut webhook_kinds = resources().filter(|it| it.scope == Scope::Cluster);
+    let mut others = OTHER_CLUSTER_SCOPED.iter();
+    webhook_kinds.any(|it| (it.group, it.kind) == (group, kind))
+        || others.any(|(other_group, kinds)| *other_group == group && kinds.contains(&kind))
 }
 
 #[cfg(test)]
@@ -42,7 +42,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_the_webhook_is_asked_about_without_a_namespace_has_none_in_a_file_either() {
+    fn cluster_scoped_webhook_kinds_are_cluster_scoped_in_manifests() {
         let scoped = |group: &str, kind: &str| {
             is_cluster_scoped(&ObjectRef {
                 group: group.to_owned(),

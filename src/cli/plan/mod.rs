@@ -9,26 +9,26 @@ use std::io::Write;
 use clap::Args;
 use jiff::Timestamp;
 
-use super::inputs::policies::{Instead, Rules};
-use super::inputs::{Inputs, Loaded};
-use super::report::{Source, VERSION};
-use super::shown::shown;
-use super::{Format, Outcome, closing};
+use super::inputs::policies::{ActivePolicies, PolicyOverride};
+use super::inputs::{InputArgs, LoadedInputs};
+use super::report::{SourceLocation, VERSION};
+use super::sanitize::write_sanitized;
+use super::{Format, Outcome, footer};
 use crate::inventory::Inventory;
-use crate::judge::{NOBODY, Verdict, judge_again};
+use crate::judge::{NO_MATCHING_PODS, Verdict, judge_again};
 use crate::policy::PolicySet;
 use crate::request::{Request, User};
 use report::{GroupPlan, Plan, PlanReport, PlanSummary};
 
 /// Arguments of `plan`.
 #[derive(Debug, Clone, Args)]
-pub struct Planning {
+pub struct PlanArgs {
     /// Files, directories, or `-` for standard input. Accepts YAML, JSON, Lists and Helm output.
     /// Optional with --backup if a cluster is given, in which case its databases are used
     #[arg(required_unless_present = "backup")]
     paths: Vec<String>,
     #[command(flatten)]
-    inputs: Inputs,
+    inputs: InputArgs,
     /// Show the backup configuration that could be added to existing databases, as a patch and as
     /// kubectl commands. Nothing is changed
     #[arg(long)]
@@ -53,16 +53,18 @@ pub struct Planning {
     format: Format,
 }
 
-impl Planning {
+impl PlanArgs {
     /// Computes and writes the blast radius of every input.
     ///
     /// # Errors
     /// Fails if the world cannot be read or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let policed = self.backup && self.backup_defaults.is_empty();
-        let loaded = self.inputs.load(&self.paths, &User::default(), policed)?;
+        let with_policies = self.backup && self.backup_defaults.is_empty();
+        let loaded = self
+            .inputs
+            .load(&self.paths, &User::default(), with_policies)?;
         if self.backup {
-            return self.offer(loaded, out);
+            return self.run_backup(loaded, out);
         }
         let mut summary = PlanSummary {
             failed: loaded.failures.len(),
@@ -72,12 +74,16 @@ impl Planning {
         let mut results = Vec::new();
         for subject in loaded.subjects {
             summary.read += 1;
-            let verdict = measured(&subject.request, &loaded.inventory, loaded.now);
+            let verdict = assess(&subject.request, &loaded.inventory, loaded.now);
             // A verdict without an assessment is for a policy, which causes no chaos either.
             let unmeasured = verdict.assessment.is_none() && verdict.warnings.is_empty();
             if verdict.passed.is_some() || unmeasured {
-                let why = verdict.passed.unwrap_or("no chaos object");
-                super::report::pass(&mut summary.not_judged, why, &verdict.subject.kind);
+                let reason = verdict.passed.unwrap_or("no chaos object");
+                super::report::count_not_judged(
+                    &mut summary.not_judged,
+                    reason,
+                    &verdict.subject.kind,
+                );
             } else {
                 let plan = plan(subject.source, &verdict, &loaded.inventory);
                 summary.count(&plan);
@@ -92,48 +98,48 @@ impl Planning {
             summary,
         };
         match self.format {
-            Format::Text => shown(out, |out| text(out, &report))?,
+            Format::Text => write_sanitized(out, |out| write_text(out, &report))?,
             Format::Json => super::report::write(out, &report)?,
         }
-        Ok(Outcome::of(0, report.summary.failed))
+        Ok(Outcome::from_counts(0, report.summary.failed))
     }
 
-    fn offer(&self, mut loaded: Loaded, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let instead = Instead::read(&self.backup_defaults)?;
-        let rules = Rules::choose(instead, std::mem::take(&mut loaded.permitted))?;
-        let offers = loaded.backups(&rules, offers::offer)?;
+    fn run_backup(&self, mut loaded: LoadedInputs, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let overrides = PolicyOverride::read(&self.backup_defaults)?;
+        let rules = ActivePolicies::choose(overrides, std::mem::take(&mut loaded.permitted))?;
+        let offers = loaded.inspect_databases(&rules, offers::offer)?;
         let failed = loaded.failures.len();
-        offers::write(out, (offers, loaded), self.format)?;
-        Ok(Outcome::of(0, failed))
+        offers::write_offers(out, offers, loaded, self.format)?;
+        Ok(Outcome::from_counts(0, failed))
     }
 }
 
 /// Judges a request with no policies, which yields the assessment without violations.
-fn measured(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
+fn assess(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
     judge_again(inventory, &PolicySet::default(), request, now)
 }
 
-fn plan(source: Source, verdict: &Verdict, inventory: &Inventory) -> Plan {
-    if let Some(found) = &verdict.assessment {
-        return report::plan(source, found, inventory);
+fn plan(source: SourceLocation, verdict: &Verdict, inventory: &Inventory) -> Plan {
+    if let Some(assessment) = &verdict.assessment {
+        return report::plan(source, assessment, inventory);
     }
     let problem = verdict.warnings.first();
     let problem = problem.map_or("unreadable", String::as_str);
     report::unreadable(source, &verdict.subject, problem)
 }
 
-fn text(out: &mut dyn Write, report: &PlanReport) -> anyhow::Result<()> {
+fn write_text(out: &mut dyn Write, report: &PlanReport) -> anyhow::Result<()> {
     for plan in &report.results {
         writeln!(out, "{}", describe(plan))?;
     }
-    closing::left_aside(out, &report.skipped, &report.failures)?;
+    footer::write_skipped(out, &report.skipped, &report.failures)?;
     let summary = &report.summary;
-    closing::not_judged(out, "not measured", &summary.not_judged)?;
-    let line = closing::counts(
+    footer::write_not_judged(out, "not measured", &summary.not_judged)?;
+    let line = footer::counts_line(
         summary.read,
         &[(summary.measured, "measured")],
         &[
-            (closing::total(&summary.not_judged), "not measured"),
+            (footer::total(&summary.not_judged), "not measured"),
             (summary.skipped, "skipped"),
             (summary.failed, "unreadable"),
         ],
@@ -195,7 +201,7 @@ fn describe(plan: &Plan) -> String {
         describe_group(&mut text, group);
     }
     if plan.groups.is_empty() && plan.nodes.is_empty() && plan.unreadable.is_empty() {
-        let _ = writeln!(text, "  {NOBODY}");
+        let _ = writeln!(text, "  {NO_MATCHING_PODS}");
     }
     let lists = [
         ("candidates", &plan.pods),

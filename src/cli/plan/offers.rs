@@ -10,24 +10,24 @@ use std::io::Write;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::backup::{self, Around, Companions, Why, merge_patch};
-use crate::cli::backups::{missing_definition, title};
-use crate::cli::inputs::Loaded;
-use crate::cli::inputs::databases::Asked;
-use crate::cli::inputs::vicinity::database;
-use crate::cli::report::{self, Failure, Named, Source, VERSION};
-use crate::cli::shown::shown;
+use crate::backup::{self, BackupSkipReason, ClusterLookup, Companions, merge_patch};
+use crate::cli::backups::{missing_crd_hint, title};
+use crate::cli::inputs::LoadedInputs;
+use crate::cli::inputs::databases::DatabaseQuery;
+use crate::cli::inputs::manifest_lookup::database_kind;
+use crate::cli::report::{self, InputFailure, ReportedObject, SourceLocation, VERSION};
+use crate::cli::sanitize::write_sanitized;
 use crate::cli::style::Paint;
-use crate::cli::{Format, closing};
+use crate::cli::{Format, footer};
 use crate::object::Object;
 
 /// Output of `plan --backup --format json`.
 #[derive(Debug, Serialize)]
 struct OfferReport {
     version: &'static str,
-    results: Vec<Offered>,
-    skipped: Vec<Source>,
-    failures: Vec<Failure>,
+    results: Vec<DatabaseOffer>,
+    skipped: Vec<SourceLocation>,
+    failures: Vec<InputFailure>,
     summary: OfferSummary,
 }
 
@@ -44,9 +44,9 @@ struct OfferSummary {
 
 /// Proposed backup configuration for one database.
 #[derive(Debug, Serialize)]
-pub struct Offered {
-    source: Source,
-    object: Named,
+pub struct DatabaseOffer {
+    source: SourceLocation,
+    object: ReportedObject,
     /// Reason why the database has no backups; `null` if it has backups.
     unprotected: Option<String>,
     /// Name of the BackupDefaults that the offer is based on.
@@ -67,61 +67,74 @@ pub struct Offered {
 
 /// Returns the offer for a database, or `None` if the object is not a database.
 #[must_use]
-pub fn offer(asked: &Asked<'_>) -> Option<Offered> {
-    let object = asked.subject.request.object.as_ref()?;
-    let mut offered = offered(object, asked)?;
-    offered.assumed = asked.assumed();
-    Some(offered)
+pub fn offer(query: &DatabaseQuery<'_>) -> Option<DatabaseOffer> {
+    let object = query.subject.request.object.as_ref()?;
+    let mut result = build_offer(object, query)?;
+    result.assumed = query.assumptions();
+    Some(result)
 }
 
-fn offered(object: &Object, asked: &Asked<'_>) -> Option<Offered> {
-    let (defaults, known) = (asked.defaults, asked.known);
-    let kind = database(object)?;
-    let offer = backup::offer(object, defaults, known);
-    let left = offer.injection.left.as_ref();
+fn build_offer(object: &Object, query: &DatabaseQuery<'_>) -> Option<DatabaseOffer> {
+    let (defaults, context) = (query.defaults, query.known);
+    let kind = database_kind(object)?;
+    let offer = backup::offer(object, defaults, context);
+    let skip = offer.injection.left.as_ref();
     let applied = offer.injection.applied(object);
-    let after = applied.and_then(|it| Object::new(it).ok());
-    let beside = backup::companions(after.as_ref().unwrap_or(object), defaults, known);
-    let unmade = beside.as_ref().err().map(|it| it.message.clone());
-    let mut beside = beside.unwrap_or_default();
-    beside.objects.retain(|it| !is_there(it, known.around));
-    if beside.objects.is_empty() {
-        beside = Companions::default();
+    let patched = applied.and_then(|it| Object::new(it).ok());
+    let companions = backup::companions(patched.as_ref().unwrap_or(object), defaults, context);
+    let companions_error = companions.as_ref().err().map(|it| it.message.clone());
+    let mut companions = companions.unwrap_or_default();
+    companions.objects.retain(|it| !exists(it, context.around));
+    if companions.objects.is_empty() {
+        companions = Companions::default();
     }
-    let patch = left.is_none().then(|| merge_patch(&offer.injection.patch));
-    let mut why: Vec<String> = match left {
-        _ if !beside.objects.is_empty() => Vec::new(),
-        Some(left) if left.why == Why::Companions => unmade.into_iter().collect(),
-        Some(left) => vec![left.message.clone()],
+    let patch = skip.is_none().then(|| merge_patch(&offer.injection.patch));
+    let mut reasons: Vec<String> = match skip {
+        _ if !companions.objects.is_empty() => Vec::new(),
+        Some(skip) if skip.why == BackupSkipReason::Companions => {
+            companions_error.into_iter().collect()
+        }
+        Some(skip) => vec![skip.message.clone()],
         None => Vec::new(),
     };
-    if asked.is_undefined() && left.is_some_and(|it| it.why == Why::Unknown) {
-        why.push(missing_definition(object));
+    if query.is_crd_missing() && skip.is_some_and(|it| it.why == BackupSkipReason::Unknown) {
+        reasons.push(missing_crd_hint(object));
     }
-    let told = left.map(|it| it.message.clone());
-    let warnings = offer.injection.warnings.into_iter().chain(beside.warnings);
-    Some(Offered {
-        source: asked.subject.source.clone(),
-        object: Named::from(object.reference()),
-        unprotected: backup::unprotected(object, known.around),
-        defaults: offer.injection.defaults.or(beside.defaults),
-        commands: commands(&kind.resource(), object, patch.as_ref(), &beside.objects),
+    let skip_message = skip.map(|it| it.message.clone());
+    let warnings = offer
+        .injection
+        .warnings
+        .into_iter()
+        .chain(companions.warnings);
+    Some(DatabaseOffer {
+        source: query.subject.source.clone(),
+        object: ReportedObject::from(object.reference()),
+        unprotected: backup::unprotected_reason(object, context.around),
+        defaults: offer.injection.defaults.or(companions.defaults),
+        commands: commands(
+            &kind.resource(),
+            object,
+            patch.as_ref(),
+            &companions.objects,
+        ),
         patch,
-        companions: beside.objects,
+        companions: companions.objects,
         restarts: offer.restarts,
-        warnings: warnings.filter(|it| Some(it) != told.as_ref()).collect(),
+        warnings: warnings
+            .filter(|it| Some(it) != skip_message.as_ref())
+            .collect(),
         assumed: Vec::new(),
-        left: why.join("; "),
+        left: reasons.join("; "),
     })
 }
 
 /// Whether a companion object already exists.
-fn is_there(object: &Value, around: &dyn Around) -> bool {
+fn exists(object: &Value, lookup: &dyn ClusterLookup) -> bool {
     let Ok(object) = Object::new(object.clone()) else {
         return false;
     };
     let it = object.reference();
-    let found = around.objects(&it.group, &it.kind, &it.namespace);
+    let found = lookup.objects(&it.group, &it.kind, &it.namespace);
     let mut found = found.into_iter().flatten();
     found.any(|other| other.reference().name == it.name)
 }
@@ -130,31 +143,34 @@ fn commands(
     resource: &str,
     object: &Object,
     patch: Option<&Value>,
-    beside: &[Value],
+    companions: &[Value],
 ) -> Vec<String> {
     let it = object.reference();
     let patch = patch.map(|patch| {
         format!(
             "kubectl patch {resource} {} --namespace {} --type merge --patch {}",
-            quoted(&it.name),
-            quoted(&it.namespace),
-            quoted(&patch.to_string())
+            shell_quote(&it.name),
+            shell_quote(&it.namespace),
+            shell_quote(&patch.to_string())
         )
     });
-    let made = beside
-        .iter()
-        .map(|object| format!("kubectl create --filename - <<'EOF'\n{}\nEOF", yaml(object)));
-    patch.into_iter().chain(made).collect()
+    let creates = companions.iter().map(|object| {
+        format!(
+            "kubectl create --filename - <<'EOF'\n{}\nEOF",
+            to_yaml(object)
+        )
+    });
+    patch.into_iter().chain(creates).collect()
 }
 
-fn yaml(value: &Value) -> String {
+fn to_yaml(value: &Value) -> String {
     // A value parsed from YAML or JSON can always be serialized as YAML.
     let text = serde_saphyr::to_string(value).unwrap_or_default();
     text.trim_end().to_owned()
 }
 
 /// Quotes `text` as a single shell argument.
-fn quoted(text: &str) -> String {
+fn shell_quote(text: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
     if !text.is_empty() && text.chars().all(plain) {
         return text.to_owned();
@@ -166,9 +182,10 @@ fn quoted(text: &str) -> String {
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write(
+pub fn write_offers(
     out: &mut dyn Write,
-    (results, loaded): (Vec<Offered>, Loaded),
+    results: Vec<DatabaseOffer>,
+    loaded: LoadedInputs,
     format: Format,
 ) -> anyhow::Result<()> {
     let mut summary = OfferSummary {
@@ -179,7 +196,7 @@ pub fn write(
     for offered in &results {
         summary.read += 1;
         match offered {
-            it if it.gets() => summary.offered += 1,
+            it if it.has_changes() => summary.offered += 1,
             it if it.unprotected.is_none() => summary.complete += 1,
             _ => summary.left += 1,
         }
@@ -193,17 +210,17 @@ pub fn write(
     };
     match format {
         Format::Json => report::write(out, &report),
-        Format::Text => shown(out, |out| text(out, &report)),
+        Format::Text => write_sanitized(out, |out| write_text(out, &report)),
     }
 }
 
-fn text(out: &mut dyn Write, report: &OfferReport) -> anyhow::Result<()> {
+fn write_text(out: &mut dyn Write, report: &OfferReport) -> anyhow::Result<()> {
     for offered in &report.results {
         writeln!(out, "{}", offered.describe()?)?;
     }
-    closing::left_aside(out, &report.skipped, &report.failures)?;
+    footer::write_skipped(out, &report.skipped, &report.failures)?;
     let summary = &report.summary;
-    let line = closing::counts(
+    let line = footer::counts_line(
         summary.read,
         &[(summary.offered, "can have backups added")],
         &[
@@ -217,18 +234,18 @@ fn text(out: &mut dyn Write, report: &OfferReport) -> anyhow::Result<()> {
     Ok(())
 }
 
-impl Offered {
-    fn gets(&self) -> bool {
+impl DatabaseOffer {
+    fn has_changes(&self) -> bool {
         self.patch.is_some() || !self.companions.is_empty()
     }
 
     fn describe(&self) -> anyhow::Result<String> {
         let mut text = title(&self.source, &self.object);
         match &self.unprotected {
-            Some(why) => writeln!(text, " has no backups: {why}")?,
+            Some(reason) => writeln!(text, " has no backups: {reason}")?,
             None => writeln!(text, " has backups")?,
         }
-        if !self.gets() {
+        if !self.has_changes() {
             writeln!(text, "  no changes proposed: {}", self.left)?;
             return Ok(text);
         }
@@ -249,7 +266,7 @@ impl Offered {
             writeln!(text, "  assumed: {assumed}")?;
         }
         if let Some(patch) = &self.patch {
-            writeln!(text, "\n    {}", yaml(patch).replace('\n', "\n    "))?;
+            writeln!(text, "\n    {}", to_yaml(patch).replace('\n', "\n    "))?;
         }
         for command in &self.commands {
             write!(text, "\n{command}\n")?;
@@ -263,9 +280,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_word_of_a_shell_is_one_word() {
-        assert_eq!(quoted("db-1"), "db-1");
-        assert_eq!(quoted(""), "''");
-        assert_eq!(quoted("it's $(x)"), r"'it'\''s $(x)'");
+    fn shell_quote_yields_a_single_argument() {
+        assert_eq!(shell_quote("db-1"), "db-1");
+        assert_eq!(shell_quote(""), "''");
+        assert_eq!(shell_quote("it's $(x)"), r"'it'\''s $(x)'");
     }
 }

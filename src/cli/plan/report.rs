@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-use crate::cli::report::{Failure, Named, NotJudged, Source};
-use crate::inventory::{Backup, Inventory, PodId};
+use crate::cli::report::{InputFailure, NotJudged, ReportedObject, SourceLocation};
+use crate::inventory::{Inventory, LastBackup, PodId};
 use crate::judge::Assessment;
 use crate::object::ObjectRef;
 
@@ -15,9 +15,9 @@ pub struct PlanReport {
     /// One plan per chaos object, sorted by file and line.
     pub results: Vec<Plan>,
     /// Documents in directories that are not Kubernetes objects and were not measured.
-    pub skipped: Vec<Source>,
+    pub skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<InputFailure>,
     /// Counts.
     pub summary: PlanSummary,
 }
@@ -42,9 +42,9 @@ pub struct PlanSummary {
 #[derive(Debug, Serialize)]
 pub struct Plan {
     /// Source location of the object.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Identity of the object.
-    pub object: Named,
+    pub object: ReportedObject,
     /// Worst case for each database or workload that it can reach.
     pub groups: Vec<GroupPlan>,
     /// Every candidate pod, `namespace/name`.
@@ -115,18 +115,18 @@ impl PlanSummary {
 
 /// Builds the plan for an object that was read and measured.
 #[must_use]
-pub fn plan(source: Source, found: &Assessment, inventory: &Inventory) -> Plan {
-    let (experiment, blast) = (&found.experiment, &found.blast);
+pub fn plan(source: SourceLocation, assessment: &Assessment, inventory: &Inventory) -> Plan {
+    let (experiment, blast) = (&assessment.experiment, &assessment.blast);
     let names = |pods: &[PodId]| pods.iter().map(|pod| pod_name(inventory, *pod)).collect();
     let faults = &experiment.faults;
     let nodes = blast.faults.iter().flat_map(|fault| &fault.nodes);
-    let refused = experiment.refusals.iter().map(ToString::to_string);
+    let errors = experiment.refusals.iter().map(ToString::to_string);
     let notes = experiment.notes.iter();
     let notes = notes.map(|note| format!("{}: {}", note.field, note.message));
     let unknown = blast.unknown.iter().map(|unknown| unknown.what.clone());
     Plan {
         source,
-        object: Named::from(&experiment.object),
+        object: ReportedObject::from(&experiment.object),
         groups: blast
             .impacts
             .iter()
@@ -142,18 +142,18 @@ pub fn plan(source: Source, found: &Assessment, inventory: &Inventory) -> Plan {
         effects: sorted(faults.iter().map(|fault| fault.effect.name()).collect()),
         actions: sorted(faults.iter().map(|fault| fault.action.name()).collect()),
         witness: names(&blast.witness),
-        unreadable: refused.chain(unknown).collect(),
-        warnings: notes.chain(found.doubts(inventory)).collect(),
+        unreadable: errors.chain(unknown).collect(),
+        warnings: notes.chain(assessment.state_warnings(inventory)).collect(),
         assumed: inventory.assumed(),
     }
 }
 
 /// Builds the plan for an object that cannot be read.
 #[must_use]
-pub fn unreadable(source: Source, object: &ObjectRef, problem: &str) -> Plan {
+pub fn unreadable(source: SourceLocation, object: &ObjectRef, problem: &str) -> Plan {
     Plan {
         source,
-        object: Named::from(object),
+        object: ReportedObject::from(object),
         groups: Vec::new(),
         pods: Vec::new(),
         nodes: Vec::new(),
@@ -177,7 +177,7 @@ fn group(impact: &crate::blast::Impact, inventory: &Inventory) -> GroupPlan {
         unit: Some(group.unit.to_string()).filter(|unit| !unit.is_empty()),
         engine: database.map(|it| it.engine.clone()),
         recognised_by: database.map(|it| it.recognised_by.clone()),
-        backup: database.and_then(|it| finished(&it.backup)),
+        backup: database.and_then(|it| completion_time(&it.backup)),
         restored: database.and_then(|it| it.restored).map(|at| at.to_string()),
         size: impact.size,
         healthy: impact.healthy,
@@ -188,10 +188,10 @@ fn group(impact: &crate::blast::Impact, inventory: &Inventory) -> GroupPlan {
     }
 }
 
-fn finished(backup: &Backup) -> Option<String> {
+fn completion_time(backup: &LastBackup) -> Option<String> {
     match backup {
-        Backup::At(at) => Some(at.to_string()),
-        Backup::Never | Backup::Unknown(_) => None,
+        LastBackup::At(at) => Some(at.to_string()),
+        LastBackup::Never | LastBackup::Unknown(_) => None,
     }
 }
 

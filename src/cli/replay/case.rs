@@ -6,22 +6,22 @@ use std::path::PathBuf;
 use anyhow::{anyhow, bail};
 use serde_json::Value;
 
-use crate::cli::inputs::manifest::Reader;
-use crate::cli::snapshot::{document, nothing};
-use crate::cli::test::case::{Sheet, Test};
+use crate::cli::inputs::manifest::ManifestReader;
+use crate::cli::snapshot::{empty_list, to_yaml};
+use crate::cli::test::case::{PolicyTest, TestFile};
 use crate::cli::test::coverage::Coverage;
-use crate::cli::test::expected::{Expected, Told};
-use crate::cli::test::page;
-use crate::cli::test::scene::{Scene, Shelf, World};
-use crate::inventory::Cluster;
+use crate::cli::test::expected::{ActualVerdict, ExpectedVerdict};
+use crate::cli::test::fixture::{Fixture, FixtureWorld, ManifestCache};
+use crate::cli::test::markdown;
+use crate::inventory::ClusterCache;
 use crate::judge::judge;
 use crate::object::{LAST_APPLIED, Object};
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::request::{Operation, User};
-use crate::webhook::record::{Page, Scene as Recorded};
+use crate::webhook::record::{RecordedReview, ReplayInputs as Recorded};
 
 /// Metadata fields that the API server and tools add.
-const ADDED: &[&str] = &[
+const GENERATED_METADATA: &[&str] = &[
     "creationTimestamp",
     "generation",
     "managedFields",
@@ -35,40 +35,46 @@ const ADDED: &[&str] = &[
 /// # Errors
 /// Fails if the verdict depended on something that a test cannot express. The error names the
 /// likely cause.
-pub fn case(page: &Page) -> anyhow::Result<String> {
-    let uid = &page.uid;
-    if let Some(why) = &page.beyond {
-        bail!("review {uid:?} cannot be replayed: {why}");
+pub fn to_test(recording: &RecordedReview) -> anyhow::Result<String> {
+    let uid = &recording.uid;
+    if let Some(reason) = &recording.beyond {
+        bail!("review {uid:?} cannot be replayed: {reason}");
     }
-    if let Some(why) = &page.unavailable {
-        bail!("review {uid:?} was handled while the cluster state was unavailable: {why}");
+    if let Some(reason) = &recording.unavailable {
+        bail!("review {uid:?} was handled while the cluster state was unavailable: {reason}");
     }
-    let recorded = page.scene().map_err(|why| anyhow!(why))?;
-    let told = Told::from(&recorded.verdict(None));
-    let (policies, mut world) = objects(page)?;
+    let recorded = recording
+        .replay_inputs()
+        .map_err(|reason| anyhow!(reason))?;
+    let verdict_summary = ActualVerdict::from(&recorded.verdict(None));
+    let (policies, mut world) = split_objects(recording)?;
     if policies.is_empty() {
         bail!("no policy was in force for review {uid:?}, expected at least one to test");
     }
     // Chaos objects with a reservation count as live, and so do those in a world.
     world.extend(recorded.others.iter().map(|it| it.object.clone()));
-    let mut listed = page.listed.clone();
-    let says = |listed: &[(String, String)], world: &[Object]| {
-        let world = World::from(cluster(listed, world));
+    let mut listed = recording.listed.clone();
+    let reproduces = |listed: &[(String, String)], world: &[Object]| {
+        let world = FixtureWorld::from(cluster(listed, world));
         let (view, request) = (&recorded.view, &recorded.request);
         let verdict = judge(world.inventory(), &view.policies, request, recorded.now);
-        Told::from(&verdict) == told
+        ActualVerdict::from(&verdict) == verdict_summary
     };
-    if says(&listed, &world) {
-        world = least(world, |world| says(&listed, world));
-        listed = least(listed, |listed| says(listed, &world));
+    if reproduces(&listed, &world) {
+        world = minimize(world, |world| reproduces(&listed, world));
+        listed = minimize(listed, |listed| reproduces(listed, &world));
     }
-    let given = [
+    let setup = [
         block("yaml policy", &policies)?,
-        block("yaml world", &world)?.with(&listed),
+        block("yaml world", &world)?.with_empty_lists(&listed),
     ];
-    for asked in asked(page, &recorded)? {
-        let text = text(page, &recorded, (&given, &asked, &told));
-        if passes(&text, &told) {
+    for request_block in request_blocks(recording, &recorded)? {
+        let text = render_test(
+            recording,
+            &recorded,
+            (&setup, &request_block, &verdict_summary),
+        );
+        if passes(&text, &verdict_summary) {
             return Ok(text);
         }
     }
@@ -79,28 +85,29 @@ pub fn case(page: &Page) -> anyhow::Result<String> {
 }
 
 /// Splits the objects of a recording into policies and Exemptions, and the rest of the cluster.
-fn objects(page: &Page) -> anyhow::Result<(Vec<Object>, Vec<Object>)> {
-    let objects = page.world.iter().map(|it| Object::new(it.clone()));
+fn split_objects(recording: &RecordedReview) -> anyhow::Result<(Vec<Object>, Vec<Object>)> {
+    let objects = recording.world.iter().map(|it| Object::new(it.clone()));
     let objects = objects.collect::<Result<Vec<_>, _>>()?;
-    let ours = |it: &Object| it.reference().group == GROUP;
-    let (policies, world): (Vec<Object>, Vec<Object>) = objects.into_iter().partition(ours);
+    let is_firebreak_object = |it: &Object| it.reference().group == GROUP;
+    let (policies, world): (Vec<Object>, Vec<Object>) =
+        objects.into_iter().partition(is_firebreak_object);
     let policies = policies.iter().filter(|it| {
         let kind = it.reference().kind.as_str();
         [POLICY, EXEMPTION].contains(&kind)
     });
-    let policies = policies.map(|it| tidied(it, &["status"]));
+    let policies = policies.map(|it| strip_generated(it, &["status"]));
     Ok((policies.collect::<Result<_, _>>()?, world))
 }
 
 /// Removes generated metadata and the top-level fields in `without`, leaving the object as a user
 /// would write it.
-fn tidied(object: &Object, without: &[&str]) -> anyhow::Result<Object> {
+fn strip_generated(object: &Object, without: &[&str]) -> anyhow::Result<Object> {
     let mut value = object.value().clone();
     if let Some(fields) = value.as_object_mut() {
         fields.retain(|name, _| !without.contains(&name.as_str()));
     }
     if let Some(Value::Object(metadata)) = value.get_mut("metadata") {
-        metadata.retain(|name, _| !ADDED.contains(&name.as_str()));
+        metadata.retain(|name, _| !GENERATED_METADATA.contains(&name.as_str()));
         if let Some(Value::Object(annotations)) = metadata.get_mut("annotations") {
             annotations.remove(LAST_APPLIED);
         }
@@ -109,10 +116,10 @@ fn tidied(object: &Object, without: &[&str]) -> anyhow::Result<Object> {
     Ok(Object::new(value)?)
 }
 
-fn cluster(listed: &[(String, String)], world: &[Object]) -> Cluster {
-    let mut cluster = Cluster::default();
+fn cluster(listed: &[(String, String)], world: &[Object]) -> ClusterCache {
+    let mut cluster = ClusterCache::default();
     for (group, kind) in listed {
-        cluster.adopt(group, kind, Cluster::default());
+        cluster.replace_kind(group, kind, ClusterCache::default());
     }
     for object in world {
         cluster.put(object.clone());
@@ -122,23 +129,23 @@ fn cluster(listed: &[(String, String)], world: &[Object]) -> Cluster {
 
 /// Shrinks `items` while `is_sufficient` holds, by trying to remove ever smaller chunks, halving
 /// the size each time.
-fn least<T: Clone>(mut all: Vec<T>, enough: impl Fn(&[T]) -> bool) -> Vec<T> {
-    let mut size = all.len();
+fn minimize<T: Clone>(mut items: Vec<T>, is_sufficient: impl Fn(&[T]) -> bool) -> Vec<T> {
+    let mut size = items.len();
     while size > 0 {
-        let mut at = 0;
-        while at < all.len() {
-            let end = all.len().min(at + size);
-            let mut rest = all.clone();
-            rest.drain(at..end);
-            if enough(&rest) {
-                all = rest;
+        let mut start = 0;
+        while start < items.len() {
+            let end = items.len().min(start + size);
+            let mut rest = items.clone();
+            rest.drain(start..end);
+            if is_sufficient(&rest) {
+                items = rest;
             } else {
-                at = end;
+                start = end;
             }
         }
         size /= 2;
     }
-    all
+    items
 }
 
 /// A fenced code block with its info string and content.
@@ -148,7 +155,7 @@ struct Block {
 }
 
 fn block(info: &str, objects: &[Object]) -> anyhow::Result<Block> {
-    let documents = objects.iter().map(document);
+    let documents = objects.iter().map(to_yaml);
     let documents = documents.collect::<Result<Vec<String>, _>>()?;
     Ok(Block {
         info: info.to_owned(),
@@ -159,86 +166,94 @@ fn block(info: &str, objects: &[Object]) -> anyhow::Result<Block> {
 impl Block {
     /// Appends an empty list for each of these kinds, which declares that no other objects of it
     /// exist.
-    fn with(mut self, listed: &[(String, String)]) -> Self {
+    fn with_empty_lists(mut self, listed: &[(String, String)]) -> Self {
         for (group, kind) in listed {
             if !self.text.is_empty() {
                 self.text.push_str("---\n");
             }
-            self.text.push_str(&nothing(&format!("{group}/v1"), kind));
+            self.text
+                .push_str(&empty_list(&format!("{group}/v1"), kind));
         }
         self
     }
 
-    fn written(&self) -> String {
+    fn render(&self) -> String {
         if self.text.is_empty() {
             return String::new();
         }
         // The fence must be longer than any run of backticks in the content.
-        let rows = self.text.split(|sign| sign != '`').map(str::len);
-        let fence = "`".repeat(rows.max().unwrap_or(0).max(2) + 1);
+        let runs = self.text.split(|c| c != '`').map(str::len);
+        let fence = "`".repeat(runs.max().unwrap_or(0).max(2) + 1);
         format!("{fence}{}\n{}{fence}\n\n", self.info, self.text)
     }
 }
 
 /// Returns the possible representations of the request, simplest first.
-fn asked(page: &Page, recorded: &Recorded) -> anyhow::Result<Vec<Block>> {
+fn request_blocks(recording: &RecordedReview, recorded: &Recorded) -> anyhow::Result<Vec<Block>> {
     let (request, now) = (&recorded.request, recorded.now);
-    let mut ways = Vec::new();
+    let mut blocks = Vec::new();
     if let (Operation::Create, Some(object)) = (request.operation, &request.object) {
-        let object = tidied(object, &[])?;
+        let object = strip_generated(object, &[])?;
         let User { name, groups, .. } = &request.user;
         let groups = groups.iter().map(|group| format!(" group={group}"));
         let user = format!(" user={name}{}", groups.collect::<String>());
-        for who in ["", user.as_str()] {
-            let info = format!("yaml object at {now}{who}");
-            ways.push(block(&info, std::slice::from_ref(&object))?);
+        for user_options in ["", user.as_str()] {
+            let info = format!("yaml object at {now}{user_options}");
+            blocks.push(block(&info, std::slice::from_ref(&object))?);
         }
     }
-    let mut review = page.review.clone();
+    let mut review = recording.review.clone();
     if let Some(fields) = review.as_object_mut() {
         fields.remove("response");
     }
     let review = Object::new(review)?;
-    ways.push(block(&format!("yaml object at {now}"), &[review])?);
-    Ok(ways)
+    blocks.push(block(&format!("yaml object at {now}"), &[review])?);
+    Ok(blocks)
 }
 
-fn text(page: &Page, recorded: &Recorded, parts: (&[Block], &Block, &Told)) -> String {
-    let (given, asked, told) = parts;
-    let (target, now, uid) = (&recorded.request.target, recorded.now, &page.uid);
-    let said = match told.decision {
+fn render_test(
+    recording: &RecordedReview,
+    recorded: &Recorded,
+    parts: (&[Block], &Block, &ActualVerdict),
+) -> String {
+    let (setup, request_block, verdict_summary) = parts;
+    let (target, now, uid) = (&recorded.request.target, recorded.now, &recording.uid);
+    let outcome = match verdict_summary.decision {
         "Deny" => "is denied",
         "Warn" => "is allowed with a warning",
         _ => "is allowed",
     };
-    let given: String = given.iter().map(Block::written).collect();
-    let expected = Expected::of(told, false);
+    let setup: String = setup.iter().map(Block::render).collect();
+    let expected = ExpectedVerdict::from_actual(verdict_summary, false);
     let expected: Vec<&str> = expected.lines().collect();
     format!(
-        "# {target} {said}\n\nRecorded at {now} as review {uid}.\n\n{given}{}```text expected\n{}\n```\n",
-        asked.written(),
+        "# {target} {outcome}\n\nRecorded at {now} as review {uid}.\n\n{setup}{}```text expected\n{}\n```\n",
+        request_block.render(),
         expected.join("\n")
     )
 }
 
 /// Whether `firebreak test` passes the generated test with the same reasons.
-fn passes(text: &str, told: &Told) -> bool {
-    let (shelf, base) = (Shelf::new(Reader::default()), Scene::default());
-    let sheet = Sheet {
+fn passes(text: &str, verdict_summary: &ActualVerdict) -> bool {
+    let (cache, base) = (
+        ManifestCache::new(ManifestReader::default()),
+        Fixture::default(),
+    );
+    let file = TestFile {
         path: PathBuf::from("case.md"),
         file: "case.md".to_owned(),
         text: text.to_owned(),
     };
-    let page = page::Page {
-        sheet: &sheet,
-        shelf: &shelf,
+    let parser = markdown::MarkdownParser {
+        sheet: &file,
+        shelf: &cache,
         base: &base,
         now: jiff::Timestamp::UNIX_EPOCH,
     };
-    let tests = page.tests();
-    let says = |test: &Test| {
-        let said = test.told(&mut Coverage::default());
-        said.is_ok_and(|said| said == [told.clone()])
+    let tests = parser.parse();
+    let reproduces = |test: &PolicyTest| {
+        let actual = test.run(&mut Coverage::default());
+        actual.is_ok_and(|actual| actual == [verdict_summary.clone()])
     };
-    tests.failures.is_empty() && tests.all.len() == 1 && tests.all.iter().all(says)
+    tests.failures.is_empty() && tests.all.len() == 1 && tests.all.iter().all(reproduces)
 }

@@ -11,20 +11,20 @@ use anyhow::{Context as _, bail};
 use clap::Args;
 
 use super::inputs::files;
-use super::inputs::policies::{Instead, Permitted, Rules};
-use super::report::{Failure, Source};
-use super::shown::shown;
+use super::inputs::policies::{ActivePolicies, PolicyOverride, WorldPolicies};
+use super::report::{InputFailure, SourceLocation};
+use super::sanitize::write_sanitized;
 use super::{Format, Outcome};
 use crate::policy::PolicySet;
-use crate::webhook::record::Page;
-use report::{ReplayReport, Replayed, Summary};
+use crate::webhook::record::RecordedReview;
+use report::{ReplayReport, ReplayResult, ReplaySummary};
 
 /// File extensions of recordings.
-const ENDINGS: &[&str] = &["json"];
+const EXTENSIONS: &[&str] = &["json"];
 
 /// Arguments of `replay`.
 #[derive(Debug, Clone, Args)]
-pub struct Replaying {
+pub struct ReplayArgs {
     /// Files written by `serve --record`, or directories that contain them
     #[arg(required = true)]
     paths: Vec<String>,
@@ -46,7 +46,7 @@ pub struct Replaying {
     format: Format,
 }
 
-impl Replaying {
+impl ReplayArgs {
     /// Replays every review and writes the differences.
     ///
     /// # Errors
@@ -54,34 +54,37 @@ impl Replaying {
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let files = self.files()?;
         if let Some(uid) = &self.case {
-            let page = find(&files, uid)?;
-            out.write_all(case::case(&page)?.as_bytes())?;
+            let recording = find(&files, uid)?;
+            out.write_all(case::to_test(&recording)?.as_bytes())?;
             return Ok(Outcome::Fine);
         }
         let policies = if self.policy.is_empty() {
             None
         } else {
-            let instead = Instead::read(&self.policy)?;
-            Some(Rules::choose(instead, Permitted::default())?.set)
+            let overrides = PolicyOverride::read(&self.policy)?;
+            Some(ActivePolicies::choose(overrides, WorldPolicies::default())?.set)
         };
         let mut report = ReplayReport::default();
         for path in &files {
-            match replayed(path, policies.as_ref()) {
+            match replay_file(path, policies.as_ref()) {
                 Ok(Some(result)) => report.add(result),
                 Ok(None) => {}
                 Err(failure) => report.failures.push(failure),
             }
         }
         match self.format {
-            Format::Text => shown(out, |out| report.text(out))?,
+            Format::Text => write_sanitized(out, |out| report.write_text(out))?,
             Format::Json => super::report::write(out, &report)?,
         }
-        let Summary {
+        let ReplaySummary {
             same, different, ..
         } = report.summary;
         // If nothing was replayed, the absence of differences proves nothing, so fail.
-        let unshown = usize::from(same + different == 0);
-        Ok(Outcome::of(different, report.failures.len() + unshown))
+        let nothing_replayed = usize::from(same + different == 0);
+        Ok(Outcome::from_counts(
+            different,
+            report.failures.len() + nothing_replayed,
+        ))
     }
 
     /// Returns the recordings, oldest first within each directory.
@@ -92,7 +95,7 @@ impl Replaying {
                 "{path:?} does not exist, expected files written by `firebreak serve --record`, or directories that contain them"
             );
         }
-        let all = files::given(&self.paths, ENDINGS)?;
+        let all = files::expand_paths(&self.paths, EXTENSIONS)?;
         if all.is_empty() {
             let paths = self.paths.join(", ");
             bail!(
@@ -104,32 +107,36 @@ impl Replaying {
 }
 
 /// Reads a recorded review. Returns `None` if its file has since been rotated away.
-fn read(path: &Path) -> Result<Option<Page>, String> {
-    match files::text(path) {
-        Ok(text) => Page::read(&text).map(Some),
+fn read(path: &Path) -> Result<Option<RecordedReview>, String> {
+    match files::read_file(path) {
+        Ok(text) => RecordedReview::read(&text).map(Some),
         Err(_) if path.symlink_metadata().is_err() && path.parent().is_some_and(Path::is_dir) => {
             Ok(None)
         }
-        Err(why) => Err(why),
+        Err(error) => Err(error),
     }
 }
 
-fn replayed(path: &Path, policies: Option<&PolicySet>) -> Result<Option<Replayed>, Failure> {
+fn replay_file(
+    path: &Path,
+    policies: Option<&PolicySet>,
+) -> Result<Option<ReplayResult>, InputFailure> {
     let file = path.display().to_string();
-    let replayed = read(path).and_then(|page| {
-        let replay = |page: Page| Replayed::of(file.clone(), &page, policies);
-        page.map(replay).transpose()
+    let replayed = read(path).and_then(|recording| {
+        let replay =
+            |recording: RecordedReview| ReplayResult::replay(file.clone(), &recording, policies);
+        recording.map(replay).transpose()
     });
-    replayed.map_err(|message| Failure::at(Source::whole(file), message))
+    replayed.map_err(|message| InputFailure::at(SourceLocation::without_line(file), message))
 }
 
 /// Finds the review with this UID. If the request was retried, returns the newest.
-fn find(files: &[PathBuf], uid: &str) -> anyhow::Result<Page> {
+fn find(files: &[PathBuf], uid: &str) -> anyhow::Result<RecordedReview> {
     for path in files.iter().rev() {
-        let page = read(path).map_err(anyhow::Error::msg);
-        let page = page.with_context(|| path.display().to_string())?;
-        if let Some(page) = page.filter(|page| page.uid == uid) {
-            return Ok(page);
+        let recording = read(path).map_err(anyhow::Error::msg);
+        let recording = recording.with_context(|| path.display().to_string())?;
+        if let Some(recording) = recording.filter(|recording| recording.uid == uid) {
+            return Ok(recording);
         }
     }
     bail!("--case {uid:?}: review not found, expected a UID listed by `firebreak replay`")

@@ -5,11 +5,11 @@ use std::io::{self, Write};
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::cli::report::{Failure, VERSION};
+use crate::cli::report::{InputFailure, VERSION};
 use crate::cli::style::Paint;
-use crate::object::on_one_line;
+use crate::object::escape_to_one_line;
 use crate::policy::PolicySet;
-use crate::webhook::record::Page;
+use crate::webhook::record::RecordedReview;
 
 /// Output of `replay --format json`.
 #[derive(Debug, Serialize)]
@@ -18,17 +18,17 @@ pub struct ReplayReport {
     /// Version of the report format.
     pub version: &'static str,
     /// One result per review, in file order.
-    pub results: Vec<Replayed>,
+    pub results: Vec<ReplayResult>,
     /// Files that could not be read.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<InputFailure>,
     /// Counts.
-    pub summary: Summary,
+    pub summary: ReplaySummary,
 }
 
 /// Result of replaying one review.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Replayed {
+pub struct ReplayResult {
     /// Path of the recording.
     pub file: String,
     /// UID of the review.
@@ -52,7 +52,7 @@ pub struct Replayed {
 /// Counts over all reviews.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Summary {
+pub struct ReplaySummary {
     /// Total number of reviews.
     pub reviews: usize,
     /// Reviews whose response is unchanged.
@@ -69,48 +69,55 @@ impl Default for ReplayReport {
             version: VERSION,
             results: Vec::new(),
             failures: Vec::new(),
-            summary: Summary::default(),
+            summary: ReplaySummary::default(),
         }
     }
 }
 
-impl Replayed {
+impl ReplayResult {
     /// Replays a recorded review, with `policies` instead of the recorded ones if given.
     ///
     /// # Errors
     /// Fails if the recording is malformed.
-    pub fn of(file: String, page: &Page, policies: Option<&PolicySet>) -> Result<Self, String> {
-        let answered = &page.review["response"];
-        let scene = page.scene()?;
-        let (again, outcome) = if page.beyond.is_some() {
-            (answered.clone(), "NotReplayed")
+    pub fn replay(
+        file: String,
+        recording: &RecordedReview,
+        policies: Option<&PolicySet>,
+    ) -> Result<Self, String> {
+        let recorded = &recording.review["response"];
+        let scene = recording.replay_inputs()?;
+        let (replayed, outcome) = if recording.beyond.is_some() {
+            (recorded.clone(), "NotReplayed")
         } else {
-            let again = page.response(&scene.verdict(policies));
-            let again = again.map_err(|error| error.to_string())?;
-            let same = again == *answered;
-            (again, if same { "Same" } else { "Different" })
+            let replayed = recording.response(&scene.verdict(policies));
+            let replayed = replayed.map_err(|error| error.to_string())?;
+            let same = replayed == *recorded;
+            (replayed, if same { "Same" } else { "Different" })
         };
         Ok(Self {
             file,
-            uid: page.uid.clone(),
-            now: page.now.to_string(),
+            uid: recording.uid.clone(),
+            now: recording.now.to_string(),
             user: scene.request.user.name.clone(),
             object: scene.request.target.to_string(),
-            decision: decision(answered),
+            decision: decision(recorded),
             outcome,
-            beyond: page.beyond.clone().unwrap_or_default(),
-            difference: difference(answered, &again),
+            beyond: recording.beyond.clone().unwrap_or_default(),
+            difference: difference(recorded, &replayed),
         })
     }
 }
 
 fn decision(response: &Value) -> String {
-    let told = response.pointer("/auditAnnotations/decision");
-    let word = match response["allowed"].as_bool() {
+    let annotated = response.pointer("/auditAnnotations/decision");
+    let fallback = match response["allowed"].as_bool() {
         Some(true) => "Allow",
         Some(false) | None => "Deny",
     };
-    told.and_then(Value::as_str).unwrap_or(word).to_owned()
+    annotated
+        .and_then(Value::as_str)
+        .unwrap_or(fallback)
+        .to_owned()
 }
 
 /// Returns the lines in which two responses differ. If they differ only elsewhere, returns both
@@ -120,10 +127,12 @@ fn difference(before: &Value, after: &Value) -> Vec<String> {
         return Vec::new();
     }
     let (old, new) = (lines(before), lines(after));
-    let gone = old.iter().filter(|line| !new.contains(line));
-    let come = new.iter().filter(|line| !old.contains(line));
-    let gone = gone.map(|line| format!("-{line}"));
-    let lines: Vec<String> = gone.chain(come.map(|line| format!("+{line}"))).collect();
+    let removed = old.iter().filter(|line| !new.contains(line));
+    let added = new.iter().filter(|line| !old.contains(line));
+    let removed = removed.map(|line| format!("-{line}"));
+    let lines: Vec<String> = removed
+        .chain(added.map(|line| format!("+{line}")))
+        .collect();
     if lines.is_empty() {
         vec![format!("-{before}"), format!("+{after}")]
     } else {
@@ -138,18 +147,19 @@ fn lines(response: &Value) -> Vec<String> {
     let warnings = response["warnings"].as_array().into_iter().flatten();
     let warnings = warnings.filter_map(Value::as_str);
     let warnings = warnings.map(|it| format!("warning: {it}"));
-    let told = response["auditAnnotations"].as_object();
-    let told = told.into_iter().flatten();
-    let told = told.filter(|(name, _)| *name != "decision");
-    let told = told.filter_map(|(name, text)| Some(format!("{name}: {}", text.as_str()?)));
+    let annotations = response["auditAnnotations"].as_object();
+    let annotations = annotations.into_iter().flatten();
+    let annotations = annotations.filter(|(name, _)| *name != "decision");
+    let annotations =
+        annotations.filter_map(|(name, text)| Some(format!("{name}: {}", text.as_str()?)));
     let first = [decision(response)].into_iter();
-    let lines = first.chain(message).chain(warnings).chain(told);
+    let lines = first.chain(message).chain(warnings).chain(annotations);
     lines.filter(|line| !line.trim().is_empty()).collect()
 }
 
 impl ReplayReport {
     /// Adds a result, and counts it.
-    pub fn add(&mut self, result: Replayed) {
+    pub fn add(&mut self, result: ReplayResult) {
         let summary = &mut self.summary;
         summary.reviews += 1;
         match result.outcome {
@@ -164,9 +174,9 @@ impl ReplayReport {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn text(&self, out: &mut dyn Write) -> io::Result<()> {
+    pub fn write_text(&self, out: &mut dyn Write) -> io::Result<()> {
         for result in &self.results {
-            let Replayed {
+            let ReplayResult {
                 uid,
                 now,
                 user,
@@ -174,7 +184,7 @@ impl ReplayReport {
                 decision,
                 ..
             } = result;
-            let line = on_one_line(&format!("{now} {uid} {decision:<5} {object} by {user}"));
+            let line = escape_to_one_line(&format!("{now} {uid} {decision:<5} {object} by {user}"));
             if result.outcome == "Different" {
                 writeln!(out, "{}", Paint::failure(&line))?;
             } else {
@@ -191,23 +201,23 @@ impl ReplayReport {
         for failure in &self.failures {
             writeln!(out, "{}", Paint::failure(&failure.to_string()))?;
         }
-        let Summary {
+        let ReplaySummary {
             reviews,
             same,
             different,
             not_replayed,
         } = &self.summary;
-        let beyond = match not_replayed {
+        let skipped_suffix = match not_replayed {
             0 => String::new(),
             count => format!(", {count} not replayed"),
         };
-        let unread = match self.failures.len() {
+        let unreadable_suffix = match self.failures.len() {
             0 => String::new(),
             count => format!(", {count} unreadable"),
         };
         writeln!(
             out,
-            "{reviews} recorded: {same} unchanged, {different} changed{beyond}{unread}"
+            "{reviews} recorded: {same} unchanged, {different} changed{skipped_suffix}{unreadable_suffix}"
         )
     }
 }

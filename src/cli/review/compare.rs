@@ -3,20 +3,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::objects::Objects;
-use super::version::Version;
-use super::written::{Clause, clauses};
+use super::clauses::{Clause, clauses};
+use super::objects::ReviewInputs;
+use super::version::PolicyVersion;
 use crate::cli::inputs::manifest::Manifest;
-use crate::cli::report::Source;
+use crate::cli::report::SourceLocation;
 use crate::judge::{Decision, Verdict, judge};
 use crate::object::Object;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::policy::{Enforcement, PolicySet, Violation};
 
 /// Verdicts of both versions on one object.
-pub struct Pair {
+pub struct VerdictPair {
     /// Source location of the object.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Verdict of the old version.
     pub before: Verdict,
     /// Verdict of the new version.
@@ -25,7 +25,7 @@ pub struct Pair {
 
 /// Change of a verdict between two versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Turn {
+pub enum VerdictChange {
     /// Newly denied.
     Denied,
     /// No longer denied.
@@ -39,7 +39,11 @@ pub enum Turn {
 /// Judges every object with both versions. An object that is already live is removed from the
 /// inventory first, so that it does not count as concurrent with itself.
 #[must_use]
-pub fn judged(objects: &mut Objects, before: &PolicySet, after: &PolicySet) -> Vec<Pair> {
+pub fn judge_both(
+    objects: &mut ReviewInputs,
+    before: &PolicySet,
+    after: &PolicySet,
+) -> Vec<VerdictPair> {
     let subjects = std::mem::take(&mut objects.subjects).into_iter();
     let pairs = subjects.map(|subject| {
         let request = &subject.request;
@@ -51,7 +55,7 @@ pub fn judged(objects: &mut Objects, before: &PolicySet, after: &PolicySet) -> V
             assessment: None,
             ..judge(inventory, policies, request, objects.now)
         };
-        Pair {
+        VerdictPair {
             before: verdict(before),
             after: verdict(after),
             source: subject.source,
@@ -60,47 +64,47 @@ pub fn judged(objects: &mut Objects, before: &PolicySet, after: &PolicySet) -> V
     pairs.collect()
 }
 
-impl Pair {
+impl VerdictPair {
     /// Classifies the change of the verdict.
     #[must_use]
-    pub fn turn(&self) -> Turn {
+    pub fn change(&self) -> VerdictChange {
         let denies = |verdict: &Verdict| verdict.decision == Decision::Deny;
         match (denies(&self.before), denies(&self.after)) {
-            (false, true) => Turn::Denied,
-            (true, false) => Turn::Allowed,
-            _ if said(&self.before) == said(&self.after) => Turn::Same,
-            _ => Turn::Otherwise,
+            (false, true) => VerdictChange::Denied,
+            (true, false) => VerdictChange::Allowed,
+            _ if comparison_key(&self.before) == comparison_key(&self.after) => VerdictChange::Same,
+            _ => VerdictChange::Otherwise,
         }
     }
 
     /// Returns the reason why the object was not judged, if neither version judged it.
     #[must_use]
-    pub fn passed(&self) -> Option<&'static str> {
+    pub fn skip_reason(&self) -> Option<&'static str> {
         self.before.passed.and(self.after.passed)
     }
 }
 
 /// Reason, limit and enforcement of a violation, and whether an Exemption lifts it.
-type Reason<'v> = (&'v str, &'v str, Enforcement, bool);
+type ViolationKey<'v> = (&'v str, &'v str, Enforcement, bool);
 
 /// Returns the parts of a verdict that are compared. Policy names are left out, because they make
 /// no difference to the user who submits the object.
-fn said(verdict: &Verdict) -> (Option<&str>, BTreeSet<Reason<'_>>) {
+fn comparison_key(verdict: &Verdict) -> (Option<&str>, BTreeSet<ViolationKey<'_>>) {
     let reasons = verdict.violations.iter();
     let reasons = reasons.map(|it| {
         let lifted = it.exempted_by.is_some();
-        (it.word(), it.limit.as_str(), it.enforcement, lifted)
+        (it.reason_name(), it.limit.as_str(), it.enforcement, lifted)
     });
     (verdict.passed, reasons.collect())
 }
 
 /// Name of a policy and of one of its limits or rules.
-type Name = (String, String);
+type ClauseKey = (String, String);
 
 /// Effect of a limit or rule on the objects that were judged.
-pub struct Effect {
+pub struct ClauseEffect {
     /// Source location of the limit or rule.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Name of its policy.
     pub policy: String,
     /// The limit or rule.
@@ -112,47 +116,51 @@ pub struct Effect {
     /// Number of objects that only it denies.
     pub alone: usize,
     /// Other limits and rules that deny every object that this one denies.
-    pub beside: BTreeSet<Name>,
+    pub beside: BTreeSet<ClauseKey>,
 }
 
 /// Computes the effect of each limit and rule of a version.
 #[must_use]
-pub fn effects(version: &Version, pairs: &[Pair]) -> Vec<Effect> {
+pub fn effects(version: &PolicyVersion, pairs: &[VerdictPair]) -> Vec<ClauseEffect> {
     let policies = version
         .written
         .iter()
         .filter(|it| it.object.is(GROUP, POLICY));
-    let mut effects: BTreeMap<Name, Effect> = policies.flat_map(idle).collect();
-    let names: BTreeMap<Name, Clause> = effects
+    let mut effects: BTreeMap<ClauseKey, ClauseEffect> =
+        policies.flat_map(initial_effects).collect();
+    let names: BTreeMap<ClauseKey, Clause> = effects
         .iter()
         .map(|(name, effect)| (name.clone(), effect.clause.clone()))
         .collect();
     for pair in pairs {
-        let by = |it: &Violation| meant(it, &names);
-        let violated: BTreeSet<Name> = pair.after.violations.iter().map(by).collect();
-        let denying: BTreeSet<Name> = pair.after.counting(Enforcement::Deny).map(by).collect();
+        let key_of = |it: &Violation| violated_clause(it, &names);
+        let violated: BTreeSet<ClauseKey> = pair.after.violations.iter().map(key_of).collect();
+        let denying: BTreeSet<ClauseKey> =
+            pair.after.enforced(Enforcement::Deny).map(key_of).collect();
         for name in &violated {
             if let Some(effect) = effects.get_mut(name) {
                 effect.count(name, &denying);
             }
         }
     }
-    let mut effects: Vec<Effect> = effects.into_values().collect();
-    effects.sort_by(|a, b| place(&a.source).cmp(&place(&b.source)));
+    let mut effects: Vec<ClauseEffect> = effects.into_values().collect();
+    effects.sort_by(|a, b| sort_key(&a.source).cmp(&sort_key(&b.source)));
     effects
 }
 
-fn place(source: &Source) -> (&str, usize) {
+fn sort_key(source: &SourceLocation) -> (&str, usize) {
     (&source.file, source.line)
 }
 
 /// Returns a zeroed effect for each limit and rule of a policy.
-fn idle(policy: &Manifest) -> Vec<(Name, Effect)> {
+fn initial_effects(policy: &Manifest) -> Vec<(ClauseKey, ClauseEffect)> {
     let name = &policy.object.reference().name;
-    let forbidding = clauses(&policy.object).into_iter().filter(Clause::forbids);
-    let effects = forbidding.map(|clause| {
-        let effect = Effect {
-            source: Source {
+    let restrictive = clauses(&policy.object)
+        .into_iter()
+        .filter(Clause::is_restrictive);
+    let effects = restrictive.map(|clause| {
+        let effect = ClauseEffect {
+            source: SourceLocation {
                 file: policy.file.clone(),
                 line: policy.positions.locate(&clause.field).line,
             },
@@ -170,20 +178,21 @@ fn idle(policy: &Manifest) -> Vec<(Name, Effect)> {
 
 /// Returns the declared limit or rule that a violation belongs to. If no policy declares one,
 /// returns the name from the violation.
-fn meant(violation: &Violation, names: &BTreeMap<Name, Clause>) -> Name {
+fn violated_clause(violation: &Violation, names: &BTreeMap<ClauseKey, Clause>) -> ClauseKey {
     let Violation { policy, limit, .. } = violation;
     let exact = (policy.clone(), limit.clone());
     if names.contains_key(&exact) {
         return exact;
     }
     let mut named = names.iter();
-    let found = named.find(|((of, _), clause)| of == policy && clause.is_meant_by(limit));
+    let found =
+        named.find(|((clause_policy, _), clause)| clause_policy == policy && clause.covers(limit));
     found.map_or(exact, |(name, _)| name.clone())
 }
 
-impl Effect {
+impl ClauseEffect {
     /// Counts an object that violates this clause and is denied by the clauses in `denying`.
-    fn count(&mut self, own: &Name, denying: &BTreeSet<Name>) {
+    fn count(&mut self, own: &ClauseKey, denying: &BTreeSet<ClauseKey>) {
         self.violated += 1;
         if !denying.contains(own) {
             return;
@@ -194,9 +203,9 @@ impl Effect {
         self.beside = if self.denied == 1 {
             others.cloned().collect()
         } else {
-            let others: BTreeSet<&Name> = others.collect();
-            let beside = std::mem::take(&mut self.beside).into_iter();
-            beside.filter(|name| others.contains(name)).collect()
+            let others: BTreeSet<&ClauseKey> = others.collect();
+            let previous = std::mem::take(&mut self.beside).into_iter();
+            previous.filter(|name| others.contains(name)).collect()
         };
     }
 
@@ -209,7 +218,7 @@ impl Effect {
 
 /// Counts the objects for which an Exemption lifts a violation.
 #[must_use]
-pub fn lifted<'v>(exemption: &Object, verdicts: impl Iterator<Item = &'v Verdict>) -> usize {
+pub fn count_lifted<'v>(exemption: &Object, verdicts: impl Iterator<Item = &'v Verdict>) -> usize {
     let name = Some(&exemption.reference().name);
     let lifts = |it: &&Verdict| {
         let mut violations = it.violations.iter();
@@ -219,7 +228,7 @@ pub fn lifted<'v>(exemption: &Object, verdicts: impl Iterator<Item = &'v Verdict
 }
 
 /// Returns the Exemptions of a version.
-pub fn exemptions(version: &Version) -> impl Iterator<Item = &Manifest> {
-    let written = version.written.iter();
-    written.filter(|it| it.object.is(GROUP, EXEMPTION))
+pub fn exemptions(version: &PolicyVersion) -> impl Iterator<Item = &Manifest> {
+    let manifests = version.written.iter();
+    manifests.filter(|it| it.object.is(GROUP, EXEMPTION))
 }

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::version::Version;
-use super::written::{Clause, clauses};
+use super::clauses::{Clause, clauses};
+use super::version::PolicyVersion;
 
 /// A policy or Exemption that was added, removed or changed.
 #[derive(Debug, PartialEq, Serialize)]
-pub struct Changed {
+pub struct PolicyChange {
     /// `BlastRadiusPolicy` or `Exemption`.
     pub kind: String,
     /// Name of the object.
@@ -33,9 +33,9 @@ pub struct ClauseChange {
 }
 
 /// Kind and name.
-type Name = (String, String);
+type ObjectKey = (String, String);
 
-fn named(version: &Version) -> BTreeMap<Name, Vec<Clause>> {
+fn clauses_by_object(version: &PolicyVersion) -> BTreeMap<ObjectKey, Vec<Clause>> {
     let all = version.written.iter().map(|it| {
         let reference = it.object.reference();
         let name = (reference.kind.clone(), reference.name.clone());
@@ -46,10 +46,10 @@ fn named(version: &Version) -> BTreeMap<Name, Vec<Clause>> {
 
 /// Returns every policy and Exemption that was added, removed or changed, sorted by kind and name.
 #[must_use]
-pub fn changed(before: &Version, after: &Version) -> Vec<Changed> {
-    let (before, after) = (named(before), named(after));
-    let names: BTreeSet<&Name> = before.keys().chain(after.keys()).collect();
-    let changed = names.into_iter().filter_map(|name| {
+pub fn diff_policies(before: &PolicyVersion, after: &PolicyVersion) -> Vec<PolicyChange> {
+    let (before, after) = (clauses_by_object(before), clauses_by_object(after));
+    let names: BTreeSet<&ObjectKey> = before.keys().chain(after.keys()).collect();
+    let changes = names.into_iter().filter_map(|name| {
         let [before, after] = [before.get(name), after.get(name)];
         let change = match (before, after) {
             (None, _) => "new",
@@ -57,28 +57,28 @@ pub fn changed(before: &Version, after: &Version) -> Vec<Changed> {
             (Some(_), Some(_)) => "changed",
         };
         let [before, after] = [before, after].map(|it| it.map(Vec::as_slice));
-        let clauses = differing(before.unwrap_or_default(), after.unwrap_or_default());
+        let clauses = diff_clauses(before.unwrap_or_default(), after.unwrap_or_default());
         // An object without clauses is still reported when it is added or removed.
-        (change != "changed" || !clauses.is_empty()).then(|| Changed {
+        (change != "changed" || !clauses.is_empty()).then(|| PolicyChange {
             kind: name.0.clone(),
             name: name.1.clone(),
             change,
             clauses,
         })
     });
-    changed.collect()
+    changes.collect()
 }
 
-fn differing(before: &[Clause], after: &[Clause]) -> Vec<ClauseChange> {
+fn diff_clauses(before: &[Clause], after: &[Clause]) -> Vec<ClauseChange> {
     let titles: BTreeSet<String> = before.iter().chain(after).map(Clause::title).collect();
-    let written = |all: &[Clause], title: &str| {
+    let value_of = |all: &[Clause], title: &str| {
         let found = all.iter().find(|it| it.title() == title);
         found.map(|it| it.value.clone())
     };
-    let both = titles.into_iter().map(|clause| ClauseChange {
-        before: written(before, &clause),
-        after: written(after, &clause),
+    let changes = titles.into_iter().map(|clause| ClauseChange {
+        before: value_of(before, &clause),
+        after: value_of(after, &clause),
         clause,
     });
-    both.filter(|it| it.before != it.after).collect()
+    changes.filter(|it| it.before != it.after).collect()
 }

@@ -7,30 +7,30 @@ use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use anyhow::{Context as _, anyhow, bail, ensure};
 
 /// Prefix of the file mode of a symlink.
-const LINK: &str = "120";
+const SYMLINK_MODE_PREFIX: &str = "120";
 
 /// A file of a revision: its path relative to the working directory, and its content.
-pub type Text = (String, String);
+pub type SourceFile = (String, String);
 
 /// Resolves a revision of the current repository to a commit.
 ///
 /// # Errors
 /// Fails if the revision, the repository or `git` does not exist.
-pub fn commit(revision: &str) -> anyhow::Result<String> {
+pub fn resolve_commit(revision: &str) -> anyhow::Result<String> {
     // git would parse it as an option.
     ensure!(
         !revision.starts_with('-'),
         "{revision:?} is not a valid revision"
     );
-    let named = format!("{revision}^{{commit}}");
-    let found = told(&["rev-parse", "--verify", &named]);
-    let found = found.with_context(|| {
+    let spec = format!("{revision}^{{commit}}");
+    let output = run_git(&["rev-parse", "--verify", &spec]);
+    let output = output.with_context(|| {
         format!(
             "{revision:?} is not a file, a directory or a known git revision, expected a \
              revision such as origin/main; in a shallow clone, fetch it first"
         )
     })?;
-    Ok(found.trim().to_owned())
+    Ok(output.trim().to_owned())
 }
 
 /// Reads the files of a commit that are under `roots` and whose path `filter` accepts. `roots` are
@@ -39,53 +39,53 @@ pub fn commit(revision: &str) -> anyhow::Result<String> {
 ///
 /// # Errors
 /// Fails if `git` cannot read one of the files.
-pub fn files(
+pub fn read_files(
     commit: &str,
-    below: &[String],
-    wanted: impl Fn(&str) -> bool,
-) -> anyhow::Result<Vec<Text>> {
+    roots: &[String],
+    filter: impl Fn(&str) -> bool,
+) -> anyhow::Result<Vec<SourceFile>> {
     let mut arguments = vec![commit, "--"];
-    arguments.extend(below.iter().map(|path| itself(path)));
-    let mut waiting = listed("", &arguments)?;
-    let (mut reader, mut found, mut seen) = (Reader::start()?, Vec::new(), BTreeSet::new());
-    while let Some(Entry { path, is_link }) = waiting.pop() {
-        if !is_link && !wanted(&path) {
+    arguments.extend(roots.iter().map(|path| trim_slash(path)));
+    let mut pending = ls_tree("", &arguments)?;
+    let (mut reader, mut contents, mut visited) = (CatFile::start()?, Vec::new(), BTreeSet::new());
+    while let Some(TreeEntry { path, is_link }) = pending.pop() {
+        if !is_link && !filter(&path) {
             continue;
         }
-        match reader.ask(commit, &path)? {
+        match reader.lookup(commit, &path)? {
             // Visit each directory once, because symlinks may form a cycle.
-            There::Folder(id) => {
-                if seen.insert(id.clone()) {
-                    waiting.extend(listed(&format!("{path}/"), &["--full-tree", &id])?);
+            GitObject::Directory(id) => {
+                if visited.insert(id.clone()) {
+                    pending.extend(ls_tree(&format!("{path}/"), &["--full-tree", &id])?);
                 }
             }
-            there if wanted(&path) => {
-                let text = there.text();
+            object if filter(&path) => {
+                let text = object.into_text();
                 let text =
                     text.with_context(|| format!("failed to read {path} at commit {commit}"))?;
-                found.push((path, text));
+                contents.push((path, text));
             }
-            There::File(_) | There::Nothing(_) => {}
+            GitObject::File(_) | GitObject::Missing(_) => {}
         }
     }
-    reader.end()?;
-    found.sort();
-    Ok(found)
+    reader.finish()?;
+    contents.sort();
+    Ok(contents)
 }
 
 /// A file or symlink in a commit.
-struct Entry {
+struct TreeEntry {
     path: String,
     is_link: bool,
 }
 
 /// Runs `git ls-tree` recursively, and prepends `prefix` to each path.
-fn listed(before: &str, arguments: &[&str]) -> anyhow::Result<Vec<Entry>> {
-    let listed = told(&[&["ls-tree", "-r", "-z"][..], arguments].concat())?;
-    let entries = listed.split('\0').filter_map(|it| it.split_once('\t'));
-    let entries = entries.map(|(mode, path)| Entry {
-        path: format!("{before}{path}"),
-        is_link: mode.starts_with(LINK),
+fn ls_tree(prefix: &str, arguments: &[&str]) -> anyhow::Result<Vec<TreeEntry>> {
+    let output = run_git(&[&["ls-tree", "-r", "-z"][..], arguments].concat())?;
+    let entries = output.split('\0').filter_map(|it| it.split_once('\t'));
+    let entries = entries.map(|(mode, path)| TreeEntry {
+        path: format!("{prefix}{path}"),
+        is_link: mode.starts_with(SYMLINK_MODE_PREFIX),
     });
     Ok(entries.collect())
 }
@@ -94,57 +94,64 @@ fn listed(before: &str, arguments: &[&str]) -> anyhow::Result<Vec<Entry>> {
 ///
 /// # Errors
 /// Fails if `git` fails.
-pub fn has(commit: &str, path: &str) -> anyhow::Result<bool> {
-    let arguments = ["ls-tree", "-z", "--name-only", commit, "--", itself(path)];
-    Ok(!told(&arguments)?.is_empty())
+pub fn path_exists(commit: &str, path: &str) -> anyhow::Result<bool> {
+    let arguments = [
+        "ls-tree",
+        "-z",
+        "--name-only",
+        commit,
+        "--",
+        trim_slash(path),
+    ];
+    Ok(!run_git(&arguments)?.is_empty())
 }
 
 /// Removes a trailing slash, with which git would not match a symlink.
-fn itself(path: &str) -> &str {
+fn trim_slash(path: &str) -> &str {
     path.strip_suffix('/').unwrap_or(path)
 }
 
 /// Runs a git command and returns its standard output.
-fn told(arguments: &[&str]) -> anyhow::Result<String> {
+fn run_git(arguments: &[&str]) -> anyhow::Result<String> {
     let mut git = Command::new("git");
     let output = git.args(arguments).stdin(Stdio::null()).output();
     let output = output.context("failed to run git")?;
     if !output.status.success() {
-        let said = String::from_utf8_lossy(&output.stderr);
-        bail!("git failed: {:?}", said.trim());
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        bail!("git failed: {:?}", stderr.trim());
     }
     String::from_utf8(output.stdout).context("git returned a path that is not valid UTF-8")
 }
 
 /// The object at a path of a commit, after following symlinks.
-enum There {
+enum GitObject {
     File(Vec<u8>),
     /// A directory, with its tree ID.
-    Folder(String),
+    Directory(String),
     /// Not in the commit, such as the target of a symlink out of the repository. Holds the reason.
-    Nothing(String),
+    Missing(String),
 }
 
-impl There {
-    fn text(self) -> anyhow::Result<String> {
+impl GitObject {
+    fn into_text(self) -> anyhow::Result<String> {
         match self {
             Self::File(bytes) => {
                 String::from_utf8(bytes).map_err(|_| anyhow!("file is not valid UTF-8"))
             }
-            Self::Folder(_) => bail!("path is a directory, expected a file"),
-            Self::Nothing(why) => bail!(why),
+            Self::Directory(_) => bail!("path is a directory, expected a file"),
+            Self::Missing(reason) => bail!(reason),
         }
     }
 }
 
 /// A single `git cat-file --batch` process that serves all reads.
-struct Reader {
+struct CatFile {
     git: Child,
-    asks: ChildStdin,
-    answers: BufReader<ChildStdout>,
+    stdin: ChildStdin,
+    stdout: BufReader<ChildStdout>,
 }
 
-impl Reader {
+impl CatFile {
     fn start() -> anyhow::Result<Self> {
         let mut git = Command::new("git")
             .args(["cat-file", "--batch", "--follow-symlinks"])
@@ -152,43 +159,45 @@ impl Reader {
             .stdout(Stdio::piped())
             .spawn()
             .context("failed to run git")?;
-        let (asks, answers) = (git.stdin.take(), git.stdout.take());
+        let (stdin, stdout) = (git.stdin.take(), git.stdout.take());
         Ok(Self {
             git,
-            asks: asks.context("failed to open stdin of git")?,
-            answers: BufReader::new(answers.context("failed to open stdout of git")?),
+            stdin: stdin.context("failed to open stdin of git")?,
+            stdout: BufReader::new(stdout.context("failed to open stdout of git")?),
         })
     }
 
     /// Looks up a path. The response starts with a header line that has the object ID, its type and
     /// the number of bytes that follow. For a missing path, there is only the header.
-    fn ask(&mut self, commit: &str, path: &str) -> anyhow::Result<There> {
+    fn lookup(&mut self, commit: &str, path: &str) -> anyhow::Result<GitObject> {
         if path.contains('\n') {
-            return Ok(There::Nothing("file name contains a newline".to_owned()));
+            return Ok(GitObject::Missing(
+                "file name contains a newline".to_owned(),
+            ));
         }
-        writeln!(self.asks, "{commit}:./{path}")?;
-        self.asks.flush()?;
-        let mut head = String::new();
-        self.answers.read_line(&mut head)?;
-        ensure!(!head.is_empty(), "git exited unexpectedly");
-        let words: Vec<&str> = head.split_whitespace().collect();
-        let size: Option<usize> = words.last().and_then(|it| it.parse().ok());
+        writeln!(self.stdin, "{commit}:./{path}")?;
+        self.stdin.flush()?;
+        let mut header = String::new();
+        self.stdout.read_line(&mut header)?;
+        ensure!(!header.is_empty(), "git exited unexpectedly");
+        let fields: Vec<&str> = header.split_whitespace().collect();
+        let size: Option<usize> = fields.last().and_then(|it| it.parse().ok());
         let mut bytes = Vec::new();
         if let Some(size) = size {
             // A newline follows the content.
             bytes.resize(size.saturating_add(1), 0);
-            self.answers.read_exact(&mut bytes)?;
+            self.stdout.read_exact(&mut bytes)?;
             bytes.pop();
         }
-        Ok(match words.as_slice() {
-            [_, "blob", _] => There::File(bytes),
-            [id, "tree", _] => There::Folder((*id).to_owned()),
-            _ => There::Nothing(format!("git returned {:?}, expected a file", head.trim())),
+        Ok(match fields.as_slice() {
+            [_, "blob", _] => GitObject::File(bytes),
+            [id, "tree", _] => GitObject::Directory((*id).to_owned()),
+            _ => GitObject::Missing(format!("git returned {:?}, expected a file", header.trim())),
         })
     }
 
-    fn end(mut self) -> anyhow::Result<()> {
-        drop(self.asks);
+    fn finish(mut self) -> anyhow::Result<()> {
+        drop(self.stdin);
         self.git.wait()?;
         Ok(())
     }

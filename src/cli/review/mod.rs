@@ -6,27 +6,27 @@ pub mod diff;
 pub mod findings;
 pub mod git;
 pub mod objects;
-pub mod page;
+pub mod markdown;
 pub mod report;
 pub mod text;
 pub mod version;
-pub mod written;
+pub mod clauses;
 
 use std::io::Write;
 
 use anyhow::bail;
 use clap::{Args, ValueEnum};
 
-use super::formats::{Form, Written};
-use super::shown::shown;
+use super::formats::{CiFormat, ReportFormat};
+use super::sanitize::write_sanitized;
 use super::{Format, Outcome};
-use objects::Against;
-use report::{ReviewReport, Turned, review};
-use version::Version;
+use objects::ReviewInputArgs;
+use report::{ChangeKind, ReviewReport, review};
+use version::PolicyVersion;
 
 /// Arguments of `review`.
 #[derive(Debug, Clone, Args)]
-pub struct Reviewing {
+pub struct ReviewArgs {
     /// Old version of the policies: a directory, a file, or a revision of the current git
     /// repository
     #[arg(long, value_name = "VERSION")]
@@ -39,7 +39,7 @@ pub struct Reviewing {
     #[arg(long, value_name = "PATH")]
     policy: Vec<String>,
     #[command(flatten)]
-    against: Against,
+    against: ReviewInputArgs,
     /// Changes that cause exit code 1
     #[arg(long, value_enum, value_name = "WHAT", default_value_t)]
     fail_on: FailOn,
@@ -51,7 +51,7 @@ pub struct Reviewing {
         value_enum,
         default_value_t
     )]
-    format: Written,
+    format: ReportFormat,
 }
 
 /// Changes that fail a review.
@@ -68,14 +68,14 @@ enum FailOn {
     Never,
 }
 
-impl Reviewing {
+impl ReviewArgs {
     /// Judges the same objects with both versions and writes the differences.
     ///
     /// # Errors
     /// Fails if a version or the cluster cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let before = Version::read(&self.from, &self.policy)?;
-        let after = Version::read(&self.to, &self.policy)?;
+        let before = PolicyVersion::read(&self.from, &self.policy)?;
+        let after = PolicyVersion::read(&self.to, &self.policy)?;
         if before.set.is_empty() && after.set.is_empty() {
             let (from, to) = (&self.from, &self.to);
             bail!("no BlastRadiusPolicy in {from} or {to}, expected at least one");
@@ -91,12 +91,14 @@ impl Reviewing {
         }
         let report = review(&before, &after, self.against.read()?);
         match self.format {
-            Written::Plain(Format::Text) => shown(out, |out| text::write(out, &report))?,
-            Written::Plain(Format::Json) => super::report::write(out, &report)?,
-            Written::In(Form::Markdown) => page::write(out, &report)?,
-            Written::In(form) => {
-                let fails = |turned| self.fail_on.is_for(turned);
-                findings::of(&report, &after, fails).write(out, form)?;
+            ReportFormat::Plain(Format::Text) => {
+                write_sanitized(out, |out| text::write(out, &report))?
+            }
+            ReportFormat::Plain(Format::Json) => super::report::write(out, &report)?,
+            ReportFormat::In(CiFormat::Markdown) => markdown::write(out, &report)?,
+            ReportFormat::In(form) => {
+                let fails = |change| self.fail_on.fails_on(change);
+                findings::from_report(&report, &after, fails).write(out, form)?;
             }
         }
         Ok(self.outcome(&report))
@@ -104,21 +106,21 @@ impl Reviewing {
 
     fn outcome(&self, report: &ReviewReport) -> Outcome {
         let (denied, allowed) = (report.summary.denied, report.summary.allowed);
-        let turned = [(Turned::Denied, denied), (Turned::Allowed, allowed)];
-        let worse = turned
+        let change = [(ChangeKind::Denied, denied), (ChangeKind::Allowed, allowed)];
+        let failing = change
             .iter()
-            .filter(|(turned, _)| self.fail_on.is_for(*turned));
-        Outcome::of(worse.map(|(_, count)| count).sum(), report.failures.len())
+            .filter(|(change, _)| self.fail_on.fails_on(*change));
+        Outcome::from_counts(failing.map(|(_, count)| count).sum(), report.failures.len())
     }
 }
 
 impl FailOn {
     /// Whether this kind of change causes exit code 1.
-    fn is_for(self, turned: Turned) -> bool {
+    fn fails_on(self, change: ChangeKind) -> bool {
         match self {
-            Self::Any => turned != Turned::Reasons,
-            Self::Denied => turned == Turned::Denied,
-            Self::Allowed => turned == Turned::Allowed,
+            Self::Any => change != ChangeKind::Reasons,
+            Self::Denied => change == ChangeKind::Denied,
+            Self::Allowed => change == ChangeKind::Allowed,
             Self::Never => false,
         }
     }

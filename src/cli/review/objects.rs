@@ -7,34 +7,34 @@ use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
 
-use crate::cli::inputs::cluster::{believed, inventory, recorded};
-use crate::cli::inputs::live::unlisted;
-use crate::cli::inputs::manifest::{Manifest, Reader, Reading};
-use crate::cli::inputs::{Inputs, Subject, Submitter};
-use crate::cli::report::{self, Failure, NotJudged, Source};
-use crate::fault::{self, Surroundings};
-use crate::inventory::{Cluster, Inventory, Origin};
-use crate::judge::{as_written, made_and_others};
+use crate::cli::inputs::cluster::{exclude_world, inventory, read_world};
+use crate::cli::inputs::live::list_failures;
+use crate::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
+use crate::cli::inputs::{InputArgs, InputRequest, SubmitterArgs};
+use crate::cli::report::{self, InputFailure, NotJudged, SourceLocation};
+use crate::fault::{self, ReferencedObjects};
+use crate::inventory::{ClusterCache, Inventory, Origin};
+use crate::judge::{partition_owned, without_status};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::request::User;
 
 /// Arguments that select the chaos objects and the cluster.
 #[derive(Debug, Clone, Args)]
-pub struct Against {
+pub struct ReviewInputArgs {
     /// Chaos objects to judge: files, directories, or `-` for standard input. Defaults to the chaos
     /// objects in the cluster
     paths: Vec<String>,
     #[command(flatten)]
-    inputs: Inputs,
+    inputs: InputArgs,
     #[command(flatten)]
-    submitter: Submitter,
+    submitter: SubmitterArgs,
 }
 
 /// The loaded inputs of `review`.
-pub struct Objects {
+pub struct ReviewInputs {
     /// Requests to judge, sorted by file and line, or by kind and name.
-    pub subjects: Vec<Subject>,
+    pub subjects: Vec<InputRequest>,
     /// State of the cluster.
     pub inventory: Inventory,
     /// Time at which to judge.
@@ -42,40 +42,41 @@ pub struct Objects {
     /// Objects that are not judged, by reason and kind.
     pub not_judged: NotJudged,
     /// Documents found in directories that are not Kubernetes objects.
-    pub skipped: Vec<Source>,
+    pub skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<InputFailure>,
 }
 
 /// An object with its source location.
-type Placed = (Source, Object);
+type SourcedObject = (SourceLocation, Object);
 
-impl Against {
+impl ReviewInputArgs {
     /// Reads the objects and the cluster, each only once.
     ///
     /// # Errors
     /// Fails if the cluster cannot be read or there is nothing to judge.
-    pub fn read(&self) -> anyhow::Result<Objects> {
-        let home = self.inputs.home()?;
-        let reader = Reader::at(&home);
-        let mut given = reader.read(&self.paths, &mut io::stdin().lock());
-        believed(&mut given, &self.paths, &self.inputs.meant.world);
-        judged_by(&mut given);
-        let around = self.around(&reader, &given)?;
-        let mut failures: Vec<Failure> = given.failures.iter().map(Failure::from).collect();
+    pub fn read(&self) -> anyhow::Result<ReviewInputs> {
+        let namespace = self.inputs.default_namespace()?;
+        let reader = ManifestReader::with_namespace(&namespace);
+        let mut inputs = reader.read(&self.paths, &mut io::stdin().lock());
+        exclude_world(&mut inputs, &self.paths, &self.inputs.meant.world);
+        remove_firebreak_objects(&mut inputs);
+        let state = self.read_cluster(&reader, &inputs)?;
+        let mut failures: Vec<InputFailure> =
+            inputs.failures.iter().map(InputFailure::from).collect();
         let mut not_judged = NotJudged::new();
         let found = if self.paths.is_empty() {
-            failures.extend(around.unlisted);
-            independent(around.chaos, &mut not_judged)
+            failures.extend(state.list_failures);
+            remove_children(state.chaos, &mut not_judged)
         } else {
-            given.manifests.iter().map(placed).collect()
+            inputs.manifests.iter().map(with_source).collect()
         };
-        let mut objects = Objects {
+        let mut objects = ReviewInputs {
             subjects: Vec::new(),
-            inventory: around.inventory,
+            inventory: state.inventory,
             now: self.inputs.now.unwrap_or_else(Timestamp::now),
             not_judged,
-            skipped: given.skipped.iter().map(Source::from).collect(),
+            skipped: inputs.skipped.iter().map(SourceLocation::from).collect(),
             failures,
         };
         objects.add(found, &self.submitter.user());
@@ -83,51 +84,55 @@ impl Against {
     }
 
     /// Reads the cluster and the chaos objects in it.
-    fn around(&self, reader: &Reader<'_>, given: &Reading) -> anyhow::Result<Around> {
-        let meant = &self.inputs.meant;
-        if meant.is_live()? {
-            let cluster = meant.live.read(false)?.cluster;
-            return Ok(Around {
+    fn read_cluster(
+        &self,
+        reader: &ManifestReader<'_>,
+        inputs: &ManifestSet,
+    ) -> anyhow::Result<ClusterState> {
+        let cluster_args = &self.inputs.meant;
+        if cluster_args.is_live()? {
+            let cluster = cluster_args.live.read(false)?.cluster;
+            return Ok(ClusterState {
                 inventory: cluster.inventory(),
-                chaos: chaos(&cluster),
-                unlisted: unlisted(&cluster, "compared"),
+                chaos: live_chaos_objects(&cluster),
+                list_failures: list_failures(&cluster, "compared"),
             });
         }
-        if !meant.world.is_empty() {
-            let mut world = recorded(reader, &meant.world)?;
-            judged_by(&mut world);
+        if !cluster_args.world.is_empty() {
+            let mut world = read_world(reader, &cluster_args.world)?;
+            remove_firebreak_objects(&mut world);
             let chaos = world.manifests.iter();
             let chaos = chaos.filter(|it| is_chaos(&it.object));
-            return Ok(Around {
+            return Ok(ClusterState {
                 inventory: inventory(&world, Origin::Recorded),
-                chaos: chaos.map(placed).collect(),
-                unlisted: Vec::new(),
+                chaos: chaos.map(with_source).collect(),
+                list_failures: Vec::new(),
             });
         }
         if self.paths.is_empty() {
             bail!("no objects to compare the policies on, expected PATHS, --world or --context");
         }
-        Ok(Around {
-            inventory: inventory(given, Origin::Manifests),
+        Ok(ClusterState {
+            inventory: inventory(inputs, Origin::Manifests),
             chaos: Vec::new(),
-            unlisted: Vec::new(),
+            list_failures: Vec::new(),
         })
     }
 }
 
 /// State of a cluster.
-struct Around {
+struct ClusterState {
     inventory: Inventory,
     /// Chaos objects in the cluster.
-    chaos: Vec<Placed>,
+    chaos: Vec<SourcedObject>,
     /// One failure for each chaos kind that could not be listed.
-    unlisted: Vec<Failure>,
+    list_failures: Vec<InputFailure>,
 }
 
-impl Objects {
-    fn add(&mut self, objects: Vec<Placed>, user: &User) {
+impl ReviewInputs {
+    fn add(&mut self, objects: Vec<SourcedObject>, user: &User) {
         for (source, object) in objects {
-            match Subject::of(source, as_written(object), user) {
+            match InputRequest::from_object(source, without_status(object), user) {
                 Ok(subject) => self.subjects.push(subject),
                 Err(failure) => self.failures.push(failure),
             }
@@ -135,38 +140,40 @@ impl Objects {
     }
 }
 
-fn placed(manifest: &Manifest) -> Placed {
-    (Source::from(manifest), manifest.object.clone())
+fn with_source(manifest: &Manifest) -> SourcedObject {
+    (SourceLocation::from(manifest), manifest.object.clone())
 }
 
 /// Removes policies and all other firebreak objects, which the rest is judged by.
-fn judged_by(reading: &mut Reading) {
+fn remove_firebreak_objects(manifest_set: &mut ManifestSet) {
     let others = |it: &Manifest| it.object.reference().group != GROUP;
-    reading.manifests.retain(others);
+    manifest_set.manifests.retain(others);
 }
 
 /// Whether an object is declared as chaos, or cannot be parsed and might be. All other objects are
 /// just cluster state.
 fn is_chaos(object: &Object) -> bool {
-    match fault::read(object, Surroundings::NONE) {
+    match fault::read(object, ReferencedObjects::NONE) {
         Ok(found) => found.is_some_and(|it| it.declared),
         Err(_) => true,
     }
 }
 
 /// Returns the chaos objects of a live cluster. They have no source file.
-fn chaos(cluster: &Cluster) -> Vec<Placed> {
-    let objects = cluster.whole().filter(|it| is_chaos(it)).cloned();
-    objects.map(|object| (Source::whole(""), object)).collect()
+fn live_chaos_objects(cluster: &ClusterCache) -> Vec<SourcedObject> {
+    let objects = cluster.full_objects().filter(|it| is_chaos(it)).cloned();
+    objects
+        .map(|object| (SourceLocation::without_line(""), object))
+        .collect()
 }
 
 /// Removes objects that are created by another of the objects, such as the runs of a schedule. Only
 /// the parent is judged.
-fn independent(objects: Vec<Placed>, not_judged: &mut NotJudged) -> Vec<Placed> {
-    let (made, independent) = made_and_others(objects, |(_, object)| object);
-    for (_, object) in &made {
+fn remove_children(objects: Vec<SourcedObject>, not_judged: &mut NotJudged) -> Vec<SourcedObject> {
+    let (children, independent) = partition_owned(objects, |(_, object)| object);
+    for (_, object) in &children {
         let kind = &object.reference().kind;
-        report::pass(not_judged, "made by an object that is judged", kind);
+        report::count_not_judged(not_judged, "made by an object that is judged", kind);
     }
     independent
 }

@@ -4,13 +4,15 @@
 use jiff::Timestamp;
 use serde::Serialize;
 
-use super::compare::{self, Effect, Pair, Turn};
-use super::diff::{self, Changed};
-use super::objects::Objects;
-use super::version::Version;
-use super::written::titled;
+use super::clauses::limit_title;
+use super::compare::{self, ClauseEffect, VerdictChange, VerdictPair};
+use super::diff::{self, PolicyChange};
+use super::objects::ReviewInputs;
+use super::version::PolicyVersion;
 use crate::cli::inputs::manifest::Manifest;
-use crate::cli::report::{self, Broken, Failure, Named, NotJudged, Source, VERSION};
+use crate::cli::report::{
+    self, InputFailure, NotJudged, ReportedObject, ReportedViolation, SourceLocation, VERSION,
+};
 use crate::judge::Verdict;
 use crate::policy::{Enforcement, Reason};
 
@@ -25,46 +27,46 @@ pub struct ReviewReport {
     /// New version of the policies, as given.
     pub to: String,
     /// Objects whose verdict changed: newly denied ones first, then newly allowed ones.
-    pub changes: Vec<Change>,
+    pub changes: Vec<ObjectChange>,
     /// Objects whose verdict is unchanged, for formats that list every object. JSON only counts
     /// them.
     #[serde(skip)]
-    pub same: Vec<(Source, Named)>,
+    pub same: Vec<(SourceLocation, ReportedObject)>,
     /// Policies and Exemptions that were added, removed or changed.
-    pub policies: Vec<Changed>,
+    pub policies: Vec<PolicyChange>,
     /// Limits and rules of the new version that no object violates.
-    pub unused: Vec<Unused>,
+    pub unused: Vec<UnusedClause>,
     /// Limits and rules of the new version that only deny objects that others also deny.
-    pub shadowed: Vec<Shadowed>,
+    pub shadowed: Vec<ShadowedClause>,
     /// Exemptions of the new version that lift no violation.
     pub exemptions: Vec<IdleExemption>,
     /// Documents in directories that are not Kubernetes objects and were not judged.
-    pub skipped: Vec<Source>,
+    pub skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<InputFailure>,
     /// Counts.
-    pub summary: Summary,
+    pub summary: ReviewSummary,
 }
 
 /// An object whose verdict changed.
 #[derive(Debug, Serialize)]
-pub struct Change {
+pub struct ObjectChange {
     /// Source location. The file is empty and the line is 0 for an object from a live cluster.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Identity of the object.
-    pub object: Named,
+    pub object: ReportedObject,
     /// Kind of change.
-    pub change: Turned,
+    pub change: ChangeKind,
     /// Verdict of the old version.
-    pub before: Said,
+    pub before: VersionVerdict,
     /// Verdict of the new version.
-    pub after: Said,
+    pub after: VersionVerdict,
 }
 
 /// Kind of change to a verdict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Turned {
+pub enum ChangeKind {
     /// Newly denied.
     Denied,
     /// No longer denied.
@@ -75,18 +77,18 @@ pub enum Turned {
 
 /// Decision and violations of one version.
 #[derive(Debug, Serialize)]
-pub struct Said {
+pub struct VersionVerdict {
     /// `Allow`, `Warn` or `Deny`.
     pub decision: &'static str,
     /// All violations.
-    pub violations: Vec<Broken>,
+    pub violations: Vec<ReportedViolation>,
 }
 
 /// A limit or rule that no object violates.
 #[derive(Debug, Serialize)]
-pub struct Unused {
+pub struct UnusedClause {
     /// Source location of the limit or rule.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Name of its policy.
     pub policy: String,
     /// Title of the limit or rule.
@@ -95,9 +97,9 @@ pub struct Unused {
 
 /// A limit or rule that is never the only one to deny an object.
 #[derive(Debug, Serialize)]
-pub struct Shadowed {
+pub struct ShadowedClause {
     /// Source location of the limit or rule.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Name of its policy.
     pub policy: String,
     /// Title of the limit or rule.
@@ -112,7 +114,7 @@ pub struct Shadowed {
 #[derive(Debug, Serialize)]
 pub struct IdleExemption {
     /// Source location of the Exemption.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Name of the Exemption.
     pub name: String,
     /// Whether it has expired. If not, it lifts no violation of the objects that were judged.
@@ -124,7 +126,7 @@ pub struct IdleExemption {
 /// Counts over all objects.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Summary {
+pub struct ReviewSummary {
     /// Chaos objects that both versions judged.
     pub compared: usize,
     /// Objects that are newly denied.
@@ -143,40 +145,46 @@ pub struct Summary {
 
 /// Judges the objects with both versions and builds the report.
 #[must_use]
-pub fn review(before: &Version, after: &Version, mut objects: Objects) -> ReviewReport {
-    let pairs = compare::judged(&mut objects, &before.set, &after.set);
-    let mut summary = Summary {
+pub fn review(
+    before: &PolicyVersion,
+    after: &PolicyVersion,
+    mut objects: ReviewInputs,
+) -> ReviewReport {
+    let pairs = compare::judge_both(&mut objects, &before.set, &after.set);
+    let mut summary = ReviewSummary {
         not_judged: objects.not_judged,
-        ..Summary::default()
+        ..ReviewSummary::default()
     };
-    let mut turns = Vec::new();
+    let mut classified = Vec::new();
     for pair in &pairs {
-        if let Some(why) = pair.passed() {
-            report::pass(&mut summary.not_judged, why, &pair.after.subject.kind);
+        if let Some(reason) = pair.skip_reason() {
+            report::count_not_judged(&mut summary.not_judged, reason, &pair.after.subject.kind);
             continue;
         }
-        let turn = pair.turn();
-        summary.count(pair, turn);
-        turns.push((turn, pair));
+        let verdict_change = pair.change();
+        summary.count(pair, verdict_change);
+        classified.push((verdict_change, pair));
     }
     // The sort is stable, so objects with the same kind of change keep their order.
-    turns.sort_by_key(|(turn, _)| *turn);
-    let same = turns.iter().filter(|(turn, _)| *turn == Turn::Same);
-    let same = same.map(|(_, it)| (it.source.clone(), Named::from(&it.after.subject)));
+    classified.sort_by_key(|(verdict_change, _)| *verdict_change);
+    let same = classified
+        .iter()
+        .filter(|(verdict_change, _)| *verdict_change == VerdictChange::Same);
+    let same = same.map(|(_, it)| (it.source.clone(), ReportedObject::from(&it.after.subject)));
     // Without any objects, nothing can be concluded about the limits.
     let effects = match summary.compared {
         0 => Vec::new(),
         _ => compare::effects(after, &pairs),
     };
     let exemptions = compare::exemptions(after);
-    let idle = exemptions.filter_map(|it| idle(it, &pairs, objects.now));
+    let idle = exemptions.filter_map(|it| idle_exemption(it, &pairs, objects.now));
     ReviewReport {
         version: VERSION,
         from: before.name.clone(),
         to: after.name.clone(),
         same: same.collect(),
-        changes: turns.into_iter().filter_map(change).collect(),
-        policies: diff::changed(before, after),
+        changes: classified.into_iter().filter_map(object_change).collect(),
+        policies: diff::diff_policies(before, after),
         unused: unused(&effects),
         shadowed: shadowed(&effects),
         exemptions: idle.collect(),
@@ -186,52 +194,56 @@ pub fn review(before: &Version, after: &Version, mut objects: Objects) -> Review
     }
 }
 
-impl Summary {
-    fn count(&mut self, pair: &Pair, turn: Turn) {
+impl ReviewSummary {
+    fn count(&mut self, pair: &VerdictPair, verdict_change: VerdictChange) {
         self.compared += 1;
-        let counted = match turn {
-            Turn::Denied => &mut self.denied,
-            Turn::Allowed => &mut self.allowed,
-            Turn::Otherwise => &mut self.reasons,
-            Turn::Same => &mut self.same,
+        let counted = match verdict_change {
+            VerdictChange::Denied => &mut self.denied,
+            VerdictChange::Allowed => &mut self.allowed,
+            VerdictChange::Otherwise => &mut self.reasons,
+            VerdictChange::Same => &mut self.same,
         };
         *counted += 1;
         let unreadable = |verdict: &Verdict| {
-            let mut counting = verdict.counting(Enforcement::Deny);
-            counting.any(|it| it.reason == Reason::Unreadable)
+            let mut denials = verdict.enforced(Enforcement::Deny);
+            denials.any(|it| it.reason == Reason::Unreadable)
         };
         self.unreadable += usize::from(unreadable(&pair.before) || unreadable(&pair.after));
     }
 }
 
-fn change((turn, pair): (Turn, &Pair)) -> Option<Change> {
-    let change = match turn {
-        Turn::Denied => Turned::Denied,
-        Turn::Allowed => Turned::Allowed,
-        Turn::Otherwise => Turned::Reasons,
-        Turn::Same => return None,
+fn object_change((verdict_change, pair): (VerdictChange, &VerdictPair)) -> Option<ObjectChange> {
+    let change = match verdict_change {
+        VerdictChange::Denied => ChangeKind::Denied,
+        VerdictChange::Allowed => ChangeKind::Allowed,
+        VerdictChange::Otherwise => ChangeKind::Reasons,
+        VerdictChange::Same => return None,
     };
-    Some(Change {
+    Some(ObjectChange {
         source: pair.source.clone(),
-        object: Named::from(&pair.after.subject),
+        object: ReportedObject::from(&pair.after.subject),
         change,
-        before: Said::from(&pair.before),
-        after: Said::from(&pair.after),
+        before: VersionVerdict::from(&pair.before),
+        after: VersionVerdict::from(&pair.after),
     })
 }
 
-impl From<&Verdict> for Said {
+impl From<&Verdict> for VersionVerdict {
     fn from(verdict: &Verdict) -> Self {
         Self {
             decision: verdict.decision.name(),
-            violations: verdict.violations.iter().map(Broken::from).collect(),
+            violations: verdict
+                .violations
+                .iter()
+                .map(ReportedViolation::from)
+                .collect(),
         }
     }
 }
 
-fn unused(effects: &[Effect]) -> Vec<Unused> {
+fn unused(effects: &[ClauseEffect]) -> Vec<UnusedClause> {
     let unused = effects.iter().filter(|it| it.violated == 0);
-    let unused = unused.map(|it| Unused {
+    let unused = unused.map(|it| UnusedClause {
         source: it.source.clone(),
         policy: it.policy.clone(),
         clause: it.clause.title(),
@@ -239,9 +251,9 @@ fn unused(effects: &[Effect]) -> Vec<Unused> {
     unused.collect()
 }
 
-fn shadowed(effects: &[Effect]) -> Vec<Shadowed> {
+fn shadowed(effects: &[ClauseEffect]) -> Vec<ShadowedClause> {
     let shadowed = effects.iter().filter(|it| it.is_shadowed());
-    let shadowed = shadowed.map(|it| Shadowed {
+    let shadowed = shadowed.map(|it| ShadowedClause {
         source: it.source.clone(),
         policy: it.policy.clone(),
         clause: it.clause.title(),
@@ -249,26 +261,30 @@ fn shadowed(effects: &[Effect]) -> Vec<Shadowed> {
         beside: it
             .beside
             .iter()
-            .map(|(policy, limit)| format!("{} of policy {policy}", titled(limit)))
+            .map(|(policy, limit)| format!("{} of policy {policy}", limit_title(limit)))
             .collect(),
     });
     shadowed.collect()
 }
 
 /// Reports an Exemption if it has expired, or if it has started and lifts no violation.
-fn idle(exemption: &Manifest, pairs: &[Pair], now: Timestamp) -> Option<IdleExemption> {
+fn idle_exemption(
+    exemption: &Manifest,
+    pairs: &[VerdictPair],
+    now: Timestamp,
+) -> Option<IdleExemption> {
     let object = &exemption.object;
-    let instant = |key| {
-        let text = object.spec().get(key).text().ok().flatten();
+    let timestamp = |key| {
+        let text = object.spec().get(key).string().ok().flatten();
         text.and_then(|text| text.parse::<Timestamp>().ok())
     };
-    let expired = instant("until").is_some_and(|until| until <= now);
-    let begun = instant("from").is_some_and(|from| from <= now);
-    let lifts = compare::lifted(object, pairs.iter().map(|it| &it.after));
-    (expired || (begun && lifts == 0)).then(|| IdleExemption {
-        source: Source::from(exemption),
+    let expired = timestamp("until").is_some_and(|until| until <= now);
+    let started = timestamp("from").is_some_and(|from| from <= now);
+    let lifts = compare::count_lifted(object, pairs.iter().map(|it| &it.after));
+    (expired || (started && lifts == 0)).then(|| IdleExemption {
+        source: SourceLocation::from(exemption),
         name: object.reference().name.clone(),
         expired,
-        before: compare::lifted(object, pairs.iter().map(|it| &it.before)),
+        before: compare::count_lifted(object, pairs.iter().map(|it| &it.before)),
     })
 }

@@ -4,17 +4,17 @@ use std::path::Path;
 
 use anyhow::{anyhow, bail};
 
+use super::clauses::{clauses, compile, select_policies};
 use super::git;
-use super::written::{clauses, compile, ours};
-use crate::cli::inputs::files::{self, MANIFESTS};
-use crate::cli::inputs::manifest::{Manifest, Reader};
-use crate::cli::report::Failure;
+use crate::cli::inputs::files::{self, MANIFEST_EXTENSIONS};
+use crate::cli::inputs::manifest::{Manifest, ManifestReader};
+use crate::cli::report::InputFailure;
 use crate::policy::PolicySet;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::yaml::Position;
 
 /// One version of the policies and Exemptions.
-pub struct Version {
+pub struct PolicyVersion {
     /// The path or revision, as given.
     pub name: String,
     /// Manifests of the policies and Exemptions.
@@ -25,7 +25,7 @@ pub struct Version {
     pub missing: Vec<String>,
 }
 
-impl Version {
+impl PolicyVersion {
     /// Reads the policies from `name`, which is a file or directory if one exists, and a git
     /// revision otherwise. If `search_paths` is not empty, only those paths of a directory or
     /// revision are searched.
@@ -33,79 +33,84 @@ impl Version {
     /// # Errors
     /// Fails if the version does not exist, or if a file that may contain a policy cannot be read,
     /// because its restrictions would be unknown.
-    pub fn read(name: &str, below: &[String]) -> anyhow::Result<Self> {
+    pub fn read(name: &str, search_paths: &[String]) -> anyhow::Result<Self> {
         let path = Path::new(name);
         let (texts, missing) = if path.exists() {
-            (of_path(path, below)?, missing_below(path, below))
+            (
+                read_path(path, search_paths)?,
+                missing_in_dir(path, search_paths),
+            )
         } else {
-            let commit = git::commit(name)?;
-            let texts = git::files(&commit, below, |path| is_found(path, below))?;
-            (texts, missing_in(&commit, below)?)
+            let commit = git::resolve_commit(name)?;
+            let texts = git::read_files(&commit, search_paths, |path| {
+                is_discoverable(path, search_paths)
+            })?;
+            (texts, missing_in_commit(&commit, search_paths)?)
         };
         let (mut manifests, mut failures) = (Vec::new(), Vec::new());
-        let reader = Reader::default();
-        for (file, text) in texts.iter().filter(|(_, text)| may_hold_ours(text)) {
-            let reading = reader.read_found(file, text);
+        let reader = ManifestReader::default();
+        for (file, text) in texts.iter().filter(|(_, text)| may_contain_policies(text)) {
+            let parsed = reader.read_discovered(file, text);
             // An unreadable file that does not mention firebreak's API group is a template for
             // something else.
             if text.contains(GROUP) {
-                failures.extend(reading.failures.iter().map(Failure::from));
+                failures.extend(parsed.failures.iter().map(InputFailure::from));
             }
-            manifests.extend(reading.manifests);
+            manifests.extend(parsed.manifests);
         }
-        let written = ours(&manifests);
-        let set = match compile(&written) {
+        let policies = select_policies(&manifests);
+        let set = match compile(&policies) {
             Ok(set) if failures.is_empty() => set,
-            Ok(_) => return Err(unreadable(name, &failures)),
-            Err(problems) => return Err(unreadable(name, &[failures, problems].concat())),
+            Ok(_) => return Err(read_error(name, &failures)),
+            Err(problems) => return Err(read_error(name, &[failures, problems].concat())),
         };
         Ok(Self {
             name: name.to_owned(),
-            written,
+            written: policies,
             set,
             missing,
         })
     }
 }
 
-impl Version {
+impl PolicyVersion {
     /// Locates a limit or rule by the names that a violation uses, falling back to the start of the
     /// policy. Returns `None` if there is no such policy.
     #[must_use]
-    pub fn place(&self, policy: &str, limit: &str) -> Option<(&str, Position)> {
+    pub fn locate(&self, policy: &str, limit: &str) -> Option<(&str, Position)> {
         let mut policies = self.written.iter().filter(|it| it.object.is(GROUP, POLICY));
         let found = policies.find(|it| it.object.reference().name == policy)?;
         let all = clauses(&found.object);
         let exact = all.iter().find(|it| it.name == limit);
-        let clause = exact.or_else(|| all.iter().find(|it| it.is_meant_by(limit)));
-        let begins = Position {
+        let clause = exact.or_else(|| all.iter().find(|it| it.covers(limit)));
+        let start = Position {
             line: found.line,
             column: 1,
         };
-        let position = clause.map_or(begins, |it| found.positions.locate(&it.field));
+        let position = clause.map_or(start, |it| found.positions.locate(&it.field));
         Some((&found.file, position))
     }
 }
 
 /// Returns the search paths that do not exist in a directory. Search paths do not apply to a single
 /// file.
-fn missing_below(folder: &Path, below: &[String]) -> Vec<String> {
-    let missing = below.iter().filter(|it| !folder.join(it).exists());
-    missing.filter(|_| folder.is_dir()).cloned().collect()
+fn missing_in_dir(dir: &Path, search_paths: &[String]) -> Vec<String> {
+    let missing = search_paths.iter().filter(|it| !dir.join(it).exists());
+    missing.filter(|_| dir.is_dir()).cloned().collect()
 }
 
 /// Returns the search paths that do not exist in a commit.
-fn missing_in(commit: &str, below: &[String]) -> anyhow::Result<Vec<String>> {
+fn missing_in_commit(commit: &str, search_paths: &[String]) -> anyhow::Result<Vec<String>> {
     let mut missing = Vec::new();
-    for path in below {
-        if !git::has(commit, path)? {
+    for path in search_paths {
+        if !git::path_exists(commit, path)? {
             missing.push(path.clone());
         }
     }
     Ok(missing)
 }
 
-fn unreadable(name: &str, failures: &[Failure]) -> anyhow::Error {
+fn read_error(name: &str, failures: &[InputFailure]) -> anyhow::Error {
     let lines: Vec<String> = failures.iter().map(ToString::to_string).collect();
     let lines = lines.join("\n  ");
     anyhow!(
@@ -116,39 +121,43 @@ fn unreadable(name: &str, failures: &[Failure]) -> anyhow::Error {
 
 /// Whether a directory walk would find this file of a revision: it has a manifest extension, and no
 /// path component is hidden unless it was named explicitly.
-fn is_found(path: &str, below: &[String]) -> bool {
-    let is_named = |part: &str| below.iter().any(|it| it.split('/').any(|it| it == part));
+fn is_discoverable(path: &str, search_paths: &[String]) -> bool {
+    let is_named = |part: &str| {
+        search_paths
+            .iter()
+            .any(|it| it.split('/').any(|it| it == part))
+    };
     let is_hidden = |part: &str| part.starts_with('.') && part != ".." && !is_named(part);
-    !path.split('/').any(is_hidden) && files::ends_with(Path::new(path), MANIFESTS)
+    !path.split('/').any(is_hidden) && files::has_extension(Path::new(path), MANIFEST_EXTENSIONS)
 }
 
 /// Whether `text` could contain firebreak's API group, either literally or through an escape
 /// sequence.
-fn may_hold_ours(text: &str) -> bool {
+fn may_contain_policies(text: &str) -> bool {
     text.contains(GROUP) || text.contains('\\')
 }
 
-fn of_path(path: &Path, below: &[String]) -> anyhow::Result<Vec<git::Text>> {
-    let roots = match below {
+fn read_path(path: &Path, search_paths: &[String]) -> anyhow::Result<Vec<git::SourceFile>> {
+    let roots = match search_paths {
         [] => vec![path.to_owned()],
         _ if path.is_file() => vec![path.to_owned()],
-        below => below.iter().map(|it| path.join(it)).collect(),
+        search_paths => search_paths.iter().map(|it| path.join(it)).collect(),
     };
-    let mut found = Vec::new();
+    let mut paths = Vec::new();
     for root in roots.into_iter().filter(|root| root.exists()) {
         if !root.is_dir() {
-            found.push(root);
+            paths.push(root);
             continue;
         }
-        let there = files::below(&root);
-        if let Some((path, error)) = there.failures.first() {
+        let listing = files::find_manifests(&root);
+        if let Some((path, error)) = listing.failures.first() {
             bail!("{}: {error}", path.display());
         }
-        found.extend(there.files);
+        paths.extend(listing.files);
     }
-    let texts = found.iter().map(|file| {
+    let texts = paths.iter().map(|file| {
         let name = file.display().to_string();
-        let text = files::text(file).map_err(|why| anyhow!("{name}: {why}"))?;
+        let text = files::read_file(file).map_err(|message| anyhow!("{name}: {message}"))?;
         Ok((name, text))
     });
     texts.collect()

@@ -13,69 +13,70 @@ use jiff::Timestamp;
 use kube::{Api, Client};
 
 use crate::calendar::format_duration;
-use crate::cli::lookup::{Called, ask, elapsed, has_status};
-use crate::cli::shown::{self, say};
+use crate::cli::lookup::{NamespacedName, elapsed, has_status, with_timeout};
+use crate::cli::sanitize::{self, print_diagnostic};
 use crate::cli::style::Paint;
 use crate::cli::{Outcome, is_broken_pipe};
-use crate::object::on_one_line;
+use crate::object::escape_to_one_line;
 use crate::run::spec::ExperimentRun;
-use crate::run::spec::sanctioned::ApprovalWord;
+use crate::run::spec::sanctioned::ApprovalPolicy;
 use crate::run::spec::status::{
-    CheckStatus, ExperimentRunStatus, Happening, OutcomeWord, PhaseWord, ResultWord, WatchStatus,
+    CheckOutcome, CheckStatus, ExperimentRunStatus, RunOutcome, RunPhase, TimelineEntry,
+    WatchStatus,
 };
 
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Maximum time to keep retrying while the API server is unavailable.
-const PATIENCE: Duration = Duration::from_mins(1);
+const RETRY_TIMEOUT: Duration = Duration::from_mins(1);
 /// Exit code if the run does not finish within `--timeout`.
-const LATE: u8 = 6;
+const EXIT_TIMEOUT: u8 = 6;
 /// Exit code on SIGINT, following the shell convention.
-const INTERRUPTED: u8 = 130;
+const EXIT_INTERRUPTED: u8 = 130;
 /// Status reason of a completed dry run.
-const TRIED: &str = "DryRun";
+const DRY_RUN_REASON: &str = "DryRun";
 
 /// Follows a run until it finishes.
-pub struct Followed {
+pub struct RunFollower {
     runs: Api<ExperimentRun>,
-    called: Called,
+    name: NamespacedName,
 }
 
 /// Reports an error during the wait. Uses the exit code of a run error, so that it cannot be
 /// mistaken for another run outcome.
 #[must_use]
-pub fn failed(error: &anyhow::Error) -> Outcome {
+pub fn report_failure(error: &anyhow::Error) -> Outcome {
     if !is_broken_pipe(error) {
-        say(&format!("{error:#}"));
+        print_diagnostic(&format!("{error:#}"));
     }
-    Outcome::Ended(code(None))
+    Outcome::Ended(exit_code(None))
 }
 
 /// Maps the outcome of a run to an exit code.
-fn code(outcome: Option<OutcomeWord>) -> u8 {
+fn exit_code(outcome: Option<RunOutcome>) -> u8 {
     match outcome {
-        Some(OutcomeWord::Passed) => 0,
-        Some(OutcomeWord::Failed) => 1,
-        Some(OutcomeWord::Aborted) => 2,
-        Some(OutcomeWord::Inconclusive) => 3,
-        Some(OutcomeWord::Skipped) => 4,
-        Some(OutcomeWord::Error) | None => 5,
+        Some(RunOutcome::Passed) => 0,
+        Some(RunOutcome::Failed) => 1,
+        Some(RunOutcome::Aborted) => 2,
+        Some(RunOutcome::Inconclusive) => 3,
+        Some(RunOutcome::Skipped) => 4,
+        Some(RunOutcome::Error) | None => 5,
     }
 }
 
 /// Tells the user that the run continues unobserved, and how to stop it.
-pub fn goes_on(run: &Called, why: &str) {
-    say(&format!(
-        "{run} {why}; the run continues: stop it with `firebreak stop {run}`, or check it with `firebreak status`"
+pub fn warn_run_continues(run: &NamespacedName, state: &str) {
+    print_diagnostic(&format!(
+        "{run} {state}; the run continues: stop it with `firebreak stop {run}`, or check it with `firebreak status`"
     ));
 }
 
-impl Followed {
+impl RunFollower {
     /// Creates a follower for the named run.
     #[must_use]
-    pub fn new(client: Client, called: Called) -> Self {
+    pub fn new(client: Client, name: NamespacedName) -> Self {
         Self {
-            runs: Api::namespaced(client, &called.namespace),
-            called,
+            runs: Api::namespaced(client, &name.namespace),
+            name,
         }
     }
 
@@ -83,79 +84,85 @@ impl Followed {
     ///
     /// # Errors
     /// Fails if the run can no longer be read.
-    pub async fn end(
+    pub async fn wait(
         &self,
         timeout: Option<Duration>,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        let late = async {
+        let deadline = async {
             match timeout {
                 Some(timeout) => tokio::time::sleep(timeout).await,
                 None => std::future::pending().await,
             }
         };
-        let (why, code) = tokio::select! {
-            ended = self.told(out) => return ended,
-            () = late => {
+        let (state, code) = tokio::select! {
+            result = self.follow(out) => return result,
+            () = deadline => {
                 let timeout = timeout.unwrap_or_default();
-                (format!("did not finish within {}", format_duration(timeout)), LATE)
+                (format!("did not finish within {}", format_duration(timeout)), EXIT_TIMEOUT)
             }
-            Ok(()) = tokio::signal::ctrl_c() => ("is no longer being followed".to_owned(), INTERRUPTED),
+            Ok(()) = tokio::signal::ctrl_c() => ("is no longer being followed".to_owned(), EXIT_INTERRUPTED),
         };
-        goes_on(&self.called, &why);
+        warn_run_continues(&self.name, &state);
         Ok(Outcome::Ended(code))
     }
 
-    async fn told(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let bar = bar();
+    async fn follow(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let bar = spinner();
         let plain = bar.is_hidden();
-        let mut diary = Diary::default();
+        let mut printer = EventPrinter::default();
         loop {
-            let run = self.look().await?;
+            let run = self.get_run().await?;
             let now = Timestamp::now();
-            let written = bar.suspend(|| diary.write(&run, (now, plain), out));
+            let written = bar.suspend(|| printer.write(&run, now, plain, out));
             let status = run.status.clone().unwrap_or_default();
-            if status.phase == PhaseWord::Closed {
+            if status.phase == RunPhase::Closed {
                 bar.finish_and_clear();
                 written?;
-                writeln!(out, "{}", shown::seen(&ended(&status)))?;
-                let tried = status.reason.as_deref() == Some(TRIED);
-                let code = if tried { 0 } else { code(status.outcome) };
+                writeln!(out, "{}", sanitize::sanitize_text(&outcome_line(&status)))?;
+                let is_dry_run = status.reason.as_deref() == Some(DRY_RUN_REASON);
+                let code = if is_dry_run {
+                    0
+                } else {
+                    exit_code(status.outcome)
+                };
                 return Ok(Outcome::Ended(code));
             }
             written.inspect_err(|_| {
                 bar.finish_and_clear();
-                goes_on(
-                    &self.called,
+                warn_run_continues(
+                    &self.name,
                     "cannot be followed because writing the output failed",
                 );
             })?;
-            bar.set_message(progress(&run, now));
-            tokio::time::sleep(LOOK).await;
+            bar.set_message(progress_line(&run, now));
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 
     /// Gets the run, retrying so that a short API server outage does not end the wait.
-    async fn look(&self) -> anyhow::Result<ExperimentRun> {
-        let begun = Instant::now();
+    async fn get_run(&self) -> anyhow::Result<ExperimentRun> {
+        let started = Instant::now();
         loop {
-            match ask(self.runs.get_opt(&self.called.name)).await {
+            match with_timeout(self.runs.get_opt(&self.name.name)).await {
                 Ok(Some(run)) => return Ok(run),
-                Ok(None) => bail!("{} was deleted", self.called),
-                Err(error) if has_status(&error, &[401, 403]) || begun.elapsed() > PATIENCE => {
-                    let run = &self.called;
+                Ok(None) => bail!("{} was deleted", self.name),
+                Err(error)
+                    if has_status(&error, &[401, 403]) || started.elapsed() > RETRY_TIMEOUT =>
+                {
+                    let run = &self.name;
                     return Err(
                         error.context(format!("failed to get run {run}; the run continues"))
                     );
                 }
-                Err(_) => tokio::time::sleep(LOOK).await,
+                Err(_) => tokio::time::sleep(POLL_INTERVAL).await,
             }
         }
     }
 }
 
 /// Creates the progress spinner, which is drawn on stderr if that is a terminal.
-fn bar() -> ProgressBar {
+fn spinner() -> ProgressBar {
     let bar = ProgressBar::new_spinner();
     if let Ok(style) = ProgressStyle::with_template("{spinner} {wide_msg}") {
         bar.set_style(style);
@@ -166,102 +173,116 @@ fn bar() -> ProgressBar {
 
 /// Prints each event of a run once.
 #[derive(Default)]
-struct Diary {
+struct EventPrinter {
     /// Time of the last event printed.
-    told: Option<Timestamp>,
+    printed_until: Option<Timestamp>,
     /// Last observation, used to avoid repeats when there is no terminal to show it.
-    seen: String,
+    last_observation: String,
 }
 
-impl Diary {
+impl EventPrinter {
     /// Writes the new events. If `with_observations` is set, also writes the current observation
     /// when it has changed.
     fn write(
         &mut self,
         run: &ExperimentRun,
-        (now, all): (Timestamp, bool),
+        now: Timestamp,
+        with_observations: bool,
         out: &mut dyn Write,
     ) -> std::io::Result<()> {
         let status = run.status.clone().unwrap_or_default();
-        for (it, took) in happened(run, &status) {
-            if self.told.is_none_or(|told| it.at.0 > told) {
-                let took = took.map_or_else(String::new, |took| {
-                    format!(" (after {})", format_duration(took))
+        for (it, duration) in timeline_with_durations(run, &status) {
+            if self
+                .printed_until
+                .is_none_or(|printed_until| it.at.0 > printed_until)
+            {
+                let duration = duration.map_or_else(String::new, |duration| {
+                    format!(" (after {})", format_duration(duration))
                 });
                 writeln!(
                     out,
                     "{}",
-                    line(it.at.0, it.phase, &format!("{}{took}", it.what))
+                    format_line(it.at.0, it.phase, &format!("{}{duration}", it.what))
                 )?;
             }
         }
-        self.told = status.timeline.last().map(|it| it.at.0).or(self.told);
-        let seen = seen(run, &status);
-        if all && !seen.is_empty() && seen != self.seen {
-            writeln!(out, "{}", line(now, status.phase, &seen))?;
+        self.printed_until = status
+            .timeline
+            .last()
+            .map(|it| it.at.0)
+            .or(self.printed_until);
+        let observation = describe_observation(run, &status);
+        if with_observations && !observation.is_empty() && observation != self.last_observation {
+            writeln!(out, "{}", format_line(now, status.phase, &observation))?;
         }
-        self.seen = seen;
+        self.last_observation = observation;
         out.flush()
     }
 }
 
-fn line(at: Timestamp, phase: PhaseWord, what: &str) -> String {
-    shown::seen(&format!("{at:.0}  {:<9}  {what}", word(phase)))
+fn format_line(at: Timestamp, phase: RunPhase, message: &str) -> String {
+    sanitize::sanitize_text(&format!("{at:.0}  {:<9}  {message}", variant_name(phase)))
 }
 
-fn word(word: impl Debug) -> String {
-    format!("{word:?}")
+fn variant_name(value: impl Debug) -> String {
+    format!("{value:?}")
 }
 
 /// Returns the timeline. An event that ends a phase comes with the duration of that phase.
-fn happened<'s>(
+fn timeline_with_durations<'s>(
     run: &ExperimentRun,
     status: &'s ExperimentRunStatus,
-) -> Vec<(&'s Happening, Option<Duration>)> {
-    let made = run.metadata.creation_timestamp.as_ref().map(|it| it.0);
-    let mut entered = made;
-    let following = status.timeline.iter().skip(1).map(|it| it.phase);
-    let following = following.chain([status.phase]);
-    let each = status.timeline.iter().zip(following).map(|(it, next)| {
+) -> Vec<(&'s TimelineEntry, Option<Duration>)> {
+    let created = run.metadata.creation_timestamp.as_ref().map(|it| it.0);
+    let mut entered = created;
+    let next_phases = status.timeline.iter().skip(1).map(|it| it.phase);
+    let next_phases = next_phases.chain([status.phase]);
+    let events = status.timeline.iter().zip(next_phases).map(|(it, next)| {
         if next == it.phase {
             return (it, None);
         }
-        let took = entered.map(|entered| elapsed(entered, it.at.0));
+        let duration = entered.map(|entered| elapsed(entered, it.at.0));
         entered = Some(it.at.0);
-        (it, took.filter(|took| !took.is_zero()))
+        (it, duration.filter(|duration| !duration.is_zero()))
     });
-    each.collect()
+    events.collect()
 }
 
 /// Formats the progress of a run as one line, with control characters escaped.
-fn progress(run: &ExperimentRun, now: Timestamp) -> String {
+fn progress_line(run: &ExperimentRun, now: Timestamp) -> String {
     let status = run.status.clone().unwrap_or_default();
-    let made = run.metadata.creation_timestamp.as_ref().map(|it| it.0);
-    let since = status.since.map(|it| it.0).or(made).unwrap_or(now);
-    let took = format_duration(elapsed(since, now));
-    let seen = seen(run, &status);
-    let colon = if seen.is_empty() { "" } else { ": " };
-    on_one_line(&format!("{} for {took}{colon}{seen}", word(status.phase)))
+    let created = run.metadata.creation_timestamp.as_ref().map(|it| it.0);
+    let since = status.since.map(|it| it.0).or(created).unwrap_or(now);
+    let duration = format_duration(elapsed(since, now));
+    let observation = describe_observation(run, &status);
+    let colon = if observation.is_empty() { "" } else { ": " };
+    escape_to_one_line(&format!(
+        "{} for {duration}{colon}{observation}",
+        variant_name(status.phase)
+    ))
 }
 
 /// Describes the last observation of whatever the current phase waits for. Empty if the phase has
 /// nothing to observe.
-fn seen(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
+fn describe_observation(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
     match status.phase {
-        PhaseWord::Pending => approval(run),
-        PhaseWord::Preflight => checks(&status.checks),
-        PhaseWord::BackingUp => {
+        RunPhase::Pending => approval_hint(run),
+        RunPhase::Preflight => describe_checks(&status.checks),
+        RunPhase::BackingUp => {
             let name = status.backup.as_ref().and_then(|it| it.name.as_deref());
             name.map_or_else(String::new, |name| format!("backup {name}"))
         }
-        PhaseWord::Active => status.watch.as_ref().map_or_else(String::new, watched),
-        PhaseWord::Reverting => {
+        RunPhase::Active => status
+            .watch
+            .as_ref()
+            .map_or_else(String::new, describe_watch),
+        RunPhase::Reverting => {
             let stuck = status.revert.as_ref().and_then(|it| it.stuck_since);
             let stuck =
                 stuck.map(|_| "the fault has not been reverted and needs manual intervention");
             stuck.unwrap_or_default().to_owned()
         }
-        PhaseWord::Verifying => {
+        RunPhase::Verifying => {
             let recovery = status.recovery.as_ref();
             match recovery.map(|it| (it.first_good, it.missing.join("; "))) {
                 Some((Some(_), _)) => "healthy; waiting for it to stay healthy".to_owned(),
@@ -269,30 +290,30 @@ fn seen(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
                 None => String::new(),
             }
         }
-        PhaseWord::Reserving | PhaseWord::Injecting | PhaseWord::Closing | PhaseWord::Closed => {
+        RunPhase::Reserving | RunPhase::Injecting | RunPhase::Closing | RunPhase::Closed => {
             String::new()
         }
     }
 }
 
 /// Returns a hint if the run is waiting for approval, or else an empty string.
-fn approval(run: &ExperimentRun) -> String {
+fn approval_hint(run: &ExperimentRun) -> String {
     let frozen = run.spec.frozen.as_ref();
-    let required = frozen.is_some_and(|it| it.approval == ApprovalWord::Required);
+    let required = frozen.is_some_and(|it| it.approval == ApprovalPolicy::Required);
     if required && run.spec.approved_by.is_none() {
-        let run = Called::from_object(run);
+        let run = NamespacedName::from_object(run);
         format!("waiting for approval: `firebreak approve {run}`")
     } else {
         String::new()
     }
 }
 
-fn checks(checks: &[CheckStatus]) -> String {
-    let good = |it: &&CheckStatus| it.result == ResultWord::Good;
-    let open = checks.iter().find(|it| !good(it));
+fn describe_checks(checks: &[CheckStatus]) -> String {
+    let good = |it: &&CheckStatus| it.result == CheckOutcome::Good;
+    let failing = checks.iter().find(|it| !good(it));
     let count = checks.iter().filter(good).count();
-    match open {
-        Some(open) => format!("{}: {}", open.name, open.seen),
+    match failing {
+        Some(failing) => format!("{}: {}", failing.name, failing.seen),
         None if count > 0 => {
             format!("{count} of {count} checks passed; waiting for them to stay stable")
         }
@@ -300,7 +321,7 @@ fn checks(checks: &[CheckStatus]) -> String {
     }
 }
 
-fn watched(watch: &WatchStatus) -> String {
+fn describe_watch(watch: &WatchStatus) -> String {
     let breaches = watch.breaches.iter();
     let breaches = breaches.map(|it| format!("{}: {}", it.reason, it.seen));
     let hit = (!watch.hit.is_empty()).then(|| format!("hit {}", watch.hit.join(", ")));
@@ -309,12 +330,12 @@ fn watched(watch: &WatchStatus) -> String {
 }
 
 /// Formats the outcome of a run as one line.
-fn ended(status: &ExperimentRunStatus) -> String {
+fn outcome_line(status: &ExperimentRunStatus) -> String {
     let reason = status.reason.as_deref().unwrap_or_default();
     let message = status.message.as_deref().unwrap_or_default();
     match status.outcome {
         Some(outcome) => {
-            let text = format!("{} ({reason}): {message}", word(outcome));
+            let text = format!("{} ({reason}): {message}", variant_name(outcome));
             Paint::outcome(outcome, &text)
         }
         None => format!("({reason}): {message}"),
@@ -342,20 +363,20 @@ mod tests {
     }
 
     /// Returns a run that has been in `phase` for 20 seconds, with additional status fields.
-    fn since(phase: &str, said: &Value) -> ExperimentRun {
-        let mut status = said.clone();
+    fn run_in_phase(phase: &str, fields: &Value) -> ExperimentRun {
+        let mut status = fields.clone();
         status["phase"] = json!(phase);
         status["since"] = json!("2026-10-01T10:00:30Z");
         run(&status)
     }
 
-    fn looks(name: &str, result: &str, seen: &str) -> Value {
-        json!({"name": name, "result": result, "seen": seen, "at": "2026-10-01T10:00:40Z"})
+    fn check_status(name: &str, result: &str, observation: &str) -> Value {
+        json!({"name": name, "result": result, "seen": observation, "at": "2026-10-01T10:00:40Z"})
     }
 
     /// Phase, status fields and the expected progress line.
     #[rustfmt::skip]
-    const LINES: [(&str, &str, &str); 7] = [
+    const PROGRESS_CASES: [(&str, &str, &str); 7] = [
         ("BackingUp", r#"{"backup": {"name": "drill-1"}}"#, "BackingUp for 20s: backup drill-1"),
         ("Injecting", "{}", "Injecting for 20s"),
         ("Active", r#"{"watch": {"hit": ["pg-1"]}}"#, "Active for 20s: hit pg-1"),
@@ -374,24 +395,24 @@ mod tests {
     ];
 
     #[test]
-    fn a_line_tells_how_far_it_is_and_what_it_waits_for() {
-        let agrees = "waiting for approval: `firebreak approve db/drill-1`";
+    fn progress_line_shows_phase_and_pending_condition() {
+        let approval = "waiting for approval: `firebreak approve db/drill-1`";
         assert_eq!(
-            progress(&run(&Value::Null), now()),
-            format!("Pending for 50s: {agrees}")
+            progress_line(&run(&Value::Null), now()),
+            format!("Pending for 50s: {approval}")
         );
-        for (phase, said, line) in LINES {
-            let said = serde_json::from_str(said).unwrap();
-            assert_eq!(progress(&since(phase, &said), now()), line);
+        for (phase, fields, line) in PROGRESS_CASES {
+            let fields = serde_json::from_str(fields).unwrap();
+            assert_eq!(progress_line(&run_in_phase(phase, &fields), now()), line);
         }
-        let mut checks = vec![looks("Busy", "Good", "no operation in progress")];
+        let mut checks = vec![check_status("Busy", "Good", "no operation in progress")];
         let line = |checks: &[Value]| {
-            let run = since("Preflight", &json!({"checks": checks}));
-            progress(&run, now())
+            let run = run_in_phase("Preflight", &json!({"checks": checks}));
+            progress_line(&run, now())
         };
-        let hold = "Preflight for 20s: 1 of 1 checks passed; waiting for them to stay stable";
-        assert_eq!(line(&checks), hold);
-        checks.push(looks("Probe:web", "Waiting", "\u{1b}[2J\nPassed"));
+        let expected = "Preflight for 20s: 1 of 1 checks passed; waiting for them to stay stable";
+        assert_eq!(line(&checks), expected);
+        checks.push(check_status("Probe:web", "Waiting", "\u{1b}[2J\nPassed"));
         assert_eq!(
             line(&checks),
             "Preflight for 20s: Probe:web: \\u{1b}[2J\\u{a}Passed"
@@ -399,17 +420,19 @@ mod tests {
     }
 
     #[test]
-    fn without_a_terminal_there_is_a_line_each_time_that_something_else_is_awaited() {
+    fn plain_output_prints_a_line_when_the_observation_changes() {
         let written = |plain: bool| {
-            let (mut diary, mut out) = (Diary::default(), Vec::new());
-            for seen in ["1 of 3", "1 of 3", "2 of 3"] {
-                let checks = json!({"checks": [looks("NotReady", "Waiting", seen)]});
-                let run = since("Preflight", &checks);
-                diary.write(&run, (now(), plain), &mut out).unwrap();
+            let (mut printer, mut out) = (EventPrinter::default(), Vec::new());
+            for observation in ["1 of 3", "1 of 3", "2 of 3"] {
+                let checks = json!({"checks": [check_status("NotReady", "Waiting", observation)]});
+                let run = run_in_phase("Preflight", &checks);
+                printer.write(&run, now(), plain, &mut out).unwrap();
             }
             String::from_utf8(out).unwrap()
         };
-        let line = |seen: &str| format!("2026-10-01T10:00:50Z  Preflight  NotReady: {seen}\n");
+        let line = |observation: &str| {
+            format!("2026-10-01T10:00:50Z  Preflight  NotReady: {observation}\n")
+        };
         assert_eq!(written(true), line("1 of 3") + &line("2 of 3"));
         assert_eq!(written(false), "");
     }

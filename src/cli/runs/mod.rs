@@ -15,22 +15,25 @@ use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::Outcome;
-use super::inputs::live::Live;
-use super::lookup::{Called, all, ask, has_status, is_unanswered, uninstalled};
+use super::inputs::live::LiveClusterArgs;
+use super::lookup::{
+    NamespacedName, explain_not_installed, has_status, is_outcome_unknown, list_visible,
+    with_timeout,
+};
 use crate::calendar::parse_duration;
 use crate::run::spec::run::ExperimentRunSpec;
-use crate::run::spec::status::PhaseWord;
+use crate::run::spec::status::RunPhase;
 use crate::run::spec::stop::{EmergencyStop, EmergencyStopSpec};
 use crate::run::spec::{ExperimentRun, SanctionedExperiment};
 use crate::run::state::STOP_REASON;
-use follow::Followed;
+use follow::RunFollower;
 
 /// Name of the EmergencyStop that `stop --all` creates.
-const ALL: &str = "stop-all";
+const STOP_ALL_NAME: &str = "stop-all";
 
 /// Arguments of `run`.
 #[derive(Debug, Clone, Args)]
-pub struct Running {
+pub struct RunArgs {
     /// SanctionedExperiment to run, as NAME or NAMESPACE/NAME
     experiment: String,
     /// Namespace of the experiment. Defaults to the namespace of the kubeconfig context
@@ -48,12 +51,12 @@ pub struct Running {
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
-    live: Live,
+    live: LiveClusterArgs,
 }
 
 /// Arguments of `stop`.
 #[derive(Debug, Clone, Args)]
-pub struct Stopping {
+pub struct StopArgs {
     /// Run to stop, as NAME or NAMESPACE/NAME. If omitted and --all is not set, lists the runs that
     /// can be stopped
     run: Option<String>,
@@ -67,12 +70,12 @@ pub struct Stopping {
     #[arg(long, default_value = "")]
     reason: String,
     #[command(flatten)]
-    live: Live,
+    live: LiveClusterArgs,
 }
 
 /// Arguments of `approve`.
 #[derive(Debug, Clone, Args)]
-pub struct Approving {
+pub struct ApproveArgs {
     /// Run to approve, as NAME or NAMESPACE/NAME
     run: String,
     /// Namespace of the run. Defaults to the namespace of the kubeconfig context
@@ -82,143 +85,153 @@ pub struct Approving {
     #[arg(long)]
     by: Option<String>,
     #[command(flatten)]
-    live: Live,
+    live: LiveClusterArgs,
 }
 
-impl Running {
+impl RunArgs {
     /// Creates a run and, with `--wait`, waits for it to finish.
     ///
     /// # Errors
     /// Fails if the run cannot be created. With `--wait`, errors are mapped to a run exit code
     /// instead.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let ended = self.live.told(async |client| {
-            let run = self.make(&client).await?;
-            let told = writeln!(out, "{run} created").and_then(|()| out.flush());
-            told.inspect_err(|_| follow::goes_on(&run, "was created"))?;
+        let result = self.live.try_with_client(async |client| {
+            let run = self.create_run(&client).await?;
+            let written = writeln!(out, "{run} created").and_then(|()| out.flush());
+            written.inspect_err(|_| follow::warn_run_continues(&run, "was created"))?;
             if self.wait {
-                Followed::new(client, run).end(self.timeout, out).await
+                RunFollower::new(client, run).wait(self.timeout, out).await
             } else {
                 Ok(Outcome::Fine)
             }
         });
-        match ended {
-            Err(error) if self.wait => Ok(follow::failed(&error)),
+        match result {
+            Err(error) if self.wait => Ok(follow::report_failure(&error)),
             other => other,
         }
     }
 
-    async fn make(&self, client: &Client) -> anyhow::Result<Called> {
-        let wanted = Called::read(&self.experiment, self.namespace.as_deref(), client)?;
+    async fn create_run(&self, client: &Client) -> anyhow::Result<NamespacedName> {
+        let experiment =
+            NamespacedName::parse(&self.experiment, self.namespace.as_deref(), client)?;
         let experiments: Api<SanctionedExperiment> =
-            Api::namespaced(client.clone(), &wanted.namespace);
-        let found = ask(experiments.get_opt(&wanted.name)).await;
-        if found.map_err(uninstalled)?.is_none() {
-            let known: Vec<SanctionedExperiment> = all(client, &wanted.namespace).await?;
-            let known = known.iter().map(Called::from_object);
-            return Err(wanted.missing("SanctionedExperiment", known));
+            Api::namespaced(client.clone(), &experiment.namespace);
+        let found = with_timeout(experiments.get_opt(&experiment.name)).await;
+        if found.map_err(explain_not_installed)?.is_none() {
+            let existing: Vec<SanctionedExperiment> =
+                list_visible(client, &experiment.namespace).await?;
+            let existing = existing.iter().map(NamespacedName::from_object);
+            return Err(experiment.not_found("SanctionedExperiment", existing));
         }
         // Scheduled runs are suffixed with minutes, so a suffix in seconds cannot collide with
         // them.
-        let name = format!("{}-{}", wanted.name, Timestamp::now().as_second());
+        let name = format!("{}-{}", experiment.name, Timestamp::now().as_second());
         let spec = ExperimentRunSpec {
-            experiment: wanted.name,
+            experiment: experiment.name,
             dry_run: self.dry_run,
             ..ExperimentRunSpec::default()
         };
-        let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &wanted.namespace);
+        let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &experiment.namespace);
         let run = ExperimentRun::new(&name, spec);
-        let made = ask(runs.create(&PostParams::default(), &run)).await;
-        let called = Called {
-            namespace: wanted.namespace,
+        let created = with_timeout(runs.create(&PostParams::default(), &run)).await;
+        let run_name = NamespacedName {
+            namespace: experiment.namespace,
             name,
         };
-        match made {
+        match created {
             // Warn the user, because a retry could create a second run.
-            Err(error) if is_unanswered(&error) => Err(error.context(format!(
-                "{called} may have been created despite the error; check with `firebreak status`"
+            Err(error) if is_outcome_unknown(&error) => Err(error.context(format!(
+                "{run_name} may have been created despite the error; check with `firebreak status`"
             ))),
-            made => made.map(|_| called),
+            created => created.map(|_| run_name),
         }
     }
 }
 
 /// Applies a merge patch to a run and returns the updated run.
-async fn change(client: &Client, run: &Called, wanted: Value) -> anyhow::Result<ExperimentRun> {
+async fn patch_run(
+    client: &Client,
+    run: &NamespacedName,
+    body: Value,
+) -> anyhow::Result<ExperimentRun> {
     let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &run.namespace);
-    let patch = Patch::Merge(wanted);
-    let changed = ask(runs.patch(&run.name, &PatchParams::default(), &patch)).await;
+    let patch = Patch::Merge(body);
+    let patched = with_timeout(runs.patch(&run.name, &PatchParams::default(), &patch)).await;
     let is_missing = |error: &anyhow::Error| has_status(error, &[404]);
-    if !changed.as_ref().is_err_and(is_missing) {
-        return changed;
+    if !patched.as_ref().is_err_and(is_missing) {
+        return patched;
     }
-    Err(run.missing("run", open(client, &run.namespace).await?))
+    Err(run.not_found("run", unfinished_runs(client, &run.namespace).await?))
 }
 
 /// Lists the unfinished runs that the user can see.
-async fn open(client: &Client, namespace: &str) -> anyhow::Result<Vec<Called>> {
-    let known: Vec<ExperimentRun> = all(client, namespace).await?;
-    let open = known.iter().filter(|it| !is_over(it));
-    Ok(open.map(Called::from_object).collect())
+async fn unfinished_runs(client: &Client, namespace: &str) -> anyhow::Result<Vec<NamespacedName>> {
+    let existing: Vec<ExperimentRun> = list_visible(client, namespace).await?;
+    let unfinished = existing.iter().filter(|it| !is_finished(it));
+    Ok(unfinished.map(NamespacedName::from_object).collect())
 }
 
-fn is_over(run: &ExperimentRun) -> bool {
+fn is_finished(run: &ExperimentRun) -> bool {
     let status = run.status.as_ref();
-    status.is_some_and(|it| it.phase == PhaseWord::Closed)
+    status.is_some_and(|it| it.phase == RunPhase::Closed)
 }
 
-impl Stopping {
+impl StopArgs {
     /// Stops one run or all runs.
     ///
     /// # Errors
     /// Fails if the request cannot be written to the cluster.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        self.live.told(async |client| {
+        self.live.try_with_client(async |client| {
             match &self.run {
                 Some(run) => {
-                    let run = Called::read(run, self.namespace.as_deref(), &client)?;
-                    let changed = change(&client, &run, self.abort()).await?;
-                    let told = if is_over(&changed) {
+                    let run = NamespacedName::parse(run, self.namespace.as_deref(), &client)?;
+                    let patched = patch_run(&client, &run, self.abort_patch()).await?;
+                    let state = if is_finished(&patched) {
                         "has already finished"
                     } else {
                         "is stopping"
                     };
-                    writeln!(out, "{run} {told}")?;
+                    writeln!(out, "{run} {state}")?;
                 }
-                None if self.all => self.everything(client, out).await?,
-                None => self.unnamed(&client).await?,
+                None if self.all => self.stop_all(client, out).await?,
+                None => self.fail_without_name(&client).await?,
             }
             Ok(Outcome::Fine)
         })
     }
 
     /// Builds the merge patch that aborts a run, including the reason if one was given.
-    fn abort(&self) -> Value {
-        let mut wanted = json!({"spec": {"abort": true}});
+    fn abort_patch(&self) -> Value {
+        let mut body = json!({"spec": {"abort": true}});
         if !self.reason.is_empty() {
-            wanted["metadata"] = json!({"annotations": {STOP_REASON: self.reason}});
+            body["metadata"] = json!({"annotations": {STOP_REASON: self.reason}});
         }
-        wanted
+        body
     }
 
     /// Returns the error for `stop` without a run name, listing the runs that could be stopped.
-    async fn unnamed(&self, client: &Client) -> anyhow::Result<()> {
-        let usual = client.default_namespace();
-        let open = open(client, self.namespace.as_deref().unwrap_or(usual)).await?;
-        let open: Vec<String> = open.iter().map(ToString::to_string).collect();
-        let open = match open.as_slice() {
+    async fn fail_without_name(&self, client: &Client) -> anyhow::Result<()> {
+        let default_namespace = client.default_namespace();
+        let unfinished = unfinished_runs(
+            client,
+            self.namespace.as_deref().unwrap_or(default_namespace),
+        )
+        .await?;
+        let unfinished: Vec<String> = unfinished.iter().map(ToString::to_string).collect();
+        let unfinished = match unfinished.as_slice() {
             [] => String::new(),
-            open => format!("; unfinished runs: {}", open.join(", ")),
+            unfinished => format!("; unfinished runs: {}", unfinished.join(", ")),
         };
-        bail!("specify a run, or --all to stop all runs{open}")
+        bail!("specify a run, or --all to stop all runs{unfinished}")
     }
 
-    async fn everything(&self, client: Client, out: &mut dyn Write) -> anyhow::Result<()> {
+    async fn stop_all(&self, client: Client, out: &mut dyn Write) -> anyhow::Result<()> {
         let stops: Api<EmergencyStop> = Api::all(client);
-        let mut name = ALL.to_owned();
-        if !self.stop(&stops, &name).await? {
-            name = format!("{ALL}-{}", Timestamp::now().as_second());
-            if !self.stop(&stops, &name).await? {
+        let mut name = STOP_ALL_NAME.to_owned();
+        if !self.ensure_emergency_stop(&stops, &name).await? {
+            name = format!("{STOP_ALL_NAME}-{}", Timestamp::now().as_second());
+            if !self.ensure_emergency_stop(&stops, &name).await? {
                 bail!(
                     "failed to stop all runs: EmergencyStop {name} already exists and may not cover all of them"
                 );
@@ -233,47 +246,51 @@ impl Stopping {
 
     /// Creates the EmergencyStop `name` and returns whether it stops all runs. An existing one with
     /// that name may have a scope or be terminating.
-    async fn stop(&self, stops: &Api<EmergencyStop>, name: &str) -> anyhow::Result<bool> {
+    async fn ensure_emergency_stop(
+        &self,
+        stops: &Api<EmergencyStop>,
+        name: &str,
+    ) -> anyhow::Result<bool> {
         let spec = EmergencyStopSpec {
             reason: self.reason.clone(),
             scope: None,
         };
         let stop = EmergencyStop::new(name, spec);
-        let made = ask(stops.create(&PostParams::default(), &stop)).await;
-        let Err(error) = made else {
+        let created = with_timeout(stops.create(&PostParams::default(), &stop)).await;
+        let Err(error) = created else {
             return Ok(true);
         };
         if !has_status(&error, &[409]) {
-            return Err(uninstalled(error));
+            return Err(explain_not_installed(error));
         }
         // Use list, because that is the RBAC permission that users have. If the user may create but
         // not list, the caller creates another EmergencyStop.
-        let called = ListParams::default().fields(&format!("metadata.name={name}"));
-        let Ok(there) = ask(stops.list(&called)).await else {
+        let params = ListParams::default().fields(&format!("metadata.name={name}"));
+        let Ok(existing) = with_timeout(stops.list(&params)).await else {
             return Ok(false);
         };
-        let stays = |it: &EmergencyStop| it.metadata.deletion_timestamp.is_none();
-        let whole = |it: &EmergencyStop| it.spec.scope.is_none() && stays(it);
-        let mut there = there.iter();
-        Ok(there.any(|it| it.name_any() == name && whole(it)))
+        let not_terminating = |it: &EmergencyStop| it.metadata.deletion_timestamp.is_none();
+        let stops_everything = |it: &EmergencyStop| it.spec.scope.is_none() && not_terminating(it);
+        let mut existing = existing.iter();
+        Ok(existing.any(|it| it.name_any() == name && stops_everything(it)))
     }
 }
 
-impl Approving {
+impl ApproveArgs {
     /// Approves a run.
     ///
     /// # Errors
     /// Fails if the run cannot be patched, or the approver cannot be determined.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        self.live.told(async |client| {
-            let run = Called::read(&self.run, self.namespace.as_deref(), &client)?;
+        self.live.try_with_client(async |client| {
+            let run = NamespacedName::parse(&self.run, self.namespace.as_deref(), &client)?;
             let by = match &self.by {
                 Some(by) => by.clone(),
                 None => whoami(client.clone()).await?,
             };
-            let wanted = json!({"spec": {"approvedBy": by}});
-            let changed = change(&client, &run, wanted).await?;
-            if is_over(&changed) {
+            let body = json!({"spec": {"approvedBy": by}});
+            let patched = patch_run(&client, &run, body).await?;
+            if is_finished(&patched) {
                 bail!("{run} has already finished and cannot be approved");
             }
             writeln!(out, "{run} approved by {by}")?;
@@ -285,8 +302,8 @@ impl Approving {
 /// Returns the current user name from a SelfSubjectReview.
 async fn whoami(client: Client) -> anyhow::Result<String> {
     let reviews: Api<SelfSubjectReview> = Api::all(client);
-    let asked = SelfSubjectReview::default();
-    let review = ask(reviews.create(&PostParams::default(), &asked)).await;
+    let request = SelfSubjectReview::default();
+    let review = with_timeout(reviews.create(&PostParams::default(), &request)).await;
     let review = review.context("failed to determine your user name; specify --by")?;
     let user = review.status.and_then(|it| it.user_info);
     let name = user.and_then(|it| it.username);

@@ -11,23 +11,23 @@ use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt as _};
 use serde::Serialize;
 
-use super::inputs::live::Live;
-use super::lookup::{ask, has_status, uninstalled};
+use super::inputs::live::LiveClusterArgs;
+use super::lookup::{explain_not_installed, has_status, with_timeout};
 use super::report::{self, VERSION};
-use super::shown::{say, seen};
+use super::sanitize::{print_diagnostic, sanitize_text};
 use super::{Format, Outcome};
-use crate::run::spec::status::{OutcomeWord, PhaseWord};
+use crate::run::spec::status::{RunOutcome, RunPhase};
 use crate::run::spec::{EmergencyStop, ExperimentRun};
 use table::{Screen, Table};
 
-const STOP: &str = "EmergencyStop";
+const EMERGENCY_STOP_KIND: &str = "EmergencyStop";
 
 /// Interval between polls with `--watch`.
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Arguments of `status`.
 #[derive(Debug, Clone, Args)]
-pub struct Telling {
+pub struct StatusArgs {
     /// Show only the runs in this namespace
     #[arg(short, long)]
     namespace: Option<String>,
@@ -47,7 +47,7 @@ pub struct Telling {
     )]
     format: Format,
     #[command(flatten)]
-    live: Live,
+    live: LiveClusterArgs,
 }
 
 /// Output of `status --format json`.
@@ -93,9 +93,9 @@ pub struct RunRow {
     /// True for a dry run, which injects no faults.
     pub dry_run: bool,
     /// Current phase.
-    pub phase: PhaseWord,
+    pub phase: RunPhase,
     /// Outcome of the run.
-    pub outcome: Option<OutcomeWord>,
+    pub outcome: Option<RunOutcome>,
     /// Machine-readable reason for the outcome.
     pub reason: Option<String>,
     /// Human-readable explanation of the outcome.
@@ -103,14 +103,14 @@ pub struct RunRow {
     /// Pods that the run may hit, as `namespace/name`.
     pub targets: Vec<String>,
     /// Time that recovery took.
-    pub recovery: Option<Seconds>,
+    pub recovery: Option<SecondsRange>,
     /// Creation time.
     pub created: Option<Timestamp>,
 }
 
 /// Bounds of a duration, in seconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-pub struct Seconds {
+pub struct SecondsRange {
     /// Lower bound.
     pub low: u64,
     /// Upper bound.
@@ -147,7 +147,7 @@ impl From<&ExperimentRun> for RunRow {
             targets: pinned
                 .map(|it| format!("{}/{}", it.namespace, it.name))
                 .collect(),
-            recovery: recovery.map(|it| Seconds {
+            recovery: recovery.map(|it| SecondsRange {
                 low: it.low,
                 high: it.high,
             }),
@@ -156,25 +156,27 @@ impl From<&ExperimentRun> for RunRow {
     }
 }
 
-impl Telling {
+impl StatusArgs {
     /// Prints the status.
     ///
     /// # Errors
     /// Fails if the status cannot be read. With `--watch`, failed polls after the first are
     /// reported and retried.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        self.live.told(async |client| {
-            let first = self.look(&client, true).await?;
-            let whole = first.unseen.is_empty();
-            if !whole {
-                say("listing EmergencyStops is forbidden, so active stops cannot be shown");
+        self.live.try_with_client(async |client| {
+            let first = self.fetch(&client, true).await?;
+            let complete = first.unseen.is_empty();
+            if !complete {
+                print_diagnostic(
+                    "listing EmergencyStops is forbidden, so active stops cannot be shown",
+                );
             }
             if self.watch {
                 self.follow(&client, first, out).await?;
             } else {
-                self.once(&first, out)?;
+                self.write_once(&first, out)?;
             }
-            Ok(if whole {
+            Ok(if complete {
                 Outcome::Fine
             } else {
                 Outcome::Failed
@@ -184,36 +186,46 @@ impl Telling {
 
     /// Lists emergency stops and runs. With `allow_partial`, a user who may not list EmergencyStops
     /// still gets the runs.
-    async fn look(&self, client: &Client, partly: bool) -> anyhow::Result<StatusReport> {
+    async fn fetch(&self, client: &Client, allow_partial: bool) -> anyhow::Result<StatusReport> {
         let stops: Api<EmergencyStop> = Api::all(client.clone());
-        let only = self.namespace.as_ref().filter(|_| !self.all_namespaces);
-        let runs: Api<ExperimentRun> = match only {
+        let selected = self.namespace.as_ref().filter(|_| !self.all_namespaces);
+        let runs: Api<ExperimentRun> = match selected {
             Some(namespace) => Api::namespaced(client.clone(), namespace),
             None => Api::all(client.clone()),
         };
-        let all = ListParams::default();
-        let stops = match ask(stops.list(&all)).await {
-            Err(error) if partly && has_status(&error, &[403]) => None,
-            other => Some(other.map_err(uninstalled)?.items),
+        let params = ListParams::default();
+        let stops = match with_timeout(stops.list(&params)).await {
+            Err(error) if allow_partial && has_status(&error, &[403]) => None,
+            other => Some(other.map_err(explain_not_installed)?.items),
         };
-        let runs = ask(runs.list(&all)).await.map_err(uninstalled)?;
+        let runs = with_timeout(runs.list(&params))
+            .await
+            .map_err(explain_not_installed)?;
         let mut runs: Vec<RunRow> = runs.iter().map(RunRow::from).collect();
         runs.sort_by_key(|it| {
-            let over = it.phase == PhaseWord::Closed;
-            (over, std::cmp::Reverse(it.created), it.name.clone())
+            let finished = it.phase == RunPhase::Closed;
+            (finished, std::cmp::Reverse(it.created), it.name.clone())
         });
         Ok(StatusReport {
             version: VERSION,
-            unseen: stops.is_none().then_some(STOP).into_iter().collect(),
+            unseen: stops
+                .is_none()
+                .then_some(EMERGENCY_STOP_KIND)
+                .into_iter()
+                .collect(),
             emergency_stops: stops.iter().flatten().map(StopRow::from).collect(),
             runs,
         })
     }
 
-    fn once(&self, report: &StatusReport, out: &mut dyn Write) -> anyhow::Result<()> {
+    fn write_once(&self, report: &StatusReport, out: &mut dyn Write) -> anyhow::Result<()> {
         match self.format {
             Format::Json => report::write(out, report)?,
-            Format::Text => write!(out, "{}", seen(&Table::whole(report, Timestamp::now())))?,
+            Format::Text => write!(
+                out,
+                "{}",
+                sanitize_text(&Table::render(report, Timestamp::now()))
+            )?,
         }
         Ok(())
     }
@@ -228,33 +240,34 @@ impl Telling {
     ) -> anyhow::Result<()> {
         // If EmergencyStops could be listed at first, losing that permission later is reported as
         // an error.
-        let partly = !first.unseen.is_empty();
+        let allow_partial = !first.unseen.is_empty();
         let screen = Screen::new().filter(|_| self.format == Format::Text);
         let mut table = Table::default();
-        let mut before = None;
-        let mut now = Ok(first);
+        let mut previous = None;
+        let mut current = Ok(first);
         loop {
-            match (now, &screen) {
-                (Ok(now), Some(screen)) => {
-                    screen.show(&seen(&Table::whole(&now, Timestamp::now())));
+            match (current, &screen) {
+                (Ok(current), Some(screen)) => {
+                    screen.show(&sanitize_text(&Table::render(&current, Timestamp::now())));
                 }
-                (Ok(now), None) if before.as_ref() != Some(&now) => {
+                (Ok(current), None) if previous.as_ref() != Some(&current) => {
                     match self.format {
-                        Format::Json => report::write(out, &now)?,
+                        Format::Json => report::write(out, &current)?,
                         Format::Text => {
-                            let news = table.news(before.as_ref(), &now, Timestamp::now());
-                            write!(out, "{}", seen(&news))?;
+                            let changes =
+                                table.render_changes(previous.as_ref(), &current, Timestamp::now());
+                            write!(out, "{}", sanitize_text(&changes))?;
                         }
                     }
                     out.flush()?;
-                    before = Some(now);
+                    previous = Some(current);
                 }
                 (Ok(_), None) => {}
                 (Err(error), Some(screen)) => screen.show(&format!("{error:#}; retrying\n")),
-                (Err(error), None) => say(&format!("{error:#}; retrying")),
+                (Err(error), None) => print_diagnostic(&format!("{error:#}; retrying")),
             }
-            tokio::time::sleep(LOOK).await;
-            now = self.look(client, partly).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
+            current = self.fetch(client, allow_partial).await;
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::cli::lookup::elapsed;
 use crate::cli::style::Paint;
 
 /// Column headers. AGE is last, so that its changing width does not move the other columns.
-const HEAD: [&str; 8] = [
+const HEADERS: [&str; 8] = [
     "NAMESPACE/NAME",
     "EXPERIMENT",
     "PHASE",
@@ -25,49 +25,49 @@ const HEAD: [&str; 8] = [
     "AGE",
 ];
 /// Index of the OUTCOME column.
-const OUTCOME: usize = 3;
+const OUTCOME_COLUMN: usize = 3;
 /// Maximum number of targets listed by name.
-const NAMED: usize = 3;
+const MAX_LISTED_TARGETS: usize = 3;
 
 /// The text of each column of a row.
-type Cells = [String; HEAD.len()];
+type Cells = [String; HEADERS.len()];
 
 /// A table that rows are appended to. Each column is as wide as its widest cell so far.
 #[derive(Debug, Default)]
 pub struct Table {
-    widths: [usize; HEAD.len()],
+    widths: [usize; HEADERS.len()],
 }
 
 impl Table {
     /// Renders the full report, with emergency stops first.
     #[must_use]
-    pub fn whole(report: &StatusReport, now: Timestamp) -> String {
-        Self::default().news(None, report, now)
+    pub fn render(report: &StatusReport, now: Timestamp) -> String {
+        Self::default().render_changes(None, report, now)
     }
 
     /// Renders what changed since `before`. On the first call, that is the header and all rows.
-    pub fn news(
+    pub fn render_changes(
         &mut self,
         before: Option<&StatusReport>,
         report: &StatusReport,
         now: Timestamp,
     ) -> String {
-        let mut text = stops(before, report);
-        let known = |row: &&RunRow| before.is_some_and(|before| before.runs.contains(row));
-        let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !known(row)).collect();
+        let mut text = render_stop_changes(before, report);
+        let unchanged = |row: &&RunRow| before.is_some_and(|before| before.runs.contains(row));
+        let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !unchanged(row)).collect();
         let cells: Vec<Cells> = rows.iter().map(|row| cells(row, now)).collect();
         if report.runs.is_empty() && before.is_none() {
             text.push_str("no experiment runs found\n");
         }
-        let first = !rows.is_empty() && self.widths == [0; HEAD.len()];
-        let head = first.then(|| HEAD.map(str::to_owned));
-        for row in head.iter().chain(&cells) {
+        let first = !rows.is_empty() && self.widths == [0; HEADERS.len()];
+        let headers = first.then(|| HEADERS.map(str::to_owned));
+        for row in headers.iter().chain(&cells) {
             for (width, cell) in self.widths.iter_mut().zip(row) {
                 *width = cell.chars().count().max(*width);
             }
         }
-        if let Some(head) = &head {
-            let _ = writeln!(text, "{}", self.line(head, None));
+        if let Some(headers) = &headers {
+            let _ = writeln!(text, "{}", self.line(headers, None));
         }
         for (row, cells) in rows.iter().zip(&cells) {
             let _ = writeln!(text, "{}", self.line(cells, Some(row)));
@@ -77,9 +77,12 @@ impl Table {
 
     fn line(&self, cells: &Cells, row: Option<&RunRow>) -> String {
         let padded = cells.iter().zip(self.widths).enumerate();
-        let padded = padded.map(|(at, (cell, width))| {
+        let padded = padded.map(|(column, (cell, width))| {
             let text = format!("{cell:<width$}");
-            match row.and_then(|row| row.outcome).filter(|_| at == OUTCOME) {
+            match row
+                .and_then(|row| row.outcome)
+                .filter(|_| column == OUTCOME_COLUMN)
+            {
                 Some(outcome) => Paint::outcome(outcome, &text),
                 None => text,
             }
@@ -90,23 +93,27 @@ impl Table {
 }
 
 /// Renders the emergency stops that are new, changed or deleted.
-fn stops(before: Option<&StatusReport>, report: &StatusReport) -> String {
+fn render_stop_changes(before: Option<&StatusReport>, report: &StatusReport) -> String {
     let mut text = String::new();
-    let known = |stop: &&StopRow| before.is_some_and(|it| it.emergency_stops.contains(stop));
-    for stop in report.emergency_stops.iter().filter(|stop| !known(stop)) {
-        let _ = writeln!(text, "{}", Paint::failure(&stopping(stop)));
+    let unchanged = |stop: &&StopRow| before.is_some_and(|it| it.emergency_stops.contains(stop));
+    for stop in report
+        .emergency_stops
+        .iter()
+        .filter(|stop| !unchanged(stop))
+    {
+        let _ = writeln!(text, "{}", Paint::failure(&describe_stop(stop)));
     }
-    let there = |name: &str| report.emergency_stops.iter().any(|it| it.name == name);
-    let gone = before.iter().flat_map(|it| &it.emergency_stops);
-    for stop in gone.filter(|stop| !there(&stop.name)) {
+    let exists = |name: &str| report.emergency_stops.iter().any(|it| it.name == name);
+    let previous = before.iter().flat_map(|it| &it.emergency_stops);
+    for stop in previous.filter(|stop| !exists(&stop.name)) {
         let _ = writeln!(text, "EmergencyStop {} was deleted", stop.name);
     }
     text
 }
 
-fn stopping(stop: &StopRow) -> String {
+fn describe_stop(stop: &StopRow) -> String {
     let StopRow { name, reason, .. } = stop;
-    let why = if reason.is_empty() {
+    let suffix = if reason.is_empty() {
         String::new()
     } else {
         format!(": {reason}")
@@ -118,7 +125,7 @@ fn stopping(stop: &StopRow) -> String {
     };
     let (ending, ended) = (stop.stopping, stop.stopped);
     format!(
-        "EMERGENCY STOP {name}{why}\n  {scope} until you run `kubectl delete emergencystop \
+        "EMERGENCY STOP {name}{suffix}\n  {scope} until you run `kubectl delete emergencystop \
          {name}`; runs stopping: {ending}, stopped: {ended}"
     )
 }
@@ -128,8 +135,8 @@ fn cells(row: &RunRow, now: Timestamp) -> Cells {
     [
         format!("{}/{}", row.namespace, row.name),
         row.experiment.clone(),
-        word(row.phase),
-        or_none(row.outcome.map(word)),
+        variant_name(row.phase),
+        or_none(row.outcome.map(variant_name)),
         or_none(row.reason.clone()),
         or_none(targets(&row.targets)),
         or_none(row.recovery.map(|it| format!("{}-{}s", it.low, it.high))),
@@ -137,16 +144,16 @@ fn cells(row: &RunRow, now: Timestamp) -> Cells {
     ]
 }
 
-fn word(word: impl Debug) -> String {
-    format!("{word:?}")
+fn variant_name(value: impl Debug) -> String {
+    format!("{value:?}")
 }
 
 /// Formats the names of the first targets and the count of the rest.
 fn targets(all: &[String]) -> Option<String> {
-    let names = all.iter().take(NAMED);
+    let names = all.iter().take(MAX_LISTED_TARGETS);
     let names = names.map(|it| it.rsplit('/').next().unwrap_or_default());
     let names: Vec<&str> = names.collect();
-    let more = all.len().saturating_sub(NAMED);
+    let more = all.len().saturating_sub(MAX_LISTED_TARGETS);
     match (names.as_slice(), more) {
         ([], _) => None,
         (names, 0) => Some(names.join(",")),
@@ -192,8 +199,8 @@ impl Screen {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cli::status::Seconds;
-    use crate::run::spec::status::{OutcomeWord, PhaseWord};
+    use crate::cli::status::SecondsRange;
+    use crate::run::spec::status::{RunOutcome, RunPhase};
 
     fn now() -> Timestamp {
         "2026-10-01T10:00:00Z".parse().unwrap()
@@ -205,7 +212,7 @@ mod tests {
             name: name.to_owned(),
             experiment: "drill".to_owned(),
             dry_run: false,
-            phase: PhaseWord::Active,
+            phase: RunPhase::Active,
             outcome: None,
             reason: None,
             message: None,
@@ -224,12 +231,12 @@ mod tests {
         }
     }
 
-    fn over(name: &str) -> RunRow {
+    fn finished_row(name: &str) -> RunRow {
         RunRow {
-            phase: PhaseWord::Closed,
-            outcome: Some(OutcomeWord::Passed),
+            phase: RunPhase::Closed,
+            outcome: Some(RunOutcome::Passed),
             reason: Some("Recovered".to_owned()),
-            recovery: Some(Seconds { low: 6, high: 9 }),
+            recovery: Some(SecondsRange { low: 6, high: 9 }),
             ..row(name)
         }
     }
@@ -239,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn columns_are_as_wide_as_what_they_hold_and_what_stops_is_first() {
+    fn columns_fit_their_content_and_stops_come_first() {
         let stop = StopRow {
             name: "incident".to_owned(),
             reason: "a fire".to_owned(),
@@ -247,34 +254,37 @@ mod tests {
             stopping: 1,
             stopped: 2,
         };
-        let seen = report(vec![stop], vec![row("drill-2"), over("drill-1")]);
+        let status = report(vec![stop], vec![row("drill-2"), finished_row("drill-1")]);
         assert_eq!(
-            plain(&Table::whole(&seen, now())),
+            plain(&Table::render(&status, now())),
             "EMERGENCY STOP incident: a fire\n\
              \x20 new runs are blocked until you run `kubectl delete emergencystop incident`; runs stopping: 1, stopped: 2\n\
              NAMESPACE/NAME  EXPERIMENT  PHASE   OUTCOME  REASON     TARGETS  RECOVERY  AGE\n\
              db/drill-2      drill       Active  -        -          pg-1     -         3m\n\
              db/drill-1      drill       Closed  Passed   Recovered  pg-1     6-9s      3m\n"
         );
-        let nothing = Table::whole(&report(Vec::new(), Vec::new()), now());
-        assert_eq!(nothing, "no experiment runs found\n");
+        let empty = Table::render(&report(Vec::new(), Vec::new()), now());
+        assert_eq!(empty, "no experiment runs found\n");
     }
 
     #[test]
-    fn what_is_as_it_was_is_not_told_again() {
-        let before = report(Vec::new(), vec![row("drill-2"), over("drill-1")]);
-        let after = report(Vec::new(), vec![over("drill-2"), over("drill-1")]);
+    fn unchanged_rows_are_not_printed_again() {
+        let before = report(Vec::new(), vec![row("drill-2"), finished_row("drill-1")]);
+        let after = report(
+            Vec::new(),
+            vec![finished_row("drill-2"), finished_row("drill-1")],
+        );
         let mut table = Table::default();
-        table.news(None, &before, now());
-        assert_eq!(table.news(Some(&before), &before, now()), "");
+        table.render_changes(None, &before, now());
+        assert_eq!(table.render_changes(Some(&before), &before, now()), "");
         assert_eq!(
-            plain(&table.news(Some(&before), &after, now())),
+            plain(&table.render_changes(Some(&before), &after, now())),
             "db/drill-2      drill       Closed  Passed   Recovered  pg-1     6-9s      3m\n"
         );
     }
 
     #[test]
-    fn an_age_has_one_unit_and_many_targets_are_counted() {
+    fn age_uses_one_unit_and_long_target_lists_are_truncated() {
         let ages = [5, 119, 120, 7_200, 172_800].map(|it| age(Duration::from_secs(it)));
         assert_eq!(ages, ["5s", "119s", "2m", "2h", "2d"]);
         let many: Vec<String> = (0..5).map(|it| format!("db/pg-{it}")).collect();

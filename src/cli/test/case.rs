@@ -7,9 +7,9 @@ use std::rc::Rc;
 use jiff::Timestamp;
 
 use super::coverage::Coverage;
-use super::expected::{Expected, Told};
-use super::scene::Scene;
-use crate::cli::report::{Failure, Source};
+use super::expected::{ActualVerdict, ExpectedVerdict};
+use super::fixture::Fixture;
+use crate::cli::report::{InputFailure, SourceLocation};
 use crate::judge::judge;
 use crate::request::Request;
 
@@ -18,7 +18,7 @@ const NO_POLICY: &str = "test has no policy, expected `policy` in the test, a po
  the Markdown file, or --policy";
 
 /// A file that contains tests.
-pub struct Sheet {
+pub struct TestFile {
     /// Path of the file.
     pub path: PathBuf,
     /// Path as shown in messages.
@@ -29,33 +29,33 @@ pub struct Sheet {
 
 /// Result of parsing a test file.
 #[derive(Default)]
-pub struct Tests {
+pub struct ParsedTests {
     /// The tests, in file order.
-    pub all: Vec<Test>,
+    pub all: Vec<PolicyTest>,
     /// Parse errors. The affected tests are missing from `all`.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<InputFailure>,
     /// Line that shows that the file is not about policies, if any.
     pub skipped: Option<usize>,
 }
 
 /// A policy test.
-pub struct Test {
+pub struct PolicyTest {
     /// Name of the test.
     pub name: String,
     /// Line on which the test starts.
     pub line: usize,
     /// Cluster and policies to judge with.
-    pub scene: Scene,
+    pub scene: Fixture,
     /// Requests to judge, in order.
-    pub asked: Vec<Asked>,
+    pub asked: Vec<TestRequest>,
     /// Expected verdict for each request.
-    pub expected: Vec<Expected>,
+    pub expected: Vec<ExpectedVerdict>,
     /// Location of the expectations in the file.
-    pub place: Place,
+    pub place: LineSpan,
 }
 
 /// A request and the time at which to judge it.
-pub struct Asked {
+pub struct TestRequest {
     /// The request.
     pub request: Request,
     /// Time at which to judge.
@@ -64,17 +64,17 @@ pub struct Asked {
 
 /// A range of whole lines in a file, with their indentation.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Place {
+pub struct LineSpan {
     /// 1-based line numbers, with an exclusive end.
     pub lines: Range<usize>,
     /// Prefix of each line: spaces or a list marker.
     pub indent: String,
 }
 
-impl Sheet {
+impl TestFile {
     /// Resolves `name` relative to the directory of this file.
     #[must_use]
-    pub fn beside(&self, name: &str) -> PathBuf {
+    pub fn resolve(&self, name: &str) -> PathBuf {
         self.path.with_file_name("").join(name)
     }
 
@@ -82,46 +82,51 @@ impl Sheet {
     ///
     /// # Errors
     /// Fails if there are no default policies.
-    pub fn policed(&self, scene: &Scene, base: &Scene, line: usize) -> Result<Scene, Vec<Failure>> {
+    pub fn with_default_policies(
+        &self,
+        fixture: &Fixture,
+        base: &Fixture,
+        line: usize,
+    ) -> Result<Fixture, Vec<InputFailure>> {
         if base.rules.written.is_empty() {
             return Err(vec![self.failure(line, NO_POLICY)]);
         }
-        Ok(Scene {
+        Ok(Fixture {
             rules: Rc::clone(&base.rules),
-            ..scene.clone()
+            ..fixture.clone()
         })
     }
 
     /// Creates a failure at a line of this file.
     #[must_use]
-    pub fn failure(&self, line: usize, message: impl Into<String>) -> Failure {
-        Failure::at(self.source(line), message)
+    pub fn failure(&self, line: usize, message: impl Into<String>) -> InputFailure {
+        InputFailure::at(self.source(line), message)
     }
 
     /// Returns the source location of a line of this file.
     #[must_use]
-    pub fn source(&self, line: usize) -> Source {
-        Source {
+    pub fn source(&self, line: usize) -> SourceLocation {
+        SourceLocation {
             file: self.file.clone(),
             line,
         }
     }
 }
 
-impl Test {
+impl PolicyTest {
     /// Judges each request and records coverage.
     ///
     /// # Errors
     /// Fails if the policies do not compile.
-    pub fn told(&self, coverage: &mut Coverage) -> Result<Vec<Told>, Vec<Failure>> {
-        let policies = self.scene.rules.set()?;
+    pub fn run(&self, coverage: &mut Coverage) -> Result<Vec<ActualVerdict>, Vec<InputFailure>> {
+        let policies = self.scene.rules.compiled()?;
         let inventory = self.scene.world.inventory();
-        coverage.know(&self.scene.rules);
-        let told = self.asked.iter().map(|asked| {
-            let verdict = judge(inventory, policies, &asked.request, asked.now);
-            coverage.count(&self.scene, asked, &verdict);
-            Told::from(&verdict)
+        coverage.register(&self.scene.rules);
+        let verdicts = self.asked.iter().map(|test_request| {
+            let verdict = judge(inventory, policies, &test_request.request, test_request.now);
+            coverage.record(&self.scene, test_request, &verdict);
+            ActualVerdict::from(&verdict)
         });
-        Ok(told.collect())
+        Ok(verdicts.collect())
     }
 }

@@ -5,36 +5,36 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::case::Asked;
-use super::scene::{Rules, Scene};
+use super::case::TestRequest;
+use super::fixture::{Fixture, FixturePolicies};
 use crate::cli::inputs::manifest::Manifest;
-use crate::cli::report::Source;
-use crate::cli::review::written::{Clause, clauses};
+use crate::cli::report::SourceLocation;
+use crate::cli::review::clauses::{Clause, clauses};
 use crate::judge::Verdict;
 use crate::policy::spec::{GROUP, POLICY};
-use crate::policy::{Case, asked};
+use crate::policy::{PolicyCase, applicable_policies};
 
 /// Identifies a limit or rule by file, line, policy name and clause name.
-type Name = (String, usize, String, String);
+type ClauseKey = (String, usize, String, String);
 
 /// Collects the coverage of limits and rules.
 #[derive(Default)]
 pub struct Coverage {
-    known: BTreeMap<Name, Seen>,
+    clauses: BTreeMap<ClauseKey, ClauseCoverage>,
 }
 
 /// Coverage of one limit or rule.
 #[derive(Default)]
-struct Seen {
+struct ClauseCoverage {
     title: String,
-    asked: bool,
+    evaluated: bool,
     violated: bool,
 }
 
 /// Coverage section of `test --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Covered {
+pub struct CoverageReport {
     /// Number of limits and rules in the policies under test.
     pub all: usize,
     /// Number of them that at least one test violates.
@@ -44,14 +44,14 @@ pub struct Covered {
     /// Value of `--min-coverage`; `null` if not given.
     pub wanted: Option<usize>,
     /// Limits and rules that no test violates, sorted by file and line.
-    pub missing: Vec<Missing>,
+    pub missing: Vec<UncoveredClause>,
 }
 
 /// A limit or rule that no test violates.
 #[derive(Debug, Serialize)]
-pub struct Missing {
+pub struct UncoveredClause {
     /// Source location of the limit or rule.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Name of its policy.
     pub policy: String,
     /// Title of the limit or rule.
@@ -60,7 +60,7 @@ pub struct Missing {
     pub asked: bool,
 }
 
-impl Missing {
+impl UncoveredClause {
     /// Returns the display name.
     #[must_use]
     pub fn name(&self) -> String {
@@ -69,7 +69,7 @@ impl Missing {
 
     /// Returns the reason why it is not covered.
     #[must_use]
-    pub fn why(&self) -> &'static str {
+    pub fn reason(&self) -> &'static str {
         if self.asked {
             "not violated by any test"
         } else {
@@ -78,92 +78,96 @@ impl Missing {
     }
 }
 
-fn place(policy: &Manifest, clause: &Clause) -> Name {
+fn clause_key(policy: &Manifest, clause: &Clause) -> ClauseKey {
     let line = policy.positions.locate(&clause.field).line;
     let name = policy.object.reference().name.clone();
     (policy.file.clone(), line, name, clause.name.clone())
 }
 
 /// Returns the limits and rules of a policy.
-fn forbidding(policy: &Manifest) -> impl Iterator<Item = Clause> {
-    clauses(&policy.object).into_iter().filter(Clause::forbids)
+fn restrictive_clauses(policy: &Manifest) -> impl Iterator<Item = Clause> {
+    clauses(&policy.object)
+        .into_iter()
+        .filter(Clause::is_restrictive)
 }
 
-impl Covered {
+impl CoverageReport {
     /// Returns the required percentage if it was not reached.
     #[must_use]
-    pub fn short_of(&self) -> Option<usize> {
-        self.wanted.filter(|wanted| self.percent < *wanted)
+    pub fn unmet_minimum(&self) -> Option<usize> {
+        self.wanted
+            .filter(|min_percent| self.percent < *min_percent)
     }
 }
 
 impl Coverage {
     /// Registers the limits and rules of policies, whether or not any test evaluates them.
-    pub fn know(&mut self, rules: &Rules) {
+    pub fn register(&mut self, rules: &FixturePolicies) {
         let policies = rules
             .written
             .iter()
             .filter(|it| it.object.is(GROUP, POLICY));
         for policy in policies {
-            for clause in forbidding(policy) {
-                let seen = self.known.entry(place(policy, &clause)).or_default();
-                seen.title = clause.title();
+            for clause in restrictive_clauses(policy) {
+                let entry = self.clauses.entry(clause_key(policy, &clause)).or_default();
+                entry.title = clause.title();
             }
         }
     }
 
     /// Records a verdict.
-    pub fn count(&mut self, scene: &Scene, question: &Asked, verdict: &Verdict) {
-        let (Ok(policies), Some(found)) = (scene.rules.set(), &verdict.assessment) else {
+    pub fn record(&mut self, fixture: &Fixture, test_request: &TestRequest, verdict: &Verdict) {
+        let (Ok(policies), Some(assessment)) = (fixture.rules.compiled(), &verdict.assessment)
+        else {
             return;
         };
-        let case = Case {
-            request: &question.request,
-            experiment: &found.experiment,
-            blast: &found.blast,
-            inventory: scene.world.inventory(),
-            now: question.now,
+        let case = PolicyCase {
+            request: &test_request.request,
+            experiment: &assessment.experiment,
+            blast: &assessment.blast,
+            inventory: fixture.world.inventory(),
+            now: test_request.now,
         };
-        let names = asked(policies, &case);
-        for policy in &scene.rules.written {
+        let applicable = applicable_policies(policies, &case);
+        for policy in &fixture.rules.written {
             let name = &policy.object.reference().name;
-            if !names.contains(&name.as_str()) {
+            if !applicable.contains(&name.as_str()) {
                 continue;
             }
-            let own = verdict.violations.iter().filter(|it| it.policy == *name);
-            let limits: Vec<&str> = own.map(|it| it.limit.as_str()).collect();
-            for clause in forbidding(policy) {
-                let seen = self.known.entry(place(policy, &clause)).or_default();
-                seen.asked = true;
-                seen.violated |= limits.iter().any(|limit| clause.is_meant_by(limit));
+            let violations = verdict.violations.iter().filter(|it| it.policy == *name);
+            let limits: Vec<&str> = violations.map(|it| it.limit.as_str()).collect();
+            for clause in restrictive_clauses(policy) {
+                let entry = self.clauses.entry(clause_key(policy, &clause)).or_default();
+                entry.evaluated = true;
+                entry.violated |= limits.iter().any(|limit| clause.covers(limit));
             }
         }
     }
 
     /// Builds the coverage report. `min_percent` is the required percentage, if any.
     #[must_use]
-    pub fn covered(&self, wanted: Option<usize>) -> Covered {
-        let (all, missing) = (self.known.len(), self.missing());
+    pub fn report(&self, min_percent: Option<usize>) -> CoverageReport {
+        let (all, missing) = (self.clauses.len(), self.missing());
         let violated = all - missing.len();
-        Covered {
+        CoverageReport {
             all,
             violated,
             percent: (violated * 100).checked_div(all).unwrap_or(100),
-            wanted,
+            wanted: min_percent,
             missing,
         }
     }
 
-    fn missing(&self) -> Vec<Missing> {
-        let missing = self.known.iter().filter(|(_, seen)| !seen.violated);
-        let missing = missing.map(|((file, line, policy, _), seen)| Missing {
-            source: Source {
+    fn missing(&self) -> Vec<UncoveredClause> {
+        let missing = self.clauses.iter().filter(|(_, entry)| !entry.violated);
+        let missing = missing.map(|((file, line, policy, _), entry)| UncoveredClause {
+            source: SourceLocation {
                 file: file.clone(),
                 line: *line,
             },
             policy: policy.clone(),
-            clause: seen.title.clone(),
-            asked: seen.asked,
+            clause: entry.title.clone(),
+            asked: entry.evaluated,
         });
         missing.collect()
     }

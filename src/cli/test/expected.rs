@@ -13,11 +13,11 @@ use crate::policy::Violation;
 pub const DECISIONS: [&str; 4] = ["Allow", "Warn", "Deny", "NotJudged"];
 
 /// Wildcard that matches any reasons that are not listed.
-pub const OTHERS: &str = "...";
+pub const WILDCARD: &str = "...";
 
 /// Actual verdict on one request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Told {
+pub struct ActualVerdict {
     /// One of [`DECISIONS`].
     pub decision: &'static str,
     /// One item per violation: its reason, policy, limit and message, with the remedy on a second
@@ -27,7 +27,7 @@ pub struct Told {
 
 /// Expected verdict on one request.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Expected {
+pub struct ExpectedVerdict {
     /// One of [`DECISIONS`].
     pub decision: String,
     /// Prefix of each expected reason.
@@ -38,29 +38,29 @@ pub struct Expected {
 
 /// A line of a diff.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Line {
+pub struct DiffLine {
     /// `-` if only expected, `+` if only actual, a space if both.
     pub sign: char,
     /// The decision, or a reason.
     pub text: String,
 }
 
-impl From<&Verdict> for Told {
+impl From<&Verdict> for ActualVerdict {
     fn from(verdict: &Verdict) -> Self {
         match verdict.passed {
-            Some(why) => Self {
+            Some(skip_reason) => Self {
                 decision: "NotJudged",
-                reasons: vec![why.to_owned()],
+                reasons: vec![skip_reason.to_owned()],
             },
             None => Self {
                 decision: verdict.decision.name(),
-                reasons: verdict.violations.iter().map(reason).collect(),
+                reasons: verdict.violations.iter().map(format_violation).collect(),
             },
         }
     }
 }
 
-fn reason(violation: &Violation) -> String {
+fn format_violation(violation: &Violation) -> String {
     let Violation {
         policy,
         limit,
@@ -74,8 +74,8 @@ fn reason(violation: &Violation) -> String {
     let lifted = violation.exempted_by.as_ref();
     let lifted = lifted.map(|exemption| format!("lifted by Exemption {exemption}"));
     let hints: Vec<String> = [field, remedy, lifted].into_iter().flatten().collect();
-    let word = violation.word();
-    let line = format!("{word}  {policy} {limit}: {message}");
+    let name = violation.reason_name();
+    let line = format!("{name}  {policy} {limit}: {message}");
     match hints.as_slice() {
         [] => line,
         hints => format!("{line}\n  {}", hints.join("; ")),
@@ -83,8 +83,8 @@ fn reason(violation: &Violation) -> String {
 }
 
 /// Whether `reason` starts with `prefix`, and the prefix ends at a word boundary.
-fn begins(written: &str, reason: &str) -> bool {
-    let rest = reason.strip_prefix(written);
+fn matches_prefix(prefix: &str, reason: &str) -> bool {
+    let rest = reason.strip_prefix(prefix);
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', ':', ';', ',', '\n']))
 }
 
@@ -93,13 +93,13 @@ fn begins(written: &str, reason: &str) -> bool {
 /// # Errors
 /// Returns the index of a line that belongs to no verdict, and a message that lists what is
 /// accepted there.
-pub fn read(text: &str) -> Result<Vec<Expected>, (usize, String)> {
-    let mut all: Vec<Expected> = Vec::new();
+pub fn parse(text: &str) -> Result<Vec<ExpectedVerdict>, (usize, String)> {
+    let mut all: Vec<ExpectedVerdict> = Vec::new();
     for (index, line) in text.lines().map(str::trim_end).enumerate() {
         if DECISIONS.contains(&line) {
-            all.push(Expected {
+            all.push(ExpectedVerdict {
                 decision: line.to_owned(),
-                ..Expected::default()
+                ..ExpectedVerdict::default()
             });
         } else if let Some(expected) = all.last_mut() {
             expected.add(line);
@@ -115,11 +115,11 @@ pub fn read(text: &str) -> Result<Vec<Expected>, (usize, String)> {
     Ok(all)
 }
 
-impl Expected {
+impl ExpectedVerdict {
     fn add(&mut self, line: &str) {
         match self.reasons.last_mut() {
             _ if line.is_empty() => {}
-            _ if line == OTHERS => self.open = true,
+            _ if line == WILDCARD => self.open = true,
             Some(reason) if line.starts_with(' ') => {
                 reason.push('\n');
                 reason.push_str(line);
@@ -130,26 +130,32 @@ impl Expected {
 
     /// Compares the expectation with the actual verdict.
     #[must_use]
-    pub fn against(&self, told: &Told) -> Vec<Line> {
-        let line = |sign, text: &str| Line {
+    pub fn diff(&self, actual: &ActualVerdict) -> Vec<DiffLine> {
+        let line = |sign, text: &str| DiffLine {
             sign,
             text: text.to_owned(),
         };
-        let same = self.decision == told.decision;
+        let same = self.decision == actual.decision;
         let mut lines = if same {
-            vec![line(' ', told.decision)]
+            vec![line(' ', actual.decision)]
         } else {
-            vec![line('-', &self.decision), line('+', told.decision)]
+            vec![line('-', &self.decision), line('+', actual.decision)]
         };
-        for written in &self.reasons {
-            let said = told.reasons.iter().any(|reason| begins(written, reason));
-            lines.push(line(if said { ' ' } else { '-' }, written));
+        for prefix in &self.reasons {
+            let matched = actual
+                .reasons
+                .iter()
+                .any(|reason| matches_prefix(prefix, reason));
+            lines.push(line(if matched { ' ' } else { '-' }, prefix));
         }
         // If the decision differs, show all reasons, because they explain why.
         if !self.open || !same {
-            let expected =
-                |reason: &&String| self.reasons.iter().any(|written| begins(written, reason));
-            let others = told.reasons.iter().filter(|reason| !expected(reason));
+            let expected = |reason: &&String| {
+                self.reasons
+                    .iter()
+                    .any(|prefix| matches_prefix(prefix, reason))
+            };
+            let others = actual.reasons.iter().filter(|reason| !expected(reason));
             lines.extend(others.map(|reason| line('+', reason)));
         }
         lines
@@ -157,7 +163,7 @@ impl Expected {
 
     /// Whether the reasons are written with full messages. `None` if there are no reasons.
     #[must_use]
-    pub fn is_whole(&self) -> Option<bool> {
+    pub fn has_full_messages(&self) -> Option<bool> {
         let mut reasons = self.reasons.iter();
         (!self.reasons.is_empty()).then(|| reasons.any(|reason| reason.contains("  ")))
     }
@@ -165,17 +171,17 @@ impl Expected {
     /// Builds the expectation that matches a verdict, with full messages if `full` is set, and with
     /// reason names only otherwise.
     #[must_use]
-    pub fn of(told: &Told, whole: bool) -> Self {
+    pub fn from_actual(actual: &ActualVerdict, full: bool) -> Self {
         let mut reasons: Vec<String> = Vec::new();
-        for reason in &told.reasons {
-            let word = reason.split("  ").next().unwrap_or(reason);
-            let written = if whole { reason } else { word };
-            if !reasons.iter().any(|known| known == written) {
-                reasons.push(written.to_owned());
+        for reason in &actual.reasons {
+            let name = reason.split("  ").next().unwrap_or(reason);
+            let prefix = if full { reason } else { name };
+            if !reasons.iter().any(|existing| existing == prefix) {
+                reasons.push(prefix.to_owned());
             }
         }
         Self {
-            decision: told.decision.to_owned(),
+            decision: actual.decision.to_owned(),
             reasons,
             open: false,
         }
@@ -185,7 +191,7 @@ impl Expected {
     pub fn lines(&self) -> impl Iterator<Item = &str> {
         let reasons = self.reasons.iter().flat_map(|reason| reason.lines());
         let others = self.open && !self.reasons.is_empty();
-        let others = others.then_some(OTHERS);
+        let others = others.then_some(WILDCARD);
         [self.decision.as_str()]
             .into_iter()
             .chain(reasons)
@@ -196,21 +202,23 @@ impl Expected {
 /// Compares expected and actual verdicts pairwise. If the counts differ, the extra ones are
 /// reported as missing or unexpected.
 #[must_use]
-pub fn compare(expected: &[Expected], told: &[Told]) -> Vec<Line> {
+pub fn compare(expected: &[ExpectedVerdict], actual: &[ActualVerdict]) -> Vec<DiffLine> {
     let mut lines = Vec::new();
-    for index in 0..expected.len().max(told.len()) {
-        match (expected.get(index), told.get(index)) {
-            (Some(expected), Some(told)) => lines.extend(expected.against(told)),
-            (Some(expected), None) => lines.extend(signed('-', expected)),
-            (None, Some(told)) => lines.extend(signed('+', &Expected::of(told, true))),
+    for index in 0..expected.len().max(actual.len()) {
+        match (expected.get(index), actual.get(index)) {
+            (Some(expected), Some(actual)) => lines.extend(expected.diff(actual)),
+            (Some(expected), None) => lines.extend(diff_lines('-', expected)),
+            (None, Some(actual)) => {
+                lines.extend(diff_lines('+', &ExpectedVerdict::from_actual(actual, true)))
+            }
             (None, None) => {}
         }
     }
     lines
 }
 
-fn signed(sign: char, expected: &Expected) -> Vec<Line> {
-    let lines = expected.lines().map(|text| Line {
+fn diff_lines(sign: char, expected: &ExpectedVerdict) -> Vec<DiffLine> {
+    let lines = expected.lines().map(|text| DiffLine {
         sign,
         text: text.to_owned(),
     });
@@ -221,12 +229,12 @@ fn signed(sign: char, expected: &Expected) -> Vec<Line> {
 mod tests {
     use super::*;
 
-    fn told() -> Told {
+    fn sample_verdict() -> ActualVerdict {
         let reasons = [
             "BudgetExceeded  default respectBudgets: 2 is over the 1\n  at spec.value; 33 or less",
             "MaxShareExceeded  default maxSharePercent: 67 is over 50",
         ];
-        Told {
+        ActualVerdict {
             decision: "Deny",
             reasons: reasons.map(str::to_owned).to_vec(),
         }
@@ -234,27 +242,27 @@ mod tests {
 
     /// Returns the diff between the expectation in `text` and the sample verdict.
     fn difference(text: &str) -> String {
-        let lines = compare(&read(text).unwrap(), &[told()]);
+        let lines = compare(&parse(text).unwrap(), &[sample_verdict()]);
         let signed = lines.iter().filter(|line| line.sign != ' ');
         let signed = signed.map(|line| format!("{}{}", line.sign, line.text));
         signed.collect::<Vec<_>>().join("|")
     }
 
     #[test]
-    fn as_much_is_compared_as_is_written() {
-        let met = [
+    fn reasons_are_compared_by_prefix() {
+        let matching = [
             "Deny\n",
             "Deny\nMaxShareExceeded\nBudgetExceeded\n",
             "Deny\nBudgetExceeded\n...\n",
             "Deny\nBudgetExceeded  default\nMaxShareExceeded  default maxSharePercent\n",
             "Deny\nBudgetExceeded  default respectBudgets: 2 is over the 1\n  at spec.value\n...",
         ];
-        for text in met {
+        for text in matching {
             assert_eq!(difference(text), "", "{text}");
         }
         assert_eq!(
             difference(
-                &Expected::of(&told(), true)
+                &ExpectedVerdict::from_actual(&sample_verdict(), true)
                     .lines()
                     .collect::<Vec<_>>()
                     .join("\n")
@@ -264,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missing_and_what_is_too_much_is_told() {
+    fn diff_shows_missing_and_unexpected_reasons() {
         let share = "+MaxShareExceeded  default maxSharePercent: 67 is over 50";
         assert_eq!(difference("Deny\nBudgetExceeded\n"), share);
         assert_eq!(difference("Deny\nBudget\n...\n"), "-Budget");
@@ -279,29 +287,29 @@ mod tests {
     }
 
     #[test]
-    fn it_is_written_anew_in_words_or_whole() {
-        let lines = |whole| {
-            Expected::of(&told(), whole)
+    fn expectation_is_generated_with_names_or_full_messages() {
+        let lines = |full| {
+            ExpectedVerdict::from_actual(&sample_verdict(), full)
                 .lines()
                 .map(str::to_owned)
                 .collect()
         };
-        let words: Vec<String> = lines(false);
-        assert_eq!(words, ["Deny", "BudgetExceeded", "MaxShareExceeded"]);
-        let whole: Vec<String> = lines(true);
-        assert_eq!(whole[2], "  at spec.value; 33 or less");
+        let names: Vec<String> = lines(false);
+        assert_eq!(names, ["Deny", "BudgetExceeded", "MaxShareExceeded"]);
+        let full: Vec<String> = lines(true);
+        assert_eq!(full[2], "  at spec.value; 33 or less");
     }
 
     #[test]
-    fn a_text_that_begins_with_no_decision_is_refused() {
-        let refused = read("\nDenied\n").unwrap_err();
+    fn expectation_without_a_decision_is_rejected() {
+        let error = parse("\nDenied\n").unwrap_err();
         assert_eq!(
-            refused,
+            error,
             (
                 1,
                 "\"Denied\", expected Allow, Warn, Deny, NotJudged".to_owned()
             )
         );
-        assert_eq!(read(""), Ok(Vec::new()));
+        assert_eq!(parse(""), Ok(Vec::new()));
     }
 }

@@ -4,10 +4,10 @@ pub mod case;
 pub mod coverage;
 pub mod expected;
 pub mod findings;
-pub mod list;
-pub mod page;
+pub mod yaml;
+pub mod markdown;
 pub mod report;
-pub mod scene;
+pub mod fixture;
 pub mod update;
 
 use std::fs;
@@ -18,31 +18,31 @@ use anyhow::{Context as _, bail};
 use clap::Args;
 use jiff::Timestamp;
 
-use super::formats::{Form, Written};
+use super::formats::{CiFormat, ReportFormat};
 use super::inputs::files;
-use super::inputs::manifest::Reader;
-use super::report::{Failure, VERSION};
-use super::shown::shown;
+use super::inputs::manifest::ManifestReader;
+use super::report::{InputFailure, VERSION};
+use super::sanitize::write_sanitized;
 use super::{Format, Outcome};
-use case::{Sheet, Test, Tests};
-use coverage::{Coverage, Covered};
-use expected::{Expected, Line, compare};
-use list::List;
-use page::Page;
-use report::{TestReport, TestResult, signed};
-use scene::{Scene, Shelf};
-use update::Edit;
+use case::{ParsedTests, PolicyTest, TestFile};
+use coverage::{Coverage, CoverageReport};
+use expected::{DiffLine, ExpectedVerdict, compare};
+use fixture::{Fixture, ManifestCache};
+use markdown::MarkdownParser;
+use report::{TestReport, TestResult, format_diff};
+use update::LineEdit;
+use yaml::YamlParser;
 
 /// Extensions of files that may contain tests.
-const ENDINGS: &[&str] = &["md", "yaml", "yml", "json"];
+const EXTENSIONS: &[&str] = &["md", "yaml", "yml", "json"];
 
 /// Default time for tests, fixed so that results do not depend on the day they run. It is a
 /// Tuesday.
-const NOON: &str = "2026-11-24T12:00:00Z";
+const DEFAULT_NOW: &str = "2026-11-24T12:00:00Z";
 
 /// Arguments of `test`.
 #[derive(Debug, Clone, Args)]
-pub struct Testing {
+pub struct TestArgs {
     /// Files or directories with tests, written in Markdown or as YAML with a `tests` list
     #[arg(required = true)]
     paths: Vec<String>,
@@ -58,7 +58,7 @@ pub struct Testing {
     #[arg(long, short, default_value = "default")]
     namespace: String,
     /// Time at which to judge in tests that do not specify one, in RFC 3339 format
-    #[arg(long, default_value = NOON)]
+    #[arg(long, default_value = DEFAULT_NOW)]
     now: Timestamp,
     /// Run only the tests whose name contains this text
     #[arg(long, value_name = "TEXT")]
@@ -77,34 +77,34 @@ pub struct Testing {
         value_enum,
         default_value_t
     )]
-    format: Written,
+    format: ReportFormat,
 }
 
 /// State shared by all tests, and their results.
 struct Session<'a> {
-    testing: &'a Testing,
-    shelf: Shelf<'a>,
-    base: Scene,
+    args: &'a TestArgs,
+    cache: ManifestCache<'a>,
+    base: Fixture,
     coverage: Coverage,
     report: TestReport,
 }
 
-impl Testing {
+impl TestArgs {
     /// Runs the tests and writes the results.
     ///
     /// # Errors
     /// Fails if the shared inputs cannot be read, there are no tests, or a file or the output
     /// cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let reader = Reader {
+        let reader = ManifestReader {
             namespace: &self.namespace,
-            ..Reader::default()
+            ..ManifestReader::default()
         };
-        let shelf = Shelf::new(reader.of_worlds());
-        let base = self.base(&shelf)?;
+        let cache = ManifestCache::new(reader.without_size_limit());
+        let base = self.base_fixture(&cache)?;
         let mut session = Session {
-            testing: self,
-            shelf,
+            args: self,
+            cache,
             base,
             coverage: Coverage::default(),
             report: TestReport {
@@ -112,12 +112,12 @@ impl Testing {
                 ..TestReport::default()
             },
         };
-        session.coverage.know(&session.base.rules);
-        for path in files::given(&self.paths, ENDINGS)? {
-            session.sheet(path)?;
+        session.coverage.register(&session.base.rules);
+        for path in files::expand_paths(&self.paths, EXTENSIONS)? {
+            session.run_file(path)?;
         }
         let mut report = session.report;
-        tidy(&mut report.failures);
+        dedup_failures(&mut report.failures);
         if report.results.is_empty() && report.failures.is_empty() {
             bail!(
                 "no tests found in {}, expected a heading followed by `yaml object` and `text \
@@ -130,116 +130,129 @@ impl Testing {
                 }
             );
         }
-        let covered = || session.coverage.covered(self.min_coverage);
+        let covered = || session.coverage.report(self.min_coverage);
         report.coverage = self.only.is_empty().then(covered);
         match self.format {
-            Written::Plain(Format::Text) => shown(out, |out| report.text(out))?,
-            Written::Plain(Format::Json) => super::report::write(out, &report)?,
-            Written::In(Form::Markdown) => report.markdown(out)?,
-            Written::In(form) => findings::of(&report).write(out, form)?,
+            ReportFormat::Plain(Format::Text) => {
+                write_sanitized(out, |out| report.write_text(out))?
+            }
+            ReportFormat::Plain(Format::Json) => super::report::write(out, &report)?,
+            ReportFormat::In(CiFormat::Markdown) => report.write_markdown(out)?,
+            ReportFormat::In(form) => findings::from_report(&report).write(out, form)?,
         }
-        let short = report.coverage.as_ref().and_then(Covered::short_of);
-        let failed = report.summary.failed + usize::from(short.is_some());
-        Ok(Outcome::of(failed, report.failures.len()))
+        let shortfall = report
+            .coverage
+            .as_ref()
+            .and_then(CoverageReport::unmet_minimum);
+        let failed = report.summary.failed + usize::from(shortfall.is_some());
+        Ok(Outcome::from_counts(failed, report.failures.len()))
     }
 
     /// Loads the default fixture from `--world` and `--policy`.
-    fn base(&self, shelf: &Shelf<'_>) -> anyhow::Result<Scene> {
+    fn base_fixture(&self, cache: &ManifestCache<'_>) -> anyhow::Result<Fixture> {
         let read = |paths: &[String]| {
-            let given = paths.iter().map(|path| shelf.file(Path::new(path)));
-            let given = given.collect::<Result<Vec<_>, _>>();
-            given.map_err(|wrong| {
-                let lines: Vec<String> = wrong.iter().map(ToString::to_string).collect();
+            let loaded = paths.iter().map(|path| cache.load(Path::new(path)));
+            let loaded = loaded.collect::<Result<Vec<_>, _>>();
+            loaded.map_err(|errors| {
+                let lines: Vec<String> = errors.iter().map(ToString::to_string).collect();
                 anyhow::anyhow!("{}", lines.join("\n"))
             })
         };
         let world = read(&self.world).context("failed to read world")?;
         let rules = read(&self.policy).context("failed to read policy")?;
-        Ok(Scene::default().with_world(&world).with_rules(&rules))
+        Ok(Fixture::default().with_world(&world).with_policies(&rules))
     }
 
-    fn wants(&self, test: &Test) -> bool {
+    fn is_selected(&self, test: &PolicyTest) -> bool {
         let mut only = self.only.iter();
         self.only.is_empty() || only.any(|text| test.name.contains(text.as_str()))
     }
 }
 
 /// Removes duplicate failures, which occur when several tests use the same file.
-fn tidy(failures: &mut Vec<Failure>) {
-    let mut told = std::collections::BTreeSet::new();
-    failures.retain(|failure| told.insert(failure.to_string()));
+fn dedup_failures(failures: &mut Vec<InputFailure>) {
+    let mut reported = std::collections::BTreeSet::new();
+    failures.retain(|failure| reported.insert(failure.to_string()));
 }
 
 impl Session<'_> {
     /// Runs the tests of a file.
-    fn sheet(&mut self, path: PathBuf) -> anyhow::Result<()> {
+    fn run_file(&mut self, path: PathBuf) -> anyhow::Result<()> {
         let file = path.display().to_string();
-        let text = files::text(&path).map_err(|why| anyhow::anyhow!("{file}: {why}"))?;
+        let text =
+            files::read_file(&path).map_err(|message| anyhow::anyhow!("{file}: {message}"))?;
         // A byte order mark would hide a heading or key on the first line.
         let text = text.trim_start_matches('\u{feff}').to_owned();
-        let sheet = Sheet { path, file, text };
-        let Tests {
+        let test_file = TestFile { path, file, text };
+        let ParsedTests {
             all,
             failures,
             skipped,
-        } = self.read(&sheet);
+        } = self.parse_file(&test_file);
         self.report.failures.extend(failures);
-        let skipped = skipped.map(|line| sheet.source(line));
+        let skipped = skipped.map(|line| test_file.source(line));
         self.report.skipped.extend(skipped);
-        let written = all.iter().flat_map(|test| &test.expected);
-        let usual = written.filter_map(Expected::is_whole).any(|whole| whole);
+        let expectations = all.iter().flat_map(|test| &test.expected);
+        let full_by_default = expectations
+            .filter_map(ExpectedVerdict::has_full_messages)
+            .any(|is_full| is_full);
         let mut edits = Vec::new();
-        for test in all.iter().filter(|test| self.testing.wants(test)) {
-            edits.extend(self.test(&sheet, test, usual));
+        for test in all.iter().filter(|test| self.args.is_selected(test)) {
+            edits.extend(self.run_test(&test_file, test, full_by_default));
         }
         if !edits.is_empty() {
-            let text = update::edited(&sheet.text, &edits);
-            fs::write(&sheet.path, text).with_context(|| sheet.file.clone())?;
+            let text = update::apply_edits(&test_file.text, &edits);
+            fs::write(&test_file.path, text).with_context(|| test_file.file.clone())?;
         }
         Ok(())
     }
 
-    fn read(&self, sheet: &Sheet) -> Tests {
-        let (shelf, base, now) = (&self.shelf, &self.base, self.testing.now);
-        if update::is_list(&sheet.path) {
-            let list = List {
-                sheet,
-                shelf,
+    fn parse_file(&self, test_file: &TestFile) -> ParsedTests {
+        let (cache, base, now) = (&self.cache, &self.base, self.args.now);
+        if update::is_yaml(&test_file.path) {
+            let parser = YamlParser {
+                sheet: test_file,
+                shelf: cache,
                 base,
                 now,
             };
-            list.tests()
+            parser.parse()
         } else {
-            let page = Page {
-                sheet,
-                shelf,
+            let markdown = MarkdownParser {
+                sheet: test_file,
+                shelf: cache,
                 base,
                 now,
             };
-            page.tests()
+            markdown.parse()
         }
     }
 
     /// Runs a test. With `--update`, returns the edit that makes a failing test pass.
-    fn test(&mut self, sheet: &Sheet, test: &Test, usual: bool) -> Option<Edit> {
-        let verdicts = match test.told(&mut self.coverage) {
+    fn run_test(
+        &mut self,
+        test_file: &TestFile,
+        test: &PolicyTest,
+        full_by_default: bool,
+    ) -> Option<LineEdit> {
+        let verdicts = match test.run(&mut self.coverage) {
             Ok(verdicts) => verdicts,
-            Err(wrong) => {
-                self.report.failures.extend(wrong);
+            Err(errors) => {
+                self.report.failures.extend(errors);
                 return None;
             }
         };
         let difference = compare(&test.expected, &verdicts);
-        let passed = difference.iter().all(|Line { sign, .. }| *sign == ' ');
-        let edit = (!passed && self.testing.update)
-            .then(|| update::edit(sheet, test, &verdicts, usual))
+        let passed = difference.iter().all(|DiffLine { sign, .. }| *sign == ' ');
+        let edit = (!passed && self.args.update)
+            .then(|| update::build_edit(test_file, test, &verdicts, full_by_default))
             .transpose();
-        let edit = edit.unwrap_or_else(|wrong| {
-            self.report.failures.push(wrong);
+        let edit = edit.unwrap_or_else(|errors| {
+            self.report.failures.push(errors);
             None
         });
         self.report.add(TestResult {
-            source: sheet.source(test.line),
+            source: test_file.source(test.line),
             name: test.name.clone(),
             outcome: match (passed, &edit) {
                 (true, _) => "passed",
@@ -250,7 +263,7 @@ impl Session<'_> {
             difference: if passed {
                 Vec::new()
             } else {
-                signed(&difference)
+                format_diff(&difference)
             },
         });
         edit

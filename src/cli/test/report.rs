@@ -4,12 +4,12 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use super::coverage::Covered;
-use super::expected::{Line, Told};
-use crate::cli::formats::markdown::{code, fenced, inert};
-use crate::cli::report::{Failure, Source};
+use super::coverage::CoverageReport;
+use super::expected::{ActualVerdict, DiffLine};
+use crate::cli::formats::markdown::{code, escape, fenced};
+use crate::cli::report::{InputFailure, SourceLocation};
 use crate::cli::style::Paint;
-use crate::object::{on_one_line, visible};
+use crate::object::{escape_invisible, escape_to_one_line};
 
 /// Output of `test --format json`.
 #[derive(Debug, Default, Serialize)]
@@ -20,27 +20,27 @@ pub struct TestReport {
     /// One result per test, sorted by file and line.
     pub results: Vec<TestResult>,
     /// Coverage of the policies under test; `null` if only some tests were run.
-    pub coverage: Option<Covered>,
+    pub coverage: Option<CoverageReport>,
     /// Markdown files that are not policy tests.
-    pub skipped: Vec<Source>,
+    pub skipped: Vec<SourceLocation>,
     /// Inputs that could not be read. The affected tests were not run.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<InputFailure>,
     /// Counts.
-    pub summary: Summary,
+    pub summary: TestSummary,
 }
 
 /// Result of one test.
 #[derive(Debug, Serialize)]
 pub struct TestResult {
     /// Location of the start of the test.
-    pub source: Source,
+    pub source: SourceLocation,
     /// Name of the test.
     pub name: String,
     /// `passed`, `failed` or `rewritten`. A rewritten test failed, and now expects the actual
     /// verdict.
     pub outcome: &'static str,
     /// Actual verdict for each object.
-    pub verdicts: Vec<Told>,
+    pub verdicts: Vec<ActualVerdict>,
     /// Diff lines: `-` if only expected, `+` if only actual, a space if both. Empty if the test
     /// passed.
     pub difference: Vec<String>,
@@ -48,7 +48,7 @@ pub struct TestResult {
 
 /// Counts over all tests.
 #[derive(Debug, Default, Serialize)]
-pub struct Summary {
+pub struct TestSummary {
     /// Tests that were run.
     pub tests: usize,
     /// Tests that passed.
@@ -61,7 +61,7 @@ pub struct Summary {
 
 /// Formats a diff as lines, each prefixed with its sign.
 #[must_use]
-pub fn signed(difference: &[Line]) -> Vec<String> {
+pub fn format_diff(difference: &[DiffLine]) -> Vec<String> {
     let lines = difference.iter().flat_map(|line| {
         let parts = line.text.lines();
         parts.map(|part| format!("{}{part}", line.sign))
@@ -86,9 +86,9 @@ impl TestReport {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn text(&self, out: &mut dyn Write) -> io::Result<()> {
+    pub fn write_text(&self, out: &mut dyn Write) -> io::Result<()> {
         for result in self.results.iter().filter(|it| it.outcome != "passed") {
-            let (source, name) = (&result.source, on_one_line(&result.name));
+            let (source, name) = (&result.source, escape_to_one_line(&result.name));
             let head = format!("{source}: {name}: {}", result.outcome);
             writeln!(out, "{}", Paint::failure(&head))?;
             for line in &result.difference {
@@ -105,10 +105,10 @@ impl TestReport {
         }
         if let Some(coverage) = &self.coverage {
             for missing in &coverage.missing {
-                let (name, why) = (missing.name(), missing.why());
-                writeln!(out, "{}: {name}: {why}", missing.source)?;
+                let (name, reason) = (missing.name(), missing.reason());
+                writeln!(out, "{}: {name}: {reason}", missing.source)?;
             }
-            writeln!(out, "{}", covered(coverage))?;
+            writeln!(out, "{}", coverage_summary(coverage))?;
         }
         writeln!(out, "{}", self.counts())
     }
@@ -117,23 +117,31 @@ impl TestReport {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn markdown(&self, out: &mut dyn Write) -> io::Result<()> {
+    pub fn write_markdown(&self, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "### Chaos policy tests\n\n{}\n", self.counts())?;
         for failure in &self.failures {
-            writeln!(out, "- {}", inert(&failure.to_string()))?;
+            writeln!(out, "- {}", escape(&failure.to_string()))?;
         }
         for result in self.results.iter().filter(|it| it.outcome != "passed") {
-            let (place, name) = (code(&result.source.to_string()), inert(&result.name));
-            let difference = fenced("diff", &visible(&result.difference.join("\n")));
-            write!(out, "\n{place} {name}: {}\n\n{difference}", result.outcome)?;
+            let (location, name) = (code(&result.source.to_string()), escape(&result.name));
+            let difference = fenced("diff", &escape_invisible(&result.difference.join("\n")));
+            write!(
+                out,
+                "\n{location} {name}: {}\n\n{difference}",
+                result.outcome
+            )?;
         }
         let Some(coverage) = &self.coverage else {
             return Ok(());
         };
-        writeln!(out, "\n<details><summary>{}</summary>\n", covered(coverage))?;
+        writeln!(
+            out,
+            "\n<details><summary>{}</summary>\n",
+            coverage_summary(coverage)
+        )?;
         for missing in &coverage.missing {
-            let (place, name) = (code(&missing.source.to_string()), missing.name());
-            writeln!(out, "- {place} {}: {}", inert(&name), missing.why())?;
+            let (location, name) = (code(&missing.source.to_string()), missing.name());
+            writeln!(out, "- {location} {}: {}", escape(&name), missing.reason())?;
         }
         writeln!(out, "\n</details>")
     }
@@ -141,34 +149,34 @@ impl TestReport {
     /// Returns the one-line summary with the count of each outcome.
     #[must_use]
     pub fn counts(&self) -> String {
-        let Summary {
+        let TestSummary {
             tests,
             passed,
             failed,
             rewritten,
         } = &self.summary;
-        let sometimes = [
+        let if_nonzero = [
             (*rewritten, "rewritten"),
             (self.failures.len(), "unreadable"),
         ];
-        let sometimes = sometimes.iter().filter(|(count, _)| *count > 0);
-        let sometimes = sometimes.map(|(count, word)| format!(", {count} {word}"));
-        let sometimes: String = sometimes.collect();
-        format!("{tests} run: {passed} passed, {failed} failed{sometimes}")
+        let if_nonzero = if_nonzero.iter().filter(|(count, _)| *count > 0);
+        let if_nonzero = if_nonzero.map(|(count, label)| format!(", {count} {label}"));
+        let if_nonzero: String = if_nonzero.collect();
+        format!("{tests} run: {passed} passed, {failed} failed{if_nonzero}")
     }
 }
 
 /// Returns the one-line summary of coverage.
 #[must_use]
-pub fn covered(coverage: &Covered) -> String {
-    let Covered {
+pub fn coverage_summary(coverage: &CoverageReport) -> String {
+    let CoverageReport {
         all,
         violated,
         percent,
         ..
     } = coverage;
-    let short = coverage.short_of();
-    let short = short.map(|wanted| format!(", below the required {wanted}%"));
-    let short = short.unwrap_or_default();
-    format!("coverage: tests violate {violated} of {all} limits and rules ({percent}%){short}")
+    let shortfall = coverage.unmet_minimum();
+    let shortfall = shortfall.map(|min_percent| format!(", below the required {min_percent}%"));
+    let shortfall = shortfall.unwrap_or_default();
+    format!("coverage: tests violate {violated} of {all} limits and rules ({percent}%){shortfall}")
 }

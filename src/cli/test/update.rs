@@ -2,22 +2,22 @@
 
 use std::path::Path;
 
-use super::case::{Place, Sheet, Test};
-use super::expected::{Expected, Told};
-use super::list::field;
-use crate::cli::inputs::files::{self, MANIFESTS};
-use crate::cli::report::Failure;
+use super::case::{LineSpan, PolicyTest, TestFile};
+use super::expected::{ActualVerdict, ExpectedVerdict};
+use super::yaml::format_expect;
+use crate::cli::inputs::files::{self, MANIFEST_EXTENSIONS};
+use crate::cli::report::InputFailure;
 
 /// Replacement for a range of lines.
-pub struct Edit {
-    place: Place,
+pub struct LineEdit {
+    span: LineSpan,
     lines: Vec<String>,
 }
 
 /// Whether a test file is YAML rather than Markdown.
 #[must_use]
-pub fn is_list(path: &Path) -> bool {
-    files::ends_with(path, MANIFESTS)
+pub fn is_yaml(path: &Path) -> bool {
+    files::has_extension(path, MANIFEST_EXTENSIONS)
 }
 
 /// Builds the edit that makes a test expect the actual verdicts. It keeps the test's level of
@@ -25,44 +25,52 @@ pub fn is_list(path: &Path) -> bool {
 ///
 /// # Errors
 /// Fails if the expectation shares a line with other fields.
-pub fn edit(sheet: &Sheet, test: &Test, told: &[Told], usual: bool) -> Result<Edit, Failure> {
-    let before = test.expected.iter().find_map(Expected::is_whole);
-    let whole = before.unwrap_or(usual);
-    let expected = told.iter().enumerate().map(|(index, told)| {
+pub fn build_edit(
+    test_file: &TestFile,
+    test: &PolicyTest,
+    actual: &[ActualVerdict],
+    full_by_default: bool,
+) -> Result<LineEdit, InputFailure> {
+    let before = test
+        .expected
+        .iter()
+        .find_map(ExpectedVerdict::has_full_messages);
+    let full = before.unwrap_or(full_by_default);
+    let expected = actual.iter().enumerate().map(|(index, actual)| {
         let old = test.expected.get(index);
         // Keep the `...` wildcard if the old expectation had it.
         let open = old.is_some_and(|old| old.open && !old.reasons.is_empty());
-        Expected {
+        ExpectedVerdict {
             open,
-            ..Expected::of(told, whole)
+            ..ExpectedVerdict::from_actual(actual, full)
         }
     });
-    let place = test.place.clone();
-    let lines = if is_list(&sheet.path) {
-        if !place.indent.trim_matches([' ', '-']).is_empty() {
+    let span = test.place.clone();
+    let lines = if is_yaml(&test_file.path) {
+        if !span.indent.trim_matches([' ', '-']).is_empty() {
             let message = "cannot rewrite `expect` here, expected it on a line of its own";
-            return Err(sheet.failure(place.lines.start, message));
+            return Err(test_file.failure(span.lines.start, message));
         }
-        expected.map(|it| field(&it)).collect()
+        expected.map(|it| format_expect(&it)).collect()
     } else {
-        let expected: Vec<Expected> = expected.collect();
-        let lines = expected.iter().flat_map(Expected::lines);
+        let expected: Vec<ExpectedVerdict> = expected.collect();
+        let lines = expected.iter().flat_map(ExpectedVerdict::lines);
         lines.map(str::to_owned).collect()
     };
-    Ok(Edit { place, lines })
+    Ok(LineEdit { span, lines })
 }
 
 /// Applies all edits to `text`.
 #[must_use]
-pub fn edited(text: &str, edits: &[Edit]) -> String {
+pub fn apply_edits(text: &str, edits: &[LineEdit]) -> String {
     let mut lines: Vec<String> = text.split_inclusive('\n').map(str::to_owned).collect();
-    let mut edits: Vec<&Edit> = edits.iter().collect();
+    let mut edits: Vec<&LineEdit> = edits.iter().collect();
     // Apply from the end, so that the line numbers of the other edits stay valid.
-    edits.sort_by_key(|edit| std::cmp::Reverse(edit.place.lines.start));
-    for Edit { place, lines: new } in edits {
-        let end = place.lines.end.saturating_sub(1).min(lines.len());
-        let start = place.lines.start.saturating_sub(1).min(end);
-        let new = new.iter().map(|line| format!("{}{line}\n", place.indent));
+    edits.sort_by_key(|edit| std::cmp::Reverse(edit.span.lines.start));
+    for LineEdit { span, lines: new } in edits {
+        let end = span.lines.end.saturating_sub(1).min(lines.len());
+        let start = span.lines.start.saturating_sub(1).min(end);
+        let new = new.iter().map(|line| format!("{}{line}\n", span.indent));
         lines.splice(start..end, new);
     }
     lines.concat()
@@ -73,9 +81,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_take_the_place_of_others_wherever_these_are() {
-        let edit = |lines, indent: &str, new: &[&str]| Edit {
-            place: Place {
+    fn edits_insert_and_replace_lines() {
+        let edit = |lines, indent: &str, new: &[&str]| LineEdit {
+            span: LineSpan {
                 lines,
                 indent: indent.to_owned(),
             },
@@ -83,7 +91,7 @@ mod tests {
         };
         let edits = [edit(2..2, "", &["Allow"]), edit(3..5, "  ", &["Deny", "A"])];
         assert_eq!(
-            edited("a\nb\nc\nd\ne", &edits),
+            apply_edits("a\nb\nc\nd\ne", &edits),
             "a\nAllow\nb\n  Deny\n  A\ne"
         );
     }

@@ -4,17 +4,19 @@
 //! the CLI uses it too. The `results` are rendered as a `report` per object, and `sync` writes the
 //! reports that have changed.
 
-mod due;
-mod judged;
-mod kept;
+mod timer;
+mod evaluate;
+mod sync;
 mod report;
 mod results;
 mod status;
 
-pub use judged::{Court, Judged, chaos, has_open_run, is_database};
-pub use report::{DIALECTS, Dialect, MOST, RESULTS, Report, bounded, name};
-pub use results::{PolicyResult, Word, of_backups, results};
-pub use status::Told;
+pub use evaluate::{AuditContext, AuditVerdict, has_open_run, is_database, select_chaos};
+pub use report::{
+    AuditReport, MAX_REPORTS, MAX_RESULTS, REPORT_APIS, ReportApi, limit_reports, report_name,
+};
+pub use results::{PolicyResult, ResultKind, backup_result, results};
+pub use status::AuditStatus;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,129 +24,132 @@ use std::time::Duration;
 use kube::Client;
 use tokio::time::{Instant, sleep};
 
-use super::leader::Duty;
-use super::run::experiments;
+use super::leader::LeaderTask;
+use super::run::list_experiments;
 use crate::config::Config;
-use crate::k8s::view::{Outlook, View};
+use crate::k8s::view::{View, ViewSource};
 use crate::k8s::{Clock, account};
 use crate::object::Object;
 use crate::request::User;
-use crate::webhook::backup::{Backed, Injector, lacking};
-use due::Due;
-use kept::Wanted;
-use status::Last;
+use crate::webhook::backup::{BackupCoverage, Injector, backup_coverage};
+use status::LastAudit;
+use sync::DesiredReports;
+use timer::AuditTimer;
 
 /// Interval at which the loop checks whether an audit is due.
-const LOOK: Duration = Duration::from_secs(2);
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// Delay before retrying to delete reports when audits are disabled.
-const AGAIN: Duration = Duration::from_mins(1);
+const CLEANUP_RETRY_DELAY: Duration = Duration::from_mins(1);
 
 /// Audits existing objects and maintains their reports.
 pub struct Auditor {
     client: Client,
-    outlook: Arc<dyn Outlook>,
+    views: Arc<dyn ViewSource>,
     injector: Arc<Injector>,
     now: Clock,
     account: String,
-    every: Duration,
-    last: Last,
+    interval: Duration,
+    last_audit: LastAudit,
 }
 
 /// An object to audit, with the results that are already known for it.
-type Subject = (Arc<Object>, Vec<PolicyResult>);
+type AuditSubject = (Arc<Object>, Vec<PolicyResult>);
 
 impl Auditor {
     /// Creates an auditor from the server configuration.
     #[must_use]
-    pub fn new(
+    pub fn from_parts(
         config: &Config,
-        (client, now): (Client, Clock),
-        outlook: Arc<dyn Outlook>,
+        client: Client,
+        now: Clock,
+        views: Arc<dyn ViewSource>,
         injector: Arc<Injector>,
     ) -> Self {
         Self {
             client,
-            outlook,
+            views,
             injector,
             now,
             account: account(&config.namespace),
-            every: config.audit,
-            last: Last::default(),
+            interval: config.audit,
+            last_audit: LastAudit::default(),
         }
     }
 
     /// Returns the audit state to report in the status of `policy`.
     #[must_use]
-    pub fn told(&self, policy: &str) -> Told {
-        self.last.told(policy)
+    pub fn status_for(&self, policy: &str) -> AuditStatus {
+        self.last_audit.status_for(policy)
     }
 
     /// Returns the leader task that runs the audits.
     #[must_use]
-    pub fn duty(self: &Arc<Self>) -> Duty {
+    pub fn leader_task(self: &Arc<Self>) -> LeaderTask {
         let auditor = Arc::clone(self);
         Box::new(move || {
             let auditor = Arc::clone(&auditor);
-            Box::pin(async move { auditor.keep().await })
+            Box::pin(async move { auditor.run().await })
         })
     }
 
     /// Audits and writes reports until cancelled.
-    pub async fn keep(&self) {
-        if self.every.is_zero() {
-            self.end().await;
+    pub async fn run(&self) {
+        if self.interval.is_zero() {
+            self.disable().await;
             return std::future::pending().await;
         }
-        let (mut due, mut said) = (Due::new(self.every), None);
+        let (mut timer, mut last_problem) = (AuditTimer::new(self.interval), None);
         loop {
-            let view = self.outlook.view((self.now)());
+            let view = self.views.view((self.now)());
             // Existing reports are left alone while the inventory is unavailable.
-            let seen = view.inventory.unavailable().is_none();
-            if seen && due.is_now(&self.outlook.whole()) {
-                let written = self.round(view).await;
-                due.done(written.is_ok());
+            let available = view.inventory.unavailable().is_none();
+            if available && timer.is_due(&self.views.whole()) {
+                let written = self.audit_once(view).await;
+                timer.record_attempt(written.is_ok());
                 let problem = match written {
                     Ok(true) => None,
-                    Ok(false) => Some(status::nowhere()),
+                    Ok(false) => Some(status::no_report_api_message()),
                     Err(why) => Some(why),
                 };
                 // Log a problem only when it changes, not on every audit.
-                if let Some(problem) = problem.as_ref().filter(|_| problem != said) {
+                if let Some(problem) = problem.as_ref().filter(|_| problem != last_problem) {
                     tracing::warn!(problem, "failed to write audit reports");
                 }
-                said = problem;
+                last_problem = problem;
             }
-            sleep(LOOK).await;
+            sleep(POLL_INTERVAL).await;
         }
     }
 
     /// Deletes the reports left from when audits were enabled, since nothing keeps them current.
-    async fn end(&self) {
-        self.last.set_off();
-        while let Err(why) = kept::keep(&self.client, &Wanted::default(), (self.now)()).await {
+    async fn disable(&self) {
+        self.last_audit.set_disabled();
+        while let Err(why) =
+            sync::sync_reports(&self.client, &DesiredReports::default(), (self.now)()).await
+        {
             tracing::debug!(why, "failed to delete audit reports");
-            sleep(AGAIN).await;
+            sleep(CLEANUP_RETRY_DELAY).await;
         }
     }
 
     /// Runs one audit and writes its reports. Returns whether a report API is installed.
-    async fn round(&self, view: View) -> Result<bool, String> {
-        let (begun, now) = (Instant::now(), (self.now)());
-        let mut wanted = Wanted::default();
-        let subjects = self.subjects(&view, &mut wanted).await?;
+    async fn audit_once(&self, view: View) -> Result<bool, String> {
+        let (started, now) = (Instant::now(), (self.now)());
+        let mut desired = DesiredReports::default();
+        let subjects = self.subjects(&view, &mut desired).await?;
         let count = subjects.len();
         let mut reports = Vec::with_capacity(count);
         for subject in subjects {
             reports.extend(self.report(&view, subject).await?);
         }
-        let counts = status::counts(&reports);
-        let (reports, left_out) = bounded(reports);
-        status::measure(&counts, left_out, now);
-        wanted.reports = reports;
-        let written = kept::keep(&self.client, &wanted, now).await;
-        self.last.set(counts, written.clone());
-        let took = begun.elapsed().as_secs_f64();
-        let reports = wanted.reports.len();
+        let counts = status::count_results(&reports);
+        let (reports, left_out) = limit_reports(reports);
+        status::record_metrics(&counts, left_out, now);
+        desired.reports = reports;
+        let written = sync::sync_reports(&self.client, &desired, now).await;
+        self.last_audit.set(counts, written.clone());
+        let took = started.elapsed().as_secs_f64();
+        let reports = desired.reports.len();
         tracing::info!(
             objects = count,
             reports,
@@ -156,39 +161,43 @@ impl Auditor {
     }
 
     /// Collects the objects to audit.
-    async fn subjects(&self, view: &View, wanted: &mut Wanted) -> Result<Vec<Subject>, String> {
-        let (whole, inventory) = (self.outlook.whole(), Arc::clone(&view.inventory));
-        let looking = tokio::task::spawn_blocking(move || {
-            let chaos = chaos(whole.iter().cloned(), Arc::as_ref, &inventory);
+    async fn subjects(
+        &self,
+        view: &View,
+        desired: &mut DesiredReports,
+    ) -> Result<Vec<AuditSubject>, String> {
+        let (full_objects, inventory) = (self.views.whole(), Arc::clone(&view.inventory));
+        let task = tokio::task::spawn_blocking(move || {
+            let chaos = select_chaos(full_objects.iter().cloned(), Arc::as_ref, &inventory);
             chaos.into_iter().map(|it| (it, Vec::new())).collect()
         });
-        let looked = looking.await.map_err(|error| error.to_string());
-        let mut subjects: Vec<Subject> = looked?;
-        match experiments(self.client.clone()).await {
+        let selected = task.await.map_err(|error| error.to_string());
+        let mut subjects: Vec<AuditSubject> = selected?;
+        match list_experiments(self.client.clone()).await {
             Ok(found) => {
                 let (open, rest): (Vec<Object>, Vec<Object>) =
                     found.into_iter().partition(has_open_run);
                 let open = open.iter().filter_map(Object::uid);
-                wanted.stay.extend(open.map(name));
+                desired.untouched.extend(open.map(report_name));
                 subjects.extend(rest.into_iter().map(|it| (Arc::new(it), Vec::new())));
             }
             Err(why) => {
                 tracing::warn!(why, "failed to list SanctionedExperiments for the audit");
-                wanted.partial = true;
+                desired.partial = true;
             }
         }
-        let beside = self.outlook.beside();
-        match lacking(&self.injector, &beside).await {
+        let backup_cache = self.views.beside();
+        match backup_coverage(&self.injector, &backup_cache).await {
             Some(databases) => {
-                let said = |(database, backed): (Object, Backed)| {
-                    let said = vec![of_backups(&backed)];
-                    (Arc::new(database), said)
+                let with_backup_result = |(database, coverage): (Object, BackupCoverage)| {
+                    let with_backup_result = vec![backup_result(&coverage)];
+                    (Arc::new(database), with_backup_result)
                 };
-                subjects.extend(databases.into_iter().map(said));
+                subjects.extend(databases.into_iter().map(with_backup_result));
             }
-            None => wanted.partial = true,
+            None => desired.partial = true,
         }
-        subjects.retain(|(object, _)| !object.is_leaving());
+        subjects.retain(|(object, _)| !object.is_terminating());
         Ok(subjects)
     }
 
@@ -197,31 +206,31 @@ impl Auditor {
     async fn report(
         &self,
         view: &View,
-        (object, mut said): Subject,
-    ) -> Result<Option<Report>, String> {
+        (object, mut all_results): AuditSubject,
+    ) -> Result<Option<AuditReport>, String> {
         let Some(uid) = object.uid().map(str::to_owned) else {
             return Ok(None);
         };
         let (view, account, now) = (view.clone(), self.account.clone(), (self.now)());
-        let begun = Instant::now();
+        let started = Instant::now();
         let subject = object.reference().clone();
-        let judging = tokio::task::spawn_blocking(move || {
-            let court = Court {
+        let task = tokio::task::spawn_blocking(move || {
+            let context = AuditContext {
                 inventory: &view.inventory,
                 policies: &view.policies,
                 account: &account,
                 now,
             };
-            results(&court.judge(&object, &User::default()))
+            results(&context.judge(&object, &User::default()))
         });
-        said.extend(judging.await.map_err(|error| error.to_string())?);
-        said.sort();
+        all_results.extend(task.await.map_err(|error| error.to_string())?);
+        all_results.sort();
         // Admission requests compete for the same CPUs, so use at most half of one.
-        sleep(begun.elapsed()).await;
-        Ok(Some(Report {
+        sleep(started.elapsed()).await;
+        Ok(Some(AuditReport {
             subject,
             uid,
-            results: said,
+            results: all_results,
         }))
     }
 }

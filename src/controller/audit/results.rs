@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use super::judged::Judged;
+use super::evaluate::AuditVerdict;
 use crate::policy::{Enforcement, Reason, Violation};
-use crate::webhook::backup::Backed;
+use crate::webhook::backup::BackupCoverage;
 
 /// Policy name under which the backup coverage of a database is reported.
-const BACKUPS: &str = "backups";
+const BACKUPS_POLICY: &str = "backups";
 /// Policy name for violations that belong to no policy.
-const OURSELVES: &str = "firebreak";
+const BUILT_IN_POLICY: &str = "firebreak";
 /// Reasons which mean that the evaluation failed, as opposed to finding a violation.
-const UNTOLD: [Reason; 3] = [
+const EVALUATION_ERRORS: [Reason; 3] = [
     Reason::InventoryUnavailable,
     Reason::PolicyInvalid,
     Reason::RuleFailed,
@@ -19,7 +19,7 @@ const UNTOLD: [Reason; 3] = [
 
 /// Outcome of evaluating a policy for an object, ordered worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Word {
+pub enum ResultKind {
     /// The object would be denied.
     Fail,
     /// The object could not be judged.
@@ -36,7 +36,7 @@ pub enum Word {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PolicyResult {
     /// Outcome of the evaluation.
-    pub word: Word,
+    pub word: ResultKind,
     /// Name of the policy.
     pub policy: String,
     /// The violated limit or rule. Empty if all are satisfied.
@@ -49,7 +49,7 @@ pub struct PolicyResult {
     pub lifted_by: Option<String>,
 }
 
-impl Word {
+impl ResultKind {
     /// All outcomes, worst first.
     pub const ALL: [Self; 5] = [Self::Fail, Self::Error, Self::Warn, Self::Skip, Self::Pass];
 
@@ -68,22 +68,26 @@ impl Word {
 
 /// Converts a verdict to results, worst first. Empty if no policy applies to the object.
 #[must_use]
-pub fn results(judged: &Judged) -> Vec<PolicyResult> {
-    let violations = &judged.verdict.violations;
-    let broken: BTreeSet<&str> = violations.iter().map(|it| it.policy.as_str()).collect();
-    let kept = judged
+pub fn results(audited: &AuditVerdict) -> Vec<PolicyResult> {
+    let violations = &audited.verdict.violations;
+    let violated: BTreeSet<&str> = violations.iter().map(|it| it.policy.as_str()).collect();
+    let satisfied = audited
         .asked
         .iter()
-        .filter(|it| !broken.contains(it.as_str()));
-    let kept = kept.map(|policy| PolicyResult {
-        word: Word::Pass,
+        .filter(|it| !violated.contains(it.as_str()));
+    let satisfied = satisfied.map(|policy| PolicyResult {
+        word: ResultKind::Pass,
         policy: policy.clone(),
         limit: String::new(),
         reason: String::new(),
         message: "all limits and rules are satisfied".to_owned(),
         lifted_by: None,
     });
-    let mut all: Vec<PolicyResult> = violations.iter().map(result).chain(kept).collect();
+    let mut all: Vec<PolicyResult> = violations
+        .iter()
+        .map(violation_result)
+        .chain(satisfied)
+        .collect();
     all.sort();
     all.dedup();
     all
@@ -91,23 +95,23 @@ pub fn results(judged: &Judged) -> Vec<PolicyResult> {
 
 /// Returns the result that reports whether a database has backups, and why not.
 #[must_use]
-pub fn of_backups(backed: &Backed) -> PolicyResult {
-    let (word, reason, message) = match backed {
-        Backed::Yes => (Word::Pass, "", "the database has backups".to_owned()),
-        Backed::No(why) => (
-            Word::Warn,
+pub fn backup_result(coverage: &BackupCoverage) -> PolicyResult {
+    let (kind, reason, message) = match coverage {
+        BackupCoverage::Yes => (ResultKind::Pass, "", "the database has backups".to_owned()),
+        BackupCoverage::No(why) => (
+            ResultKind::Warn,
             "NoBackups",
             format!("the database has no backups: {why}"),
         ),
-        Backed::Unknown(why) => (
-            Word::Error,
+        BackupCoverage::Unknown(why) => (
+            ResultKind::Error,
             Reason::BackupUnknown.name(),
             format!("cannot determine whether the database has backups: {why}"),
         ),
     };
     PolicyResult {
-        word,
-        policy: BACKUPS.to_owned(),
+        word: kind,
+        policy: BACKUPS_POLICY.to_owned(),
         limit: String::new(),
         reason: reason.to_owned(),
         message,
@@ -115,25 +119,25 @@ pub fn of_backups(backed: &Backed) -> PolicyResult {
     }
 }
 
-fn result(violation: &Violation) -> PolicyResult {
-    let word = match (violation.enforcement, &violation.exempted_by) {
-        (_, Some(_)) => Word::Skip,
-        _ if UNTOLD.contains(&violation.reason) => Word::Error,
-        (Enforcement::Deny, None) => Word::Fail,
-        (Enforcement::Warn | Enforcement::Audit, None) => Word::Warn,
+fn violation_result(violation: &Violation) -> PolicyResult {
+    let kind = match (violation.enforcement, &violation.exempted_by) {
+        (_, Some(_)) => ResultKind::Skip,
+        _ if EVALUATION_ERRORS.contains(&violation.reason) => ResultKind::Error,
+        (Enforcement::Deny, None) => ResultKind::Fail,
+        (Enforcement::Warn | Enforcement::Audit, None) => ResultKind::Warn,
     };
     let policy = match violation.policy.as_str() {
-        "" => OURSELVES,
+        "" => BUILT_IN_POLICY,
         policy => policy,
     };
-    let said = [violation.message.as_str(), &violation.remedy];
-    let said: Vec<&str> = said.into_iter().filter(|it| !it.is_empty()).collect();
+    let parts = [violation.message.as_str(), &violation.remedy];
+    let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
     PolicyResult {
-        word,
+        word: kind,
         policy: policy.to_owned(),
         limit: violation.limit.clone(),
-        reason: violation.word().to_owned(),
-        message: said.join("; "),
+        reason: violation.reason_name().to_owned(),
+        message: parts.join("; "),
         lifted_by: violation.exempted_by.clone(),
     }
 }
@@ -143,10 +147,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_database_has_passed_only_where_it_is_known_to_have_backups() {
+    fn database_passes_only_if_known_to_have_backups() {
         let why = || "test reason".to_owned();
-        let each = [Backed::Yes, Backed::No(why()), Backed::Unknown(why())];
-        let words = each.map(|backed| of_backups(&backed).word);
-        assert_eq!(words, [Word::Pass, Word::Warn, Word::Error]);
+        let each = [
+            BackupCoverage::Yes,
+            BackupCoverage::No(why()),
+            BackupCoverage::Unknown(why()),
+        ];
+        let kinds = each.map(|coverage| backup_result(&coverage).word);
+        assert_eq!(
+            kinds,
+            [ResultKind::Pass, ResultKind::Warn, ResultKind::Error]
+        );
     }
 }

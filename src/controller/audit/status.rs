@@ -5,16 +5,16 @@ use std::sync::{Mutex, PoisonError};
 
 use jiff::Timestamp;
 
-use super::report::{DIALECTS, Dialect, Report};
-use super::results::Word;
+use super::report::{AuditReport, REPORT_APIS, ReportApi};
+use super::results::ResultKind;
 use crate::telemetry::metrics::{Family, Sample, metrics};
 
 /// Number of results of each kind, by policy.
-pub(super) type Counts = BTreeMap<String, BTreeMap<Word, u32>>;
+pub(super) type ResultCounts = BTreeMap<String, BTreeMap<ResultKind, u32>>;
 
 /// Update to the `Audited` condition of a policy.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Told {
+pub enum AuditStatus {
     /// No audit has finished yet: keep the existing condition.
     AsBefore,
     /// Audits are disabled: remove the condition.
@@ -25,64 +25,75 @@ pub enum Told {
 
 /// Outcome of the last audit.
 #[derive(Debug, Default)]
-pub(super) struct Last(Mutex<State>);
+pub(super) struct LastAudit(Mutex<State>);
 
 #[derive(Debug, Default)]
 enum State {
     #[default]
     NotYet,
-    Off,
+    Disabled,
     /// Result counts, and the report API that was used or the error from writing the reports.
-    Found(Counts, Result<Option<&'static Dialect>, String>),
+    Finished(ResultCounts, Result<Option<&'static ReportApi>, String>),
 }
 
-impl Last {
+impl LastAudit {
     /// Records that audits are disabled.
-    pub(super) fn set_off(&self) {
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = State::Off;
+    pub(super) fn set_disabled(&self) {
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = State::Disabled;
     }
 
     /// Records the result counts and the outcome of writing the reports.
-    pub(super) fn set(&self, found: Counts, written: Result<Option<&'static Dialect>, String>) {
-        let state = State::Found(found, written);
+    pub(super) fn set(
+        &self,
+        counts: ResultCounts,
+        written: Result<Option<&'static ReportApi>, String>,
+    ) {
+        let state = State::Finished(counts, written);
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = state;
     }
 
     /// Returns the audit state to report in the status of `policy`.
-    pub(super) fn told(&self, policy: &str) -> Told {
+    pub(super) fn status_for(&self, policy: &str) -> AuditStatus {
         let state = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let (counts, written) = match &*state {
-            State::NotYet => return Told::AsBefore,
-            State::Off => return Told::Nothing,
-            State::Found(counts, written) => (counts, written),
+            State::NotYet => return AuditStatus::AsBefore,
+            State::Disabled => return AuditStatus::Nothing,
+            State::Finished(counts, written) => (counts, written),
         };
-        let found = found(counts.get(policy));
+        let summary = summarize(counts.get(policy));
         match written {
-            Ok(Some(dialect)) => {
-                let kind = dialect.kinds[0].0;
-                let message = format!("{found}; see the {kind}s of {}", dialect.group);
-                Told::Audited(true, "Reported", message)
+            Ok(Some(report_api)) => {
+                let kind = report_api.kinds[0].0;
+                let message = format!("{summary}; see the {kind}s of {}", report_api.group);
+                AuditStatus::Audited(true, "Reported", message)
             }
-            Ok(None) => Told::Audited(false, "NoReports", format!("{found}; {}", nowhere())),
+            Ok(None) => AuditStatus::Audited(
+                false,
+                "NoReports",
+                format!("{summary}; {}", no_report_api_message()),
+            ),
             Err(why) => {
-                let message = format!("{found}; failed to write reports: {why}");
-                Told::Audited(false, "NotWritten", message)
+                let message = format!("{summary}; failed to write reports: {why}");
+                AuditStatus::Audited(false, "NotWritten", message)
             }
         }
     }
 }
 
 /// Returns the message for a cluster in which no report CRD is installed.
-pub(super) fn nowhere() -> String {
-    let known = DIALECTS.iter().map(Dialect::api_version);
-    let known: Vec<String> = known.collect();
-    format!("no reports: neither {} is installed", known.join(" nor "))
+pub(super) fn no_report_api_message() -> String {
+    let api_versions = REPORT_APIS.iter().map(ReportApi::api_version);
+    let api_versions: Vec<String> = api_versions.collect();
+    format!(
+        "no reports: neither {} is installed",
+        api_versions.join(" nor ")
+    )
 }
 
-fn found(counts: Option<&BTreeMap<Word, u32>>) -> String {
+fn summarize(counts: Option<&BTreeMap<ResultKind, u32>>) -> String {
     let counts = counts.into_iter().flatten();
     let counts: Vec<String> = counts
-        .map(|(word, count)| format!("{count} {}", word.name()))
+        .map(|(kind, count)| format!("{count} {}", kind.name()))
         .collect();
     match counts.as_slice() {
         [] => "no object that may inject faults is in scope".to_owned(),
@@ -91,8 +102,8 @@ fn found(counts: Option<&BTreeMap<Word, u32>>) -> String {
 }
 
 /// Counts the results of each kind in `reports`, by policy.
-pub(super) fn counts(reports: &[Report]) -> Counts {
-    let mut counts = Counts::new();
+pub(super) fn count_results(reports: &[AuditReport]) -> ResultCounts {
+    let mut counts = ResultCounts::new();
     for result in reports.iter().flat_map(|it| &it.results) {
         let of_policy = counts.entry(result.policy.clone()).or_default();
         *of_policy.entry(result.word).or_default() += 1;
@@ -101,20 +112,20 @@ pub(super) fn counts(reports: &[Report]) -> Counts {
 }
 
 /// Publishes the audit metrics.
-pub(super) fn measure(counts: &Counts, left_out: usize, now: Timestamp) {
+pub(super) fn record_metrics(counts: &ResultCounts, omitted: usize, now: Timestamp) {
     let sample = |family, labels: &[&str], number| Sample {
         family,
         labels: labels.iter().map(|it| (*it).to_owned()).collect(),
         number,
     };
-    let left_out = f64::from(u32::try_from(left_out).unwrap_or(u32::MAX));
+    let omitted = f64::from(u32::try_from(omitted).unwrap_or(u32::MAX));
     let mut samples = vec![
         sample(Family::Audited, &[], now.as_duration().as_secs_f64()),
-        sample(Family::AuditLeftOut, &[], left_out),
+        sample(Family::AuditLeftOut, &[], omitted),
     ];
-    for (policy, words) in counts {
-        let of_policy = words.iter().map(|(word, count)| {
-            let labels = [policy.as_str(), word.name()];
+    for (policy, by_kind) in counts {
+        let of_policy = by_kind.iter().map(|(kind, count)| {
+            let labels = [policy.as_str(), kind.name()];
             sample(Family::AuditResults, &labels, f64::from(*count))
         });
         samples.extend(of_policy);

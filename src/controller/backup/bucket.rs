@@ -17,17 +17,17 @@ use crate::backup::spec::S3Spec;
 use crate::tls;
 
 /// Timeout of one request.
-const PATIENCE: Duration = Duration::from_secs(10);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// Validity of a presigned URL.
-const SIGNED: Duration = Duration::from_mins(5);
+const SIGNATURE_TTL: Duration = Duration::from_mins(5);
 /// Maximum size of a response body to read, in bytes.
-const READ: usize = 16 << 10;
+const MAX_RESPONSE_BYTES: usize = 16 << 10;
 
 /// Content of the probe object.
-const BODY: &str = "written by firebreak to see whether it can be, and deleted at once\n";
+const PROBE_BODY: &str = "written by firebreak to see whether it can be, and deleted at once\n";
 
 /// Credentials with write access to a bucket.
-pub struct Keys {
+pub struct S3Credentials {
     /// `AWS_ACCESS_KEY_ID`.
     pub id: String,
     /// `AWS_SECRET_ACCESS_KEY`.
@@ -36,7 +36,7 @@ pub struct Keys {
 
 /// Error of a failed bucket probe.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Unreachable {
+pub struct BucketError {
     /// Machine-readable reason.
     pub reason: &'static str,
     /// Human-readable message. Never contains any part of the credentials.
@@ -47,8 +47,12 @@ pub struct Unreachable {
 ///
 /// # Errors
 /// Fails if the spec is invalid, or if a request gets no response or is rejected.
-pub async fn probe(spec: &S3Spec, keys: Keys, name: &str) -> Result<(), Unreachable> {
-    let invalid = |message: String| unreachable("Invalid", message);
+pub async fn probe(
+    spec: &S3Spec,
+    credentials: S3Credentials,
+    name: &str,
+) -> Result<(), BucketError> {
+    let invalid = |message: String| bucket_error("Invalid", message);
     let region = spec.region.as_deref().unwrap_or("us-east-1");
     let (endpoint, style) = match &spec.endpoint_url {
         Some(url) => (url.clone(), UrlStyle::Path),
@@ -62,28 +66,33 @@ pub async fn probe(spec: &S3Spec, keys: Keys, name: &str) -> Result<(), Unreacha
         .map_err(|error| invalid(format!("storage.s3.endpointUrl: {error}")))?;
     let bucket = Bucket::new(url, style, spec.bucket.clone(), region.to_owned())
         .map_err(|error| invalid(format!("storage.s3.bucket: {error}")))?;
-    let keys = Credentials::new(keys.id, keys.secret);
+    let credentials = Credentials::new(credentials.id, credentials.secret);
     let client = client(spec.verify_tls != Some(false))?;
-    let object = object(spec, name);
-    let put = bucket.put_object(Some(&keys), &object).sign(SIGNED);
+    let object = probe_key(spec, name);
+    let put = bucket
+        .put_object(Some(&credentials), &object)
+        .sign(SIGNATURE_TTL);
     send(&client, Method::PUT, put.as_str(), "WriteRefused").await?;
-    let delete = bucket.delete_object(Some(&keys), &object).sign(SIGNED);
+    let delete = bucket
+        .delete_object(Some(&credentials), &object)
+        .sign(SIGNATURE_TTL);
     send(&client, Method::DELETE, delete.as_str(), "DeleteRefused").await
 }
 
 /// Returns the key of the probe object: under the backup prefix, at a path that no database uses.
-fn object(spec: &S3Spec, name: &str) -> String {
+fn probe_key(spec: &S3Spec, name: &str) -> String {
     let prefix = spec.prefix.as_deref().unwrap_or("{namespace}/{name}");
-    let place = prefix
+    let path = prefix
         .replace("{namespace}", "firebreak.dev")
         .replace("{name}", name);
-    format!("{}/probe", place.trim_matches('/'))
+    format!("{}/probe", path.trim_matches('/'))
 }
 
-type Pool = Client<HttpsConnector<HttpConnector>, Full<Bytes>>;
+type HttpClient = Client<HttpsConnector<HttpConnector>, Full<Bytes>>;
 
-fn client(verifies: bool) -> Result<Pool, Unreachable> {
-    let tls = tls::outside(verifies).map_err(|error| unreachable("Invalid", error.to_string()))?;
+fn client(verify_tls: bool) -> Result<HttpClient, BucketError> {
+    let tls = tls::public_client_config(verify_tls)
+        .map_err(|error| bucket_error("Invalid", error.to_string()))?;
     let connector = HttpsConnectorBuilder::new()
         .with_tls_config(tls)
         .https_or_http()
@@ -93,38 +102,50 @@ fn client(verifies: bool) -> Result<Pool, Unreachable> {
 }
 
 async fn send(
-    client: &Pool,
+    client: &HttpClient,
     method: Method,
     url: &str,
-    refused: &'static str,
-) -> Result<(), Unreachable> {
-    let body = if method == Method::PUT { BODY } else { "" };
+    rejection_reason: &'static str,
+) -> Result<(), BucketError> {
+    let body = if method == Method::PUT {
+        PROBE_BODY
+    } else {
+        ""
+    };
     let request = Request::builder()
         .method(&method)
         .uri(url)
         .body(Full::from(body))
-        .map_err(|error| unreachable("Invalid", error.to_string()))?;
-    let answered = async {
-        let answer = client
+        .map_err(|error| bucket_error("Invalid", error.to_string()))?;
+    let exchange = async {
+        let response = client
             .request(request)
             .await
-            .map_err(|error| chain(&error))?;
-        let status = answer.status();
-        let body = Limited::new(answer.into_body(), READ).collect().await;
+            .map_err(|error| error_chain(&error))?;
+        let status = response.status();
+        let body = Limited::new(response.into_body(), MAX_RESPONSE_BYTES)
+            .collect()
+            .await;
         let body = body.map(Collected::to_bytes).unwrap_or_default();
         Ok::<_, String>((status, body))
     };
-    let late = |_| Err(format!("no response within {}s", PATIENCE.as_secs()));
-    match timeout(PATIENCE, answered).await.unwrap_or_else(late) {
+    let timed_out = |_| Err(format!("no response within {}s", REQUEST_TIMEOUT.as_secs()));
+    match timeout(REQUEST_TIMEOUT, exchange)
+        .await
+        .unwrap_or_else(timed_out)
+    {
         Ok((status, _)) if status.is_success() => Ok(()),
-        Ok((status, body)) => Err(unreachable(refused, said(&method, status, &body))),
-        Err(why) => Err(unreachable("NoAnswer", why)),
+        Ok((status, body)) => Err(bucket_error(
+            rejection_reason,
+            describe_rejection(&method, status, &body),
+        )),
+        Err(message) => Err(bucket_error("NoAnswer", message)),
     }
 }
 
 /// Describes a rejected request by its HTTP status and S3 error code. The rest of the response is
 /// dropped because it may quote the request, including the signature.
-fn said(method: &Method, status: StatusCode, body: &[u8]) -> String {
+fn describe_rejection(method: &Method, status: StatusCode, body: &[u8]) -> String {
     let text = String::from_utf8_lossy(body);
     let code = text
         .split_once("<Code>")
@@ -139,18 +160,18 @@ fn said(method: &Method, status: StatusCode, body: &[u8]) -> String {
 }
 
 /// Formats an error with its causes. The result does not include the request.
-fn chain(error: &dyn std::error::Error) -> String {
-    let mut told = error.to_string();
+fn error_chain(error: &dyn std::error::Error) -> String {
+    let mut message = error.to_string();
     let mut source = error.source();
     while let Some(cause) = source {
-        told = format!("{told}: {cause}");
+        message = format!("{message}: {cause}");
         source = cause.source();
     }
-    told
+    message
 }
 
-fn unreachable(reason: &'static str, message: String) -> Unreachable {
-    Unreachable { reason, message }
+fn bucket_error(reason: &'static str, message: String) -> BucketError {
+    BucketError { reason, message }
 }
 
 #[cfg(test)]
@@ -158,19 +179,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_code_of_a_refusal_is_told() {
+    fn rejection_reports_only_status_and_error_code() {
         let body = b"<Error><Code>AccessDenied</Code><Message>key AKIA</Message></Error>";
-        let said = |body: &[u8]| said(&Method::PUT, StatusCode::FORBIDDEN, body);
-        assert_eq!(said(body), "PUT: 403 Forbidden, AccessDenied");
-        assert_eq!(said(b"<Code>no word at all</Code>"), "PUT: 403 Forbidden");
-        assert_eq!(said(b"\xff"), "PUT: 403 Forbidden");
+        let describe = |body: &[u8]| describe_rejection(&Method::PUT, StatusCode::FORBIDDEN, body);
+        assert_eq!(describe(body), "PUT: 403 Forbidden, AccessDenied");
+        assert_eq!(
+            describe(b"<Code>no word at all</Code>"),
+            "PUT: 403 Forbidden"
+        );
+        assert_eq!(describe(b"\xff"), "PUT: 403 Forbidden");
     }
 
     #[test]
-    fn it_is_written_where_no_database_writes() {
+    fn probe_key_is_outside_database_prefixes() {
         let mut spec = S3Spec::default();
-        assert_eq!(object(&spec, "minio"), "firebreak.dev/minio/probe");
+        assert_eq!(probe_key(&spec, "minio"), "firebreak.dev/minio/probe");
         spec.prefix = Some("/prod/{namespace}/{name}/".to_owned());
-        assert_eq!(object(&spec, "minio"), "prod/firebreak.dev/minio/probe");
+        assert_eq!(probe_key(&spec, "minio"), "prod/firebreak.dev/minio/probe");
     }
 }

@@ -11,6 +11,6 @@ mod steps;
 mod storage;
 mod reconcile;
 
-pub use bucket::{Keys, Unreachable, probe};
-pub use reconcile::keep;
+pub use bucket::{BucketError, S3Credentials, probe};
+pub use reconcile::run;
 pub use storage::verify;

@@ -8,19 +8,20 @@ use jiff::Timestamp;
 use super::steps::{Step, steps};
 use crate::backup::spec::{OnUpdate, UnprotectedSpec};
 use crate::backup::{
-    ANNOTATION, Around as _, COMPANIONS, Known, Left, One, Why, companions, is_beside,
+    ANNOTATION, BackupSkip, BackupSkipReason, COMPANIONS, ClusterLookup as _, CompiledDefaults,
+    InjectionContext, companions, is_companion_name,
 };
-use crate::k8s::backup_cache::Beside;
+use crate::k8s::backup_cache::BackupCache;
 use crate::object::Object;
-use crate::webhook::backup::coverage::{Backed, backed};
-use crate::webhook::backup::queries::{Asking, Question, Told};
+use crate::webhook::backup::coverage::{BackupCoverage, coverage_of};
+use crate::webhook::backup::queries::{BackupQuery, QueryContext, QueryResults};
 
 /// Reconcile plan for one database.
 #[derive(Debug, Default)]
-pub(super) struct Looked {
+pub(super) struct DatabasePlan {
     pub(super) steps: Vec<Step>,
     /// Whether the steps are due to missing defaults, which may be only temporary.
-    pub(super) wants_defaults: bool,
+    pub(super) defaults_missing: bool,
     /// Name of the BackupDefaults that apply to the database.
     pub(super) defaults: Option<String>,
     /// Whether the database has backups from injected defaults.
@@ -31,76 +32,90 @@ pub(super) struct Looked {
 
 /// Plans a database from the query results so far. Also returns the queries that still lack a
 /// result.
-pub(super) fn looked(
-    (database, operators): (&Object, &[String]),
-    beside: &Beside,
-    told: &Told,
-) -> (Looked, BTreeSet<Question>) {
-    let around = Asking::new(beside, told);
-    let namespace = around.namespace(&database.reference().namespace);
-    let one = namespace.and_then(|it| beside.defaults().for_database(database, &it));
-    let known = Known {
+pub(super) fn plan_database(
+    database: &Object,
+    operators: &[String],
+    cache: &BackupCache,
+    results: &QueryResults,
+) -> (DatabasePlan, BTreeSet<BackupQuery>) {
+    let lookup = QueryContext::new(cache, results);
+    let namespace = lookup.namespace(&database.reference().namespace);
+    let compiled = namespace.and_then(|it| cache.defaults().for_database(database, &it));
+    let context = InjectionContext {
         schema: None,
-        around: &around,
+        around: &lookup,
         operators,
     };
-    let wanted = match one {
-        Some(one) if !is_meant((one, beside), database) => Err(Left {
-            why: Why::Update,
+    let desired = match compiled {
+        Some(compiled) if !should_apply(compiled, cache, database) => Err(BackupSkip {
+            why: BackupSkipReason::Update,
             message: "the database is older than its BackupDefaults".to_owned(),
         }),
-        Some(_) | None => companions(database, beside.defaults(), &known),
+        Some(_) | None => companions(database, cache.defaults(), &context),
     };
-    let wanted = wanted.map(|it| it.objects);
-    let why = wanted.as_ref().err().map(|left| left.why);
-    let made = made(database, beside);
+    let desired = desired.map(|it| it.objects);
+    let skip_reason = desired.as_ref().err().map(|skipped| skipped.why);
+    let existing = managed_objects(database, cache);
     // The existing objects may belong to BackupDefaults that are currently invalid, and be correct
     // again once those are fixed.
-    let doubtful = beside.has_broken() && !made.is_empty() && why != Some(Why::OptedOut);
-    let steps = if doubtful {
+    let uncertain = cache.has_broken()
+        && !existing.is_empty()
+        && skip_reason != Some(BackupSkipReason::OptedOut);
+    let steps = if uncertain {
         Vec::new()
     } else {
-        steps(wanted.as_deref(), &made)
+        steps(desired.as_deref(), &existing)
     };
-    let (backed, more) = backed(database, beside, told);
-    let unprotected = one.and_then(|_| lacking(database, backed));
-    let looked = Looked {
-        wants_defaults: why == Some(Why::NoDefaults) && !steps.is_empty(),
+    let (coverage, more_pending) = coverage_of(database, cache, results);
+    let unprotected = compiled.and_then(|_| unprotected_entry(database, coverage));
+    let plan = DatabasePlan {
+        defaults_missing: skip_reason == Some(BackupSkipReason::NoDefaults) && !steps.is_empty(),
         steps,
-        defaults: one.map(|one| one.name.clone()),
+        defaults: compiled.map(|compiled| compiled.name.clone()),
         injected: database.annotation(ANNOTATION).is_some() && unprotected.is_none(),
         unprotected,
     };
-    let mut missed = around.missed();
-    missed.extend(more);
-    (looked, missed)
+    let mut pending = lookup.into_missing();
+    pending.extend(more_pending);
+    (plan, pending)
 }
 
 /// Whether the defaults should be applied to a database. One that predates them is only reported,
 /// unless `onUpdate` is `Inject` or it already has injected defaults.
-fn is_meant((one, beside): (&One, &Beside), database: &Object) -> bool {
-    let defaults = beside.written().find(|it| it.reference().name == one.name);
-    let later = defaults.and_then(created).zip(created(database));
-    let later = later.is_some_and(|(defaults, database)| database >= defaults);
-    later || one.spec.on_update == OnUpdate::Inject || database.annotation(ANNOTATION).is_some()
+fn should_apply(compiled: &CompiledDefaults, cache: &BackupCache, database: &Object) -> bool {
+    let defaults = cache
+        .defaults_objects()
+        .find(|it| it.reference().name == compiled.name);
+    let is_newer = defaults
+        .and_then(creation_time)
+        .zip(creation_time(database));
+    let is_newer = is_newer.is_some_and(|(defaults, database)| database >= defaults);
+    is_newer
+        || compiled.spec.on_update == OnUpdate::Inject
+        || database.annotation(ANNOTATION).is_some()
 }
 
-fn created(object: &Object) -> Option<Timestamp> {
+fn creation_time(object: &Object) -> Option<Timestamp> {
     let created = object.root().get("metadata").get("creationTimestamp");
-    created.text().ok().flatten()?.parse().ok()
+    created.string().ok().flatten()?.parse().ok()
 }
 
 /// Returns the backup objects that firebreak created for a database.
-fn made(database: &Object, beside: &Beside) -> Vec<Object> {
+fn managed_objects(database: &Object, cache: &BackupCache) -> Vec<Object> {
     let it = database.reference();
     let kinds = COMPANIONS.iter().filter(|(group, _)| *group == it.group);
-    let all = kinds.flat_map(|kind| beside.objects(*kind, &it.namespace).unwrap_or_default());
-    all.filter(|object| is_ours(object, database)).collect()
+    let all = kinds.flat_map(|kind| {
+        cache
+            .objects_of_kind(kind.0, kind.1, &it.namespace)
+            .unwrap_or_default()
+    });
+    all.filter(|object| is_managed_for(object, database))
+        .collect()
 }
 
 /// Whether firebreak created `object` for this instance (UID) of the database.
-fn is_ours(object: &Object, database: &Object) -> bool {
-    let named = is_beside(&object.reference().name, &database.reference().name);
+fn is_managed_for(object: &Object, database: &Object) -> bool {
+    let named = is_companion_name(&object.reference().name, &database.reference().name);
     let uid = |it: &Object| it.value().pointer("/metadata/uid").cloned();
     let owner = object
         .value()
@@ -112,11 +127,13 @@ fn is_ours(object: &Object, database: &Object) -> bool {
         && owner == uid(database)
 }
 
-fn lacking(database: &Object, backed: Backed) -> Option<UnprotectedSpec> {
-    let reason = match backed {
-        Backed::Yes => return None,
-        Backed::No(why) => why,
-        Backed::Unknown(why) => format!("cannot determine whether the database has backups: {why}"),
+fn unprotected_entry(database: &Object, coverage: BackupCoverage) -> Option<UnprotectedSpec> {
+    let reason = match coverage {
+        BackupCoverage::Yes => return None,
+        BackupCoverage::No(why) => why,
+        BackupCoverage::Unknown(why) => {
+            format!("cannot determine whether the database has backups: {why}")
+        }
     };
     let it = database.reference();
     Some(UnprotectedSpec {
@@ -132,65 +149,70 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::inventory::Cluster;
-    use crate::webhook::backup::Answer;
+    use crate::inventory::ClusterCache;
+    use crate::webhook::backup::QueryResult;
 
     fn object(value: Value) -> Object {
         Object::new(value).unwrap()
     }
 
     /// Query results that contain the namespace `shop`.
-    fn shop() -> Told {
+    fn shop() -> QueryResults {
         let shop = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
-        let question = Question::Namespace("shop".to_owned());
-        Told::from([(question, Answer::Objects(vec![object(shop)]))])
+        let query = BackupQuery::Namespace("shop".to_owned());
+        QueryResults::from([(query, QueryResult::Objects(vec![object(shop)]))])
     }
 
     /// Plans a MariaDB for which firebreak has created a PhysicalBackup.
-    fn found(annotations: &Value, defaults: &[Value]) -> Looked {
+    fn plan_mariadb(annotations: &Value, defaults: &[Value]) -> DatabasePlan {
         let api = "k8s.mariadb.com/v1alpha1";
         let database = json!({"apiVersion": api, "kind": "MariaDB", "spec": {"replicas": 3},
             "metadata": {"name": "db1", "namespace": "shop", "uid": "u-1", "annotations": annotations}});
         let spec = json!({"mariaDbRef": {"name": "db1"}, "schedule": {"cron": "0 2 * * *"}});
-        let made = json!({"apiVersion": api, "kind": "PhysicalBackup", "spec": spec,
+        let existing = json!({"apiVersion": api, "kind": "PhysicalBackup", "spec": spec,
             "metadata": {"name": "db1-fb-daily", "namespace": "shop", "uid": "u-2",
                 "labels": {"app.kubernetes.io/managed-by": "firebreak"},
                 "annotations": {"firebreak.dev/written": spec.to_string()},
                 "ownerReferences": [{"apiVersion": api, "kind": "MariaDB", "name": "db1", "uid": "u-1"}]}});
-        let mut cluster = Cluster::default();
-        cluster.put(object(made));
+        let mut cluster = ClusterCache::default();
+        cluster.put(object(existing));
         for defaults in defaults {
             cluster.put(object(defaults.clone()));
         }
-        let (looked, _) = looked((&object(database), &[]), &Beside::of(&cluster), &shop());
-        looked
+        let (plan, _) = plan_database(
+            &object(database),
+            &[],
+            &BackupCache::from_cluster(&cluster),
+            &shop(),
+        );
+        plan
     }
 
     #[test]
-    fn a_database_counts_as_given_backups_where_it_has_some() {
+    fn database_counts_as_injected_only_if_it_has_backups() {
         let defaults = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
             "metadata": {"name": "default"},
             "spec": {"appliesTo": {"databases": ["PerconaXtraDBCluster"]},
                 "storage": {"name": "store", "s3": {"bucket": "b", "credentialsSecret": "keys"}},
                 "schedules": [{"name": "daily", "schedule": "0 2 * * *", "keep": 7}]}});
-        let mut cluster = Cluster::default();
+        let mut cluster = ClusterCache::default();
         cluster.put(object(defaults));
-        let beside = Beside::of(&cluster);
+        let cache = BackupCache::from_cluster(&cluster);
         let injected = |schedule: Value| {
             let database = object(
                 json!({"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
                 "metadata": {"name": "db1", "namespace": "shop", "annotations": {ANNOTATION: "{}"}},
                 "spec": {"backup": {"schedule": schedule}}}),
             );
-            let (looked, _) = looked((&database, &[]), &beside, &shop());
-            (looked.injected, looked.unprotected.is_some())
+            let (plan, _) = plan_database(&database, &[], &cache, &shop());
+            (plan.injected, plan.unprotected.is_some())
         };
         assert_eq!(injected(json!([{"name": "daily"}])), (true, false));
         assert_eq!(injected(json!([])), (false, true));
     }
 
     #[test]
-    fn a_database_whose_backups_cannot_be_listed_does_not_count_as_one_with_backups() {
+    fn database_is_unprotected_if_its_backups_cannot_be_listed() {
         let group = "postgresql.cnpg.io";
         let defaults = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
             "metadata": {"name": "default"},
@@ -200,12 +222,17 @@ mod tests {
         let database = json!({"apiVersion": format!("{group}/v1"), "kind": "Cluster",
             "metadata": {"name": "db1", "namespace": "shop", "annotations": {ANNOTATION: "{}"}},
             "spec": {"backup": {"barmanObjectStore": {"destinationPath": "s3://own"}}}});
-        let mut cluster = Cluster::default();
+        let mut cluster = ClusterCache::default();
         cluster.put(object(defaults));
-        cluster.mark(group, "ScheduledBackup", Some("forbidden".to_owned()));
-        let (looked, _) = looked((&object(database), &[]), &Beside::of(&cluster), &shop());
-        assert!(!looked.injected);
-        let reason = looked.unprotected.unwrap().reason;
+        cluster.set_list_error(group, "ScheduledBackup", Some("forbidden".to_owned()));
+        let (plan, _) = plan_database(
+            &object(database),
+            &[],
+            &BackupCache::from_cluster(&cluster),
+            &shop(),
+        );
+        assert!(!plan.injected);
+        let reason = plan.unprotected.unwrap().reason;
         assert!(
             reason.contains("ScheduledBackup cannot be listed"),
             "{reason}"
@@ -213,17 +240,17 @@ mod tests {
     }
 
     #[test]
-    fn what_was_made_stays_while_some_defaults_cannot_be_used_unless_its_database_opts_out() {
+    fn invalid_defaults_block_deletion_unless_database_opts_out() {
         let empty = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
             "metadata": {"name": "empty"}, "spec": {}});
         let broken = [empty];
         let ignored = json!({"firebreak.dev/backup-defaults": "ignore"});
-        let told = |annotations: &Value, defaults: &[Value]| {
-            let looked = found(annotations, defaults);
-            (looked.steps.len(), looked.wants_defaults)
+        let outcome = |annotations: &Value, defaults: &[Value]| {
+            let plan = plan_mariadb(annotations, defaults);
+            (plan.steps.len(), plan.defaults_missing)
         };
-        assert_eq!(told(&json!({}), &[]), (1, true));
-        assert_eq!(told(&json!({}), &broken), (0, false));
-        assert_eq!(told(&ignored, &broken), (1, false));
+        assert_eq!(outcome(&json!({}), &[]), (1, true));
+        assert_eq!(outcome(&json!({}), &broken), (0, false));
+        assert_eq!(outcome(&ignored, &broken), (1, false));
     }
 }

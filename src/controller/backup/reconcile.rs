@@ -14,122 +14,132 @@ use kube::{Api, Client};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
 
-use super::missing::Missing;
-use super::plan::looked;
-use super::status::{Found, status};
+use super::missing::MissingDefaults;
+use super::plan::plan_database;
+use super::status::{DefaultsCoverage, status};
 use super::steps::Step;
 use crate::backup::spec::{BackupDefaults, BackupDefaultsStatus};
-use crate::k8s::backup_cache::Beside;
+use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::resources::of_kind;
 use crate::object::{Object, ObjectRef};
 use crate::telemetry::metrics::{Family, Sample, metrics};
 use crate::webhook::backup::injector::Injector;
-use crate::webhook::backup::queries::{Answer, Told};
+use crate::webhook::backup::queries::{QueryResult, QueryResults};
 
 /// Interval between reconcile passes.
-const EVERY: Duration = Duration::from_secs(15);
+const RECONCILE_INTERVAL: Duration = Duration::from_secs(15);
 /// Total time allowed for the queries of one pass.
-const BUDGET: Duration = Duration::from_secs(10);
+const QUERY_BUDGET: Duration = Duration::from_secs(10);
 
 /// Timeout of one pass, including its writes. A request that hangs must not stall the loop.
-const LONGEST: Duration = Duration::from_mins(2);
+const RECONCILE_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Runs the backup controller until cancelled.
-pub async fn keep(client: Client, injector: Arc<Injector>, beside: impl Fn() -> Arc<Beside>) {
-    let mut upkeep = Upkeep {
+pub async fn run(client: Client, injector: Arc<Injector>, cache: impl Fn() -> Arc<BackupCache>) {
+    let mut reconciler = BackupReconciler {
         client,
         injector,
-        missing: Missing::default(),
+        missing_defaults: MissingDefaults::default(),
     };
     loop {
-        let beside = beside();
-        if beside.why_unknown().is_none() {
-            let round = upkeep.round(&beside);
-            if timeout(LONGEST, round).await.is_err() {
-                tracing::warn!("backup reconcile timed out after {LONGEST:?}");
+        let cache = cache();
+        if cache.unavailable_reason().is_none() {
+            let pass = reconciler.reconcile(&cache);
+            if timeout(RECONCILE_TIMEOUT, pass).await.is_err() {
+                tracing::warn!("backup reconcile timed out after {RECONCILE_TIMEOUT:?}");
             }
         }
-        sleep(EVERY).await;
+        sleep(RECONCILE_INTERVAL).await;
     }
 }
 
-struct Upkeep {
+struct BackupReconciler {
     client: Client,
     injector: Arc<Injector>,
-    missing: Missing,
+    missing_defaults: MissingDefaults,
 }
 
-impl Upkeep {
-    async fn round(&mut self, beside: &Beside) {
-        let deadline = Instant::now() + BUDGET;
-        let mut told = Told::new();
-        let mut found = BTreeMap::<String, Found>::new();
-        let mut without = Vec::new();
-        for database in beside.databases() {
-            let look = |told: &Told| looked((database, &self.injector.operators), beside, told);
-            let looked = self.injector.ask_while(&mut told, deadline, look).await;
-            if looked.wants_defaults {
-                without.push((database.reference().clone(), looked.steps));
+impl BackupReconciler {
+    async fn reconcile(&mut self, cache: &BackupCache) {
+        let deadline = Instant::now() + QUERY_BUDGET;
+        let mut results = QueryResults::new();
+        let mut coverage = BTreeMap::<String, DefaultsCoverage>::new();
+        let mut without_defaults = Vec::new();
+        for database in cache.databases() {
+            let plan_with = |results: &QueryResults| {
+                plan_database(database, &self.injector.operators, cache, results)
+            };
+            let plan = self
+                .injector
+                .resolve(&mut results, deadline, plan_with)
+                .await;
+            if plan.defaults_missing {
+                without_defaults.push((database.reference().clone(), plan.steps));
             } else {
-                self.take_all(&looked.steps).await;
+                self.apply_all(&plan.steps).await;
             }
-            if let Some(name) = looked.defaults {
-                let found = found.entry(name).or_default();
-                found.injected += u32::from(looked.injected);
-                found.unprotected.extend(looked.unprotected);
+            if let Some(name) = plan.defaults {
+                let coverage = coverage.entry(name).or_default();
+                coverage.injected += u32::from(plan.injected);
+                coverage.unprotected.extend(plan.unprotected);
             }
         }
-        let due = self.missing.due(without, Instant::now());
-        self.take_all(&due).await;
+        let due = self
+            .missing_defaults
+            .due_steps(without_defaults, Instant::now());
+        self.apply_all(&due).await;
         // If a query failed, the counts would treat its objects as absent.
-        if told.values().any(|it| matches!(it, Answer::Unknown)) {
+        if results
+            .values()
+            .any(|it| matches!(it, QueryResult::Unknown))
+        {
             return;
         }
-        let each = beside.written().map(|defaults| {
-            let found = found.remove(&defaults.reference().name);
-            (defaults, found.unwrap_or_default())
+        let per_defaults = cache.defaults_objects().map(|defaults| {
+            let coverage = coverage.remove(&defaults.reference().name);
+            (defaults, coverage.unwrap_or_default())
         });
-        let each: Vec<(&Object, Found)> = each.collect();
-        let counts: Vec<Sample> = each.iter().flat_map(counted).collect();
+        let per_defaults: Vec<(&Object, DefaultsCoverage)> = per_defaults.collect();
+        let counts: Vec<Sample> = per_defaults.iter().flat_map(coverage_samples).collect();
         metrics().replace(&[Family::Protected, Family::Unprotected], &counts);
-        for (defaults, found) in each {
-            self.tell(defaults, found, beside).await;
+        for (defaults, coverage) in per_defaults {
+            self.update_status(defaults, coverage, cache).await;
         }
     }
 
-    async fn take_all(&self, steps: &[Step]) {
+    async fn apply_all(&self, steps: &[Step]) {
         for step in steps {
-            self.take(step).await;
+            self.apply(step).await;
         }
     }
 
-    async fn take(&self, step: &Step) {
+    async fn apply(&self, step: &Step) {
         let (what, reference) = match step {
             Step::Create(object) => ("create", object.reference()),
-            Step::Change(of, _) => ("update", of),
-            Step::Remove(of, _) => ("delete", of),
+            Step::Change(target, _) => ("update", target),
+            Step::Remove(target, _) => ("delete", target),
         };
-        let Some(api) = self.objects(reference) else {
+        let Some(api) = self.api_for(reference) else {
             return;
         };
-        let done = match step {
+        let result = match step {
             Step::Create(object) => match serde_json::from_value(object.value().clone()) {
                 Ok(object) => api.create(&PostParams::default(), &object).await.map(drop),
                 Err(error) => Err(kube::Error::SerdeError(error)),
             },
-            Step::Change(of, patch) => {
-                let (how, patch) = (PatchParams::default(), Patch::Merge(patch));
-                api.patch(&of.name, &how, &patch).await.map(drop)
+            Step::Change(target, patch) => {
+                let (params, patch) = (PatchParams::default(), Patch::Merge(patch));
+                api.patch(&target.name, &params, &patch).await.map(drop)
             }
-            Step::Remove(of, uid) => {
-                let how = DeleteParams::default().preconditions(Preconditions {
+            Step::Remove(target, uid) => {
+                let params = DeleteParams::default().preconditions(Preconditions {
                     uid: Some(uid.clone()),
                     resource_version: None,
                 });
-                api.delete(&of.name, &how).await.map(drop)
+                api.delete(&target.name, &params).await.map(drop)
             }
         };
-        match done {
+        match result {
             Ok(()) => tracing::info!(%reference, what, "applied change to backup object"),
             // The name belongs to someone else's object, or another writer was faster.
             Err(kube::Error::Api(status)) if [404, 409].contains(&status.code) => {}
@@ -139,7 +149,7 @@ impl Upkeep {
         }
     }
 
-    fn objects(&self, it: &ObjectRef) -> Option<Api<DynamicObject>> {
+    fn api_for(&self, it: &ObjectRef) -> Option<Api<DynamicObject>> {
         let rows = of_kind(&it.group, &it.kind);
         let row = rows.iter().find(|row| row.kind == it.kind)?;
         let resource = ApiResource {
@@ -154,20 +164,25 @@ impl Upkeep {
     }
 
     /// Updates the status of a BackupDefaults if it has changed.
-    async fn tell(&self, defaults: &Object, found: Found, beside: &Beside) {
+    async fn update_status(
+        &self,
+        defaults: &Object,
+        coverage: DefaultsCoverage,
+        cache: &BackupCache,
+    ) {
         let before = defaults.value().get("status").cloned().unwrap_or(json!({}));
         let before: BackupDefaultsStatus = serde_json::from_value(before).unwrap_or_default();
-        let after = status(defaults, &before, (found, beside), Timestamp::now());
+        let after = status(defaults, &before, coverage, cache, Timestamp::now());
         if after == before {
             return;
         }
         let name = &defaults.reference().name;
-        let all: Api<BackupDefaults> = Api::all(self.client.clone());
-        let (how, patch) = (
+        let api: Api<BackupDefaults> = Api::all(self.client.clone());
+        let (params, patch) = (
             PatchParams::default(),
-            Patch::Merge(json!({"metadata": version(defaults), "status": after})),
+            Patch::Merge(json!({"metadata": version_precondition(defaults), "status": after})),
         );
-        match all.patch_status(name, &how, &patch).await {
+        match api.patch_status(name, &params, &patch).await {
             Ok(_) => {}
             // Another writer updated part of the status. The next pass retries.
             Err(kube::Error::Api(status)) if status.code == 409 => {}
@@ -179,22 +194,22 @@ impl Upkeep {
 }
 
 /// Returns the gauges of protected and unprotected databases for one BackupDefaults.
-fn counted((defaults, found): &(&Object, Found)) -> [Sample; 2] {
-    let unprotected = u32::try_from(found.unprotected.len()).unwrap_or(u32::MAX);
+fn coverage_samples((defaults, coverage): &(&Object, DefaultsCoverage)) -> [Sample; 2] {
+    let unprotected = u32::try_from(coverage.unprotected.len()).unwrap_or(u32::MAX);
     let sample = |(family, count): (Family, u32)| Sample {
         family,
         labels: vec![defaults.reference().name.clone()],
         number: f64::from(count),
     };
     [
-        (Family::Protected, found.injected),
+        (Family::Protected, coverage.injected),
         (Family::Unprotected, unprotected),
     ]
     .map(sample)
 }
 
 /// Returns the patch metadata that sets a `resourceVersion` precondition.
-pub(super) fn version(object: &Object) -> Value {
+pub(super) fn version_precondition(object: &Object) -> Value {
     json!({"resourceVersion": object.value().pointer("/metadata/resourceVersion")})
 }
 
@@ -208,29 +223,34 @@ mod tests {
 
     use super::*;
     use crate::fault::Accounts;
-    use crate::inventory::Cluster;
+    use crate::inventory::ClusterCache;
 
     #[tokio::test(start_paused = true)]
-    async fn what_is_counted_does_not_wait_for_what_is_written() {
+    async fn metrics_do_not_wait_for_status_writes() {
         let never = |_: Request<Body>| pending::<Result<Response<Body>, Infallible>>();
         let client = Client::new(tower::service_fn(never), "default");
-        let mut upkeep = Upkeep {
+        let mut reconciler = BackupReconciler {
             injector: Arc::new(Injector::new(client.clone(), &Accounts::default())),
             client,
-            missing: Missing::default(),
+            missing_defaults: MissingDefaults::default(),
         };
-        let mut cluster = Cluster::default();
+        let mut cluster = ClusterCache::default();
         for name in ["one", "another"] {
             let defaults = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
                 "metadata": {"name": name}, "spec": {}});
             cluster.put(Object::new(defaults).unwrap());
         }
-        let beside = Beside::of(&cluster);
-        timeout(EVERY, upkeep.round(&beside)).await.unwrap_err();
-        let page = metrics().page();
+        let cache = BackupCache::from_cluster(&cluster);
+        timeout(RECONCILE_INTERVAL, reconciler.reconcile(&cache))
+            .await
+            .unwrap_err();
+        let exposition = metrics().encode();
         for name in ["one", "another"] {
             let line = format!("firebreak_unprotected_databases{{defaults=\"{name}\"}} 0");
-            assert!(page.lines().any(|it| it == line), "{line}\n{page}");
+            assert!(
+                exposition.lines().any(|it| it == line),
+                "{line}\n{exposition}"
+            );
         }
     }
 }

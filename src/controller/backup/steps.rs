@@ -6,13 +6,13 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::backup::{Left, Why};
+use crate::backup::{BackupSkip, BackupSkipReason};
 use crate::object::{Object, ObjectRef};
 
 /// Annotation that holds the spec as firebreak wrote it.
-const WRITTEN: &str = "firebreak.dev/written";
+const APPLIED_SPEC_ANNOTATION: &str = "firebreak.dev/written";
 /// A kind whose operator rejects updates to some fields, and those fields.
-const FIXED: (&str, [&str; 2]) = ("PhysicalBackup", ["/schedule/cron", "/storage"]);
+const IMMUTABLE_FIELDS: (&str, [&str; 2]) = ("PhysicalBackup", ["/schedule/cron", "/storage"]);
 
 /// One write to a backup object.
 #[derive(Debug, Clone, PartialEq)]
@@ -27,98 +27,104 @@ pub(super) enum Step {
 
 /// Computes the steps from the desired objects (or the reason why there are none) and the existing
 /// managed objects.
-pub(super) fn steps(wanted: Result<&[Value], &Left>, made: &[Object]) -> Vec<Step> {
-    let wanted = match wanted {
-        Ok(wanted) => wanted,
-        Err(left) if ends(left.why) => &[],
+pub(super) fn steps(desired: Result<&[Value], &BackupSkip>, existing: &[Object]) -> Vec<Step> {
+    let desired = match desired {
+        Ok(desired) => desired,
+        Err(skipped) if causes_deletion(skipped.why) => &[],
         // The reason may be temporary, so let the existing backups continue.
         Err(_) => return Vec::new(),
     };
-    let of = |it: &Value| made.iter().find(|made| is_named(made, it));
-    let kept = wanted.iter().flat_map(|it| keep(it, of(it)));
-    let excess = made
+    let find_existing = |it: &Value| existing.iter().find(|existing| has_same_name(existing, it));
+    let updates = desired
         .iter()
-        .filter(|made| !wanted.iter().any(|it| is_named(made, it)));
+        .flat_map(|it| converge(it, find_existing(it)));
+    let excess = existing
+        .iter()
+        .filter(|existing| !desired.iter().any(|it| has_same_name(existing, it)));
     let removed = excess.filter(|it| is_untouched(it)).map(remove);
-    kept.chain(removed).collect()
+    updates.chain(removed).collect()
 }
 
 /// Whether this skip reason causes the managed objects to be deleted.
-fn ends(why: Why) -> bool {
-    [Why::NoDefaults, Why::OptedOut].contains(&why)
+fn causes_deletion(reason: BackupSkipReason) -> bool {
+    [BackupSkipReason::NoDefaults, BackupSkipReason::OptedOut].contains(&reason)
 }
 
-fn is_named(made: &Object, wanted: &Value) -> bool {
-    let it = made.reference();
-    wanted["kind"] == it.kind.as_str() && wanted["metadata"]["name"] == it.name.as_str()
+fn has_same_name(existing: &Object, desired: &Value) -> bool {
+    let it = existing.reference();
+    desired["kind"] == it.kind.as_str() && desired["metadata"]["name"] == it.name.as_str()
 }
 
-fn create(wanted: &Value) -> Option<Step> {
-    let mut object = wanted.clone();
-    object["metadata"]["annotations"] = json!({WRITTEN: wanted["spec"].to_string()});
+fn create(desired: &Value) -> Option<Step> {
+    let mut object = desired.clone();
+    object["metadata"]["annotations"] =
+        json!({APPLIED_SPEC_ANNOTATION: desired["spec"].to_string()});
     Object::new(object).ok().map(Step::Create)
 }
 
-fn remove(made: &Object) -> Step {
-    let uid = made.uid().unwrap_or_default();
-    Step::Remove(made.reference().clone(), uid.to_owned())
+fn remove(existing: &Object) -> Step {
+    let uid = existing.uid().unwrap_or_default();
+    Step::Remove(existing.reference().clone(), uid.to_owned())
 }
 
 /// Returns the steps that bring one object to its desired state, by comparing with the last applied
 /// spec.
-fn keep(wanted: &Value, made: Option<&Object>) -> Vec<Step> {
-    let Some(made) = made else {
-        return create(wanted).into_iter().collect();
+fn converge(desired: &Value, existing: Option<&Object>) -> Vec<Step> {
+    let Some(existing) = existing else {
+        return create(desired).into_iter().collect();
     };
-    if !is_untouched(made) || written(made).as_ref() == Some(&wanted["spec"]) {
+    if !is_untouched(existing) || last_applied(existing).as_ref() == Some(&desired["spec"]) {
         return Vec::new();
     }
-    if is_refused(made, &wanted["spec"]) {
-        return [remove(made)].into_iter().chain(create(wanted)).collect();
+    if needs_recreate(existing, &desired["spec"]) {
+        return [remove(existing)]
+            .into_iter()
+            .chain(create(desired))
+            .collect();
     }
-    let mut merged = dropped(made, &wanted["spec"]);
-    let fields = wanted["spec"].as_object().into_iter().flatten();
+    let mut merged = removed_fields(existing, &desired["spec"]);
+    let fields = desired["spec"].as_object().into_iter().flatten();
     merged.extend(fields.map(|(key, value)| (key.clone(), value.clone())));
-    let annotations = json!({WRITTEN: wanted["spec"].to_string()});
+    let annotations = json!({APPLIED_SPEC_ANNOTATION: desired["spec"].to_string()});
     let patch = json!({"metadata": {"annotations": annotations}, "spec": merged});
-    vec![Step::Change(made.reference().clone(), patch)]
+    vec![Step::Change(existing.reference().clone(), patch)]
 }
 
 /// Whether the operator would reject an update of the object to the desired spec.
-fn is_refused(made: &Object, wanted: &Value) -> bool {
-    let (kind, fields) = FIXED;
-    let written = written(made).unwrap_or_default();
-    made.reference().kind == kind
+fn needs_recreate(existing: &Object, desired: &Value) -> bool {
+    let (kind, fields) = IMMUTABLE_FIELDS;
+    let applied = last_applied(existing).unwrap_or_default();
+    existing.reference().kind == kind
         && fields
             .iter()
-            .any(|field| written.pointer(field) != wanted.pointer(field))
+            .any(|field| applied.pointer(field) != desired.pointer(field))
 }
 
 /// Returns a merge patch that removes the fields that were last applied but are no longer desired.
-fn dropped(made: &Object, wanted: &Value) -> Map<String, Value> {
-    let before = written(made).unwrap_or_default();
+fn removed_fields(existing: &Object, desired: &Value) -> Map<String, Value> {
+    let before = last_applied(existing).unwrap_or_default();
     let keys = before.as_object().into_iter().flat_map(Map::keys);
-    let gone = keys.filter(|key| wanted.get(*key).is_none());
+    let gone = keys.filter(|key| desired.get(*key).is_none());
     gone.map(|key| (key.clone(), Value::Null)).collect()
 }
 
-fn written(made: &Object) -> Option<Value> {
-    serde_json::from_str(made.annotation(WRITTEN)?).ok()
+fn last_applied(existing: &Object) -> Option<Value> {
+    serde_json::from_str(existing.annotation(APPLIED_SPEC_ANNOTATION)?).ok()
 }
 
 /// Whether the object still contains all of the last applied spec.
-fn is_untouched(made: &Object) -> bool {
-    let spec = made.value().get("spec").unwrap_or(&Value::Null);
-    written(made).is_some_and(|written| holds(spec, &written))
+fn is_untouched(existing: &Object) -> bool {
+    let spec = existing.value().get("spec").unwrap_or(&Value::Null);
+    last_applied(existing).is_some_and(|applied| is_superset(spec, &applied))
 }
 
 /// Whether `value` contains everything in `desired`. Arrays must be equal.
-fn holds(value: &Value, wanted: &Value) -> bool {
-    match (value, wanted) {
-        (Value::Object(value), Value::Object(wanted)) => wanted
+fn is_superset(value: &Value, desired: &Value) -> bool {
+    match (value, desired) {
+        (Value::Object(value), Value::Object(desired)) => desired
             .iter()
-            .all(|(key, wanted)| value.get(key).is_some_and(|it| holds(it, wanted))),
-        (value, wanted) => value == wanted,
+            .all(|(key, desired)| value.get(key).is_some_and(|it| is_superset(it, desired))),
+        (value, desired) => value == desired,
     }
 }
 
@@ -126,15 +132,15 @@ fn holds(value: &Value, wanted: &Value) -> bool {
 mod tests {
     use super::*;
 
-    fn wanted(name: &str, schedule: &str) -> Value {
+    fn scheduled_backup(name: &str, schedule: &str) -> Value {
         json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "ScheduledBackup",
             "metadata": {"name": name, "namespace": "shop"},
             "spec": {"schedule": schedule, "cluster": {"name": "db1"}}})
     }
 
     /// Returns a managed object after defaulting and after a user's `edits`.
-    fn made(name: &str, edits: &Value) -> Object {
-        let created = steps(Ok(&[wanted(name, "daily")]), &[]);
+    fn managed_object(name: &str, edits: &Value) -> Object {
+        let created = steps(Ok(&[scheduled_backup(name, "daily")]), &[]);
         let [Step::Create(object)] = &created[..] else {
             panic!("expected one Create step");
         };
@@ -147,23 +153,26 @@ mod tests {
         Object::new(object).unwrap()
     }
 
-    fn left(why: Why) -> Left {
-        Left {
-            why,
+    fn skip(reason: BackupSkipReason) -> BackupSkip {
+        BackupSkip {
+            why: reason,
             message: String::new(),
         }
     }
 
     #[test]
-    fn what_is_there_as_it_should_be_is_left_as_it_is() {
-        let made = made("a", &json!({}));
-        assert_eq!(steps(Ok(&[wanted("a", "daily")]), &[made]), []);
+    fn up_to_date_object_is_left_alone() {
+        let existing = managed_object("a", &json!({}));
+        assert_eq!(
+            steps(Ok(&[scheduled_backup("a", "daily")]), &[existing]),
+            []
+        );
     }
 
     #[test]
-    fn what_should_be_another_is_changed_unless_somebody_has_changed_it() {
-        let weekly = [wanted("a", "weekly")];
-        let steps_of = |edits: Value| steps(Ok(&weekly), &[made("a", &edits)]);
+    fn outdated_object_is_patched_unless_edited() {
+        let weekly = [scheduled_backup("a", "weekly")];
+        let steps_of = |edits: Value| steps(Ok(&weekly), &[managed_object("a", &edits)]);
         let changed = steps_of(json!({}));
         let [Step::Change(of, patch)] = &changed[..] else {
             panic!("expected one Change step");
@@ -174,10 +183,10 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_written_any_more_is_taken_away() {
-        let mut less = wanted("a", "daily");
+    fn fields_no_longer_desired_are_removed() {
+        let mut less = scheduled_backup("a", "daily");
         less["spec"] = json!({"schedule": "weekly"});
-        let changed = steps(Ok(&[less]), &[made("a", &json!({}))]);
+        let changed = steps(Ok(&[less]), &[managed_object("a", &json!({}))]);
         let [Step::Change(_, patch)] = &changed[..] else {
             panic!("expected one Change step");
         };
@@ -188,55 +197,66 @@ mod tests {
     }
 
     #[test]
-    fn what_its_operator_refuses_to_change_is_made_anew() {
-        let wanted = |cron: &str, keeps: &str, s3: Value| {
+    fn change_to_immutable_field_recreates_the_object() {
+        let desired = |cron: &str, keeps: &str, s3: Value| {
             json!({"apiVersion": "k8s.mariadb.com/v1alpha1", "kind": "PhysicalBackup",
                 "metadata": {"name": "a", "namespace": "shop"},
                 "spec": {"schedule": {"cron": cron}, "maxRetention": keeps, "storage": {"s3": s3}}})
         };
         let secure = || json!({"endpoint": "minio:9000", "tls": {"enabled": true}});
-        let created = steps(Ok(&[wanted("0 2 * * *", "24h", secure())]), &[]);
+        let created = steps(Ok(&[desired("0 2 * * *", "24h", secure())]), &[]);
         let [Step::Create(object)] = &created[..] else {
             panic!("{created:?}");
         };
         let mut object = object.value().clone();
         object["metadata"]["uid"] = json!("u-1");
-        let made = [Object::new(object).unwrap()];
+        let existing = [Object::new(object).unwrap()];
         let plain = json!({"endpoint": "minio:9000"});
-        for wanted in [
-            wanted("0 3 * * *", "24h", secure()),
-            wanted("0 2 * * *", "24h", plain),
+        for desired in [
+            desired("0 3 * * *", "24h", secure()),
+            desired("0 2 * * *", "24h", plain),
         ] {
-            let spec = wanted["spec"].clone();
-            let anew = steps(Ok(&[wanted]), &made);
-            let [Step::Remove(of, uid), Step::Create(object)] = &anew[..] else {
-                panic!("{anew:?}");
+            let spec = desired["spec"].clone();
+            let recreated = steps(Ok(&[desired]), &existing);
+            let [Step::Remove(of, uid), Step::Create(object)] = &recreated[..] else {
+                panic!("{recreated:?}");
             };
             assert_eq!((of.name.as_str(), uid.as_str()), ("a", "u-1"));
             assert_eq!(object.value()["spec"], spec);
         }
-        let changed = steps(Ok(&[wanted("0 2 * * *", "48h", secure())]), &made);
+        let changed = steps(Ok(&[desired("0 2 * * *", "48h", secure())]), &existing);
         assert!(matches!(changed[..], [Step::Change(..)]), "{changed:?}");
     }
 
     #[test]
-    fn it_goes_with_its_defaults_unless_somebody_has_changed_it() {
-        let gone = |why: Why, edits: Value| steps(Err(&left(why)), &[made("a", &edits)]).len();
-        assert_eq!(gone(Why::NoDefaults, json!({})), 1);
-        assert_eq!(gone(Why::OptedOut, json!({})), 1);
+    fn object_is_deleted_with_its_defaults_unless_edited() {
+        let gone = |reason: BackupSkipReason, edits: Value| {
+            steps(Err(&skip(reason)), &[managed_object("a", &edits)]).len()
+        };
+        assert_eq!(gone(BackupSkipReason::NoDefaults, json!({})), 1);
+        assert_eq!(gone(BackupSkipReason::OptedOut, json!({})), 1);
         assert_eq!(
-            gone(Why::OptedOut, json!({"suspend": true, "schedule": "x"})),
+            gone(
+                BackupSkipReason::OptedOut,
+                json!({"suspend": true, "schedule": "x"})
+            ),
             0
         );
-        for why in Why::ALL.into_iter().filter(|why| !ends(*why)) {
-            assert_eq!(gone(why, json!({})), 0, "{why:?}");
+        for reason in BackupSkipReason::ALL
+            .into_iter()
+            .filter(|reason| !causes_deletion(*reason))
+        {
+            assert_eq!(gone(reason, json!({})), 0, "{reason:?}");
         }
     }
 
     #[test]
-    fn of_several_only_those_that_are_too_many_go() {
-        let made = [made("a", &json!({})), made("b", &json!({}))];
-        let found = steps(Ok(&[wanted("a", "daily")]), &made);
+    fn only_surplus_objects_are_deleted() {
+        let existing = [
+            managed_object("a", &json!({})),
+            managed_object("b", &json!({})),
+        ];
+        let found = steps(Ok(&[scheduled_backup("a", "daily")]), &existing);
         let [Step::Remove(of, uid)] = &found[..] else {
             panic!("{found:?}");
         };

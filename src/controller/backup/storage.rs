@@ -16,60 +16,67 @@ use kube::{Api, Client};
 use serde_json::json;
 use tokio::time::sleep;
 
-use super::bucket::{Keys, Unreachable, probe};
-use super::reconcile::version;
+use super::bucket::{BucketError, S3Credentials, probe};
+use super::reconcile::version_precondition;
 use crate::backup::STORAGE_REACHABLE;
 use crate::backup::spec::{BackupDefaults, BackupDefaultsSpec, BackupDefaultsStatus};
-use crate::k8s::backup_cache::Beside;
+use crate::k8s::backup_cache::BackupCache;
 use crate::object::Object;
 use crate::policy::spec::condition::Condition;
 
 /// Annotation of a BackupDefaults that enables verification.
-const WANTED: &str = "firebreak.dev/verify-storage";
+const VERIFY_ANNOTATION: &str = "firebreak.dev/verify-storage";
 /// Interval at which the loop checks whether a verification is due.
-const EVERY: Duration = Duration::from_secs(15);
+const POLL_INTERVAL: Duration = Duration::from_secs(15);
 /// Time for which a successful verification is valid.
-const GOOD: SignedDuration = SignedDuration::from_hours(24);
+const SUCCESS_TTL: SignedDuration = SignedDuration::from_hours(24);
 /// Delay before an unreachable bucket is tried again.
-const AGAIN: SignedDuration = SignedDuration::from_mins(5);
+const RETRY_DELAY: SignedDuration = SignedDuration::from_mins(5);
 
 /// Verifies storage whenever it is due, until cancelled.
-pub async fn verify(client: Client, namespace: String, beside: impl Fn() -> Arc<Beside>) {
+pub async fn verify(client: Client, namespace: String, cache: impl Fn() -> Arc<BackupCache>) {
     loop {
-        for defaults in beside().written().filter(|it| is_due(it, Timestamp::now())) {
+        for defaults in cache()
+            .defaults_objects()
+            .filter(|it| is_due(it, Timestamp::now()))
+        {
             if let Err(error) = verify_one(&client, &namespace, defaults).await {
                 let name = &defaults.reference().name;
                 tracing::warn!(name, %error, "failed to record storage verification in BackupDefaults status");
             }
         }
-        sleep(EVERY).await;
+        sleep(POLL_INTERVAL).await;
     }
 }
 
 /// Whether verification is enabled, and its last result is missing, expired or for another
 /// generation.
 fn is_due(defaults: &Object, now: Timestamp) -> bool {
-    if defaults.annotation(WANTED) != Some("true") {
+    if defaults.annotation(VERIFY_ANNOTATION) != Some("true") {
         return false;
     }
-    let conditions = status(defaults).conditions;
-    let known = conditions.iter().find(|it| it.type_ == STORAGE_REACHABLE);
-    known.is_none_or(|known| {
-        let good = if known.status == "True" { GOOD } else { AGAIN };
-        let age = now.duration_since(known.last_transition_time.0);
-        known.observed_generation != defaults.generation() || age > good || age.is_negative()
+    let conditions = stored_status(defaults).conditions;
+    let last = conditions.iter().find(|it| it.type_ == STORAGE_REACHABLE);
+    last.is_none_or(|last| {
+        let ttl = if last.status == "True" {
+            SUCCESS_TTL
+        } else {
+            RETRY_DELAY
+        };
+        let age = now.duration_since(last.last_transition_time.0);
+        last.observed_generation != defaults.generation() || age > ttl || age.is_negative()
     })
 }
 
 async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> kube::Result<()> {
     let name = &defaults.reference().name;
-    let written = defaults.spec().value().cloned().unwrap_or_default();
-    let Ok(spec) = serde_json::from_value::<BackupDefaultsSpec>(written) else {
+    let value = defaults.spec().value().cloned().unwrap_or_default();
+    let Ok(spec) = serde_json::from_value::<BackupDefaultsSpec>(value) else {
         // The `Ready` condition reports the invalid spec.
         return Ok(());
     };
-    let found = ask(client, namespace, &spec).await;
-    match &found {
+    let result = probe_storage(client, namespace, &spec).await;
+    match &result {
         Ok(()) => tracing::info!(name, "verified storage of BackupDefaults"),
         Err(why) => {
             let (reason, why) = (why.reason, &why.message);
@@ -81,96 +88,104 @@ async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> kube
             );
         }
     }
-    let mut conditions = status(defaults).conditions;
+    let mut conditions = stored_status(defaults).conditions;
     conditions.retain(|it| it.type_ != STORAGE_REACHABLE);
-    conditions.push(condition(&found, defaults.generation(), Timestamp::now()));
+    conditions.push(condition(&result, defaults.generation(), Timestamp::now()));
     // The precondition keeps this write and the writer of the rest of the status from overwriting
     // each other.
-    let patch = json!({"metadata": version(defaults), "status": {"conditions": conditions}});
-    let (all, how) = (
+    let patch =
+        json!({"metadata": version_precondition(defaults), "status": {"conditions": conditions}});
+    let (api, params) = (
         Api::<BackupDefaults>::all(client.clone()),
         PatchParams::default(),
     );
-    match all.patch_status(name, &how, &Patch::Merge(patch)).await {
+    match api.patch_status(name, &params, &Patch::Merge(patch)).await {
         // The next pass verifies the updated object.
         Err(kube::Error::Api(status)) if status.code == 409 => Ok(()),
-        written => written.map(drop),
+        value => value.map(drop),
     }
 }
 
-fn status(defaults: &Object) -> BackupDefaultsStatus {
+fn stored_status(defaults: &Object) -> BackupDefaultsStatus {
     let status = defaults.value().get("status").cloned().unwrap_or(json!({}));
     serde_json::from_value(status).unwrap_or_default()
 }
 
-async fn ask(
+async fn probe_storage(
     client: &Client,
     namespace: &str,
     spec: &BackupDefaultsSpec,
-) -> Result<(), Unreachable> {
+) -> Result<(), BucketError> {
     let s3 = &spec.storage.s3;
     let secrets: Api<Secret> = Api::namespaced(client.clone(), namespace);
-    let missing = |message: String| Unreachable {
+    let missing = |message: String| BucketError {
         reason: "NoKeys",
         message,
     };
-    let place = format!("Secret {namespace}/{}", s3.credentials_secret);
+    let secret_name = format!("Secret {namespace}/{}", s3.credentials_secret);
     let secret = secrets.get(&s3.credentials_secret).await;
-    let secret = secret.map_err(|error| missing(format!("{place}: {error}")))?;
+    let secret = secret.map_err(|error| missing(format!("{secret_name}: {error}")))?;
     let data = secret.data.unwrap_or_default();
     let key = |key: &str| {
         let value = data
             .get(key)
             .and_then(|it| String::from_utf8(it.0.clone()).ok());
-        value.ok_or_else(|| missing(format!("{place} has no UTF-8 value for key {key}")))
+        value.ok_or_else(|| missing(format!("{secret_name} has no UTF-8 value for key {key}")))
     };
-    let keys = Keys {
+    let credentials = S3Credentials {
         id: key("AWS_ACCESS_KEY_ID")?,
         secret: key("AWS_SECRET_ACCESS_KEY")?,
     };
-    probe(s3, keys, &spec.storage.name).await
+    probe(s3, credentials, &spec.storage.name).await
 }
 
 /// Builds the storage condition. `lastTransitionTime` is the time of this check, not of the last
 /// change, because it determines when the result expires.
 fn condition(
-    found: &Result<(), Unreachable>,
+    result: &Result<(), BucketError>,
     generation: Option<i64>,
     now: Timestamp,
 ) -> Condition {
-    let said = match found {
+    let reason_and_message = match result {
         Ok(()) => ("WrittenAndDeleted", "wrote and deleted a test object"),
-        Err(why) => (why.reason, why.message.as_str()),
+        Err(error) => (error.reason, error.message.as_str()),
     };
-    Condition::new(STORAGE_REACHABLE, found.is_ok(), said, (generation, now))
+    Condition::with_status(
+        STORAGE_REACHABLE,
+        result.is_ok(),
+        reason_and_message.0,
+        reason_and_message.1,
+        generation,
+        now,
+    )
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn defaults(wanted: &str, conditions: &serde_json::Value) -> Object {
+    fn defaults(enabled: &str, conditions: &serde_json::Value) -> Object {
         Object::new(json!({
             "apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
-            "metadata": {"name": "store", "generation": 2, "annotations": {WANTED: wanted}},
+            "metadata": {"name": "store", "generation": 2, "annotations": {VERIFY_ANNOTATION: enabled}},
             "status": {"conditions": conditions},
         }))
         .unwrap()
     }
 
-    fn known(status: &str, observed: i64, at: &str) -> serde_json::Value {
+    fn stored_conditions(status: &str, observed: i64, at: &str) -> serde_json::Value {
         json!([{"type": STORAGE_REACHABLE, "status": status, "observedGeneration": observed,
             "reason": "Any", "message": "", "lastTransitionTime": at}])
     }
 
     #[test]
-    fn it_is_asked_where_that_is_wanted_and_again_when_it_is_old() {
+    fn verification_is_due_if_enabled_and_result_is_outdated() {
         let now = "2026-11-21T12:00:00Z".parse().unwrap();
         let due =
-            |wanted, conditions: &serde_json::Value| is_due(&defaults(wanted, conditions), now);
+            |enabled, conditions: &serde_json::Value| is_due(&defaults(enabled, conditions), now);
         assert!(due("true", &json!([])));
         assert!(!due("false", &json!([])));
-        let asked = [
+        let cases = [
             ("True", 2, "2026-11-20T12:00:01Z", false),
             ("True", 2, "2026-11-20T11:59:59Z", true),
             ("True", 1, "2026-11-21T11:59:59Z", true),
@@ -178,9 +193,9 @@ mod tests {
             ("False", 2, "2026-11-21T11:54:59Z", true),
             ("True", 2, "2026-11-21T13:00:00Z", true),
         ];
-        for (status, observed, at, expected) in asked {
+        for (status, observed, at, expected) in cases {
             assert_eq!(
-                due("true", &known(status, observed, at)),
+                due("true", &stored_conditions(status, observed, at)),
                 expected,
                 "{status} {observed} {at}"
             );
@@ -188,19 +203,22 @@ mod tests {
     }
 
     #[test]
-    fn what_was_found_is_told_with_the_time_of_the_answer() {
+    fn condition_reports_result_with_time_of_check() {
         let now = "2026-11-21T12:00:00Z".parse().unwrap();
-        let why = Unreachable {
+        let why = BucketError {
             reason: "WriteRefused",
             message: "PUT: 403 Forbidden".to_owned(),
         };
-        let told = condition(&Err(why), Some(2), now);
+        let reported = condition(&Err(why), Some(2), now);
         assert_eq!(
-            (told.status.as_str(), told.reason.as_str()),
+            (reported.status.as_str(), reported.reason.as_str()),
             ("False", "WriteRefused")
         );
         assert_eq!(
-            (told.observed_generation, told.last_transition_time.0),
+            (
+                reported.observed_generation,
+                reported.last_transition_time.0
+            ),
             (Some(2), now)
         );
         assert_eq!(condition(&Ok(()), None, now).status, "True");

@@ -7,168 +7,196 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::backup_objects::{self, Kind};
+use super::backup_objects::{self, BackupResource};
 use super::{backup_jobs, backup_manual};
 use crate::inventory::{self, Group};
-use crate::k8s::backup_cache::Beside;
-use crate::k8s::dynamic::{Failure, Reach, named};
-use crate::k8s::stored_runs::Open;
+use crate::k8s::backup_cache::BackupCache;
+use crate::k8s::dynamic::{ApiError, DynamicClient, named_ref};
+use crate::k8s::stored_runs::LoadedRun;
 use crate::object::{Object, ObjectRef};
-use crate::run::observed::Backup;
-use crate::run::pin::{MANAGED_BY, RUN};
+use crate::run::observed::BackupState;
+use crate::run::pin::{MANAGED_BY, RUN_LABEL};
 
 /// Label with the UID of the run that a backup was taken for. The backup is not part of the fault,
 /// and is retained when the run's objects are deleted.
-const MADE_FOR: &str = "firebreak.dev/backup-for";
+const BACKUP_FOR_LABEL: &str = "firebreak.dev/backup-for";
 
 /// Method of taking an on-demand backup of a database.
-enum Way<'g> {
+enum BackupMethod<'g> {
     /// Create a backup object of the operator.
-    Object(&'static Kind),
+    Object(&'static BackupResource),
     /// Annotate the database.
     Manual,
     /// Create a Job from the CronJob with this namespace and name.
     Job(&'g str, &'g str),
 }
 
-fn way(group: &Group) -> Result<Way<'_>, String> {
-    if let Some(kind) = backup_objects::kind(group) {
-        return Ok(Way::Object(kind));
+fn backup_method(group: &Group) -> Result<BackupMethod<'_>, String> {
+    if let Some(kind) = backup_objects::resource_for(group) {
+        return Ok(BackupMethod::Object(kind));
     }
-    if backup_manual::is_for(group) {
-        return Ok(Way::Manual);
+    if backup_manual::applies_to(group) {
+        return Ok(BackupMethod::Manual);
     }
     let job = group
         .database
         .as_deref()
         .and_then(|it| it.backed_up_by.as_ref());
-    let job = job.map(|(namespace, name)| Way::Job(namespace, name));
+    let job = job.map(|(namespace, name)| BackupMethod::Job(namespace, name));
     job.ok_or_else(|| format!("no supported backup method for {group}"))
 }
 
 /// Returns the object that reports the state of the backup `name`.
-fn reference(way: &Way<'_>, group: &Group, name: &str) -> ObjectRef {
-    match way {
-        Way::Object(kind) => named(kind.group(), kind.backup, (&group.namespace, name)),
-        Way::Manual => backup_manual::reference(group),
-        Way::Job(namespace, _) => named(("batch", "v1"), "Job", (namespace, name)),
+fn reference(method: &BackupMethod<'_>, group: &Group, name: &str) -> ObjectRef {
+    match method {
+        BackupMethod::Object(kind) => {
+            let (api_group, version) = kind.group_version();
+            named_ref(api_group, version, kind.backup, &group.namespace, name)
+        }
+        BackupMethod::Manual => backup_manual::reference(group),
+        BackupMethod::Job(namespace, _) => named_ref("batch", "v1", "Job", namespace, name),
     }
 }
 
 /// Observes the newest backup of a database or, while the run waits for one that it requested, that
 /// backup.
-pub(super) async fn look(
-    reach: &Reach,
-    open: &Open,
-    (group, beside): (Option<&Group>, &Beside),
-) -> Backup {
+pub(super) async fn observe(
+    client: &DynamicClient,
+    loaded: &LoadedRun,
+    group: Option<&Group>,
+    cache: &BackupCache,
+) -> BackupState {
     let Some(group) = group else {
-        return Backup::Unknown("the database is not in the inventory".to_owned());
+        return BackupState::Unknown("the database is not in the inventory".to_owned());
     };
-    let asked = open.run.status.backup.as_ref();
-    let asked = asked.filter(|it| it.finished_at.is_none());
+    let requested = loaded.run.status.backup.as_ref();
+    let requested = requested.filter(|it| it.finished_at.is_none());
     let newest = group.database.as_deref().map(|it| &it.backup);
-    if let Some(name) = asked.and_then(|it| it.name.as_deref()) {
-        return own(reach, (group, name), (open, beside)).await;
+    if let Some(name) = requested.and_then(|it| it.name.as_deref()) {
+        return observe_requested(client, group, name, loaded, cache).await;
     }
     match newest {
-        Some(inventory::Backup::At(finished)) => Backup::At {
+        Some(inventory::LastBackup::At(finished)) => BackupState::At {
             finished: *finished,
             own: false,
         },
-        Some(inventory::Backup::Never) => Backup::Never,
-        Some(inventory::Backup::Unknown(why)) => Backup::Unknown(why.clone()),
-        None => Backup::Unknown(format!("{group} is not a recognized database")),
+        Some(inventory::LastBackup::Never) => BackupState::Never,
+        Some(inventory::LastBackup::Unknown(message)) => BackupState::Unknown(message.clone()),
+        None => BackupState::Unknown(format!("{group} is not a recognized database")),
     }
 }
 
-async fn own(
-    reach: &Reach,
-    (group, name): (&Group, &str),
-    (open, beside): (&Open, &Beside),
-) -> Backup {
-    let way = match way(group) {
-        Ok(way) => way,
-        Err(why) => return Backup::Failed(why),
+async fn observe_requested(
+    client: &DynamicClient,
+    group: &Group,
+    name: &str,
+    loaded: &LoadedRun,
+    cache: &BackupCache,
+) -> BackupState {
+    let method = match backup_method(group) {
+        Ok(method) => method,
+        Err(message) => return BackupState::Failed(message),
     };
-    match reach.get(&reference(&way, group, name)).await {
-        Ok(Some(found)) => told((&way, group), &found, (name, &open.run.uid)),
+    match client.get(&reference(&method, group, name)).await {
+        Ok(Some(found)) => backup_state(&method, group, &found, name, &loaded.run.uid),
         Ok(None) => {
-            let since = open.run.status.since.map(|it| it.0);
-            gone((&way, group), (since, beside))
+            let since = loaded.run.status.since.map(|it| it.0);
+            missing_backup_state(&method, group, since, cache)
         }
-        Err(failure) => Backup::Unknown(failure.to_string()),
+        Err(failure) => BackupState::Unknown(failure.to_string()),
     }
 }
 
 /// Returns the state of the backup `name` from its object, checking that it belongs to the run
 /// `uid`.
-fn told((way, group): (&Way<'_>, &Group), found: &Object, (name, uid): (&str, &str)) -> Backup {
-    match way {
-        Way::Manual => backup_manual::told(found, name),
-        Way::Object(_) | Way::Job(..) if found.label(MADE_FOR) != Some(uid) => Backup::Failed(
-            format!("backup {name} already exists and does not belong to this run"),
-        ),
-        Way::Object(kind) => kind.told(found, newest(group)),
-        Way::Job(..) => backup_jobs::told(found),
+fn backup_state(
+    method: &BackupMethod<'_>,
+    group: &Group,
+    found: &Object,
+    name: &str,
+    uid: &str,
+) -> BackupState {
+    match method {
+        BackupMethod::Manual => backup_manual::backup_state(found, name),
+        BackupMethod::Object(_) | BackupMethod::Job(..)
+            if found.label(BACKUP_FOR_LABEL) != Some(uid) =>
+        {
+            BackupState::Failed(format!(
+                "backup {name} already exists and does not belong to this run"
+            ))
+        }
+        BackupMethod::Object(kind) => kind.backup_state(found, newest(group)),
+        BackupMethod::Job(..) => backup_jobs::backup_state(found),
     }
 }
 
 /// Returns the state of a backup whose object does not exist. A backup that cannot be requested has
 /// failed. A Job may be deleted as soon as it finishes, but its CronJob records when that was.
-fn gone((way, group): (&Way<'_>, &Group), (since, beside): (Option<Timestamp>, &Beside)) -> Backup {
-    match (way, newest(group)) {
-        (Way::Object(kind), _) => {
-            let lacks = kind.lacks(group, beside);
-            lacks.map_or(Backup::Never, Backup::Failed)
+fn missing_backup_state(
+    method: &BackupMethod<'_>,
+    group: &Group,
+    since: Option<Timestamp>,
+    cache: &BackupCache,
+) -> BackupState {
+    match (method, newest(group)) {
+        (BackupMethod::Object(kind), _) => {
+            let reason = kind.unsupported_reason(group, cache);
+            reason.map_or(BackupState::Never, BackupState::Failed)
         }
-        (Way::Job(..), Some(finished)) if since.is_some_and(|since| finished >= since) => {
-            Backup::At {
+        (BackupMethod::Job(..), Some(finished)) if since.is_some_and(|since| finished >= since) => {
+            BackupState::At {
                 finished,
                 own: true,
             }
         }
-        _ => Backup::Never,
+        _ => BackupState::Never,
     }
 }
 
 /// Returns the completion time of the newest backup that produced data.
 fn newest(group: &Group) -> Option<Timestamp> {
     match group.database.as_deref().map(|it| &it.backup) {
-        Some(inventory::Backup::At(finished)) => Some(*finished),
-        Some(inventory::Backup::Never | inventory::Backup::Unknown(_)) | None => None,
+        Some(inventory::LastBackup::At(finished)) => Some(*finished),
+        Some(inventory::LastBackup::Never | inventory::LastBackup::Unknown(_)) | None => None,
     }
 }
 
 /// Requests the backup `name`, unless it already exists.
-pub(super) async fn make(
-    reach: &Reach,
-    open: &Open,
-    (name, group, beside): (&str, &Group, &Beside),
-) -> Result<(), Failure> {
-    let silent = Failure::Silent;
-    let way = way(group).map_err(silent)?;
-    let it = reference(&way, group, name);
-    let wanted = match &way {
-        Way::Object(kind) => (kind.spec(group, beside).map_err(silent)?, Value::Null),
-        Way::Manual => return backup_manual::ask(reach, &it, name).await,
-        Way::Job(namespace, cron_job) => backup_jobs::wanted(reach, (namespace, cron_job)).await?,
+pub(super) async fn request(
+    client: &DynamicClient,
+    loaded: &LoadedRun,
+    name: &str,
+    group: &Group,
+    cache: &BackupCache,
+) -> Result<(), ApiError> {
+    let silent = ApiError::Unavailable;
+    let method = backup_method(group).map_err(silent)?;
+    let it = reference(&method, group, name);
+    let desired = match &method {
+        BackupMethod::Object(kind) => (kind.spec(group, cache).map_err(silent)?, Value::Null),
+        BackupMethod::Manual => return backup_manual::request(client, &it, name).await,
+        BackupMethod::Job(namespace, cron_job) => {
+            backup_jobs::desired_job(client, (namespace, cron_job)).await?
+        }
     };
-    let object = object((&open.run.name, &open.run.uid), &it, wanted).map_err(silent)?;
-    match reach.create(&object, false).await {
+    let object = backup_object(&loaded.run.name, &loaded.run.uid, &it, desired.0, desired.1)
+        .map_err(silent)?;
+    match client.create(&object, false).await {
         Ok(_) => Ok(()),
-        Err(there) if there.is_conflict() => Ok(()),
+        Err(error) if error.is_conflict() => Ok(()),
         Err(other) => Err(other),
     }
 }
 
 /// Builds the backup object for a run from its spec and owner references.
-fn object(
-    (run, uid): (&str, &str),
+fn backup_object(
+    run: &str,
+    uid: &str,
     it: &ObjectRef,
-    (spec, owners): (Value, Value),
+    spec: Value,
+    owners: Value,
 ) -> Result<Object, String> {
-    let labels = json!({RUN: run, MADE_FOR: uid, MANAGED_BY.0: MANAGED_BY.1});
+    let labels = json!({RUN_LABEL: run, BACKUP_FOR_LABEL: uid, MANAGED_BY.0: MANAGED_BY.1});
     let mut value = json!({"apiVersion": it.api_version(), "kind": it.kind, "spec": spec,
         "metadata": {"name": it.name, "namespace": it.namespace, "labels": labels}});
     if owners.is_array() {
@@ -185,95 +213,95 @@ pub(crate) fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::inventory::{Cluster, Inventory};
+    use crate::inventory::{ClusterCache, Inventory};
     use crate::yaml;
 
     /// Test case: a kind of database, the request for a backup of it, and the statuses of that
     /// backup.
-    struct Row {
+    struct Case {
         api: &'static str,
         kind: &'static str,
         spec: &'static str,
         /// Related objects in the cluster.
-        beside: &'static str,
+        related: &'static str,
         /// Request body, without the name, namespace and labels that all cases share.
-        sent: &'static str,
+        request_body: &'static str,
         /// Status of a running backup, of one that completed at 10:05, and of a failed one.
         statuses: [&'static str; 3],
     }
 
     #[rustfmt::skip]
-    const ROWS: [Row; 9] = [
-        Row {
+    const CASES: [Case; 9] = [
+        Case {
             api: "pxc.percona.com/v1", kind: "PerconaXtraDBCluster",
-            spec: "{backup: {storages: {store: {type: s3}}}}", beside: "",
-            sent: "{apiVersion: pxc.percona.com/v1, kind: PerconaXtraDBClusterBackup,
+            spec: "{backup: {storages: {store: {type: s3}}}}", related: "",
+            request_body: "{apiVersion: pxc.percona.com/v1, kind: PerconaXtraDBClusterBackup,
                 spec: {pxcCluster: main, storageName: store}}",
             statuses: ["{state: Running}", "{state: Succeeded, completed: '2026-10-01T10:05:00Z'}", "{state: Failed}"],
         },
-        Row {
+        Case {
             api: "ps.percona.com/v1", kind: "PerconaServerMySQL",
-            spec: "{backup: {enabled: true, storages: {store: {type: s3}}}}", beside: "",
-            sent: "{apiVersion: ps.percona.com/v1, kind: PerconaServerMySQLBackup,
+            spec: "{backup: {enabled: true, storages: {store: {type: s3}}}}", related: "",
+            request_body: "{apiVersion: ps.percona.com/v1, kind: PerconaServerMySQLBackup,
                 spec: {clusterName: main, storageName: store}}",
             statuses: ["{state: Starting}", "{state: Succeeded, completed: '2026-10-01T10:05:00Z'}", "{state: Error}"],
         },
-        Row {
+        Case {
             api: "psmdb.percona.com/v1", kind: "PerconaServerMongoDB",
-            spec: "{replsets: [{name: rs0, size: 3}], backup: {enabled: true, storages: {store: {type: s3}}}}", beside: "",
-            sent: "{apiVersion: psmdb.percona.com/v1, kind: PerconaServerMongoDBBackup,
+            spec: "{replsets: [{name: rs0, size: 3}], backup: {enabled: true, storages: {store: {type: s3}}}}", related: "",
+            request_body: "{apiVersion: psmdb.percona.com/v1, kind: PerconaServerMongoDBBackup,
                 spec: {clusterName: main, storageName: store}}",
             statuses: ["{state: requested}", "{state: ready, completed: '2026-10-01T10:05:00Z'}", "{state: error}"],
         },
-        Row {
+        Case {
             api: "postgresql.cnpg.io/v1", kind: "Cluster",
-            spec: "{instances: 3, backup: {barmanObjectStore: {destinationPath: 's3://backups'}}}", beside: "",
-            sent: "{apiVersion: postgresql.cnpg.io/v1, kind: Backup,
+            spec: "{instances: 3, backup: {barmanObjectStore: {destinationPath: 's3://backups'}}}", related: "",
+            request_body: "{apiVersion: postgresql.cnpg.io/v1, kind: Backup,
                 spec: {cluster: {name: main}, method: barmanObjectStore}}",
             statuses: ["{phase: started}", "{phase: completed, stoppedAt: '2026-10-01T10:05:00Z'}", "{phase: failed}"],
         },
-        Row {
+        Case {
             api: "pgv2.percona.com/v2", kind: "PerconaPGCluster",
-            spec: "{backups: {pgbackrest: {repos: [{name: repo2}, {name: repo1}]}}}", beside: "",
-            sent: "{apiVersion: pgv2.percona.com/v2, kind: PerconaPGBackup, spec: {pgCluster: main, repoName: repo2}}",
+            spec: "{backups: {pgbackrest: {repos: [{name: repo2}, {name: repo1}]}}}", related: "",
+            request_body: "{apiVersion: pgv2.percona.com/v2, kind: PerconaPGBackup, spec: {pgCluster: main, repoName: repo2}}",
             statuses: ["{state: Running}", "{state: Succeeded, completed: '2026-10-01T10:05:00Z'}", "{state: Failed}"],
         },
-        Row {
+        Case {
             api: "postgres-operator.crunchydata.com/v1beta1", kind: "PostgresCluster",
-            spec: "{backups: {pgbackrest: {manual: {repoName: repo1}}}}", beside: "",
-            sent: "{metadata: {uid: d, annotations: {postgres-operator.crunchydata.com/pgbackrest-backup: drill-1}}}",
+            spec: "{backups: {pgbackrest: {manual: {repoName: repo1}}}}", related: "",
+            request_body: "{metadata: {uid: d, annotations: {postgres-operator.crunchydata.com/pgbackrest-backup: drill-1}}}",
             statuses: ["{pgbackrest: {manualBackup: {id: drill-1}}}",
                 "{pgbackrest: {manualBackup: {id: drill-1, succeeded: 1, completionTime: '2026-10-01T10:05:00Z'}}}",
                 "{pgbackrest: {manualBackup: {id: drill-1, failed: 1}}}"],
         },
-        Row {
+        Case {
             api: "acid.zalan.do/v1", kind: "postgresql", spec: "{numberOfInstances: 2}",
-            beside: "{apiVersion: batch/v1, kind: CronJob, metadata: {name: logical-backup-main, namespace: db, uid: c},
+            related: "{apiVersion: batch/v1, kind: CronJob, metadata: {name: logical-backup-main, namespace: db, uid: c},
                 spec: {schedule: 30 0 * * *, jobTemplate: {spec: {backoffLimit: 1, ttlSecondsAfterFinished: 5}}}}",
-            sent: "{apiVersion: batch/v1, kind: Job, spec: {backoffLimit: 1, ttlSecondsAfterFinished: 600},
+            request_body: "{apiVersion: batch/v1, kind: Job, spec: {backoffLimit: 1, ttlSecondsAfterFinished: 600},
                 metadata: {ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: logical-backup-main, uid: c,
                     controller: true}]}}",
             statuses: ["{active: 1}",
                 "{completionTime: '2026-10-01T10:05:00Z', conditions: [{type: Complete, status: 'True'}]}",
                 "{conditions: [{type: Failed, status: 'True'}]}"],
         },
-        Row {
+        Case {
             api: "mysql.oracle.com/v2", kind: "InnoDBCluster",
-            spec: "{instances: 3, backupProfiles: [{name: dump}]}", beside: "",
-            sent: "{apiVersion: mysql.oracle.com/v2, kind: MySQLBackup,
+            spec: "{instances: 3, backupProfiles: [{name: dump}]}", related: "",
+            request_body: "{apiVersion: mysql.oracle.com/v2, kind: MySQLBackup,
                 spec: {clusterName: main, backupProfileName: dump}}",
             statuses: ["{status: Running}", "{status: Completed, completionTime: '2026-10-01T10:05:00Z'}",
                 "{status: Error}"],
         },
-        Row {
+        Case {
             api: "k8s.mariadb.com/v1alpha1", kind: "MariaDB", spec: "{replicas: 1}",
-            beside: "{apiVersion: k8s.mariadb.com/v1alpha1, kind: PhysicalBackup, metadata: {name: daily, namespace: db},
+            related: "{apiVersion: k8s.mariadb.com/v1alpha1, kind: PhysicalBackup, metadata: {name: daily, namespace: db},
                     spec: {mariaDbRef: {name: main}, schedule: {cron: 0 2 * * *}, storage: {s3: {prefix: main}}}}
 ---
 {apiVersion: batch/v1, kind: Job, metadata: {name: daily-1, namespace: db,
                     labels: {physicalbackup.k8s.mariadb.com/name: daily}},
                     status: {completionTime: '2026-10-01T10:05:00Z', conditions: [{type: Complete, status: 'True'}]}}",
-            sent: "{apiVersion: k8s.mariadb.com/v1alpha1, kind: PhysicalBackup,
+            request_body: "{apiVersion: k8s.mariadb.com/v1alpha1, kind: PhysicalBackup,
                 spec: {mariaDbRef: {name: main}, storage: {s3: {prefix: main/before-runs}}}}",
             statuses: ["{}", "{conditions: [{type: Complete, status: 'True', reason: JobComplete}]}",
                 "{conditions: [{type: Complete, status: 'True', reason: JobFailed}]}"],
@@ -281,7 +309,7 @@ mod tests {
     ];
 
     fn read(text: &str) -> Vec<Value> {
-        let documents = yaml::read(text, yaml::LARGEST).into_iter();
+        let documents = yaml::read(text, yaml::MAX_DOCUMENT_BYTES).into_iter();
         documents.map(|it| it.unwrap().value).collect()
     }
 
@@ -289,41 +317,41 @@ mod tests {
     struct World {
         objects: Vec<Object>,
         inventory: Inventory,
-        beside: Beside,
+        cache: BackupCache,
     }
 
-    impl Row {
+    impl Case {
         /// Builds a database of this kind, with or without backup configuration.
-        fn world(&self, says: bool) -> World {
+        fn world(&self, configured: bool) -> World {
             let mut spec = read(self.spec).remove(0);
             let fields = spec.as_object_mut().unwrap();
-            fields.retain(|field, _| says || !field.starts_with("backup"));
+            fields.retain(|field, _| configured || !field.starts_with("backup"));
             let database = json!({"apiVersion": self.api, "kind": self.kind,
                 "metadata": {"name": "main", "namespace": "db", "uid": "d"}, "spec": spec});
-            let others = if says { self.beside } else { "" };
+            let others = if configured { self.related } else { "" };
             let all = [database].into_iter().chain(read(others));
             let objects: Vec<Object> = all.map(|it| Object::new(it).unwrap()).collect();
-            let mut cluster = Cluster::default();
+            let mut cluster = ClusterCache::default();
             for it in &objects {
                 cluster.put(it.clone());
             }
             World {
                 inventory: cluster.inventory(),
-                beside: Beside::of(&cluster),
+                cache: BackupCache::from_cluster(&cluster),
                 objects,
             }
         }
 
         /// Returns the complete expected request body.
         fn expected(&self) -> Value {
-            let mut sent = read(self.sent).remove(0);
-            if sent["kind"].is_string() {
-                let labels = json!({RUN: "drill-1", MADE_FOR: "u", MANAGED_BY.0: MANAGED_BY.1});
-                sent["metadata"]["name"] = json!("drill-1");
-                sent["metadata"]["namespace"] = json!("db");
-                sent["metadata"]["labels"] = labels;
+            let mut body = read(self.request_body).remove(0);
+            if body["kind"].is_string() {
+                let labels = json!({RUN_LABEL: "drill-1", BACKUP_FOR_LABEL: "u", MANAGED_BY.0: MANAGED_BY.1});
+                body["metadata"]["name"] = json!("drill-1");
+                body["metadata"]["namespace"] = json!("db");
+                body["metadata"]["labels"] = labels;
             }
-            sent
+            body
         }
     }
 
@@ -336,60 +364,77 @@ mod tests {
         }
 
         /// Returns the request body that is sent to the API server.
-        fn sent(&self, way: &Way<'_>) -> Value {
-            let it = reference(way, self.group(), "drill-1");
-            let wanted = match way {
-                Way::Object(kind) => (kind.spec(self.group(), &self.beside).unwrap(), Value::Null),
-                Way::Manual => return backup_manual::asking(&self.objects[0], "drill-1").unwrap(),
-                Way::Job(..) => backup_jobs::once(&self.objects[1]).unwrap(),
+        fn request_body(&self, method: &BackupMethod<'_>) -> Value {
+            let it = reference(method, self.group(), "drill-1");
+            let desired = match method {
+                BackupMethod::Object(kind) => {
+                    (kind.spec(self.group(), &self.cache).unwrap(), Value::Null)
+                }
+                BackupMethod::Manual => {
+                    return backup_manual::request_patch(&self.objects[0], "drill-1").unwrap();
+                }
+                BackupMethod::Job(..) => backup_jobs::job_from_template(&self.objects[1]).unwrap(),
             };
-            let object = object(("drill-1", "u"), &it, wanted).unwrap();
+            let object = backup_object("drill-1", "u", &it, desired.0, desired.1).unwrap();
             object.value().clone()
         }
 
         /// Returns the backup state once the created object, or the annotated database, has
         /// `status`.
-        fn tells(&self, way: &Way<'_>, sent: &Value, status: &str) -> Backup {
-            let mut found = sent.clone();
-            if let Way::Manual = way {
+        fn state_for(&self, method: &BackupMethod<'_>, body: &Value, status: &str) -> BackupState {
+            let mut found = body.clone();
+            if let BackupMethod::Manual = method {
                 found = self.objects[0].value().clone();
-                found["metadata"]["annotations"] = sent["metadata"]["annotations"].clone();
+                found["metadata"]["annotations"] = body["metadata"]["annotations"].clone();
             }
             found["metadata"]["creationTimestamp"] = json!("2026-10-01T10:00:00Z");
             found["status"] = read(status).remove(0);
             let found = Object::new(found).unwrap();
-            told((way, self.group()), &found, ("drill-1", "u"))
+            backup_state(method, self.group(), &found, "drill-1", "u")
         }
     }
 
     #[test]
-    fn each_operator_is_asked_in_its_own_words_and_understood_in_them() {
-        for row in &ROWS {
-            let (kind, world) = (row.kind, row.world(true));
-            let way = way(world.group()).unwrap();
-            let sent = world.sent(&way);
-            assert_eq!(sent, row.expected(), "{kind}");
-            let told = row.statuses.map(|it| world.tells(&way, &sent, it));
-            let [running, made, failed] = told;
+    fn request_and_status_match_each_operator() {
+        for case in &CASES {
+            let (kind, world) = (case.kind, case.world(true));
+            let method = backup_method(world.group()).unwrap();
+            let body = world.request_body(&method);
+            assert_eq!(body, case.expected(), "{kind}");
+            let states = case.statuses.map(|it| world.state_for(&method, &body, it));
+            let [running, completed, failed] = states;
             let finished = "2026-10-01T10:05:00Z".parse().unwrap();
-            assert_eq!(running, Backup::Running, "{kind}");
+            assert_eq!(running, BackupState::Running, "{kind}");
             let own = true;
-            assert_eq!(made, Backup::At { finished, own }, "{kind}");
-            assert!(matches!(failed, Backup::Failed(_)), "{kind}: {failed:?}");
+            assert_eq!(completed, BackupState::At { finished, own }, "{kind}");
+            assert!(
+                matches!(failed, BackupState::Failed(_)),
+                "{kind}: {failed:?}"
+            );
         }
     }
 
     #[test]
-    fn what_nobody_can_make_is_not_waited_for() {
-        for row in &ROWS {
-            let world = row.world(false);
+    fn unconfigured_backup_fails_immediately() {
+        for case in &CASES {
+            let world = case.world(false);
             let group = world.group();
-            let told = match way(group) {
-                Err(why) => Backup::Failed(why),
-                Ok(Way::Manual) => told((&Way::Manual, group), &world.objects[0], ("drill-1", "u")),
-                Ok(way) => gone((&way, group), (None, &world.beside)),
+            let state = match backup_method(group) {
+                Err(message) => BackupState::Failed(message),
+                Ok(BackupMethod::Manual) => backup_state(
+                    &BackupMethod::Manual,
+                    group,
+                    &world.objects[0],
+                    "drill-1",
+                    "u",
+                ),
+                Ok(method) => missing_backup_state(&method, group, None, &world.cache),
             };
-            assert!(matches!(told, Backup::Failed(_)), "{}: {told:?}", row.kind);
+            assert!(
+                matches!(state, BackupState::Failed(_)),
+                "{}: {state:?}",
+                case.kind
+            );
         }
     }
 }

@@ -3,11 +3,11 @@
 
 use jiff::SignedDuration;
 
-use super::skew::TOO_FAR;
+use super::skew::MAX_SKEW;
 use crate::inventory::{Inventory, Pod};
-use crate::k8s::stored_runs::Open;
+use crate::k8s::stored_runs::LoadedRun;
 use crate::run::observed::Check;
-use crate::run::spec::status::ResultWord;
+use crate::run::spec::status::CheckOutcome;
 
 /// API group of a chaos tool, and a predicate that matches its controller pods.
 type Tool = (&'static str, fn(&Pod) -> bool);
@@ -21,42 +21,42 @@ const TOOLS: [Tool; 2] = [
     }),
 ];
 
-pub(super) fn checks(
-    open: &Open,
+pub(super) fn preflight_checks(
+    loaded: &LoadedRun,
     inventory: &Inventory,
     ahead: Option<SignedDuration>,
 ) -> Vec<Check> {
-    let wrong = open.sanctioned.as_ref().err().map(|why| Check {
+    let invalid = loaded.sanctioned.as_ref().err().map(|error| Check {
         name: "Invalid".to_owned(),
-        result: ResultWord::Bad,
-        seen: why.clone(),
+        result: CheckOutcome::Bad,
+        seen: error.clone(),
     });
-    wrong
+    invalid
         .into_iter()
-        .chain(tool(open, inventory))
-        .chain(ahead.map(clock))
+        .chain(check_tool(loaded, inventory))
+        .chain(ahead.map(check_clock))
         .collect()
 }
 
 /// Checks that a controller of the run's chaos tool is ready. Returns `None` if no pod is
 /// recognized as one, since the controller may have another name.
-fn tool(open: &Open, inventory: &Inventory) -> Option<Check> {
-    let template = open.sanctioned.as_ref().ok()?.template.as_ref()?;
+fn check_tool(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
+    let template = loaded.sanctioned.as_ref().ok()?.template.as_ref()?;
     let group = template.reference().group.as_str();
-    let (_, is_of) = TOOLS.iter().find(|(of, _)| *of == group)?;
+    let (_, is_controller) = TOOLS.iter().find(|(of, _)| *of == group)?;
     let pods = inventory
         .pods()
         .map(|(_, pod)| pod)
-        .filter(|pod| is_of(pod));
+        .filter(|pod| is_controller(pod));
     let (mut all, mut healthy) = (0, 0);
     for pod in pods {
         all += 1;
         healthy += usize::from(pod.healthy);
     }
     let result = if healthy == 0 {
-        ResultWord::Waiting
+        CheckOutcome::Waiting
     } else {
-        ResultWord::Good
+        CheckOutcome::Good
     };
     (all > 0).then(|| Check {
         name: "ToolAway".to_owned(),
@@ -66,11 +66,11 @@ fn tool(open: &Open, inventory: &Inventory) -> Option<Check> {
 }
 
 /// Checks the clock skew. A wrong clock would make all timing of the run wrong.
-fn clock(ahead: SignedDuration) -> Check {
-    let result = if ahead.abs() > TOO_FAR {
-        ResultWord::Bad
+fn check_clock(ahead: SignedDuration) -> Check {
+    let result = if ahead.abs() > MAX_SKEW {
+        CheckOutcome::Bad
     } else {
-        ResultWord::Good
+        CheckOutcome::Good
     };
     Check {
         name: "ClockSkew".to_owned(),
@@ -87,20 +87,20 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::fault::Surroundings;
+    use crate::fault::ReferencedObjects;
     use crate::inventory::Origin;
-    use crate::k8s::stored_runs::Stored;
+    use crate::k8s::stored_runs::StoredRun;
     use crate::object::Object;
 
-    fn open() -> Open {
+    fn loaded_run() -> LoadedRun {
         let template = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "spec": {"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["db"]}}});
         let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
             "metadata": {"name": "drill-1", "namespace": "db", "uid": "u"},
             "spec": {"experiment": "drill", "frozen": {"hypothesis": "it holds",
                 "workload": {"kind": "StatefulSet", "name": "ledger"}, "template": template}}});
-        let stored = Stored::read(Object::new(value).unwrap()).unwrap();
-        Open::of(stored, Surroundings::NONE).unwrap()
+        let stored = StoredRun::read(Object::new(value).unwrap()).unwrap();
+        LoadedRun::load(stored, ReferencedObjects::NONE).unwrap()
     }
 
     fn world(controllers: &[&str]) -> Inventory {
@@ -116,22 +116,22 @@ mod tests {
     }
 
     #[test]
-    fn a_tool_whose_controllers_are_away_is_waited_for() {
+    fn run_waits_while_no_tool_controller_is_ready() {
         let result = |controllers: &[&str]| {
-            let found = checks(&open(), &world(controllers), None);
+            let found = preflight_checks(&loaded_run(), &world(controllers), None);
             found.first().map(|it| (it.name.clone(), it.result))
         };
-        let told = |result| Some(("ToolAway".to_owned(), result));
-        assert_eq!(result(&["True", "False"]), told(ResultWord::Good));
-        assert_eq!(result(&["False"]), told(ResultWord::Waiting));
+        let expected = |result| Some(("ToolAway".to_owned(), result));
+        assert_eq!(result(&["True", "False"]), expected(CheckOutcome::Good));
+        assert_eq!(result(&["False"]), expected(CheckOutcome::Waiting));
         assert_eq!(result(&[]), None);
     }
 
     #[test]
-    fn nothing_is_begun_by_a_clock_that_is_wrong() {
-        let result = |seconds| clock(SignedDuration::from_secs(seconds)).result;
-        assert_eq!(result(30), ResultWord::Good);
-        assert_eq!(result(31), ResultWord::Bad);
-        assert_eq!(result(-31), ResultWord::Bad);
+    fn clock_skew_over_the_limit_fails_preflight() {
+        let result = |seconds| check_clock(SignedDuration::from_secs(seconds)).result;
+        assert_eq!(result(30), CheckOutcome::Good);
+        assert_eq!(result(31), CheckOutcome::Bad);
+        assert_eq!(result(-31), CheckOutcome::Bad);
     }
 }

@@ -4,27 +4,29 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
-use super::deed::Deed;
-use super::permitted::edition;
+use super::native_fault::NativeFault;
+use super::policy_recheck::policy_set_hash;
 use super::{changes, native, removal};
 use crate::fault::Experiment;
 use crate::inventory::{Group, GroupId, Inventory};
-use crate::k8s::dynamic::Reach;
-use crate::k8s::stored_runs::Open;
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::stored_runs::LoadedRun;
 use crate::k8s::view::View;
 use crate::object::{Object, ObjectRef};
 use crate::policy::Enforcement;
-use crate::run::observed::{Chosen, Member, Refusal, Refused, Subject};
-use crate::run::pin::{FENCE, For, RUN_UID, Victim};
-use crate::run::sanctioned::Sanctioned;
+use crate::run::observed::{
+    Member, RunSubject, SelectedTargets, TargetingError, TargetingErrorReason,
+};
+use crate::run::pin::{FENCE_ANNOTATION, RUN_UID_LABEL, RunRef, Victim};
+use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::native::NativeSpec;
-use crate::run::spec::sanctioned::TargetsWord;
+use crate::run::spec::sanctioned::TargetRole;
 use crate::run::spec::status::{ChaosObject, UndoStatus};
 use crate::run::{native as core, pin};
 
 /// Inputs of target selection.
 #[derive(Clone, Copy)]
-pub(super) struct Place<'a> {
+pub(super) struct SelectionContext<'a> {
     pub(super) view: &'a View,
     pub(super) group: GroupId,
     pub(super) now: jiff::Timestamp,
@@ -33,58 +35,61 @@ pub(super) struct Place<'a> {
 
 /// Chooses the targets of a run, and checks with dry runs that the fault would be admitted.
 pub(super) async fn choose(
-    reach: &Reach,
-    open: &Open,
-    (subject, place): (&Subject, Place<'_>),
-) -> Result<Chosen, Refused> {
-    let sanctioned = open.sanctioned.as_ref().map_err(|why| Refused {
-        reason: Refusal::Invalid,
-        message: why.clone(),
+    client: &DynamicClient,
+    loaded: &LoadedRun,
+    subject: &RunSubject,
+    context: SelectionContext<'_>,
+) -> Result<SelectedTargets, TargetingError> {
+    let sanctioned = loaded.sanctioned.as_ref().map_err(|cause| TargetingError {
+        reason: TargetingErrorReason::Invalid,
+        message: cause.clone(),
     })?;
     let fence = format!("{:032x}", fastrand::u128(..));
-    let group = place.view.inventory.group(place.group);
-    let inventory = &place.view.inventory;
-    let aim = Aim::of(sanctioned, inventory);
-    let members = victims(open, sanctioned, (subject, group, &aim))?;
-    let of = For {
+    let group = context.view.inventory.group(context.group);
+    let inventory = &context.view.inventory;
+    let targeting = Targeting::of(sanctioned, inventory);
+    let members = select_victims(loaded, sanctioned, subject, group, &targeting)?;
+    let run = RunRef {
         fence: &fence,
-        ..open.run.identity()
+        ..loaded.run.identity()
     };
     let (undo, object) = if let Some(spec) = &sanctioned.spec.native {
         let undo = native::undo(spec, &members, group)?;
-        let object = native::object(spec, &members, (of, inventory))?;
-        judged(&members, (open, place))?;
-        tried(reach, (spec, &members), (&undo, object.as_ref()), of).await?;
+        let object = native::object(spec, &members, run, inventory)?;
+        check_policies(&members, loaded, context)?;
+        dry_run_native(client, spec, &members, &undo, object.as_ref(), run).await?;
         (undo, object)
     } else {
-        let wanted = pinned(sanctioned, &members, (of, place))?;
-        (Vec::new(), Some(asked(reach, &wanted).await?))
+        let desired = pin_template(sanctioned, &members, run, context)?;
+        (Vec::new(), Some(dry_run_create(client, &desired).await?))
     };
-    Ok(Chosen {
+    Ok(SelectedTargets {
         undo,
         object: object.as_ref().map(chaos_object),
         members: members.into_iter().cloned().collect(),
         fence,
-        policies: edition(&place.view.policies),
+        policies: policy_set_hash(&context.view.policies),
     })
 }
 
 /// Selects the members to hit.
-fn victims<'s>(
-    open: &Open,
-    sanctioned: &Sanctioned,
-    (subject, group, aim): (&'s Subject, &Group, &Aim<'_>),
-) -> Result<Vec<&'s Member>, Refused> {
-    let fits = |member: &&Member| match sanctioned.spec.targets {
-        TargetsWord::Replicas => !member.primary,
-        TargetsWord::Primary => member.primary,
-        TargetsWord::Any => true,
+fn select_victims<'s>(
+    loaded: &LoadedRun,
+    sanctioned: &CompiledExperiment,
+    subject: &'s RunSubject,
+    group: &Group,
+    targeting: &Targeting<'_>,
+) -> Result<Vec<&'s Member>, TargetingError> {
+    let has_target_role = |member: &&Member| match sanctioned.spec.targets {
+        TargetRole::Replicas => !member.primary,
+        TargetRole::Primary => member.primary,
+        TargetRole::Any => true,
     };
     let ready = subject
         .members
         .iter()
-        .filter(|it| it.ready && aim.is_at(it));
-    let mut candidates: Vec<&Member> = ready.filter(fits).collect();
+        .filter(|it| it.ready && targeting.selects(it));
+    let mut candidates: Vec<&Member> = ready.filter(has_target_role).collect();
     let scales = sanctioned
         .spec
         .native
@@ -96,34 +101,37 @@ fn victims<'s>(
         candidates = subject.members.iter().collect();
         candidates.sort_by_key(|it| std::cmp::Reverse(ordinal(&it.name)));
     } else if !candidates.is_empty() {
-        let turn = start(&open.run.uid, candidates.len());
-        candidates.rotate_left(turn);
+        let offset = start_offset(&loaded.run.uid, candidates.len());
+        candidates.rotate_left(offset);
     }
-    let wanted = aim.wanted(candidates.len());
-    let refused = |reason, message: String| Err(Refused { reason, message });
-    if wanted == 0 || candidates.len() < wanted {
+    let needed = targeting.target_count(candidates.len());
+    let refused = |reason, message: String| Err(TargetingError { reason, message });
+    if needed == 0 || candidates.len() < needed {
         let message = format!(
-            "not enough eligible members to target: needs {wanted}, found {}",
+            "not enough eligible members to target: needs {needed}, found {}",
             candidates.len()
         );
-        return refused(Refusal::NoTarget, message);
+        return refused(TargetingErrorReason::NoTarget, message);
     }
-    candidates.truncate(wanted);
-    if let Some(other) = candidates.iter().find(|it| !it.ready || !fits(it)) {
+    candidates.truncate(needed);
+    if let Some(other) = candidates
+        .iter()
+        .find(|it| !it.ready || !has_target_role(it))
+    {
         return refused(
-            Refusal::NoTarget,
+            TargetingErrorReason::NoTarget,
             format!("{} is not an eligible target", other.name),
         );
     }
     let is_hit = |it: &Member| candidates.iter().any(|hit| hit.uid == it.uid);
     if let Some(message) = subject.too_few_without(is_hit) {
-        return refused(Refusal::WouldBreachMinimum, message);
+        return refused(TargetingErrorReason::WouldBreachMinimum, message);
     }
     Ok(candidates)
 }
 
 /// Returns the offset at which selection starts. It varies between runs and is stable for one run.
-fn start(uid: &str, candidates: usize) -> usize {
+fn start_offset(uid: &str, candidates: usize) -> usize {
     let mut hasher = DefaultHasher::new();
     uid.hash(&mut hasher);
     let count = u64::try_from(candidates).unwrap_or(1).max(1);
@@ -137,7 +145,7 @@ fn ordinal(name: &str) -> u64 {
 }
 
 /// Members that an experiment's own spec selects, and how many of them it hits.
-enum Aim<'a> {
+enum Targeting<'a> {
     /// A native fault, which selects every member.
     Native(&'a NativeSpec),
     /// A template, which selects these pods, by namespace and name.
@@ -146,23 +154,23 @@ enum Aim<'a> {
     Unreadable,
 }
 
-impl<'a> Aim<'a> {
-    fn of(sanctioned: &'a Sanctioned, inventory: &'a Inventory) -> Self {
+impl<'a> Targeting<'a> {
+    fn of(sanctioned: &'a CompiledExperiment, inventory: &'a Inventory) -> Self {
         if let Some(spec) = &sanctioned.spec.native {
             return Self::Native(spec);
         }
         let template = sanctioned.template.as_ref();
-        let read = template.and_then(|it| pin::experiment(it, inventory.surroundings()).ok());
+        let read = template.and_then(|it| pin::experiment(it, inventory.referenced_objects()).ok());
         let Some(experiment) = read else {
             return Self::Unreadable;
         };
-        let meant = pin::meant(&experiment, inventory);
-        let pods = meant.iter().map(|id| inventory.pod(*id));
+        let selected = pin::candidate_pods(&experiment, inventory);
+        let pods = selected.iter().map(|id| inventory.pod(*id));
         let names = pods.map(|pod| (&*pod.namespace, &*pod.name)).collect();
         Self::Template(Box::new(experiment), names)
     }
 
-    fn is_at(&self, member: &Member) -> bool {
+    fn selects(&self, member: &Member) -> bool {
         match self {
             Self::Native(_) => true,
             Self::Template(_, names) => names.contains(&(&*member.namespace, &*member.name)),
@@ -170,38 +178,40 @@ impl<'a> Aim<'a> {
         }
     }
 
-    fn wanted(&self, candidates: usize) -> usize {
+    fn target_count(&self, candidates: usize) -> usize {
         match self {
-            Self::Native(spec) => core::wanted(spec, candidates),
-            Self::Template(experiment, _) => pin::wanted(experiment, candidates),
+            Self::Native(spec) => core::target_count(spec, candidates),
+            Self::Template(experiment, _) => pin::target_count(experiment, candidates),
             Self::Unreadable => 0,
         }
     }
 }
 
-fn pinned(
-    sanctioned: &Sanctioned,
+fn pin_template(
+    sanctioned: &CompiledExperiment,
     members: &[&Member],
-    (of, place): (For<'_>, Place<'_>),
-) -> Result<Object, Refused> {
-    let refused = |message: String| Refused {
-        reason: Refusal::NotPinned,
+    run: RunRef<'_>,
+    context: SelectionContext<'_>,
+) -> Result<Object, TargetingError> {
+    let refused = |message: String| TargetingError {
+        reason: TargetingErrorReason::NotPinned,
         message,
     };
     let template = sanctioned.template.as_ref();
     let template = template.ok_or_else(|| refused("the experiment has no template".to_owned()))?;
-    let inventory = &place.view.inventory;
-    let victims = named(members);
-    let made = pin::pinned(
+    let inventory = &context.view.inventory;
+    let victims = as_victims(members);
+    let pinned_object = pin::pin_template(
         template,
         &victims,
-        of,
-        (inventory, inventory.surroundings()),
+        run,
+        inventory,
+        inventory.referenced_objects(),
     );
-    made.map_err(|error| refused(error.to_string()))
+    pinned_object.map_err(|error| refused(error.to_string()))
 }
 
-fn named<'m>(members: &[&'m Member]) -> Vec<Victim<'m>> {
+fn as_victims<'m>(members: &[&'m Member]) -> Vec<Victim<'m>> {
     let victim = |it: &&'m Member| Victim {
         namespace: &it.namespace,
         name: &it.name,
@@ -229,75 +239,84 @@ fn chaos_object(object: &Object) -> ChaosObject {
 
 /// Dry-runs a native fault against the API server, which checks firebreak's RBAC permissions,
 /// quotas, PodDisruptionBudgets and webhooks.
-async fn tried(
-    reach: &Reach,
-    (spec, members): (&NativeSpec, &[&Member]),
-    (undo, object): (&[UndoStatus], Option<&Object>),
-    of: For<'_>,
-) -> Result<(), Refused> {
+async fn dry_run_native(
+    client: &DynamicClient,
+    spec: &NativeSpec,
+    members: &[&Member],
+    undo: &[UndoStatus],
+    object: Option<&Object>,
+    run: RunRef<'_>,
+) -> Result<(), TargetingError> {
     if let Some(object) = object {
-        return asked(reach, object).await.map(drop);
+        return dry_run_create(client, object).await.map(drop);
     }
-    removal::tried(reach, spec, members).await?;
-    changes::tried(reach, undo, (members.len(), of)).await
+    removal::dry_run(client, spec, members).await?;
+    changes::dry_run(client, undo, (members.len(), run)).await
 }
 
 /// Dry-runs the creation of an object through every webhook, including firebreak's, and returns it
 /// with the defaulted spec. The reserved object must equal the one that is later admitted.
-async fn asked(reach: &Reach, wanted: &Object) -> Result<Object, Refused> {
-    let filled = reach.create(wanted, true).await?;
+async fn dry_run_create(
+    client: &DynamicClient,
+    desired: &Object,
+) -> Result<Object, TargetingError> {
+    let defaulted = client.create(desired, true).await?;
     // Without its markers the object would be mistaken for someone else's and never be stopped.
-    let marks = |it: &Object| {
-        let marks = [it.label(RUN_UID), it.annotation(FENCE)];
-        marks.map(|it| it.map(str::to_owned))
+    let markers = |it: &Object| {
+        let markers = [it.label(RUN_UID_LABEL), it.annotation(FENCE_ANNOTATION)];
+        markers.map(|it| it.map(str::to_owned))
     };
-    if marks(&filled) != marks(wanted) {
-        let it = wanted.reference();
+    if markers(&defaulted) != markers(desired) {
+        let it = desired.reference();
         let message = format!(
-            "a mutating webhook removes the label {RUN_UID} or the annotation {FENCE} from {it}; configure the webhook to preserve both, because firebreak needs them to find and stop the object"
+            "a mutating webhook removes the label {RUN_UID_LABEL} or the annotation {FENCE_ANNOTATION} from {it}; configure the webhook to preserve both, because firebreak needs them to find and stop the object"
         );
-        return Err(Refused {
-            reason: Refusal::Denied,
+        return Err(TargetingError {
+            reason: TargetingErrorReason::Denied,
             message,
         });
     }
-    Ok(with_spec(wanted, &filled))
+    Ok(with_spec(desired, &defaulted))
 }
 
 /// Returns `object` with the spec of `defaulted`.
-fn with_spec(object: &Object, filled: &Object) -> Object {
+fn with_spec(object: &Object, defaulted: &Object) -> Object {
     let mut value = object.value().clone();
-    if let Some(spec) = filled.value().get("spec") {
+    if let Some(spec) = defaulted.value().get("spec") {
         value["spec"] = spec.clone();
     }
     Object::new(value).unwrap_or_else(|_| object.clone())
 }
 
 /// Checks a native fault against the policies.
-fn judged(members: &[&Member], (open, place): (&Open, Place<'_>)) -> Result<(), Refused> {
-    let refused = |reason, message| Err(Refused { reason, message });
-    let (inventory, policies) = (&*place.view.inventory, &place.view.policies);
-    if let Some(why) = inventory.unavailable() {
-        return refused(Refusal::GuardUnavailable, why.to_owned());
+fn check_policies(
+    members: &[&Member],
+    loaded: &LoadedRun,
+    context: SelectionContext<'_>,
+) -> Result<(), TargetingError> {
+    let refused = |reason, message| Err(TargetingError { reason, message });
+    let (inventory, policies) = (&*context.view.inventory, &context.view.policies);
+    if let Some(cause) = inventory.unavailable() {
+        return refused(TargetingErrorReason::GuardUnavailable, cause.to_owned());
     }
     if let Some(broken) = policies.broken().first() {
-        let why = format!("a policy is invalid: {}", broken.problem);
-        return refused(Refusal::GuardUnavailable, why);
+        let cause = format!("a policy is invalid: {}", broken.problem);
+        return refused(TargetingErrorReason::GuardUnavailable, cause);
     }
-    let Some(deed) = Deed::of(open, &named(members), place.account) else {
+    let Some(fault) = NativeFault::new(loaded, &as_victims(members), context.account) else {
         return Ok(());
     };
-    let violations = deed.violations((inventory, policies), place.now);
+    let violations = fault.violations((inventory, policies), context.now);
     let denying = violations
         .iter()
         .filter(|it| it.enforcement == Enforcement::Deny && it.exempted_by.is_none());
     let denying: Vec<String> = denying
-        .map(|it| format!("{}: {}", it.word(), it.message))
+        .map(|it| format!("{}: {}", it.reason_name(), it.message))
         .collect();
     if denying.is_empty() {
         Ok(())
     } else {
-        refused(Refusal::Denied, denying.join("; "))
+        refused(TargetingErrorReason::Denied, denying.join("; "))
     }
 }
 
@@ -306,16 +325,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_number_of_a_member_is_at_the_end_of_its_name() {
+    fn ordinal_is_parsed_from_the_name_suffix() {
         assert_eq!(ordinal("ledger-10"), 10);
         assert_eq!(ordinal("ledger"), 0);
     }
 
     #[test]
-    fn the_choice_begins_at_a_member_and_for_a_run_always_at_the_same() {
+    fn start_offset_is_in_range_and_stable_per_run() {
         for count in 1..10 {
-            assert!(start("run", count) < count);
-            assert_eq!(start("run", count), start("run", count));
+            assert!(start_offset("run", count) < count);
+            assert_eq!(start_offset("run", count), start_offset("run", count));
         }
     }
 }

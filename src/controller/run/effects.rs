@@ -4,262 +4,269 @@
 use serde_json::{Value, json};
 
 use super::{Scheduler, backups, changes, removal};
-use crate::k8s::dynamic::Failure;
-use crate::k8s::stored_runs::{Open, Stored, own, reference};
+use crate::k8s::dynamic::ApiError;
+use crate::k8s::stored_runs::{LoadedRun, StoredRun, chaos_object_ref, firebreak_ref};
 use crate::k8s::{run_target, stored_runs};
 use crate::object::Object;
-use crate::run::effect::Effect;
+use crate::run::effect::RunEffect;
 use crate::run::spec::sanctioned::SubjectSpec;
 use crate::run::spec::status::ChaosObject;
 use crate::run::state::FINALIZER;
 use crate::run::tool;
 
 /// Annotation of a run with the name of the EmergencyStop that it created.
-const HALTED: &str = "firebreak.dev/halted-by";
+const HALTED_BY_ANNOTATION: &str = "firebreak.dev/halted-by";
 
 impl Scheduler {
     /// Executes an effect. If it fails, the next reconcile requests it again.
-    pub(super) async fn carry_out(&self, open: &Open, effect: &Effect) {
-        let done = Box::pin(self.done(open, effect)).await;
-        if hits(effect) || *effect == Effect::Reserve {
-            self.note_try(&open.run.uid, &done);
+    pub(super) async fn execute(&self, loaded: &LoadedRun, effect: &RunEffect) {
+        let result = Box::pin(self.try_execute(loaded, effect)).await;
+        if injects(effect) || *effect == RunEffect::Reserve {
+            self.record_attempt(&loaded.run.uid, &result);
         }
-        if let Err(failure) = done {
-            let run = open.stored.object.reference();
-            tracing::warn!(%run, effect = name(effect), %failure, "failed to execute effect of ExperimentRun");
+        if let Err(failure) = result {
+            let run = loaded.stored.object.reference();
+            tracing::warn!(%run, effect = effect_name(effect), %failure, "failed to execute effect of ExperimentRun");
         }
     }
 
     /// Records why reserving or injecting failed, so that the run can report it if no later attempt
     /// succeeds.
-    fn note_try(&self, uid: &str, tried: &Result<(), Failure>) {
-        match tried {
+    fn record_attempt(&self, uid: &str, result: &Result<(), ApiError>) {
+        match result {
             Ok(()) => self.last_failure.forget(uid),
-            Err(failure) => self.last_failure.note(uid, failure.to_string()),
+            Err(failure) => self.last_failure.record(uid, failure.to_string()),
         }
     }
 
-    async fn done(&self, open: &Open, effect: &Effect) -> Result<(), Failure> {
-        if hits(effect) {
-            self.may_hit()?;
-            if !self.is_still(open).await? {
+    async fn try_execute(&self, loaded: &LoadedRun, effect: &RunEffect) -> Result<(), ApiError> {
+        if injects(effect) {
+            self.ensure_policies_valid()?;
+            if !self.is_unchanged(loaded).await? {
                 return Ok(());
             }
         }
         match effect {
-            Effect::Hold => self.hold(open, true).await,
-            Effect::LetGo => self.hold(open, false).await,
-            Effect::BackUp(name) => self.back_up(open, name).await,
-            Effect::Reserve => {
+            RunEffect::Hold => self.set_finalizer(loaded, true).await,
+            RunEffect::LetGo => self.set_finalizer(loaded, false).await,
+            RunEffect::BackUp(name) => self.back_up(loaded, name).await,
+            RunEffect::Reserve => {
                 let now = (self.now)();
-                let view = self.outlook.view(now);
-                Ok(self.promises.reserve(open, &view, now).await?)
+                let view = self.views.view(now);
+                Ok(self.reservations.reserve(loaded, &view, now).await?)
             }
-            Effect::Release => Ok(self.promises.release(open).await?),
-            Effect::Create(object) => self.create(object).await,
-            Effect::Apply => {
-                changes::apply(&self.reach, open).await?;
-                removal::remove(&self.reach, open).await
+            RunEffect::Release => Ok(self.reservations.release(loaded).await?),
+            RunEffect::Create(object) => self.create(object).await,
+            RunEffect::Apply => {
+                changes::apply(&self.client, loaded).await?;
+                removal::remove(&self.client, loaded).await
             }
-            Effect::Stop(object) => self.stop(object).await,
-            Effect::Delete(object) => self.delete(object).await,
-            Effect::Force(object) => self.force(object).await,
-            Effect::PutBack(undo) => changes::put_back(&self.reach, (undo, &open.run.uid)).await,
-            Effect::Sweep => self.sweep_run(open).await,
-            Effect::Halt { reason } => self.halt(open, reason).await,
-            Effect::Tell { reason, message } => {
-                let told = (reason.as_str(), message.as_str());
+            RunEffect::Stop(object) => self.stop(object).await,
+            RunEffect::Delete(object) => self.delete(object).await,
+            RunEffect::Force(object) => self.force(object).await,
+            RunEffect::PutBack(undo) => changes::revert(&self.client, undo, &loaded.run.uid).await,
+            RunEffect::Sweep => self.sweep_run(loaded).await,
+            RunEffect::Halt { reason } => self.halt(loaded, reason).await,
+            RunEffect::Tell { reason, message } => {
+                let event = (reason.as_str(), message.as_str());
                 // Do not wait for the Event: a request that hangs must not delay the end of a
                 // fault.
-                drop(self.tell(&open.stored.object, told));
+                drop(self.emit_event(&loaded.stored.object, event.0, event.1));
                 Ok(())
             }
         }
     }
 
     /// Fails while any policy is invalid. This also covers actions that no webhook would deny.
-    fn may_hit(&self) -> Result<(), Failure> {
-        let view = self.outlook.view((self.now)());
+    fn ensure_policies_valid(&self) -> Result<(), ApiError> {
+        let view = self.views.view((self.now)());
         match view.policies.broken().first() {
-            Some(broken) => Err(Failure::Silent(format!("a policy is invalid: {broken}"))),
+            Some(broken) => Err(ApiError::Unavailable(format!(
+                "a policy is invalid: {broken}"
+            ))),
             None => Ok(()),
         }
     }
 
     /// Whether the stored run still has the same `resourceVersion`. This keeps a replica that
     /// stalled from acting on an outdated decision.
-    async fn is_still(&self, open: &Open) -> Result<bool, Failure> {
-        let found = self.reach.get(open.stored.object.reference()).await?;
-        let version = open.stored.version();
-        Ok(found.is_some_and(|it| !version.is_empty() && stored_runs::version(&it) == version))
+    async fn is_unchanged(&self, loaded: &LoadedRun) -> Result<bool, ApiError> {
+        let found = self.client.get(loaded.stored.object.reference()).await?;
+        let version = loaded.stored.resource_version();
+        Ok(found
+            .is_some_and(|it| !version.is_empty() && stored_runs::resource_version(&it) == version))
     }
 
     /// Adds or removes firebreak's finalizer.
-    async fn hold(&self, open: &Open, on: bool) -> Result<(), Failure> {
-        let it = open.stored.object.reference();
-        let Some(found) = self.reach.get(it).await? else {
+    async fn set_finalizer(&self, loaded: &LoadedRun, present: bool) -> Result<(), ApiError> {
+        let it = loaded.stored.object.reference();
+        let Some(found) = self.client.get(it).await? else {
             return Ok(());
         };
-        if found.uid() != Some(open.run.uid.as_str()) {
+        if found.uid() != Some(loaded.run.uid.as_str()) {
             return Ok(());
         }
-        let Ok(found) = Stored::read(found) else {
+        let Ok(found) = StoredRun::read(found) else {
             return Ok(());
         };
-        if found.is_held() == on {
+        if found.has_finalizer() == present {
             return Ok(());
         }
         let mut finalizers = found.finalizers();
-        if on {
+        if present {
             finalizers.push(FINALIZER);
         } else {
             finalizers.retain(|it| *it != FINALIZER);
         }
         let patch = json!({"metadata": {
-            "resourceVersion": found.version(), "finalizers": finalizers}});
-        match self.reach.patch(it, &patch).await {
-            Err(gone) if gone.is_missing() || gone.is_conflict() => Ok(()),
+            "resourceVersion": found.resource_version(), "finalizers": finalizers}});
+        match self.client.patch(it, &patch).await {
+            Err(error) if error.is_not_found() || error.is_conflict() => Ok(()),
             other => other,
         }
     }
 
-    async fn back_up(&self, open: &Open, name: &str) -> Result<(), Failure> {
-        let view = self.outlook.view((self.now)());
-        let found = run_target::find(&open.spec, &open.run.namespace, &view.inventory);
-        let id = found.map_err(Failure::Silent)?;
+    async fn back_up(&self, loaded: &LoadedRun, name: &str) -> Result<(), ApiError> {
+        let view = self.views.view((self.now)());
+        let found = run_target::find(&loaded.spec, &loaded.run.namespace, &view.inventory);
+        let id = found.map_err(ApiError::Unavailable)?;
         let group = view.inventory.group(id);
-        let beside = self.outlook.beside();
-        let made = backups::make(&self.reach, open, (name, group, &beside)).await;
-        made.inspect_err(|refused| {
-            if refused.is_final() {
-                self.unmade.note(&open.run.uid, refused.to_string());
+        let cache = self.views.beside();
+        let result = backups::request(&self.client, loaded, name, group, &cache).await;
+        result.inspect_err(|error| {
+            if error.is_permanent() {
+                self.backup_errors
+                    .record(&loaded.run.uid, error.to_string());
             }
         })
     }
 
     /// Creates the chaos object. If the name exists, the next reconcile observes that object.
-    async fn create(&self, object: &ChaosObject) -> Result<(), Failure> {
-        let made = Object::new(object.object.clone());
-        let made = made.map_err(|error| Failure::Silent(error.to_string()))?;
-        match self.reach.create(&made, false).await {
+    async fn create(&self, object: &ChaosObject) -> Result<(), ApiError> {
+        let desired = Object::new(object.object.clone());
+        let desired = desired.map_err(|error| ApiError::Unavailable(error.to_string()))?;
+        match self.client.create(&desired, false).await {
             Ok(_) => Ok(()),
-            Err(there) if there.is_conflict() => Ok(()),
+            Err(conflict) if conflict.is_conflict() => Ok(()),
             Err(other) => Err(other),
         }
     }
 
     /// Asks the chaos tool to end the fault, or deletes the object if only deletion ends it.
-    async fn stop(&self, object: &ChaosObject) -> Result<(), Failure> {
-        let Some(found) = self.found(object).await? else {
+    async fn stop(&self, object: &ChaosObject) -> Result<(), ApiError> {
+        let Some(found) = self.get_chaos_object(object).await? else {
             return Ok(());
         };
         match tool::stop(&found) {
-            Some(patch) => self.change(&found, patch).await,
+            Some(patch) => self.patch_instance(&found, patch).await,
             None => self.delete(object).await,
         }
     }
 
     /// Forces the release of a chaos object that its tool still holds.
-    async fn force(&self, object: &ChaosObject) -> Result<(), Failure> {
-        let found = self.found(object).await?;
+    async fn force(&self, object: &ChaosObject) -> Result<(), ApiError> {
+        let found = self.get_chaos_object(object).await?;
         match found.and_then(|it| Some((tool::force(&it)?, it))) {
-            Some((patch, found)) => self.change(&found, patch).await,
+            Some((patch, found)) => self.patch_instance(&found, patch).await,
             None => Ok(()),
         }
     }
 
     /// Gets the run's chaos object. Returns `None` if it is gone or was replaced by one with
     /// another UID.
-    async fn found(&self, object: &ChaosObject) -> Result<Option<Object>, Failure> {
-        let found = self.reach.get(&reference(object)).await?;
+    async fn get_chaos_object(&self, object: &ChaosObject) -> Result<Option<Object>, ApiError> {
+        let found = self.client.get(&chaos_object_ref(object)).await?;
         Ok(found.filter(|it| it.uid() == object.uid.as_deref()))
     }
 
     /// Patches an object with a UID precondition.
-    async fn change(&self, found: &Object, mut patch: Value) -> Result<(), Failure> {
+    async fn patch_instance(&self, found: &Object, mut patch: Value) -> Result<(), ApiError> {
         patch["metadata"]["uid"] = json!(found.uid());
-        self.reach.patch(found.reference(), &patch).await
+        self.client.patch(found.reference(), &patch).await
     }
 
-    async fn delete(&self, object: &ChaosObject) -> Result<(), Failure> {
+    async fn delete(&self, object: &ChaosObject) -> Result<(), ApiError> {
         let uid = object.uid.as_deref().unwrap_or_default();
-        self.reach.delete(&reference(object), uid, None).await
+        self.client
+            .delete(&chaos_object_ref(object), uid, None)
+            .await
     }
 
     /// Creates an EmergencyStop for the run's database, once. A user deletes it after
     /// investigating, possibly while the run is still open, so an annotation on the run keeps the
     /// next leader from recreating it.
-    async fn halt(&self, open: &Open, reason: &str) -> Result<(), Failure> {
-        let aimed = open.spec.aimed_at().cloned().map(|it| SubjectSpec {
-            namespace: it.namespace.or(Some(open.run.namespace.clone())),
+    async fn halt(&self, loaded: &LoadedRun, reason: &str) -> Result<(), ApiError> {
+        let target = loaded.spec.subject().cloned().map(|it| SubjectSpec {
+            namespace: it.namespace.or(Some(loaded.run.namespace.clone())),
             ..it
         });
-        let it = own(
-            stored_runs::STOP,
-            ("", &stop_of((&open.run.name, &open.run.uid))),
+        let it = firebreak_ref(
+            stored_runs::EMERGENCY_STOP,
+            "",
+            &stop_name(&loaded.run.name, &loaded.run.uid),
         );
-        let run = &open.stored.object;
-        if run.annotation(HALTED) == Some(it.name.as_str()) {
+        let run = &loaded.stored.object;
+        if run.annotation(HALTED_BY_ANNOTATION) == Some(it.name.as_str()) {
             return Ok(());
         }
         let stop = Object::new(json!({"apiVersion": it.api_version(), "kind": it.kind,
             "metadata": {"name": it.name},
-            "spec": {"reason": reason, "scope": {"database": aimed}}}));
-        let stop = stop.map_err(|error| Failure::Silent(error.to_string()))?;
-        match self.reach.create(&stop, false).await {
+            "spec": {"reason": reason, "scope": {"database": target}}}));
+        let stop = stop.map_err(|error| ApiError::Unavailable(error.to_string()))?;
+        match self.client.create(&stop, false).await {
             Err(other) if !other.is_conflict() => return Err(other),
             Ok(_) | Err(_) => {}
         }
-        let made = json!({"metadata": {"annotations": {HALTED: it.name}}});
-        self.change(run, made).await
+        let patch = json!({"metadata": {"annotations": {HALTED_BY_ANNOTATION: it.name}}});
+        self.patch_instance(run, patch).await
     }
 
     /// Deletes the leftover objects that have the run's label.
-    async fn sweep_run(&self, open: &Open) -> Result<(), Failure> {
-        for (it, uid) in self.left(open).await? {
-            self.reach.delete(&it, &uid, None).await?;
+    async fn sweep_run(&self, loaded: &LoadedRun) -> Result<(), ApiError> {
+        for (it, uid) in self.list_leftovers(loaded).await? {
+            self.client.delete(&it, &uid, None).await?;
         }
         Ok(())
     }
 
     /// Sets `spec.abort` on a run, as a user would.
-    pub(super) async fn abort(&self, (namespace, name): (&str, &str)) -> Result<(), Failure> {
-        let it = own(stored_runs::RUN, (namespace, name));
+    pub(super) async fn abort(&self, namespace: &str, name: &str) -> Result<(), ApiError> {
+        let it = firebreak_ref(stored_runs::RUN_KIND, namespace, name);
         let patch = json!({"spec": {"abort": true}});
-        self.reach.patch(&it, &patch).await
+        self.client.patch(&it, &patch).await
     }
 }
 
 /// Whether the effect injects a fault.
-fn hits(effect: &Effect) -> bool {
-    matches!(effect, Effect::Create(_) | Effect::Apply)
+fn injects(effect: &RunEffect) -> bool {
+    matches!(effect, RunEffect::Create(_) | RunEffect::Apply)
 }
 
 /// Returns the name of the EmergencyStop for a run. It includes part of the UID, because runs in
 /// other namespaces or on other days may have the same name, and the stop of one does not cover the
 /// others.
-fn stop_of((name, uid): (&str, &str)) -> String {
+fn stop_name(name: &str, uid: &str) -> String {
     let part = uid.split('-').next().unwrap_or_default();
     format!("{name}-{part}")
 }
 
 /// Returns the name of an effect for logging.
-fn name(effect: &Effect) -> &'static str {
+fn effect_name(effect: &RunEffect) -> &'static str {
     match effect {
-        Effect::Hold => "add finalizer",
-        Effect::LetGo => "remove finalizer",
-        Effect::BackUp(_) => "back up",
-        Effect::Reserve => "reserve",
-        Effect::Release => "release",
-        Effect::Create(_) => "create",
-        Effect::Apply => "apply",
-        Effect::Stop(_) => "stop",
-        Effect::Delete(_) => "delete",
-        Effect::Force(_) => "force",
-        Effect::PutBack(_) => "revert",
-        Effect::Sweep => "sweep",
-        Effect::Halt { .. } => "halt",
-        Effect::Tell { .. } => "emit event",
+        RunEffect::Hold => "add finalizer",
+        RunEffect::LetGo => "remove finalizer",
+        RunEffect::BackUp(_) => "back up",
+        RunEffect::Reserve => "reserve",
+        RunEffect::Release => "release",
+        RunEffect::Create(_) => "create",
+        RunEffect::Apply => "apply",
+        RunEffect::Stop(_) => "stop",
+        RunEffect::Delete(_) => "delete",
+        RunEffect::Force(_) => "force",
+        RunEffect::PutBack(_) => "revert",
+        RunEffect::Sweep => "sweep",
+        RunEffect::Halt { .. } => "halt",
+        RunEffect::Tell { .. } => "emit event",
     }
 }
 
@@ -268,8 +275,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn runs_that_are_called_alike_have_a_stop_each() {
-        let of = |uid: &str| stop_of(("drill-29384120", uid));
+    fn runs_with_the_same_name_get_distinct_stops() {
+        let of = |uid: &str| stop_name("drill-29384120", uid);
         assert_eq!(of("1c2f03aa-77b1-4f0e"), "drill-29384120-1c2f03aa");
         assert_ne!(of("1c2f03aa-77b1-4f0e"), of("9e0b51d4-77b1-4f0e"));
     }

@@ -6,20 +6,21 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::task::JoinHandle;
 
 use super::Scheduler;
-use crate::k8s::dynamic::ask;
+use crate::k8s::dynamic::with_timeout;
 use crate::k8s::events::{Event, event_name};
 use crate::object::Object;
 
 impl Scheduler {
     /// Emits an Event in the background and returns its task, unless it was emitted already. A
     /// failure blocks nothing: the next call tries again.
-    pub(super) fn tell(
+    pub(super) fn emit_event(
         &self,
         object: &Object,
-        (reason, message): (&str, &str),
+        reason: &str,
+        message: &str,
     ) -> Option<JoinHandle<()>> {
         let name = event_name((object.reference(), object.uid(), reason));
-        if !lock(&self.told).insert(name.clone()) {
+        if !lock(&self.emitted_events).insert(name.clone()) {
             return None;
         }
         tracing::warn!(object = %object.reference(), reason, message, "emitting Event");
@@ -32,10 +33,10 @@ impl Scheduler {
             time: (self.now)(),
             series: None,
         };
-        let client = self.reach.client();
-        let emitted = Arc::clone(&self.told);
+        let client = self.client.client();
+        let emitted = Arc::clone(&self.emitted_events);
         Some(tokio::spawn(async move {
-            if let Err(failure) = ask(event.create(client)).await {
+            if let Err(failure) = with_timeout(event.create(client)).await {
                 tracing::debug!(event = event.name.as_str(), %failure, "failed to create Event");
                 lock(&emitted).remove(&event.name);
             }

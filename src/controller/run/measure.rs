@@ -7,32 +7,33 @@ use jiff::Timestamp;
 
 use crate::run::spec::recovery::ResilienceMetrics;
 use crate::run::spec::status::ExperimentRunStatus;
-use crate::telemetry::metrics::probes::Traffic;
+use crate::telemetry::metrics::probes::ProbeTraffic;
 
 /// Returns the metrics of a run that is closing.
-pub(super) fn measured(
+pub(super) fn resilience_metrics(
     status: &ExperimentRunStatus,
-    traffic: &Traffic,
-    (noticed, throughput_drop): (Option<Timestamp>, Option<f64>),
+    traffic: &ProbeTraffic,
+    detected: Option<Timestamp>,
+    throughput_drop: Option<f64>,
 ) -> ResilienceMetrics {
     let requested_at = status.asked_at.map(|it| it.0);
-    let noticed = requested_at.zip(noticed).map(|(from, until)| {
-        let passed = Duration::try_from(until.duration_since(from));
-        passed.unwrap_or_default().as_secs_f64()
+    let detected = requested_at.zip(detected).map(|(from, until)| {
+        let elapsed = Duration::try_from(until.duration_since(from));
+        elapsed.unwrap_or_default().as_secs_f64()
     });
-    let took = status.recovery.as_ref().and_then(|it| it.seconds);
-    let asked = traffic.asked > 0;
-    let written = traffic.write_downtime.is_some();
-    let (lost, doubled) = (traffic.lost > 0, traffic.doubled > 0);
+    let recovery = status.recovery.as_ref().and_then(|it| it.seconds);
+    let has_requests = traffic.asked > 0;
+    let has_writes = traffic.write_downtime.is_some();
+    let (lost, duplicated) = (traffic.lost > 0, traffic.doubled > 0);
     // The absence of data loss is known only if the rows could be read back at the end.
-    let is_known = |wrong: bool| written && (wrong || !traffic.unseen);
+    let is_known = |has_errors: bool| has_writes && (has_errors || !traffic.unseen);
     let worst = status.worst.as_ref();
     ResilienceMetrics {
-        time_to_detection_seconds: noticed,
-        time_to_recovery_seconds: took.map(|it| Duration::from_secs(it.high).as_secs_f64()),
+        time_to_detection_seconds: detected,
+        time_to_recovery_seconds: recovery.map(|it| Duration::from_secs(it.high).as_secs_f64()),
         downtime_seconds: downtime(traffic).map(|it| it.as_secs_f64()),
-        failed_requests: asked.then_some(traffic.failed),
-        success_rate: asked.then(|| success(traffic)),
+        failed_requests: has_requests.then_some(traffic.failed),
+        success_rate: has_requests.then(|| success_rate(traffic)),
         latency_p50_seconds: traffic.p50.map(|it| it.as_secs_f64()),
         latency_p99_seconds: traffic.p99.map(|it| it.as_secs_f64()),
         throughput_drop_ratio: throughput_drop,
@@ -40,17 +41,17 @@ pub(super) fn measured(
         split_brain_events: worst.and_then(|it| it.split_brains),
         role_change_seconds: worst.and_then(|it| it.role_change_seconds),
         data_loss_bytes: is_known(lost).then_some(traffic.lost_bytes),
-        data_inconsistent: is_known(lost || doubled).then_some(lost || doubled),
+        data_inconsistent: is_known(lost || duplicated).then_some(lost || duplicated),
     }
 }
 
 /// Returns the longer of the write downtime and the response outage.
-fn downtime(traffic: &Traffic) -> Option<Duration> {
+fn downtime(traffic: &ProbeTraffic) -> Option<Duration> {
     traffic.write_downtime.max(traffic.outage)
 }
 
 /// Returns the fraction of successful requests, to six decimal places.
-fn success(traffic: &Traffic) -> f64 {
+fn success_rate(traffic: &ProbeTraffic) -> f64 {
     let good = traffic.asked.saturating_sub(traffic.failed);
     let millionths = good.saturating_mul(1_000_000) / traffic.asked.max(1);
     f64::from(u32::try_from(millionths).unwrap_or(u32::MAX)) / 1e6
@@ -61,7 +62,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::run::spec::recovery::WorstStatus;
+    use crate::run::spec::recovery::WorstObservedStatus;
 
     fn status() -> ExperimentRunStatus {
         let value = json!({"phase": "Closing", "askedAt": "2026-10-01T10:00:00Z",
@@ -71,8 +72,8 @@ mod tests {
     }
 
     #[test]
-    fn what_was_asked_is_told_and_what_was_not_is_absent() {
-        let found = measured(&status(), &Traffic::default(), (None, None));
+    fn unmeasured_values_are_absent() {
+        let found = resilience_metrics(&status(), &ProbeTraffic::default(), None, None);
         let expected = ResilienceMetrics {
             time_to_recovery_seconds: Some(8.0),
             ..ResilienceMetrics::default()
@@ -81,8 +82,8 @@ mod tests {
     }
 
     #[test]
-    fn figures_are_those_of_the_probes() {
-        let traffic = Traffic {
+    fn metrics_come_from_probe_statistics() {
+        let traffic = ProbeTraffic {
             asked: 8,
             failed: 2,
             p50: Some(Duration::from_millis(2)),
@@ -90,16 +91,16 @@ mod tests {
             write_downtime: Some(Duration::from_millis(1500)),
             lost: 1,
             lost_bytes: 84,
-            ..Traffic::default()
+            ..ProbeTraffic::default()
         };
         let failed = "2026-10-01T10:00:02.5Z".parse().ok();
         let mut status = status();
-        status.worst = Some(WorstStatus {
+        status.worst = Some(WorstObservedStatus {
             lag_seconds: Some(4.0),
             split_brains: Some(0),
             role_change_seconds: Some(7.5),
         });
-        let found = measured(&status, &traffic, (failed, Some(0.25)));
+        let found = resilience_metrics(&status, &traffic, failed, Some(0.25));
         let expected = ResilienceMetrics {
             time_to_detection_seconds: Some(2.5),
             time_to_recovery_seconds: Some(8.0),
@@ -119,36 +120,36 @@ mod tests {
     }
 
     #[test]
-    fn a_downtime_is_that_of_answers_too() {
-        let told = |writes: Option<u64>, answers: Option<u64>| {
-            let traffic = Traffic {
+    fn downtime_includes_response_outage() {
+        let metrics_for = |writes: Option<u64>, responses: Option<u64>| {
+            let traffic = ProbeTraffic {
                 write_downtime: writes.map(Duration::from_secs),
-                outage: answers.map(Duration::from_secs),
-                ..Traffic::default()
+                outage: responses.map(Duration::from_secs),
+                ..ProbeTraffic::default()
             };
-            measured(&status(), &traffic, (None, None)).downtime_seconds
+            resilience_metrics(&status(), &traffic, None, None).downtime_seconds
         };
-        assert_eq!(told(None, None), None);
-        assert_eq!(told(None, Some(3)), Some(3.0));
-        assert_eq!(told(Some(9), Some(3)), Some(9.0));
-        assert_eq!(told(Some(0), Some(3)), Some(3.0));
+        assert_eq!(metrics_for(None, None), None);
+        assert_eq!(metrics_for(None, Some(3)), Some(3.0));
+        assert_eq!(metrics_for(Some(9), Some(3)), Some(9.0));
+        assert_eq!(metrics_for(Some(0), Some(3)), Some(3.0));
     }
 
     #[test]
-    fn rows_that_nobody_could_look_at_in_the_end_are_not_said_to_be_there() {
-        let told = |lost: u64, unseen: bool| {
-            let traffic = Traffic {
+    fn data_loss_is_unknown_if_rows_could_not_be_read_back() {
+        let metrics_for = |lost: u64, unseen: bool| {
+            let traffic = ProbeTraffic {
                 write_downtime: Some(Duration::ZERO),
                 lost,
                 lost_bytes: lost * 84,
                 unseen,
-                ..Traffic::default()
+                ..ProbeTraffic::default()
             };
-            let found = measured(&status(), &traffic, (None, None));
+            let found = resilience_metrics(&status(), &traffic, None, None);
             (found.data_loss_bytes, found.data_inconsistent)
         };
-        assert_eq!(told(0, false), (Some(0), Some(false)));
-        assert_eq!(told(0, true), (None, None));
-        assert_eq!(told(1, true), (Some(84), Some(true)));
+        assert_eq!(metrics_for(0, false), (Some(0), Some(false)));
+        assert_eq!(metrics_for(0, true), (None, None));
+        assert_eq!(metrics_for(1, true), (Some(84), Some(true)));
     }
 }

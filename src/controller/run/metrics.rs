@@ -3,112 +3,116 @@
 
 use std::collections::BTreeSet;
 
-use super::control_loop::Seen;
-use super::sweep::Left;
-use super::{Scheduler, Who};
-use crate::inventory::{Backup, Inventory};
-use crate::k8s::stored_runs::{Open, Stored, created};
+use super::control_loop::RunSnapshot;
+use super::sweep::LeftoverCounts;
+use super::{ReplicaRole, Scheduler};
+use crate::inventory::{Inventory, LastBackup};
+use crate::k8s::stored_runs::{LoadedRun, StoredRun, created};
 use crate::k8s::{run_target, stored_runs};
 use crate::object::Object;
 use crate::run::disaster::SCENARIO;
 use crate::run::observed::Observed;
 use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SanctionedExperimentStatus};
-use crate::run::spec::status::{ExperimentRunStatus, PhaseWord};
-use crate::telemetry::metrics::gauges::{Kept, Standing, Target, standing, stops};
-use crate::telemetry::metrics::runs::{Change, counted, ticked};
-use crate::telemetry::metrics::{Family, Sample, Whose, gauges, metrics, zero_init};
+use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
+use crate::telemetry::metrics::gauges::{
+    ExperimentGaugeInput, RunGaugeInput, TargetGaugeInput, emergency_stop_gauges, experiment_gauges,
+};
+use crate::telemetry::metrics::runs::{RunStatusChange, change_samples, tick_samples};
+use crate::telemetry::metrics::{ExperimentLabels, Family, Sample, gauges, metrics, zero_init};
 use crate::telemetry::traces;
 
 /// Records the metrics and trace spans for a status transition of a run, after the status is
 /// stored.
-pub(super) fn count(run: &Stored, after: &ExperimentRunStatus) {
-    let whose = kept(run).whose();
+pub(super) fn record_transition(run: &StoredRun, after: &ExperimentRunStatus) {
+    let labels = gauge_run(run).labels();
     let name = run.object.reference().to_string();
-    let said = [
+    let attributes = [
         ("run", name.as_str()),
-        ("experiment", whose.experiment.as_str()),
-        ("database", whose.database.as_str()),
-        ("fault", whose.fault.as_str()),
+        ("experiment", labels.experiment.as_str()),
+        ("database", labels.database.as_str()),
+        ("fault", labels.fault.as_str()),
     ];
-    traces::run((run.uid(), run.created()), &said, (&run.status, after));
-    let change = Change {
-        whose: &whose,
+    traces::trace_run(run.uid(), run.created(), &attributes, &run.status, after);
+    let change = RunStatusChange {
+        whose: &labels,
         made: run.created(),
         before: &run.status,
         after,
     };
-    metrics().tell(&counted(&change));
+    metrics().record(&change_samples(&change));
 }
 
 /// Records the tick metrics of an experiment, after its status is stored.
-pub(super) fn count_ticks(
+pub(super) fn record_ticks(
     experiment: &Object,
     before: &SanctionedExperimentStatus,
     after: &SanctionedExperimentStatus,
 ) {
     let it = experiment.reference();
-    metrics().tell(&ticked((&it.namespace, &it.name), before, after));
+    metrics().record(&tick_samples((&it.namespace, &it.name), before, after));
 }
 
 /// Publishes the number of leftover objects, by kind.
-pub(super) fn orphans(left: &Left) {
+pub(super) fn record_orphans(leftovers: &LeftoverCounts) {
     let one = |(kind, count): (&String, &u32)| Sample {
         family: Family::Orphans,
         labels: vec![kind.clone()],
         number: f64::from(*count),
     };
-    let told: Vec<Sample> = left.iter().map(one).collect();
-    metrics().replace(&[Family::Orphans], &told);
+    let samples: Vec<Sample> = leftovers.iter().map(one).collect();
+    metrics().replace(&[Family::Orphans], &samples);
 }
 
 /// Initializes all counters to zero. Every replica does this, because any of them may end a run.
-pub(super) fn introduce(experiments: &[Object], seen: &Seen) {
-    metrics().tell(&zero_init::of_all());
-    let mut there = BTreeSet::new();
+pub(super) fn init_metrics(experiments: &[Object], snapshot: &RunSnapshot) {
+    metrics().record(&zero_init::global_zeros());
+    let mut existing = BTreeSet::new();
     for object in experiments {
-        let whose = whose(object, spec(object).as_ref());
-        metrics().tell(&zero_init::of(&whose));
-        there.insert((whose.namespace, whose.experiment));
+        let labels = experiment_labels(object, spec(object).as_ref());
+        metrics().record(&zero_init::experiment_zeros(&labels));
+        existing.insert((labels.namespace, labels.experiment));
     }
-    let runs = seen.runs.iter();
-    there.extend(runs.map(|run| (run.namespace().to_owned(), run.spec.experiment.clone())));
-    metrics().keep(&there);
+    let runs = snapshot.runs.iter();
+    existing.extend(runs.map(|run| (run.namespace().to_owned(), run.spec.experiment.clone())));
+    metrics().retain_experiments(&existing);
 }
 
 impl Scheduler {
     /// Publishes the gauges of experiments, runs and EmergencyStops.
-    pub(super) fn tell_standing(&self, experiments: &[Object], seen: &Seen) {
-        let inventory = self.outlook.view((self.now)()).inventory;
-        let experiments = experiments.iter().map(|it| stands(it, &inventory));
-        let experiments: Vec<Standing> = experiments.collect();
-        let mut runs: Vec<&Stored> = seen.runs.iter().collect();
+    pub(super) fn record_gauges(&self, experiments: &[Object], snapshot: &RunSnapshot) {
+        let inventory = self.views.view((self.now)()).inventory;
+        let experiments = experiments
+            .iter()
+            .map(|it| gauge_experiment(it, &inventory));
+        let experiments: Vec<ExperimentGaugeInput> = experiments.collect();
+        let mut runs: Vec<&StoredRun> = snapshot.runs.iter().collect();
         runs.sort_by_key(|run| std::cmp::Reverse(run.created()));
-        let kept: Vec<Kept<'_>> = runs.into_iter().map(kept).collect();
-        let made = seen.stops.as_ref().ok();
-        let made = made.map(|all| all.iter().filter_map(created).collect::<Vec<_>>());
-        let mut told = standing(&experiments, &kept);
-        told.extend(stops(made.as_deref()));
-        metrics().replace(gauges::FAMILIES, &told);
-        metrics().keep_runs(|namespace, name| {
-            let mut open = kept
+        let gauge_runs: Vec<RunGaugeInput<'_>> = runs.into_iter().map(gauge_run).collect();
+        let stop_times = snapshot.stops.as_ref().ok();
+        let stop_times = stop_times.map(|all| all.iter().filter_map(created).collect::<Vec<_>>());
+        let mut samples = experiment_gauges(&experiments, &gauge_runs);
+        samples.extend(emergency_stop_gauges(stop_times.as_deref()));
+        metrics().replace(gauges::FAMILIES, &samples);
+        metrics().retain_runs(|namespace, name| {
+            let mut open_runs = gauge_runs
                 .iter()
-                .filter(|it| it.status.phase != PhaseWord::Closed);
-            open.any(|it| (it.namespace, it.name) == (namespace, name))
+                .filter(|it| it.status.phase != RunPhase::Closed);
+            open_runs.any(|it| (it.namespace, it.name) == (namespace, name))
         });
     }
 
     /// Publishes the probe metrics of a run. Only the leader runs probes.
-    pub(super) fn tell_probes(&self, open: &Open, seen: &Observed, who: Who) {
-        if who == Who::Leader {
-            let whose = kept(&open.stored).whose();
-            let news = self.prober.news(&open.run.uid);
-            metrics().tell_probes((&whose, &open.run.name), &seen.probes, &news);
+    pub(super) fn record_probes(&self, loaded: &LoadedRun, observed: &Observed, role: ReplicaRole) {
+        if role == ReplicaRole::Leader {
+            let labels = gauge_run(&loaded.stored).labels();
+            let updates = self.prober.take_traffic_delta(&loaded.run.uid);
+            metrics().record_probes((&labels, &loaded.run.name), &observed.probes, &updates);
         }
     }
 }
 
-fn kept(run: &Stored) -> Kept<'_> {
-    Kept {
+fn gauge_run(run: &StoredRun) -> RunGaugeInput<'_> {
+    RunGaugeInput {
         namespace: run.namespace(),
         name: run.name(),
         spec: &run.spec,
@@ -122,21 +126,21 @@ fn spec(object: &Object) -> Option<SanctionedExperimentSpec> {
     serde_json::from_value(spec?).ok()
 }
 
-fn whose(object: &Object, spec: Option<&SanctionedExperimentSpec>) -> Whose {
+fn experiment_labels(object: &Object, spec: Option<&SanctionedExperimentSpec>) -> ExperimentLabels {
     let it = object.reference();
-    Whose::of((&it.namespace, &it.name), spec)
+    ExperimentLabels::new(&it.namespace, &it.name, spec)
 }
 
-fn stands(object: &Object, inventory: &Inventory) -> Standing {
+fn gauge_experiment(object: &Object, inventory: &Inventory) -> ExperimentGaugeInput {
     let spec = spec(object);
-    let place = &object.reference().namespace;
-    Standing {
-        whose: whose(object, spec.as_ref()),
+    let namespace = &object.reference().namespace;
+    ExperimentGaugeInput {
+        whose: experiment_labels(object, spec.as_ref()),
         made: created(object).unwrap_or_default(),
         suspended: spec.as_ref().is_some_and(|it| it.suspend),
         scenario: object.annotation(SCENARIO).map(str::to_owned),
         status: stored_runs::status(object),
-        target: spec.and_then(|spec| target(&spec, place, inventory)),
+        target: spec.and_then(|spec| target(&spec, namespace, inventory)),
     }
 }
 
@@ -144,20 +148,20 @@ fn target(
     spec: &SanctionedExperimentSpec,
     namespace: &str,
     inventory: &Inventory,
-) -> Option<Target> {
+) -> Option<TargetGaugeInput> {
     let id = run_target::find(spec, namespace, inventory).ok()?;
     let group = inventory.group(id);
     let members = group.members.iter();
     let healthy = members.filter(|id| inventory.pod(**id).healthy).count();
     let database = group.database.as_deref();
-    Some(Target {
+    Some(TargetGaugeInput {
         healthy: u32::try_from(healthy).unwrap_or(u32::MAX),
-        minimum: run_target::minimum(spec, group),
+        minimum: run_target::min_healthy(spec, group),
         desired: group.size,
         lag: database.and_then(|it| it.lag).map(|it| it.as_secs_f64()),
         backup: database.and_then(|it| match it.backup {
-            Backup::At(finished) => Some(finished),
-            Backup::Never | Backup::Unknown(_) => None,
+            LastBackup::At(finished) => Some(finished),
+            LastBackup::Never | LastBackup::Unknown(_) => None,
         }),
     })
 }

@@ -9,7 +9,7 @@
 
 // Control loops of the leader and of all replicas: create runs from ticks, and reconcile each run.
 mod control_loop;
-mod due;
+mod requeue;
 mod ticks;
 mod windows;
 mod history;
@@ -19,17 +19,17 @@ mod sweep;
 // Inputs of the state machine.
 mod observe;
 mod sanction;
-mod stopped;
+mod emergency_stop;
 mod checks;
 mod skew;
-mod permitted;
+mod policy_recheck;
 
 // Target selection and reservations.
 mod choose;
 mod native;
-mod deed;
+mod native_fault;
 mod reservation;
-mod refusals;
+mod run_errors;
 
 // Effects, Events and metrics.
 mod effects;
@@ -48,23 +48,23 @@ use std::sync::{Arc, Mutex};
 
 use kube::Client;
 
-pub use windows::shut;
+pub use windows::closed_windows;
 
-use crate::k8s::dynamic::Reach;
-use crate::k8s::ledger_store::Store;
-use crate::k8s::view::Outlook;
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::ledger_store::LedgerStore;
+use crate::k8s::view::ViewSource;
 use crate::k8s::{Clock, account};
 use crate::object::Object;
 use crate::probe::Prober;
 use crate::run::sanctioned::KIND;
-use reconcile::Unanswered;
-use refusals::Refusals;
-use reservation::Promises;
-use skew::Skew;
+use reconcile::UnackedWrites;
+use reservation::RunReservations;
+use run_errors::RunErrors;
+use skew::ClockSkew;
 
 /// Role in which a replica reconciles a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Who {
+enum ReplicaRole {
     /// The leader, which may start and stop faults.
     Leader,
     /// Any replica, which may only stop faults.
@@ -73,30 +73,30 @@ enum Who {
 
 /// Controller that schedules and executes sanctioned experiments.
 pub struct Scheduler {
-    reach: Reach,
-    outlook: Arc<dyn Outlook>,
-    promises: Promises,
+    client: DynamicClient,
+    views: Arc<dyn ViewSource>,
+    reservations: RunReservations,
     /// Permanent error from requesting a backup, by run.
-    unmade: Refusals,
+    backup_errors: RunErrors,
     /// Error of the last attempt to reserve victims or inject a fault, by run.
-    last_failure: Refusals,
+    last_failure: RunErrors,
     /// Status writes whose outcome is unknown.
-    unanswered: Unanswered,
+    unacked_writes: UnackedWrites,
     prober: Prober,
     now: Clock,
     /// Username of firebreak's ServiceAccount, as the validating webhook sees it.
     account: String,
-    skew: Skew,
+    skew: ClockSkew,
     /// Names of the Events that have been emitted.
-    told: Arc<Mutex<BTreeSet<String>>>,
+    emitted_events: Arc<Mutex<BTreeSet<String>>>,
 }
 
 /// Drop guard that stops all probes when leadership ends. The next leader restarts them.
-struct Asking<'s>(&'s Prober);
+struct ProbeGuard<'s>(&'s Prober);
 
-impl Drop for Asking<'_> {
+impl Drop for ProbeGuard<'_> {
     fn drop(&mut self) {
-        self.0.forget_all();
+        self.0.stop_all();
     }
 }
 
@@ -109,44 +109,45 @@ pub(crate) fn backup_kinds() -> impl Iterator<Item = (&'static str, &'static str
 ///
 /// # Errors
 /// Returns the API server's message if the list fails.
-pub async fn experiments(client: Client) -> Result<Vec<Object>, String> {
-    let found = crate::k8s::stored_runs::all(&Reach::new(client), KIND).await;
+pub async fn list_experiments(client: Client) -> Result<Vec<Object>, String> {
+    let found = crate::k8s::stored_runs::list_all(&DynamicClient::new(client), KIND).await;
     found.map_err(|failure| failure.to_string())
 }
 
 impl Scheduler {
     /// Creates the controller. `namespace` is the namespace in which firebreak runs.
     #[must_use]
-    pub fn new(
+    pub fn for_namespace(
         client: Client,
-        (outlook, store): (Arc<dyn Outlook>, Arc<dyn Store>),
+        views: Arc<dyn ViewSource>,
+        store: Arc<dyn LedgerStore>,
         namespace: &str,
         now: Clock,
     ) -> Self {
         let account = account(namespace);
         Self {
             prober: Prober::new(client.clone(), Arc::clone(&now)),
-            promises: Promises::new(store, &account),
-            unmade: Refusals::default(),
-            last_failure: Refusals::default(),
-            unanswered: Unanswered::default(),
-            reach: Reach::new(client),
-            outlook,
+            reservations: RunReservations::new(store, &account),
+            backup_errors: RunErrors::default(),
+            last_failure: RunErrors::default(),
+            unacked_writes: UnackedWrites::default(),
+            client: DynamicClient::new(client),
+            views,
             now,
             account,
-            skew: Skew::default(),
-            told: Arc::default(),
+            skew: ClockSkew::default(),
+            emitted_events: Arc::default(),
         }
     }
 
     /// Runs the leader's control loops until cancelled.
-    pub async fn lead(&self) {
-        let _asking = Asking(&self.prober);
-        control_loop::lead(self).await;
+    pub async fn run_leader(&self) {
+        let _probe_guard = ProbeGuard(&self.prober);
+        control_loop::run_leader(self).await;
     }
 
     /// Runs the loop that every replica runs, which stops faults that must not continue.
-    pub async fn watch(&self) {
-        control_loop::watch(self).await;
+    pub async fn run_monitor(&self) {
+        control_loop::run_monitor(self).await;
     }
 }

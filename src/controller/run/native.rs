@@ -8,29 +8,31 @@ use serde_json::{Value, json};
 use crate::fault::PROGRAM_LABELS;
 use crate::inventory::{Group, Inventory};
 use crate::object::Object;
-use crate::run::observed::{Member, Refusal, Refused};
-use crate::run::pin::{FENCE, For, MANAGED_BY, RUN, RUN_NAMESPACE, RUN_UID};
-use crate::run::spec::native::{DirectionWord, NativeSpec, PartitionSpec, StressSpec};
-use crate::run::spec::status::{UndoStatus, UndoWord};
+use crate::run::observed::{Member, TargetingError, TargetingErrorReason};
+use crate::run::pin::{
+    FENCE_ANNOTATION, MANAGED_BY, RUN_LABEL, RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL, RunRef,
+};
+use crate::run::spec::native::{NativeSpec, PartitionDirection, PartitionSpec, StressSpec};
+use crate::run::spec::status::{UndoAction, UndoStatus};
 
 /// Labels that can identify an individual pod.
-const OWN: [&str; 3] = [
+const IDENTITY_LABELS: [&str; 3] = [
     "statefulset.kubernetes.io/pod-name",
     "cnpg.io/instanceName",
     "apps.kubernetes.io/pod-index",
 ];
 /// Seconds that a stress Job may live beyond its duration, since its pods may have to pull their
 /// image. firebreak normally ends the Job; this deadline ends it otherwise.
-const LATE: u64 = 180;
+const DEADLINE_MARGIN_SECONDS: u64 = 180;
 /// Label that has a distinct value on each node.
-const HOST: &str = "kubernetes.io/hostname";
+const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 /// Pod Security Admission label of a namespace, and its strictest level.
-const ENFORCED: (&str, &str) = ("pod-security.kubernetes.io/enforce", "restricted");
+const POD_SECURITY_RESTRICTED: (&str, &str) = ("pod-security.kubernetes.io/enforce", "restricted");
 /// UID and GID of the user `nobody`.
 const NOBODY: u32 = 65534;
 
-fn refused(reason: Refusal, message: impl Into<String>) -> Refused {
-    Refused {
+fn refused(reason: TargetingErrorReason, message: impl Into<String>) -> TargetingError {
+    TargetingError {
         reason,
         message: message.into(),
     }
@@ -40,59 +42,61 @@ fn refused(reason: Refusal, message: impl Into<String>) -> Refused {
 pub(super) fn object(
     native: &NativeSpec,
     members: &[&Member],
-    (of, inventory): (For<'_>, &Inventory),
-) -> Result<Option<Object>, Refused> {
+    run: RunRef<'_>,
+    inventory: &Inventory,
+) -> Result<Option<Object>, TargetingError> {
     let value = match (&native.partition, &native.stress) {
-        (Some(partition), _) => policy(partition, members, (of, inventory))?,
+        (Some(partition), _) => network_policy(partition, members, run, inventory)?,
         (None, Some(stress)) => {
-            let job = job(stress, members, of)?;
+            let job = stress_job(stress, members, run)?;
             // In other namespaces the image runs as built, because some do not work without root.
-            if is_restricted(inventory, of.namespace) {
-                restricted(job)
+            if is_restricted(inventory, run.namespace) {
+                with_restricted_security(job)
             } else {
                 job
             }
         }
         (None, None) => return Ok(None),
     };
-    let object =
-        Object::new(value).map_err(|error| refused(Refusal::NotPinned, error.to_string()))?;
+    let object = Object::new(value)
+        .map_err(|error| refused(TargetingErrorReason::NotPinned, error.to_string()))?;
     Ok(Some(object))
 }
 
-fn metadata(of: For<'_>, namespace: &str) -> Value {
+fn metadata(run: RunRef<'_>, namespace: &str) -> Value {
     json!({
-        "name": of.name, "namespace": namespace,
-        "labels": {RUN: of.name, RUN_UID: of.uid, MANAGED_BY.0: MANAGED_BY.1},
-        "annotations": {FENCE: of.fence, RUN_NAMESPACE: of.namespace},
+        "name": run.name, "namespace": namespace,
+        "labels": {RUN_LABEL: run.name, RUN_UID_LABEL: run.uid, MANAGED_BY.0: MANAGED_BY.1},
+        "annotations": {FENCE_ANNOTATION: run.fence, RUN_NAMESPACE_ANNOTATION: run.namespace},
     })
 }
 
 /// Builds a NetworkPolicy that selects exactly these pods and allows them no traffic. It is
 /// labelled as chaos, so that it is created only if the validating webhook responds, and so that
 /// other verdicts count it.
-fn policy(
+fn network_policy(
     partition: &PartitionSpec,
     members: &[&Member],
-    (of, inventory): (For<'_>, &Inventory),
-) -> Result<Value, Refused> {
+    run: RunRef<'_>,
+    inventory: &Inventory,
+) -> Result<Value, TargetingError> {
     let namespaces: BTreeSet<&str> = members.iter().map(|it| it.namespace.as_str()).collect();
     let mut namespaces = namespaces.into_iter();
     let (Some(namespace), None) = (namespaces.next(), namespaces.next()) else {
         return Err(refused(
-            Refusal::NotPinned,
+            TargetingErrorReason::NotPinned,
             "the targets are not all in one namespace",
         ));
     };
-    let (key, values) = selection(members, inventory)?;
+    let (key, values) = unique_selector(members, inventory)?;
     let types = match partition.direction {
-        DirectionWord::Ingress => json!(["Ingress"]),
-        DirectionWord::Egress => json!(["Egress"]),
-        DirectionWord::Both => json!(["Ingress", "Egress"]),
+        PartitionDirection::Ingress => json!(["Ingress"]),
+        PartitionDirection::Egress => json!(["Egress"]),
+        PartitionDirection::Both => json!(["Ingress", "Egress"]),
     };
-    let mut metadata = metadata(of, namespace);
+    let mut metadata = metadata(run, namespace);
     for label in PROGRAM_LABELS.iter().take(1) {
-        metadata["labels"][*label] = json!(of.name);
+        metadata["labels"][*label] = json!(run.name);
     }
     Ok(json!({
         "apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": metadata,
@@ -104,60 +108,64 @@ fn policy(
 }
 
 /// Finds a label, and its values on these pods, that no other pod in their namespace has.
-fn selection<'m>(
+fn unique_selector<'m>(
     members: &[&'m Member],
     inventory: &'m Inventory,
-) -> Result<(&'static str, BTreeSet<String>), Refused> {
+) -> Result<(&'static str, BTreeSet<String>), TargetingError> {
     let label = |member: &Member, key: &str| {
         let id = inventory.find_pod(&member.namespace, &member.name)?;
         let value = inventory.pod(id).labels.get(key)?;
         Some(value.to_owned())
     };
-    let others = |key: &str, values: &BTreeSet<String>| {
+    let matches_others = |key: &str, values: &BTreeSet<String>| {
         let mut pods = inventory.pods().map(|(_, pod)| pod);
         pods.any(|pod| {
-            let ours = members
+            let is_target = members
                 .iter()
                 .any(|it| pod.namespace == it.namespace.as_str() && pod.name == it.name.as_str());
-            let beside = members
+            let same_namespace = members
                 .iter()
                 .any(|it| pod.namespace == it.namespace.as_str());
-            let has = pod.labels.get(key).is_some_and(|it| values.contains(it));
-            beside && !ours && has
+            let has_value = pod.labels.get(key).is_some_and(|it| values.contains(it));
+            same_namespace && !is_target && has_value
         })
     };
-    let found = OWN.into_iter().find_map(|key| {
+    let found = IDENTITY_LABELS.into_iter().find_map(|key| {
         let values: Option<BTreeSet<String>> =
             members.iter().map(|member| label(member, key)).collect();
-        let values = values.filter(|values| !values.is_empty() && !others(key, values))?;
+        let values = values.filter(|values| !values.is_empty() && !matches_others(key, values))?;
         Some((key, values))
     });
-    let none = "no label distinguishes the targets from all other pods, so a NetworkPolicy cannot select them";
-    found.ok_or_else(|| refused(Refusal::NotPinned, none))
+    let message = "no label distinguishes the targets from all other pods, so a NetworkPolicy cannot select them";
+    found.ok_or_else(|| refused(TargetingErrorReason::NotPinned, message))
 }
 
 /// Builds a Job with one pod on the node of each target.
-fn job(stress: &StressSpec, members: &[&Member], of: For<'_>) -> Result<Value, Refused> {
+fn stress_job(
+    stress: &StressSpec,
+    members: &[&Member],
+    run: RunRef<'_>,
+) -> Result<Value, TargetingError> {
     let nodes: BTreeSet<&str> = members.iter().map(|it| it.node.as_str()).collect();
     if nodes.contains("") || nodes.is_empty() {
         return Err(refused(
-            Refusal::NotPinned,
+            TargetingErrorReason::NotPinned,
             "a target is not scheduled to a node",
         ));
     }
     let pods = nodes.len();
-    let labels = json!({RUN: of.name, RUN_UID: of.uid, MANAGED_BY.0: MANAGED_BY.1});
-    let apart = json!([{"labelSelector": {"matchLabels": {RUN_UID: of.uid}},
-        "topologyKey": HOST}]);
+    let labels = json!({RUN_LABEL: run.name, RUN_UID_LABEL: run.uid, MANAGED_BY.0: MANAGED_BY.1});
+    let anti_affinity = json!([{"labelSelector": {"matchLabels": {RUN_UID_LABEL: run.uid}},
+        "topologyKey": HOSTNAME_LABEL}]);
     // One term per node, because a `metadata.name` requirement accepts only one value.
-    let named = |node: &&str| json!({"matchFields": [{"key": "metadata.name", "operator": "In", "values": [node]}]});
-    let there: Vec<Value> = nodes.iter().map(named).collect();
+    let node_term = |node: &&str| json!({"matchFields": [{"key": "metadata.name", "operator": "In", "values": [node]}]});
+    let node_terms: Vec<Value> = nodes.iter().map(node_term).collect();
     let seconds = stress.duration.0.as_secs();
     Ok(json!({
-        "apiVersion": "batch/v1", "kind": "Job", "metadata": metadata(of, of.namespace),
+        "apiVersion": "batch/v1", "kind": "Job", "metadata": metadata(run, run.namespace),
         "spec": {
             "parallelism": pods, "completions": pods, "backoffLimit": 0,
-            "activeDeadlineSeconds": seconds.saturating_add(LATE),
+            "activeDeadlineSeconds": seconds.saturating_add(DEADLINE_MARGIN_SECONDS),
             "template": {"metadata": {"labels": labels}, "spec": {
                 "restartPolicy": "Never",
                 "automountServiceAccountToken": false,
@@ -165,8 +173,8 @@ fn job(stress: &StressSpec, members: &[&Member], of: For<'_>) -> Result<Value, R
                 "tolerations": [{"operator": "Exists"}],
                 "affinity": {
                     "nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {
-                        "nodeSelectorTerms": there}},
-                    "podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": apart},
+                        "nodeSelectorTerms": node_terms}},
+                    "podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": anti_affinity},
                 },
                 "containers": [{
                     "name": "stress", "image": stress.image, "command": stress.command,
@@ -181,14 +189,14 @@ fn job(stress: &StressSpec, members: &[&Member], of: For<'_>) -> Result<Value, R
 
 /// Whether a namespace enforces the `restricted` Pod Security Standard.
 fn is_restricted(inventory: &Inventory, namespace: &str) -> bool {
-    let (label, strictest) = ENFORCED;
+    let (label, strictest) = POD_SECURITY_RESTRICTED;
     let found = inventory.namespace(namespace);
     let level = found.and_then(|it| it.labels.get(label));
     level.is_some_and(|it| it == strictest)
 }
 
 /// Makes the pods of a Job run as `nobody`, as the `restricted` standard requires a non-root user.
-fn restricted(mut job: Value) -> Value {
+fn with_restricted_security(mut job: Value) -> Value {
     if let Some(pod) = job.pointer_mut("/spec/template/spec") {
         pod["securityContext"] = json!({
             "runAsNonRoot": true, "runAsUser": NOBODY, "runAsGroup": NOBODY,
@@ -209,9 +217,9 @@ pub(super) fn undo(
     native: &NativeSpec,
     members: &[&Member],
     group: &Group,
-) -> Result<Vec<UndoStatus>, Refused> {
+) -> Result<Vec<UndoStatus>, TargetingError> {
     if native.scale.is_some() {
-        return scaled(members, group);
+        return scale_undo(members, group);
     }
     if native.drain.is_none() {
         return Ok(Vec::new());
@@ -219,15 +227,15 @@ pub(super) fn undo(
     let nodes: BTreeSet<&str> = members.iter().map(|it| it.node.as_str()).collect();
     if nodes.contains("") {
         return Err(refused(
-            Refusal::NotPinned,
+            TargetingErrorReason::NotPinned,
             "a target is not scheduled to a node",
         ));
     }
-    let uncordon = |node: &str| of_core(UndoWord::Uncordon, "Node", ("", node));
+    let uncordon = |node: &str| core_undo(UndoAction::Uncordon, "Node", "", node);
     Ok(nodes.into_iter().map(uncordon).collect())
 }
 
-fn of_core(what: UndoWord, kind: &str, (namespace, name): (&str, &str)) -> UndoStatus {
+fn core_undo(what: UndoAction, kind: &str, namespace: &str, name: &str) -> UndoStatus {
     UndoStatus {
         what,
         api_version: "v1".to_owned(),
@@ -239,20 +247,21 @@ fn of_core(what: UndoWord, kind: &str, (namespace, name): (&str, &str)) -> UndoS
     }
 }
 
-fn scaled(members: &[&Member], group: &Group) -> Result<Vec<UndoStatus>, Refused> {
-    let known = group.api_group == "apps" && ["Deployment", "StatefulSet"].contains(&&*group.kind);
-    if !known {
+fn scale_undo(members: &[&Member], group: &Group) -> Result<Vec<UndoStatus>, TargetingError> {
+    let scalable =
+        group.api_group == "apps" && ["Deployment", "StatefulSet"].contains(&&*group.kind);
+    if !scalable {
         let message =
             format!("{group} cannot be scaled: only StatefulSets and Deployments are supported");
-        return Err(refused(Refusal::NotScalable, message));
+        return Err(refused(TargetingErrorReason::NotScalable, message));
     }
     // A StatefulSet removes its highest ordinals. The targets in a Deployment need a deletion cost
     // to be removed first.
     let ranked = members.iter().filter(|_| group.kind == "Deployment");
-    let rank = |it: &&Member| of_core(UndoWord::Rank, "Pod", (&it.namespace, &it.name));
+    let rank = |it: &&Member| core_undo(UndoAction::Rank, "Pod", &it.namespace, &it.name);
     let mut undo: Vec<UndoStatus> = ranked.map(rank).collect();
     undo.push(UndoStatus {
-        what: UndoWord::Scale,
+        what: UndoAction::Scale,
         api_version: "apps/v1".to_owned(),
         kind: group.kind.to_string(),
         namespace: group.namespace.to_string(),
@@ -265,7 +274,7 @@ fn scaled(members: &[&Member], group: &Group) -> Result<Vec<UndoStatus>, Refused
 
 /// Builds the PodChaos that represents a native fault in the ledger, in a form that every verdict
 /// understands. Its targets count as down.
-pub(super) fn stand_in(of: For<'_>, members: &[(&str, &str)], seconds: u64) -> Option<Object> {
+pub(super) fn stand_in(run: RunRef<'_>, members: &[(&str, &str)], seconds: u64) -> Option<Object> {
     let mut names = serde_json::Map::new();
     for (namespace, name) in members {
         let list = names.entry((*namespace).to_owned()).or_insert(json!([]));
@@ -278,7 +287,7 @@ pub(super) fn stand_in(of: For<'_>, members: &[(&str, &str)], seconds: u64) -> O
         spec["action"] = json!("pod-failure");
         spec["duration"] = json!(format!("{seconds}s"));
     }
-    let metadata = metadata(of, of.namespace);
+    let metadata = metadata(run, run.namespace);
     let value = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": metadata, "spec": spec});
     Object::new(value).ok()
@@ -287,10 +296,10 @@ pub(super) fn stand_in(of: For<'_>, members: &[(&str, &str)], seconds: u64) -> O
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fault::{self, Surroundings};
+    use crate::fault::{self, ReferencedObjects};
     use crate::inventory::Origin;
 
-    const OF: For<'_> = For {
+    const RUN_REF: RunRef<'_> = RunRef {
         namespace: "drills",
         name: "drill-1",
         uid: "run",
@@ -324,58 +333,60 @@ mod tests {
     }
 
     #[test]
-    fn a_partition_selects_its_targets_and_nobody_else_and_says_that_it_is_chaos() {
+    fn partition_selects_only_its_targets_and_is_labelled_as_chaos() {
         let world = world("statefulset.kubernetes.io/pod-name");
         let partition = native(json!({"partition": {"duration": "60s"}}));
         let member = member(1);
-        let made = object(&partition, &[&member], (OF, &world))
+        let built = object(&partition, &[&member], RUN_REF, &world)
             .unwrap()
             .unwrap();
-        assert_eq!(made.reference().namespace, "db");
-        let chosen = made
+        assert_eq!(built.reference().namespace, "db");
+        let chosen = built
             .value()
             .pointer("/spec/podSelector/matchExpressions/0/values");
         assert_eq!(chosen, Some(&json!(["ledger-1"])));
-        let read = fault::read(&made, Surroundings::NONE).unwrap().unwrap();
+        let read = fault::read(&built, ReferencedObjects::NONE)
+            .unwrap()
+            .unwrap();
         assert!(read.declared);
-        assert_eq!(made.annotation(RUN_NAMESPACE), Some("drills"));
+        assert_eq!(built.annotation(RUN_NAMESPACE_ANNOTATION), Some("drills"));
     }
 
     #[test]
-    fn who_cannot_be_told_from_others_is_not_cut_off() {
+    fn partition_is_rejected_without_a_unique_label() {
         let partition = native(json!({"partition": {"duration": "60s"}}));
         let member = member(1);
-        let refused = object(&partition, &[&member], (OF, &world("app"))).unwrap_err();
-        assert_eq!(refused.reason, Refusal::NotPinned);
+        let refused = object(&partition, &[&member], RUN_REF, &world("app")).unwrap_err();
+        assert_eq!(refused.reason, TargetingErrorReason::NotPinned);
     }
 
     #[test]
-    fn a_stress_runs_on_the_nodes_of_its_targets_within_its_limits() {
+    fn stress_runs_on_target_nodes_with_its_limits() {
         let stress = native(json!({"stress": {"duration": "60s", "image": "stress:1",
             "command": ["stress"], "limits": {"cpu": "1", "memory": "1Gi"}}}));
         let (one, two) = (member(0), member(1));
         let world = world("app");
-        let made = object(&stress, &[&one, &two], (OF, &world))
+        let built = object(&stress, &[&one, &two], RUN_REF, &world)
             .unwrap()
             .unwrap();
-        assert_eq!(made.value().pointer("/spec/parallelism"), Some(&json!(2)));
+        assert_eq!(built.value().pointer("/spec/parallelism"), Some(&json!(2)));
         let limits = "/spec/template/spec/containers/0/resources/limits/cpu";
-        assert_eq!(made.value().pointer(limits), Some(&json!("1")));
+        assert_eq!(built.value().pointer(limits), Some(&json!("1")));
     }
 
     /// Otherwise Pod Security Admission rejects the pods and no load is ever applied.
     #[test]
-    fn a_stress_runs_as_nobody_where_the_namespace_takes_no_other_pods() {
+    fn stress_runs_as_non_root_in_restricted_namespace() {
         let stress = native(json!({"stress": {"duration": "60s", "image": "stress:1",
             "command": ["stress"], "limits": {"cpu": "1", "memory": "1Gi"}}}));
         let pod = |level: &str| {
             let labels = json!({"pod-security.kubernetes.io/enforce": level});
             let namespace = json!({"apiVersion": "v1", "kind": "Namespace",
-                "metadata": {"name": OF.namespace, "labels": labels}});
+                "metadata": {"name": RUN_REF.namespace, "labels": labels}});
             let world = [Object::new(namespace).unwrap()];
             let world = Inventory::from_objects(&world, Origin::Recorded);
-            let made = object(&stress, &[&member(0)], (OF, &world)).unwrap();
-            made.unwrap().value()["spec"]["template"]["spec"].clone()
+            let built = object(&stress, &[&member(0)], RUN_REF, &world).unwrap();
+            built.unwrap().value()["spec"]["template"]["spec"].clone()
         };
         let restricted = pod("restricted");
         let secure = &restricted["securityContext"];
@@ -388,10 +399,10 @@ mod tests {
     }
 
     #[test]
-    fn what_is_done_without_an_object_stands_in_the_ledger_as_one_that_can_be_read() {
+    fn stand_in_parses_as_a_chaos_object() {
         for seconds in [0, 60] {
-            let made = stand_in(OF, &[("db", "ledger-1")], seconds).unwrap();
-            let read = fault::read(&made, Surroundings::NONE).unwrap();
+            let built = stand_in(RUN_REF, &[("db", "ledger-1")], seconds).unwrap();
+            let read = fault::read(&built, ReferencedObjects::NONE).unwrap();
             assert!(read.is_some(), "{seconds}");
         }
     }

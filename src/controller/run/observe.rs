@@ -6,31 +6,32 @@ use std::time::Duration;
 
 use futures::future::join_all;
 
-use super::checks::checks;
-use super::choose::{self, Place};
-use super::permitted::forbidden;
-use super::stopped::{Stops, stopped};
-use super::{Scheduler, Who, backups, changes};
+use super::checks::preflight_checks;
+use super::choose::{self, SelectionContext};
+use super::emergency_stop::{Stops, stop_reason};
+use super::policy_recheck::current_denial;
+use super::{ReplicaRole, Scheduler, backups, changes};
 use crate::inventory::{Group, GroupId};
-use crate::k8s::backup_cache::Beside;
-use crate::k8s::dynamic::{Age, Failure, kind};
+use crate::k8s::backup_cache::BackupCache;
+use crate::k8s::dynamic::{ApiError, Consistency, kind_ref};
 use crate::k8s::run_target;
-use crate::k8s::stored_runs::{Open, reference};
+use crate::k8s::stored_runs::{LoadedRun, chaos_object_ref};
 use crate::k8s::view::View;
 use crate::object::{Object, ObjectRef};
-use crate::policy::{Newcomer, shut};
-use crate::probe::{Probed, Stage};
+use crate::policy::{Requester, closed_windows};
+use crate::probe::{FaultStage, RunProbes};
 use crate::request::User;
 use crate::run::observed::{
-    Answers, Backup, Chosen, Closed, Member, Observed, Promise, Refused, Sight, Sighting, Subject,
+    BackupState, ChaosObjectState, Member, Observation, Observed, ProbeResult, RunReservation,
+    RunSubject, SelectedTargets, TargetingError, WindowClosure,
 };
-use crate::run::pin::RUN_UID;
+use crate::run::pin::RUN_UID_LABEL;
 use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
-use crate::run::spec::status::{PhaseWord, UndoWord};
+use crate::run::spec::status::{RunPhase, UndoAction};
 use crate::run::tool;
 
 /// Kinds that a run may create, directly or indirectly, in addition to the objects of chaos tools.
-pub(super) const MADE: [(&str, &str, &str); 3] = [
+pub(super) const CREATED_KINDS: [(&str, &str, &str); 3] = [
     ("networking.k8s.io", "v1", "NetworkPolicy"),
     ("batch", "v1", "Job"),
     ("", "v1", "Pod"),
@@ -38,35 +39,40 @@ pub(super) const MADE: [(&str, &str, &str); 3] = [
 
 impl Scheduler {
     /// Observes everything that a run depends on.
-    pub(super) async fn look(&self, open: &Open, stops: &Stops, who: Who) -> Observed {
+    pub(super) async fn observe(
+        &self,
+        loaded: &LoadedRun,
+        stops: &Stops,
+        role: ReplicaRole,
+    ) -> Observed {
         let now = (self.now)();
-        let phase = open.run.status.phase;
-        if phase == PhaseWord::Closed {
-            return nothing();
+        let phase = loaded.run.status.phase;
+        if phase == RunPhase::Closed {
+            return unobserved();
         }
-        let spec = &open.spec;
-        let view = self.outlook.view(now);
+        let spec = &loaded.spec;
+        let view = self.views.view(now);
         let inventory = &view.inventory;
-        let group = run_target::find(spec, &open.run.namespace, inventory);
+        let group = run_target::find(spec, &loaded.run.namespace, inventory);
         let id = group.clone().ok();
-        let pinned = open.run.status.pinned.as_deref().unwrap_or_default();
-        let beside = self.outlook.beside();
+        let pinned = loaded.run.status.pinned.as_deref().unwrap_or_default();
+        let cache = self.views.beside();
         let (subject, object, put_back, leftovers, promise, backup) = tokio::join!(
-            run_target::look(&self.reach, spec, (inventory, group), pinned),
-            self.object(open),
-            self.put_back(open),
-            self.leftovers(open),
-            self.promises.look(open, &view, now),
-            self.backup(open, (id.map(|id| inventory.group(id)), &beside)),
+            run_target::observe(&self.client, spec, inventory, group, pinned),
+            self.observe_chaos_object(loaded),
+            self.observe_restored(loaded),
+            self.has_leftovers(loaded),
+            self.reservations.observe(loaded, &view, now),
+            self.observe_backup(loaded, (id.map(|id| inventory.group(id)), &cache)),
         );
         let subject = self.with_generation(subject, id.map(|id| inventory.group(id)), phase);
-        let probes = self.probes(open, &subject, who).await;
-        let chosen = self.chosen(open, (&subject, id), &view).await;
+        let probes = self.probe_results(loaded, &subject, role).await;
+        let chosen = self.choose_targets(loaded, &subject, id, &view).await;
         Observed {
-            stopped: stopped(stops, (spec, &open.run.namespace), inventory),
-            closed: id.and_then(|id| self.closed(open, &view, id)),
-            forbidden: forbidden(open, &view, &self.account, now),
-            checks: checks(open, inventory, self.skew.ahead()),
+            stopped: stop_reason(stops, spec, &loaded.run.namespace, inventory),
+            closed: id.and_then(|id| self.closed_window(loaded, &view, id)),
+            forbidden: current_denial(loaded, &view, &self.account, now),
+            checks: preflight_checks(loaded, inventory, self.skew.ahead()),
             subject,
             probes,
             backup,
@@ -74,17 +80,21 @@ impl Scheduler {
             object,
             put_back,
             leftovers,
-            last_failure: self.last_failure.of(&open.run.uid),
+            last_failure: self.last_failure.get(&loaded.run.uid),
             chosen,
         }
     }
 
     /// Observes the backup. One whose request was permanently rejected counts as failed.
-    async fn backup(&self, open: &Open, of: (Option<&Group>, &Beside)) -> Backup {
-        let found = backups::look(&self.reach, open, of).await;
-        let refused = self.unmade.of(&open.run.uid);
-        match refused.filter(|_| found == Backup::Never) {
-            Some(why) => Backup::Failed(why),
+    async fn observe_backup(
+        &self,
+        loaded: &LoadedRun,
+        database: (Option<&Group>, &BackupCache),
+    ) -> BackupState {
+        let found = backups::observe(&self.client, loaded, database.0, database.1).await;
+        let refused = self.backup_errors.get(&loaded.run.uid);
+        match refused.filter(|_| found == BackupState::Never) {
+            Some(message) => BackupState::Failed(message),
             None => found,
         }
     }
@@ -92,198 +102,232 @@ impl Scheduler {
     /// Adds the `metadata.generation` of the database in the phases that compare it.
     fn with_generation(
         &self,
-        subject: Sight<Subject>,
+        subject: Observation<RunSubject>,
         group: Option<&Group>,
-        phase: PhaseWord,
-    ) -> Sight<Subject> {
-        let compared = [PhaseWord::Reserving, PhaseWord::Verifying].contains(&phase);
+        phase: RunPhase,
+    ) -> Observation<RunSubject> {
+        let compared = [RunPhase::Reserving, RunPhase::Verifying].contains(&phase);
         match (subject, group) {
-            (Sight::Seen(subject), Some(group)) if compared => Sight::Seen(Subject {
-                generation: run_target::generation(group, &self.outlook.beside()),
-                ..subject
-            }),
+            (Observation::Seen(subject), Some(group)) if compared => {
+                Observation::Seen(RunSubject {
+                    generation: run_target::generation(group, &self.views.beside()),
+                    ..subject
+                })
+            }
             (subject, _) => subject,
         }
     }
 
     /// Observes the run's chaos object.
-    async fn object(&self, open: &Open) -> Sight<Option<Sighting>> {
-        let Some(made) = &open.run.status.chaos_object else {
-            return Sight::Seen(None);
+    async fn observe_chaos_object(
+        &self,
+        loaded: &LoadedRun,
+    ) -> Observation<Option<ChaosObjectState>> {
+        let Some(chaos_object) = &loaded.run.status.chaos_object else {
+            return Observation::Seen(None);
         };
-        let fence = open.run.status.fence.as_deref();
-        match self.reach.get(&reference(made)).await {
-            Ok(None) => Sight::Seen(None),
+        let fence = loaded.run.status.fence.as_deref();
+        match self.client.get(&chaos_object_ref(chaos_object)).await {
+            Ok(None) => Observation::Seen(None),
             Ok(Some(it)) => {
-                let again = self.is_begun_again(open, &it).await;
-                let sighting = tool::sighting(&it, (&open.run.uid, fence));
-                Sight::Seen(Some(Sighting { again, ..sighting }))
+                let again = self.was_restarted(loaded, &it).await;
+                let state = tool::object_state(&it, &loaded.run.uid, fence);
+                Observation::Seen(Some(ChaosObjectState { again, ..state }))
             }
-            Err(failure) => Sight::Blind(failure.to_string()),
+            Err(failure) => Observation::Blind(failure.to_string()),
         }
     }
 
     /// Whether the chaos tool has started the fault a second time, while injecting or active. A
     /// failed list returns false, and the next reconcile checks again.
-    async fn is_begun_again(&self, open: &Open, object: &Object) -> bool {
-        let live = [PhaseWord::Injecting, PhaseWord::Active].contains(&open.run.status.phase);
+    async fn was_restarted(&self, loaded: &LoadedRun, object: &Object) -> bool {
+        let live = [RunPhase::Injecting, RunPhase::Active].contains(&loaded.run.status.phase);
         let Some(label) = tool::jobs(object).filter(|_| live) else {
             return false;
         };
-        let of = kind(("batch", "v1"), "Job", &object.reference().namespace);
-        let jobs = self.reach.list(&of, &label, Age::AtHand).await;
+        let job_kind = kind_ref("batch", "v1", "Job", &object.reference().namespace);
+        let jobs = self
+            .client
+            .list(&job_kind, &label, Consistency::Cached)
+            .await;
         jobs.is_ok_and(|jobs| jobs.len() > 1)
     }
 
-    async fn put_back(&self, open: &Open) -> Vec<Sight<bool>> {
-        let ended = open.run.status.phase >= PhaseWord::Reverting;
-        let looks = open.run.status.undo.iter().map(|undo| async move {
-            if undo.what == UndoWord::Rank && !ended {
+    async fn observe_restored(&self, loaded: &LoadedRun) -> Vec<Observation<bool>> {
+        let ended = loaded.run.status.phase >= RunPhase::Reverting;
+        let observations = loaded.run.status.undo.iter().map(|undo| async move {
+            if undo.what == UndoAction::Rank && !ended {
                 // The deletion cost does not matter until the run reverts.
-                return Sight::Seen(false);
+                return Observation::Seen(false);
             }
-            match changes::is_back(&self.reach, (undo, &open.run.uid), ended).await {
-                Ok(back) => Sight::Seen(back),
-                Err(failure) => Sight::Blind(failure.to_string()),
+            match changes::is_restored(&self.client, undo, &loaded.run.uid, ended).await {
+                Ok(restored) => Observation::Seen(restored),
+                Err(failure) => Observation::Blind(failure.to_string()),
             }
         });
-        join_all(looks).await
+        join_all(observations).await
     }
 
     /// Whether any object other than the chaos object still has the run's label. Checked only while
     /// reverting.
-    async fn leftovers(&self, open: &Open) -> Sight<bool> {
-        if open.run.status.phase != PhaseWord::Reverting {
-            return Sight::Seen(false);
+    async fn has_leftovers(&self, loaded: &LoadedRun) -> Observation<bool> {
+        if loaded.run.status.phase != RunPhase::Reverting {
+            return Observation::Seen(false);
         }
-        match self.left(open).await {
-            Ok(left) => Sight::Seen(!left.is_empty()),
-            Err(failure) => Sight::Blind(failure.to_string()),
+        match self.list_leftovers(loaded).await {
+            Ok(leftovers) => Observation::Seen(!leftovers.is_empty()),
+            Err(failure) => Observation::Blind(failure.to_string()),
         }
     }
 
     /// Lists the leftover objects of a run, with their UIDs.
-    pub(super) async fn left(&self, open: &Open) -> Result<Vec<(ObjectRef, String)>, Failure> {
-        let label = format!("{RUN_UID}={}", open.run.uid);
-        let made = open.run.status.chaos_object.as_ref().map(reference);
-        let pinned = open.run.status.pinned.iter().flatten();
-        let places = pinned.map(|it| it.namespace.as_str());
-        let places: BTreeSet<&str> = places.chain([open.run.namespace.as_str()]).collect();
-        let kinds = places.iter().flat_map(|place| {
-            let of = |(group, version, name)| kind((group, version), name, place);
-            MADE.map(of)
+    pub(super) async fn list_leftovers(
+        &self,
+        loaded: &LoadedRun,
+    ) -> Result<Vec<(ObjectRef, String)>, ApiError> {
+        let label = format!("{RUN_UID_LABEL}={}", loaded.run.uid);
+        let chaos_object = loaded
+            .run
+            .status
+            .chaos_object
+            .as_ref()
+            .map(chaos_object_ref);
+        let pinned = loaded.run.status.pinned.iter().flatten();
+        let namespaces = pinned.map(|it| it.namespace.as_str());
+        let namespaces: BTreeSet<&str> =
+            namespaces.chain([loaded.run.namespace.as_str()]).collect();
+        let kinds = namespaces.iter().flat_map(|namespace| {
+            let of = |(group, version, name)| kind_ref(group, version, name, namespace);
+            CREATED_KINDS.map(of)
         });
         let lists = kinds.map(|of| {
             let label = &label;
-            async move { self.reach.list(&of, label, Age::Now).await }
+            async move { self.client.list(&of, label, Consistency::Latest).await }
         });
-        let mut left = Vec::new();
+        let mut leftovers = Vec::new();
         for list in join_all(lists).await {
             for object in list? {
                 let it = object.reference().clone();
-                let ends = object.at(&["status", "phase"]).and_then(|it| it.as_str());
-                let done = it.kind == "Pod" && matches!(ends, Some("Succeeded" | "Failed"));
-                if Some(&it) != made.as_ref() && !done {
+                let pod_phase = object.at(&["status", "phase"]).and_then(|it| it.as_str());
+                let done = it.kind == "Pod" && matches!(pod_phase, Some("Succeeded" | "Failed"));
+                if Some(&it) != chaos_object.as_ref() && !done {
                     let uid = object.uid().unwrap_or_default().to_owned();
-                    left.push((it, uid));
+                    leftovers.push((it, uid));
                 }
             }
         }
-        Ok(left)
+        Ok(leftovers)
     }
 
     /// Returns the closed policy window that keeps the run from starting or continuing.
-    fn closed(&self, open: &Open, view: &View, group: GroupId) -> Option<Closed> {
-        let starting = open.run.status.phase < PhaseWord::Injecting;
-        let lasts = if starting {
-            open.run.plan.longest_from(open.run.status.phase)
+    fn closed_window(
+        &self,
+        loaded: &LoadedRun,
+        view: &View,
+        group: GroupId,
+    ) -> Option<WindowClosure> {
+        let starting = loaded.run.status.phase < RunPhase::Injecting;
+        let duration = if starting {
+            loaded.run.plan.max_remaining(loaded.run.status.phase)
         } else {
             Duration::ZERO
         };
-        let place = (&*view.inventory, group);
-        let run = (open.run.namespace.as_str(), open.run.name.as_str());
-        let object = match &open.sanctioned {
-            Ok(sanctioned) => sanctioned.makes(run),
-            Err(_) => open.stored.object.reference().clone(),
+        let target = (&*view.inventory, group);
+        let run = (loaded.run.namespace.as_str(), loaded.run.name.as_str());
+        let object = match &loaded.sanctioned {
+            Ok(sanctioned) => sanctioned.judged_object(run.0, run.1),
+            Err(_) => loaded.stored.object.reference().clone(),
         };
-        let newcomer = Newcomer {
+        let requester = Requester {
             object: &object,
             user: &User::named(&self.account),
         };
-        let found = shut(&view.policies, newcomer, place, ((self.now)(), lasts));
-        let shut = found.into_iter().next()?;
-        (starting || shut.now).then_some(Closed {
-            why: shut.why,
-            halts: shut.halts,
+        let found = closed_windows(
+            &view.policies,
+            requester,
+            target.0,
+            target.1,
+            ((self.now)(), duration),
+        );
+        let window = found.into_iter().next()?;
+        (starting || window.now).then_some(WindowClosure {
+            why: window.why,
+            halts: window.halts,
         })
     }
 
     /// Returns the results of the run's probes. Only the leader runs probes.
-    async fn probes(&self, open: &Open, subject: &Sight<Subject>, who: Who) -> Vec<Answers> {
-        if who == Who::Any {
+    async fn probe_results(
+        &self,
+        loaded: &LoadedRun,
+        subject: &Observation<RunSubject>,
+        role: ReplicaRole,
+    ) -> Vec<ProbeResult> {
+        if role == ReplicaRole::Any {
             return Vec::new();
         }
         self.prober
-            .enter(&open.run.uid, stage(open.run.status.phase));
-        let Some((probes, breakers)) = probes_of(open) else {
+            .enter_stage(&loaded.run.uid, stage(loaded.run.status.phase));
+        let Some((probes, breakers)) = probes_for_phase(loaded) else {
             return Vec::new();
         };
-        let told = open.run.status.primary_told;
+        let primary_was_known = loaded.run.status.primary_told;
         let members = subject
-            .seen()
-            .map_or_else(Vec::new, |it| to_be_asked(it, told));
-        let probed = Probed {
-            uid: &open.run.uid,
-            namespace: &open.run.namespace,
+            .value()
+            .map_or_else(Vec::new, |it| probe_members(it, primary_was_known));
+        let probed = RunProbes {
+            uid: &loaded.run.uid,
+            namespace: &loaded.run.namespace,
             probes,
             breakers,
             members: &members,
         };
-        self.prober.answers(&probed).await
+        self.prober.results(&probed).await
     }
 
-    async fn chosen(
+    async fn choose_targets(
         &self,
-        open: &Open,
-        (subject, group): (&Sight<Subject>, Option<GroupId>),
+        loaded: &LoadedRun,
+        subject: &Observation<RunSubject>,
+        group: Option<GroupId>,
         view: &View,
-    ) -> Option<Result<Chosen, Refused>> {
-        let status = &open.run.status;
-        if status.phase != PhaseWord::Reserving || status.pinned.is_some() {
+    ) -> Option<Result<SelectedTargets, TargetingError>> {
+        let status = &loaded.run.status;
+        if status.phase != RunPhase::Reserving || status.pinned.is_some() {
             return None;
         }
-        let place = Place {
+        let context = SelectionContext {
             view,
             group: group?,
             now: (self.now)(),
             account: &self.account,
         };
-        Some(choose::choose(&self.reach, open, (subject.seen()?, place)).await)
+        Some(choose::choose(&self.client, loaded, subject.value()?, context).await)
     }
 }
 
 /// Returns the members that probes choose from. If the primary was known earlier and is not now,
 /// any member may become the next one but none counts as primary: a probe of the primary has no
 /// target, and a probe of a replica may use any ready member.
-fn to_be_asked(subject: &Subject, was_told: bool) -> Vec<Member> {
-    let headless = was_told && !subject.has_primary;
+fn probe_members(subject: &RunSubject, primary_was_known: bool) -> Vec<Member> {
+    let primary_lost = primary_was_known && !subject.has_primary;
     let members = subject.members.iter().cloned();
     let member = |it: Member| Member {
-        primary: it.primary && !headless,
+        primary: it.primary && !primary_lost,
         ..it
     };
     members.map(member).collect()
 }
 
 /// Returns whether a phase is before, during or after the fault.
-fn stage(phase: PhaseWord) -> Stage {
+fn stage(phase: RunPhase) -> FaultStage {
     match phase {
-        PhaseWord::Pending | PhaseWord::Preflight | PhaseWord::BackingUp | PhaseWord::Reserving => {
-            Stage::Before
+        RunPhase::Pending | RunPhase::Preflight | RunPhase::BackingUp | RunPhase::Reserving => {
+            FaultStage::Before
         }
-        PhaseWord::Injecting | PhaseWord::Active => Stage::During,
-        PhaseWord::Reverting | PhaseWord::Verifying | PhaseWord::Closing | PhaseWord::Closed => {
-            Stage::After
+        RunPhase::Injecting | RunPhase::Active => FaultStage::During,
+        RunPhase::Reverting | RunPhase::Verifying | RunPhase::Closing | RunPhase::Closed => {
+            FaultStage::After
         }
     }
 }
@@ -294,44 +338,44 @@ fn stage(phase: PhaseWord) -> Stage {
 ///
 /// Returns `None` in phases that need no results. `Verifying` always returns `Some`, because
 /// written rows must be read back even if there are no recovery probes.
-fn probes_of(open: &Open) -> Option<(Vec<&ProbeSpec>, Vec<&BreakerSpec>)> {
-    let spec = &open.spec;
+fn probes_for_phase(loaded: &LoadedRun) -> Option<(Vec<&ProbeSpec>, Vec<&BreakerSpec>)> {
+    let spec = &loaded.spec;
     let (safety, breakers) = (&spec.safety.probes, &spec.safety.circuit_breakers);
     let before = spec
         .preflight
         .probes
         .iter()
         .filter(|it| !safety.contains(it));
-    Some(match open.run.status.phase {
-        PhaseWord::Preflight => (
+    Some(match loaded.run.status.phase {
+        RunPhase::Preflight => (
             safety.iter().chain(before).collect(),
             breakers.iter().collect(),
         ),
-        PhaseWord::BackingUp | PhaseWord::Reserving | PhaseWord::Injecting | PhaseWord::Active => {
+        RunPhase::BackingUp | RunPhase::Reserving | RunPhase::Injecting | RunPhase::Active => {
             (safety.iter().collect(), breakers.iter().collect())
         }
-        PhaseWord::Verifying => (spec.recovery.probes.iter().collect(), Vec::new()),
-        PhaseWord::Pending | PhaseWord::Reverting | PhaseWord::Closing | PhaseWord::Closed => {
+        RunPhase::Verifying => (spec.recovery.probes.iter().collect(), Vec::new()),
+        RunPhase::Pending | RunPhase::Reverting | RunPhase::Closing | RunPhase::Closed => {
             return None;
         }
     })
 }
 
 /// Returns an observation in which every input is unavailable.
-fn nothing() -> Observed {
-    let why = || "not observed".to_owned();
+fn unobserved() -> Observed {
+    let message = || "not observed".to_owned();
     Observed {
         stopped: None,
         closed: None,
         forbidden: None,
-        subject: Sight::Blind(why()),
+        subject: Observation::Blind(message()),
         checks: Vec::new(),
         probes: Vec::new(),
-        backup: Backup::Unknown(why()),
-        promise: Promise::Unknown(why()),
-        object: Sight::Blind(why()),
+        backup: BackupState::Unknown(message()),
+        promise: RunReservation::Unknown(message()),
+        object: Observation::Blind(message()),
         put_back: Vec::new(),
-        leftovers: Sight::Blind(why()),
+        leftovers: Observation::Blind(message()),
         last_failure: None,
         chosen: None,
     }
@@ -340,23 +384,23 @@ fn nothing() -> Observed {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fault::Surroundings;
-    use crate::k8s::stored_runs::Stored;
+    use crate::fault::ReferencedObjects;
+    use crate::k8s::stored_runs::StoredRun;
 
     #[test]
-    fn a_replica_is_not_asked_in_the_place_of_a_primary_that_is_gone() {
+    fn replica_is_not_probed_in_place_of_a_lost_primary() {
         let member = Member {
             ready: true,
             primary: true,
             ..Member::default()
         };
-        let primary = |has_primary, was_told| {
-            let subject = Subject {
+        let primary = |has_primary, primary_was_known| {
+            let subject = RunSubject {
                 members: vec![member.clone()],
                 has_primary,
-                ..Subject::default()
+                ..RunSubject::default()
             };
-            to_be_asked(&subject, was_told)[0].primary
+            probe_members(&subject, primary_was_known)[0].primary
         };
         assert!(primary(true, true) && !primary(false, true));
         // Some databases never report their primary, and then any member may be used.
@@ -364,8 +408,8 @@ mod tests {
     }
 
     #[test]
-    fn what_was_written_is_asked_for_until_the_database_has_recovered() {
-        let asked = |phase: &str| {
+    fn written_rows_are_probed_until_recovery() {
+        let probe_count = |phase: &str| {
             let write = serde_json::json!({"name": "writes", "sql": {"engine": "PostgreSQL",
                 "host": "pg-rw.db", "database": "app", "credentialsSecret": "app", "mode": "WriteThenRead"}});
             let value = serde_json::json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
@@ -374,13 +418,16 @@ mod tests {
                     "workload": {"kind": "StatefulSet", "name": "pg"}, "native": {"podDelete": {}},
                     "safety": {"probes": [write]}}},
                 "status": {"phase": phase}});
-            let stored = Stored::read(Object::new(value).unwrap()).unwrap();
-            let open = Open::of(stored, Surroundings::NONE).unwrap();
-            probes_of(&open).map(|(probes, _)| probes.len())
+            let stored = StoredRun::read(Object::new(value).unwrap()).unwrap();
+            let loaded = LoadedRun::load(stored, ReferencedObjects::NONE).unwrap();
+            probes_for_phase(&loaded).map(|(probes, _)| probes.len())
         };
-        assert_eq!(["Preflight", "Active"].map(asked), [Some(1), Some(1)]);
+        assert_eq!(["Preflight", "Active"].map(probe_count), [Some(1), Some(1)]);
         // Write probes are verified in addition to the listed probes.
-        assert_eq!(asked("Verifying"), Some(0));
-        assert_eq!(["Pending", "Reverting", "Closing"].map(asked), [None; 3]);
+        assert_eq!(probe_count("Verifying"), Some(0));
+        assert_eq!(
+            ["Pending", "Reverting", "Closing"].map(probe_count),
+            [None; 3]
+        );
     }
 }

@@ -14,166 +14,178 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::measure::measured;
-use super::metrics::count;
-use super::stopped::Stops;
-use super::{Scheduler, Who};
-use crate::k8s::dynamic::Failure;
+use super::emergency_stop::Stops;
+use super::measure::resilience_metrics;
+use super::metrics::record_transition;
+use super::{ReplicaRole, Scheduler};
+use crate::k8s::dynamic::ApiError;
 use crate::k8s::run_target;
-use crate::k8s::stored_runs::{ASKED_FOR, GENERATION, Open, RUN, Stored, compile, own};
+use crate::k8s::stored_runs::{
+    GENERATION, LoadedRun, REQUESTED_AT, RUN_KIND, StoredRun, compile, firebreak_ref,
+};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
-use crate::policy::spec::values::Moment;
-use crate::run::advance::OVER;
+use crate::policy::spec::values::Rfc3339Time;
+use crate::run::advance::DURATION_OVER;
 use crate::run::observed::Observed;
-use crate::run::plan::Evidence;
-use crate::run::sanctioned::{KIND, Sanctioned};
-use crate::run::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
+use crate::run::plan::InjectionEvidence;
+use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use crate::run::{Step, advance};
 
 /// Phases in which a fault may be in effect. Every replica checks whether a run in one of them must
 /// stop.
-pub(super) const IN_EFFECT: [PhaseWord; 3] = [
-    PhaseWord::Injecting,
-    PhaseWord::Active,
-    PhaseWord::Reverting,
-];
+pub(super) const IN_EFFECT_PHASES: [RunPhase; 3] =
+    [RunPhase::Injecting, RunPhase::Active, RunPhase::Reverting];
 
 /// Requeue time of a run (`None` if it is over or deleted) and its current `resourceVersion`.
-pub(super) type Turned = (Option<Timestamp>, String);
+pub(super) type ReconcileResult = (Option<Timestamp>, String);
 
 /// The run before an unacknowledged write, and the status that was sent, by UID.
-type Asked = BTreeMap<String, (Stored, ExperimentRunStatus)>;
+type PendingWrites = BTreeMap<String, (StoredRun, ExperimentRunStatus)>;
 
 /// Status writes with an unknown outcome. A later reconcile checks whether they were stored.
 #[derive(Default)]
-pub(super) struct Unanswered(Mutex<Asked>);
+pub(super) struct UnackedWrites(Mutex<PendingWrites>);
 
-impl Unanswered {
-    fn all(&self) -> MutexGuard<'_, Asked> {
+impl UnackedWrites {
+    fn lock(&self) -> MutexGuard<'_, PendingWrites> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Removes and returns the pending write of a run whose stored status has changed since. While
     /// the status is unchanged, the write may still land.
-    fn of(&self, stored: &Stored) -> Option<(Stored, ExperimentRunStatus)> {
-        let mut all = self.all();
-        let (before, _) = all.get(stored.uid())?;
+    fn take_if_superseded(&self, stored: &StoredRun) -> Option<(StoredRun, ExperimentRunStatus)> {
+        let mut writes = self.lock();
+        let (before, _) = writes.get(stored.uid())?;
         if before.status == stored.status {
             return None;
         }
-        all.remove(stored.uid())
+        writes.remove(stored.uid())
     }
 
     /// Returns the pending status that ends a fault early, if it has not been stored. A fault that
     /// ended normally is not replayed, because the recovery of its database was not observed in the
     /// meantime.
-    fn end_of(&self, stored: &Stored) -> Option<ExperimentRunStatus> {
-        let all = self.all();
-        let (before, after) = all.get(stored.uid())?;
-        let ends = after.phase == PhaseWord::Reverting && before.status.phase < after.phase;
-        let early = after.revert.as_ref().is_some_and(|it| it.reason != OVER);
+    fn pending_abort(&self, stored: &StoredRun) -> Option<ExperimentRunStatus> {
+        let writes = self.lock();
+        let (before, after) = writes.get(stored.uid())?;
+        let ends = after.phase == RunPhase::Reverting && before.status.phase < after.phase;
+        let early = after
+            .revert
+            .as_ref()
+            .is_some_and(|it| it.reason != DURATION_OVER);
         (ends && early && before.status == stored.status).then(|| after.clone())
     }
 
     pub(super) fn forget(&self, uid: &str) {
-        self.all().remove(uid);
+        self.lock().remove(uid);
     }
 }
 
 impl Scheduler {
     /// Advances a run by one step. A replica that is not the leader only ends faults that must not
     /// continue.
-    pub(super) async fn turn(&self, place: (&str, &str), stops: &Stops, who: Who) -> Turned {
-        match Box::pin(self.try_turn(place, stops, who)).await {
-            Ok(turned) => turned,
+    pub(super) async fn reconcile(
+        &self,
+        key: (&str, &str),
+        stops: &Stops,
+        role: ReplicaRole,
+    ) -> ReconcileResult {
+        match Box::pin(self.try_reconcile(key, stops, role)).await {
+            Ok(result) => result,
             Err(failure) => {
-                let (namespace, name) = place;
+                let (namespace, name) = key;
                 tracing::warn!(namespace, name, %failure, "failed to reconcile ExperimentRun");
                 (Some((self.now)()), String::new())
             }
         }
     }
 
-    async fn try_turn(
+    async fn try_reconcile(
         &self,
-        place: (&str, &str),
+        key: (&str, &str),
         stops: &Stops,
-        who: Who,
-    ) -> Result<Turned, Failure> {
-        let soon = Some((self.now)());
-        let found = self.reach.get(&own(RUN, place)).await?;
+        role: ReplicaRole,
+    ) -> Result<ReconcileResult, ApiError> {
+        let immediately = Some((self.now)());
+        let found = self
+            .client
+            .get(&firebreak_ref(RUN_KIND, key.0, key.1))
+            .await?;
         let Some(found) = found else {
             return Ok((None, String::new()));
         };
-        let stored = Stored::read(found).map_err(Failure::Silent)?;
-        self.catch_up(&stored);
-        let version = stored.version().to_owned();
-        if stored.is_over() {
+        let stored = StoredRun::read(found).map_err(ApiError::Unavailable)?;
+        self.resolve_unacked_write(&stored);
+        let version = stored.resource_version().to_owned();
+        if stored.is_finished() {
             return Ok((None, version));
         }
-        if who == Who::Any && !IN_EFFECT.contains(&stored.status.phase) {
-            return Ok((soon, version));
+        if role == ReplicaRole::Any && !IN_EFFECT_PHASES.contains(&stored.status.phase) {
+            return Ok((immediately, version));
         }
-        let view = self.outlook.view((self.now)());
-        let around = view.inventory.surroundings();
-        let Some(mut open) = Open::of(stored.clone(), around) else {
+        let view = self.views.view((self.now)());
+        let referenced = view.inventory.referenced_objects();
+        let Some(mut loaded) = LoadedRun::load(stored.clone(), referenced) else {
             return Ok((self.freeze(&stored).await?, version));
         };
-        if let Some(why) = self.unsanctioned(&open).await? {
-            return Ok((self.refuse(&stored, &why).await?, version));
+        if let Some(message) = self.unsanctioned_reason(&loaded).await? {
+            return Ok((self.close_as_invalid(&stored, &message).await?, version));
         }
-        let seen = Box::pin(self.look(&open, stops, who)).await;
-        self.tell_probes(&open, &seen, who);
-        let mut step = self.decide(&open, &seen);
-        self.measure(&open, &mut step);
-        let ends = step.status.phase == PhaseWord::Reverting;
-        if who == Who::Any && !ends || !self.store_or_end(&mut open, &seen, &step).await? {
-            return Ok((soon, version));
+        let observed = Box::pin(self.observe(&loaded, stops, role)).await;
+        self.record_probes(&loaded, &observed, role);
+        let mut step = self.decide(&loaded, &observed);
+        self.add_metrics(&loaded, &mut step);
+        let ends = step.status.phase == RunPhase::Reverting;
+        if role == ReplicaRole::Any && !ends
+            || !self.store_or_end(&mut loaded, &observed, &step).await?
+        {
+            return Ok((immediately, version));
         }
         for effect in &step.effects {
-            self.carry_out(&open, effect).await;
+            self.execute(&loaded, effect).await;
         }
-        let group = run_target::find(&open.spec, place.0, &view.inventory);
-        if let (Ok(group), Who::Leader) = (group, who) {
+        let group = run_target::find(&loaded.spec, key.0, &view.inventory);
+        if let (Ok(group), ReplicaRole::Leader) = (group, role) {
             let now = (self.now)();
-            self.promises.renew(&open, (&view, group), now).await;
+            self.reservations.renew(&loaded, (&view, group), now).await;
         }
-        let version = open.stored.version().to_owned();
+        let version = loaded.stored.resource_version().to_owned();
         Ok((step.wake, version))
     }
 
     /// Computes the next step. A decision to end a fault early holds until it is stored, because
     /// the evidence for it may disappear with the fault.
-    fn decide(&self, open: &Open, seen: &Observed) -> Step {
+    fn decide(&self, loaded: &LoadedRun, observed: &Observed) -> Step {
         let now = (self.now)();
-        match self.unanswered.end_of(&open.stored) {
+        match self.unacked_writes.pending_abort(&loaded.stored) {
             Some(status) => Step {
                 status,
                 effects: Vec::new(),
                 wake: Some(now),
             },
-            None => advance(&open.run, seen, now),
+            None => advance(&loaded.run, observed, now),
         }
     }
 
     /// Adds the resilience metrics to a run that enters `Closing`.
-    fn measure(&self, open: &Open, step: &mut Step) {
-        let before = open.run.status.phase;
-        let closes = step.status.phase == PhaseWord::Closing && before != PhaseWord::Closing;
+    fn add_metrics(&self, loaded: &LoadedRun, step: &mut Step) {
+        let before = loaded.run.status.phase;
+        let closes = step.status.phase == RunPhase::Closing && before != RunPhase::Closing;
         if !closes || step.status.injected_at.is_none() {
             return;
         }
-        let uid = &open.run.uid;
+        let uid = &loaded.run.uid;
         let since = step.status.asked_at.map(|it| it.0);
-        let failed = since.and_then(|since| self.prober.first_failed(uid, since));
+        let failed = since.and_then(|since| self.prober.first_failure_since(uid, since));
         // With pod evidence, the fault was detected when its pods were seen to be hit.
-        let by_pods = open.run.plan.evidence == Evidence::Pods;
-        let shown = step.status.injected_at.filter(|_| by_pods).map(|it| it.0);
-        let noticed = failed.into_iter().chain(shown).min();
+        let by_pods = loaded.run.plan.evidence == InjectionEvidence::Pods;
+        let pods_hit_at = step.status.injected_at.filter(|_| by_pods).map(|it| it.0);
+        let detected = failed.into_iter().chain(pods_hit_at).min();
         let traffic = self.prober.traffic(uid);
         let drop = self.prober.throughput_drop(uid);
-        step.status.metrics = Some(measured(&step.status, &traffic, (noticed, drop)));
+        step.status.metrics = Some(resilience_metrics(&step.status, &traffic, detected, drop));
     }
 
     /// Stores the next status. Returns false on a conflict.
@@ -183,81 +195,85 @@ impl Scheduler {
     /// was observed in effect; before that, a deleted chaos object would be created again.
     async fn store_or_end(
         &self,
-        open: &mut Open,
-        seen: &Observed,
+        loaded: &mut LoadedRun,
+        observed: &Observed,
         step: &Step,
-    ) -> Result<bool, Failure> {
-        let stored = self.store(open, step).await;
-        let is_live = open.run.status.phase >= PhaseWord::Active;
-        let ends = is_live && step.status.phase == PhaseWord::Reverting;
-        if stored.is_ok() || !ends || !is_long_ago(open, (self.now)()) {
+    ) -> Result<bool, ApiError> {
+        let stored = self.store(loaded, step).await;
+        let is_live = loaded.run.status.phase >= RunPhase::Active;
+        let ends = is_live && step.status.phase == RunPhase::Reverting;
+        if stored.is_ok() || !ends || !is_last_sample_stale(loaded, (self.now)()) {
             return stored;
         }
-        open.run.status = step.status.clone();
-        for effect in advance(&open.run, seen, (self.now)()).effects {
-            self.carry_out(open, &effect).await;
+        loaded.run.status = step.status.clone();
+        for effect in advance(&loaded.run, observed, (self.now)()).effects {
+            self.execute(loaded, &effect).await;
         }
         stored
     }
 
     /// Stores the next status with a `resourceVersion` precondition. Returns false on a conflict.
-    async fn store(&self, open: &mut Open, step: &Step) -> Result<bool, Failure> {
-        if step.status == open.run.status {
+    async fn store(&self, loaded: &mut LoadedRun, step: &Step) -> Result<bool, ApiError> {
+        if step.status == loaded.run.status {
             return Ok(true);
         }
-        let Some(written) = self.write(&open.stored, &step.status).await? else {
+        let Some(written) = self.write_status(&loaded.stored, &step.status).await? else {
             return Ok(false);
         };
-        self.skew.note(&written, (self.now)());
-        open.stored.object = written;
-        open.run.status = step.status.clone();
-        open.stored.status = step.status.clone();
+        self.skew.record(&written, (self.now)());
+        loaded.stored.object = written;
+        loaded.run.status = step.status.clone();
+        loaded.stored.status = step.status.clone();
         Ok(true)
     }
 
     /// Writes the status and reports the transition. Returns the stored run, or `None` on a
     /// conflict.
-    async fn write(
+    async fn write_status(
         &self,
-        stored: &Stored,
+        stored: &StoredRun,
         after: &ExperimentRunStatus,
-    ) -> Result<Option<Object>, Failure> {
-        let status = value(after)?;
-        match self.reach.write_status(&stored.object, &status).await {
+    ) -> Result<Option<Object>, ApiError> {
+        let status = status_json(after)?;
+        match self.client.write_status(&stored.object, &status).await {
             Ok(written) => {
-                self.unanswered.forget(stored.uid());
-                self.went_on(stored, after);
+                self.unacked_writes.forget(stored.uid());
+                self.on_transition(stored, after);
                 Ok(Some(written))
             }
             Err(other) if other.is_conflict() => Ok(None),
             Err(other) => {
                 // The write may have succeeded anyway.
-                let asked = (stored.clone(), after.clone());
-                self.unanswered.all().insert(stored.uid().to_owned(), asked);
+                let pending = (stored.clone(), after.clone());
+                self.unacked_writes
+                    .lock()
+                    .insert(stored.uid().to_owned(), pending);
                 Err(other)
             }
         }
     }
 
     /// Reports the transition of an unacknowledged write that turns out to have been stored.
-    pub(super) fn catch_up(&self, stored: &Stored) {
-        let asked = self.unanswered.of(stored);
+    pub(super) fn resolve_unacked_write(&self, stored: &StoredRun) {
+        let pending = self.unacked_writes.take_if_superseded(stored);
         // Another writer would have entered the phase at a different time.
-        let of = |it: &ExperimentRunStatus| (it.epoch, it.phase, it.since);
-        if let Some((before, after)) = asked.filter(|it| of(&it.1) == of(&stored.status)) {
-            self.went_on(&before, &after);
+        let transition_key = |it: &ExperimentRunStatus| (it.epoch, it.phase, it.since);
+        if let Some((before, after)) =
+            pending.filter(|it| transition_key(&it.1) == transition_key(&stored.status))
+        {
+            self.on_transition(&before, &after);
         }
     }
 
     /// Logs and records a status transition, and notifies the run's probes.
-    fn went_on(&self, run: &Stored, after: &ExperimentRunStatus) {
-        told(run, after);
-        count(run, after);
+    fn on_transition(&self, run: &StoredRun, after: &ExperimentRunStatus) {
+        log_transition(run, after);
+        record_transition(run, after);
         match (run.status.phase, after.phase) {
-            (PhaseWord::Injecting, PhaseWord::Active) => self.prober.hurry(run.uid()),
+            (RunPhase::Injecting, RunPhase::Active) => self.prober.probe_now(run.uid()),
             // Probe failures during the fault say nothing about recovery.
-            (before, PhaseWord::Verifying) if before != PhaseWord::Verifying => {
-                self.prober.anew(run.uid());
+            (before, RunPhase::Verifying) if before != RunPhase::Verifying => {
+                self.prober.reset(run.uid());
             }
             _ => {}
         }
@@ -265,55 +281,59 @@ impl Scheduler {
 
     /// Copies the experiment's spec into a run that a user created, so that later edits to the
     /// experiment do not affect it. Returns the requeue time.
-    async fn freeze(&self, stored: &Stored) -> Result<Option<Timestamp>, Failure> {
+    async fn freeze(&self, stored: &StoredRun) -> Result<Option<Timestamp>, ApiError> {
         let name = stored.spec.experiment.as_str();
-        let found = own(KIND, (stored.namespace(), name));
-        let found = self.reach.get(&found).await?;
-        let view = self.outlook.view((self.now)());
+        let found = firebreak_ref(KIND, stored.namespace(), name);
+        let found = self.client.get(&found).await?;
+        let view = self.views.view((self.now)());
         let sanctioned = match found {
             None => Err(format!("{KIND}.{GROUP} {name:?} not found")),
-            Some(found) => compile(&found, view.inventory.surroundings()),
+            Some(found) => compile(&found, view.inventory.referenced_objects()),
         };
         let patch = match sanctioned {
-            Ok(sanctioned) => frozen(stored, &sanctioned)?,
-            Err(why) => return self.refuse(stored, &why).await,
+            Ok(sanctioned) => freeze_patch(stored, &sanctioned)?,
+            Err(message) => return self.close_as_invalid(stored, &message).await,
         };
-        match self.reach.patch(stored.object.reference(), &patch).await {
+        match self.client.patch(stored.object.reference(), &patch).await {
             Err(other) if !other.is_conflict() => Err(other),
             Ok(()) | Err(_) => Ok(Some((self.now)())),
         }
     }
 
     /// Closes a run that cannot start. Returns the requeue time.
-    async fn refuse(&self, stored: &Stored, why: &str) -> Result<Option<Timestamp>, Failure> {
+    async fn close_as_invalid(
+        &self,
+        stored: &StoredRun,
+        message: &str,
+    ) -> Result<Option<Timestamp>, ApiError> {
         let after = ExperimentRunStatus {
-            phase: PhaseWord::Closed,
-            since: Some(Moment((self.now)())),
-            outcome: Some(OutcomeWord::Error),
+            phase: RunPhase::Closed,
+            since: Some(Rfc3339Time((self.now)())),
+            outcome: Some(RunOutcome::Error),
             reason: Some("Invalid".to_owned()),
-            message: Some(why.to_owned()),
+            message: Some(message.to_owned()),
             ..stored.status.clone()
         };
-        let written = self.write(stored, &after).await?;
+        let written = self.write_status(stored, &after).await?;
         Ok(written.is_none().then(|| (self.now)()))
     }
 }
 
 /// Whether the last stored observation of a fault is so old that later writes must have failed.
-fn is_long_ago(open: &Open, now: Timestamp) -> bool {
-    let watch = open.run.status.watch.as_ref();
+fn is_last_sample_stale(loaded: &LoadedRun, now: Timestamp) -> bool {
+    let watch = loaded.run.status.watch.as_ref();
     let last = watch.and_then(|it| it.last_sample);
-    last.is_none_or(|last| now.duration_since(last.0).unsigned_abs() > open.run.plan.blind)
+    last.is_none_or(|last| now.duration_since(last.0).unsigned_abs() > loaded.run.plan.blind)
 }
 
 /// Returns the patch that freezes the current spec of the experiment in a run.
-fn frozen(stored: &Stored, sanctioned: &Sanctioned) -> Result<Value, Failure> {
+fn freeze_patch(stored: &StoredRun, sanctioned: &CompiledExperiment) -> Result<Value, ApiError> {
     let spec = serde_json::to_value(&sanctioned.spec);
-    let spec = spec.map_err(|error| Failure::Silent(error.to_string()))?;
+    let spec = spec.map_err(|error| ApiError::Unavailable(error.to_string()))?;
     let mut patch = json!({
-        "metadata": {"resourceVersion": stored.version(),
+        "metadata": {"resourceVersion": stored.resource_version(),
             "annotations": {GENERATION: sanctioned.timetable.generation.to_string(),
-                ASKED_FOR: stored.created().to_string()}},
+                REQUESTED_AT: stored.created().to_string()}},
         "spec": {"frozen": spec},
     });
     if let (None, Some(by)) = (&stored.spec.approved_by, sanctioned.approved_by()) {
@@ -322,7 +342,7 @@ fn frozen(stored: &Stored, sanctioned: &Sanctioned) -> Result<Value, Failure> {
     Ok(patch)
 }
 
-fn told(run: &Stored, after: &ExperimentRunStatus) {
+fn log_transition(run: &StoredRun, after: &ExperimentRunStatus) {
     let before = run.status.phase;
     if after.phase == before {
         return;
@@ -332,6 +352,6 @@ fn told(run: &Stored, after: &ExperimentRunStatus) {
     tracing::info!(%run, ?before, after = ?after.phase, outcome = ?after.outcome, reason, "ExperimentRun changed phase");
 }
 
-fn value(status: &ExperimentRunStatus) -> Result<Value, Failure> {
-    serde_json::to_value(status).map_err(|error| Failure::Silent(error.to_string()))
+fn status_json(status: &ExperimentRunStatus) -> Result<Value, ApiError> {
+    serde_json::to_value(status).map_err(|error| ApiError::Unavailable(error.to_string()))
 }

@@ -6,86 +6,95 @@ use kube::Api;
 use kube::api::PostParams;
 use serde_json::{Value, json};
 
-use super::changes::AT_ONCE;
-use crate::k8s::dynamic::{Failure, Reach, ask, named};
-use crate::k8s::stored_runs::Open;
-use crate::run::observed::{Member, Refusal, Refused};
-use crate::run::spec::native::{NativeSpec, RemovalWord};
+use super::changes::MAX_CONCURRENT_CHANGES;
+use crate::k8s::dynamic::{ApiError, DynamicClient, named_ref, with_timeout};
+use crate::k8s::stored_runs::LoadedRun;
+use crate::run::observed::{Member, TargetingError, TargetingErrorReason};
+use crate::run::spec::native::{NativeSpec, PodRemoval};
 use crate::run::spec::status::PinnedPod;
 
 /// Returns how a native fault removes pods, or `None` if it removes none.
-fn how(native: &NativeSpec) -> Option<RemovalWord> {
+fn removal_method(native: &NativeSpec) -> Option<PodRemoval> {
     let drains = native.drain.as_ref().is_some_and(|it| it.evict);
     let deletes = native.pod_delete.as_ref().map(|it| it.how);
-    deletes.or(drains.then_some(RemovalWord::Evict))
+    deletes.or(drains.then_some(PodRemoval::Evict))
 }
 
 /// Removes the pinned pods of a run whose fault removes pods.
-pub(super) async fn remove(reach: &Reach, open: &Open) -> Result<(), Failure> {
-    let native = open.spec.native.as_ref();
-    let Some(how) = native.and_then(how) else {
+pub(super) async fn remove(client: &DynamicClient, loaded: &LoadedRun) -> Result<(), ApiError> {
+    let native = loaded.spec.native.as_ref();
+    let Some(method) = native.and_then(removal_method) else {
         return Ok(());
     };
     let grace = native.and_then(|it| it.pod_delete.as_ref()?.grace);
     let grace = grace.and_then(|it| u32::try_from(it.0.as_secs()).ok());
-    let pinned = open.run.status.pinned.as_deref().unwrap_or_default();
-    for some in pinned.chunks(AT_ONCE) {
-        let removals = some.iter().map(|pod| remove_one(reach, pod, (how, grace)));
+    let pinned = loaded.run.status.pinned.as_deref().unwrap_or_default();
+    for batch in pinned.chunks(MAX_CONCURRENT_CHANGES) {
+        let removals = batch
+            .iter()
+            .map(|pod| remove_one(client, pod, method, grace));
         // One rejected request does not cancel the others in its batch.
         let removed = join_all(removals).await.into_iter();
-        removed.collect::<Result<(), Failure>>()?;
+        removed.collect::<Result<(), ApiError>>()?;
     }
     Ok(())
 }
 
 async fn remove_one(
-    reach: &Reach,
+    client: &DynamicClient,
     pod: &PinnedPod,
-    (how, grace): (RemovalWord, Option<u32>),
-) -> Result<(), Failure> {
-    match how {
-        RemovalWord::Delete => {
-            let it = named(("", "v1"), "Pod", (&pod.namespace, &pod.name));
-            reach.delete(&it, &pod.uid, grace).await
+    method: PodRemoval,
+    grace: Option<u32>,
+) -> Result<(), ApiError> {
+    match method {
+        PodRemoval::Delete => {
+            let it = named_ref("", "v1", "Pod", &pod.namespace, &pod.name);
+            client.delete(&it, &pod.uid, grace).await
         }
-        RemovalWord::Evict => evict(reach, pod, grace).await,
+        PodRemoval::Evict => evict(client, pod, grace).await,
     }
 }
 
 /// Dry-runs the removal of these pods, which checks firebreak's RBAC permissions and everything
 /// that protects the pods.
-pub(super) async fn tried(
-    reach: &Reach,
+pub(super) async fn dry_run(
+    client: &DynamicClient,
     native: &NativeSpec,
     members: &[&Member],
-) -> Result<(), Refused> {
-    let Some(how) = how(native) else {
+) -> Result<(), TargetingError> {
+    let Some(method) = removal_method(native) else {
         return Ok(());
     };
-    for some in members.chunks(AT_ONCE) {
-        let tries = some.iter().map(|member| try_one(reach, member, how));
-        try_join_all(tries).await?;
+    for batch in members.chunks(MAX_CONCURRENT_CHANGES) {
+        let dry_runs = batch
+            .iter()
+            .map(|member| dry_run_one(client, member, method));
+        try_join_all(dry_runs).await?;
     }
     Ok(())
 }
 
-async fn try_one(reach: &Reach, member: &Member, how: RemovalWord) -> Result<(), Refused> {
-    let place = (member.namespace.as_str(), member.name.as_str());
-    let tried = match how {
-        RemovalWord::Delete => {
-            let it = named(("", "v1"), "Pod", place);
-            reach.try_delete(&it, &member.uid).await
+async fn dry_run_one(
+    client: &DynamicClient,
+    member: &Member,
+    method: PodRemoval,
+) -> Result<(), TargetingError> {
+    let key = (member.namespace.as_str(), member.name.as_str());
+    let result = match method {
+        PodRemoval::Delete => {
+            let it = named_ref("", "v1", "Pod", key.0, key.1);
+            client.dry_run_delete(&it, &member.uid).await
         }
-        RemovalWord::Evict => {
-            let options = options(&member.uid, None);
-            ask_to_evict(reach, place, &options, true).await
+        PodRemoval::Evict => {
+            let options = delete_options(&member.uid, None);
+            post_eviction(client, key.0, key.1, &options, true).await
         }
     };
-    tried.map_err(|failure| {
+    result.map_err(|failure| {
         // A PodDisruptionBudget rejects an eviction with 429.
-        if failure.has(429) {
-            let (reason, message) = (Refusal::Denied, failure.to_string());
-            Refused { reason, message }
+        if failure.has_code(429) {
+            let (reason, message) = (TargetingErrorReason::Denied, failure.to_string());
+            TargetingError { reason, message }
         } else {
             failure.into()
         }
@@ -94,34 +103,39 @@ async fn try_one(reach: &Reach, member: &Member, how: RemovalWord) -> Result<(),
 
 /// Evicts this instance of a pod, subject to its PodDisruptionBudget. Succeeds if the pod is
 /// already gone.
-async fn evict(reach: &Reach, pod: &PinnedPod, grace: Option<u32>) -> Result<(), Failure> {
-    let options = options(&pod.uid, grace);
-    match ask_to_evict(reach, (&pod.namespace, &pod.name), &options, false).await {
-        Err(gone) if gone.is_missing() || gone.is_conflict() => Ok(()),
+async fn evict(
+    client: &DynamicClient,
+    pod: &PinnedPod,
+    grace: Option<u32>,
+) -> Result<(), ApiError> {
+    let options = delete_options(&pod.uid, grace);
+    match post_eviction(client, &pod.namespace, &pod.name, &options, false).await {
+        Err(error) if error.is_not_found() || error.is_conflict() => Ok(()),
         other => other,
     }
 }
 
 /// Returns `DeleteOptions` with a UID precondition and a grace period in seconds.
-fn options(uid: &str, grace: Option<u32>) -> Value {
+fn delete_options(uid: &str, grace: Option<u32>) -> Value {
     json!({"gracePeriodSeconds": grace, "preconditions": {"uid": uid}})
 }
 
 /// Posts an Eviction. The eviction helper of `kube` serializes the delete options under a name that
 /// the API server ignores, so a replacement pod of the same name would be evicted too.
-async fn ask_to_evict(
-    reach: &Reach,
-    (namespace, name): (&str, &str),
+async fn post_eviction(
+    client: &DynamicClient,
+    namespace: &str,
+    name: &str,
     options: &Value,
     dry_run: bool,
-) -> Result<(), Failure> {
-    let pods: Api<k8s_openapi::api::core::v1::Pod> = Api::namespaced(reach.client(), namespace);
+) -> Result<(), ApiError> {
+    let pods: Api<k8s_openapi::api::core::v1::Pod> = Api::namespaced(client.client(), namespace);
     let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction",
         "metadata": {"name": name, "namespace": namespace}, "deleteOptions": options});
-    let how = PostParams {
+    let params = PostParams {
         dry_run,
         ..PostParams::default()
     };
-    let asked = pods.create_subresource::<_, Value>("eviction", name, &how, &eviction);
-    ask(asked).await.map(drop)
+    let request = pods.create_subresource::<_, Value>("eviction", name, &params, &eviction);
+    with_timeout(request).await.map(drop)
 }

@@ -1,28 +1,28 @@
 //! Finds the CronWorkflows that reference a template and will run it later.
 
-use super::carrier::{error_inside, move_inside, note_inside};
-use super::unfold::unfold;
-use super::{GROUP, read_within};
-use crate::fault::{Experiment, Recurrence, Surroundings, Unreadable};
+use super::embedded::{nest_error, nest_fault, nest_note};
+use super::expand::expand;
+use super::{GROUP, read_nested};
+use crate::fault::{Experiment, Recurrence, ReferencedObjects, Unreadable};
 use crate::object::Object;
 
 /// Adds the faults that the callers of a template would have with this version of it. Returns true
 /// if there is a caller.
 ///
 /// Each run is judged again, but by then no user is present who could fix the template.
-pub(super) fn add(
+pub(super) fn add_faults(
     template: &Object,
-    surroundings: &Surroundings,
+    referenced: &ReferencedObjects,
     experiment: &mut Experiment,
 ) -> Result<bool, Unreadable> {
-    let surroundings = surroundings.with([template]);
-    let crons = surroundings.all((GROUP, "CronWorkflow"));
+    let referenced = referenced.with([template]);
+    let crons = referenced.all((GROUP, "CronWorkflow"));
     let mut called = false;
-    for cron in crons.filter(|cron| calls(cron, template, &surroundings)) {
-        let place = cron.reference().to_string();
-        let read = read_within(cron, &surroundings, 0);
-        let read = read.map_err(|error| error_inside(&place, error))?;
-        let Some(caller) = read.filter(|caller| !caller.dormant) else {
+    for cron in crons.filter(|cron| references(cron, template, &referenced)) {
+        let cron_name = cron.reference().to_string();
+        let reading = read_nested(cron, &referenced, 0);
+        let reading = reading.map_err(|error| nest_error(&cron_name, error))?;
+        let Some(caller) = reading.filter(|caller| !caller.dormant) else {
             continue;
         };
         if !std::mem::replace(&mut called, true) {
@@ -33,15 +33,15 @@ pub(super) fn add(
         experiment
             .faults
             .extend(caller.faults.into_iter().map(|mut fault| {
-                move_inside(&place, &mut fault);
+                nest_fault(&cron_name, &mut fault);
                 fault
             }));
         let notes = caller.notes.into_iter();
         experiment
             .notes
-            .extend(notes.map(|note| note_inside(&place, note)));
+            .extend(notes.map(|note| nest_note(&cron_name, note)));
         let refusals = caller.refusals.into_iter();
-        let refusals = refusals.map(|error| error_inside(&place, error));
+        let refusals = refusals.map(|error| nest_error(&cron_name, error));
         experiment.refusals.extend(refusals);
         let gap = |recurrence: &Recurrence| recurrence.shortest_gap;
         let schedules = [experiment.schedule.take(), caller.schedule];
@@ -51,15 +51,17 @@ pub(super) fn add(
 }
 
 /// Returns true if a CronWorkflow references the template.
-fn calls(cron: &Object, template: &Object, surroundings: &Surroundings) -> bool {
-    let (cron_at, template_at) = (cron.reference(), template.reference());
-    let cluster = template_at.kind == "ClusterWorkflowTemplate";
-    if !cluster && cron_at.namespace != template_at.namespace {
+fn references(cron: &Object, template: &Object, referenced: &ReferencedObjects) -> bool {
+    let (cron_ref, template_ref) = (cron.reference(), template.reference());
+    let cluster = template_ref.kind == "ClusterWorkflowTemplate";
+    if !cluster && cron_ref.namespace != template_ref.namespace {
         return false;
     }
     let workflow = cron.spec().get("workflowSpec");
-    let unfolded = unfold(cron, &workflow, surroundings);
-    unfolded.uses.contains(&(cluster, template_at.name.clone()))
+    let expanded = expand(cron, &workflow, referenced);
+    expanded
+        .sources
+        .contains(&(cluster, template_ref.name.clone()))
 }
 
 #[cfg(test)]
@@ -69,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_template_of_the_cluster_is_called_from_any_namespace_that_refers_to_it() {
+    fn cluster_template_is_referenced_from_any_namespace() {
         let template = |name: &str| {
             let template = json!({
                 "apiVersion": "argoproj.io/v1alpha1", "kind": "ClusterWorkflowTemplate",
@@ -84,8 +86,8 @@ mod tests {
         });
         let cron = Object::new(cron).unwrap();
         let (called, other) = (template("t"), template("other"));
-        let surroundings = Surroundings::NONE.with([&called, &other]);
-        assert!(calls(&cron, &called, &surroundings));
-        assert!(!calls(&cron, &other, &surroundings));
+        let referenced = ReferencedObjects::NONE.with([&called, &other]);
+        assert!(references(&cron, &called, &referenced));
+        assert!(!references(&cron, &other, &referenced));
     }
 }

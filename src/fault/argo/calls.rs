@@ -4,14 +4,14 @@ use std::fmt;
 
 use serde_json::Value;
 
-use super::scope::{Room, Scope};
+use super::scope::{ByteBudget, Scope};
 use crate::fault::Overlap;
 
 /// Maximum number of loop items that are expanded individually. Longer lists are only counted.
-const MOST_ITEMS: usize = 64;
+const MAX_ITEMS: usize = 64;
 
 /// Maximum number of calls that are followed from one template.
-const MOST_CALLS: usize = 4_000;
+const MAX_CALLS: usize = 4_000;
 
 /// A call of a template.
 pub(super) struct Call {
@@ -25,10 +25,10 @@ pub(super) struct Call {
 
 impl Call {
     /// Creates the workflow's call of its entrypoint.
-    pub(super) fn of_workflow(arguments: Value) -> Self {
+    pub(super) fn entrypoint(arguments: Value) -> Self {
         Self {
             site: String::new(),
-            callee: Callee::Near(String::new()),
+            callee: Callee::Local(String::new()),
             arguments,
             copies: Overlap::AtMost(1),
         }
@@ -38,23 +38,23 @@ impl Call {
 /// Target of a call.
 pub(super) enum Callee {
     /// A template of the same spec.
-    Near(String),
+    Local(String),
     /// A template of another object, named by `templateRef`.
-    Far(Reference),
+    External(TemplateRef),
     /// An inline template, with the scope of the calling step.
     Inline(Value, Scope),
 }
 
 /// Reference to a WorkflowTemplate or ClusterWorkflowTemplate.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Reference {
+pub(super) struct TemplateRef {
     /// True for a ClusterWorkflowTemplate.
     pub(super) cluster: bool,
     pub(super) name: String,
     pub(super) template: String,
 }
 
-impl Reference {
+impl TemplateRef {
     /// Reads `templateRef` or `workflowTemplateRef`.
     pub(super) fn read(value: &Value) -> Option<Self> {
         let text = |key: &str| value.get(key).and_then(Value::as_str).unwrap_or_default();
@@ -75,7 +75,7 @@ impl Reference {
     }
 }
 
-impl fmt::Display for Reference {
+impl fmt::Display for TemplateRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.kind(), self.name)
     }
@@ -86,175 +86,185 @@ pub(super) fn of_template(
     template: &Value,
     path: &str,
     scope: &Scope,
-    room: &mut Room,
+    budget: &mut ByteBudget,
 ) -> Vec<Call> {
-    let mut finder = Finder::new(room);
+    let mut collector = CallCollector::new(budget);
     for (site, step) in steps(template, path) {
-        if finder.room.0 == 0 {
+        if collector.budget.0 == 0 {
             break;
         }
-        for copy in copies(step, scope, finder.room) {
-            let site = format!("{site}{}", copy.suffix);
-            finder.step(step, &site, &copy);
+        for iteration in iterations(step, scope, collector.budget) {
+            let site = format!("{site}{}", iteration.suffix);
+            collector.add_step(step, &site, &iteration);
         }
     }
-    finder.calls
+    collector.calls
 }
 
 /// Returns the calls of a workflow other than its entrypoint: lifecycle hooks and the exit handler.
-pub(super) fn of_spec(spec: &Value, path: &str, scope: &Scope, room: &mut Room) -> Vec<Call> {
-    let mut finder = Finder::new(room);
-    finder.hooks(spec, path, &Copy::single(scope.clone()));
-    finder.calls
+pub(super) fn of_spec(
+    spec: &Value,
+    path: &str,
+    scope: &Scope,
+    budget: &mut ByteBudget,
+) -> Vec<Call> {
+    let mut collector = CallCollector::new(budget);
+    collector.add_hooks(spec, path, &Iteration::single(scope.clone()));
+    collector.calls
 }
 
 fn steps<'a>(template: &'a Value, path: &str) -> Vec<(String, &'a Value)> {
-    let mut found = Vec::new();
+    let mut steps = Vec::new();
     let lists = template.get("steps").and_then(Value::as_array);
     for (outer, list) in lists.into_iter().flatten().enumerate() {
         let site = format!("{path}.steps[{outer}]");
         match list.as_array() {
             Some(list) => {
-                let each = list.iter().enumerate();
-                found.extend(each.map(|(inner, step)| (format!("{site}[{inner}]"), step)));
+                let indexed = list.iter().enumerate();
+                steps.extend(indexed.map(|(inner, step)| (format!("{site}[{inner}]"), step)));
             }
-            None => found.push((site, list)),
+            None => steps.push((site, list)),
         }
     }
     let tasks = template.get("dag").and_then(|dag| dag.get("tasks"));
     let tasks = tasks.and_then(Value::as_array).into_iter().flatten();
     let task = |(index, task)| (format!("{path}.dag.tasks[{index}]"), task);
-    found.extend(tasks.enumerate().map(task));
-    found
+    steps.extend(tasks.enumerate().map(task));
+    steps
 }
 
 /// Collects the calls in steps.
-struct Finder<'r> {
+struct CallCollector<'r> {
     calls: Vec<Call>,
-    room: &'r mut Room,
+    budget: &'r mut ByteBudget,
 }
 
-impl<'r> Finder<'r> {
-    fn new(room: &'r mut Room) -> Self {
+impl<'r> CallCollector<'r> {
+    fn new(budget: &'r mut ByteBudget) -> Self {
         let calls = Vec::new();
-        Self { calls, room }
+        Self { calls, budget }
     }
 
-    fn step(&mut self, step: &Value, site: &str, copy: &Copy) {
-        self.direct(step, site, copy);
+    fn add_step(&mut self, step: &Value, site: &str, iteration: &Iteration) {
+        self.add_named(step, site, iteration);
         if let Some(inline) = step.get("inline").filter(|inline| inline.is_object()) {
-            let callee = Callee::Inline(inline.clone(), copy.scope.clone());
-            self.call(callee, step, (site, copy));
+            let callee = Callee::Inline(inline.clone(), iteration.scope.clone());
+            self.add_call(callee, step, site, iteration);
         }
-        self.hooks(step, site, copy);
+        self.add_hooks(step, site, iteration);
     }
 
     /// Adds the calls of lifecycle hooks and of `onExit`.
-    fn hooks(&mut self, holder: &Value, site: &str, copy: &Copy) {
-        let hooks = holder.get("hooks").and_then(Value::as_object);
+    fn add_hooks(&mut self, parent: &Value, site: &str, iteration: &Iteration) {
+        let hooks = parent.get("hooks").and_then(Value::as_object);
         for (name, hook) in hooks.into_iter().flatten() {
-            self.direct(hook, &format!("{site}.hooks.{name}"), copy);
+            self.add_named(hook, &format!("{site}.hooks.{name}"), iteration);
         }
-        if let Some(name) = holder.get("onExit").and_then(Value::as_str) {
-            let callee = Callee::Near(copy.scope.fill(name, self.room));
-            self.call(callee, holder, (&format!("{site}.onExit"), copy));
+        if let Some(name) = parent.get("onExit").and_then(Value::as_str) {
+            let callee = Callee::Local(iteration.scope.substitute(name, self.budget));
+            self.add_call(callee, parent, &format!("{site}.onExit"), iteration);
         }
     }
 
     /// Adds the calls by `template` and `templateRef`.
-    fn direct(&mut self, holder: &Value, site: &str, copy: &Copy) {
-        let near = holder.get("template").and_then(Value::as_str);
-        if let Some(name) = near.filter(|name| !name.is_empty()) {
-            let callee = Callee::Near(copy.scope.fill(name, self.room));
-            self.call(callee, holder, (site, copy));
+    fn add_named(&mut self, parent: &Value, site: &str, iteration: &Iteration) {
+        let local = parent.get("template").and_then(Value::as_str);
+        if let Some(name) = local.filter(|name| !name.is_empty()) {
+            let callee = Callee::Local(iteration.scope.substitute(name, self.budget));
+            self.add_call(callee, parent, site, iteration);
         }
-        let far = holder.get("templateRef");
-        let far = far.map(|it| copy.scope.fill_all(it, self.room));
-        if let Some(reference) = far.as_ref().and_then(Reference::read) {
-            self.call(Callee::Far(reference), holder, (site, copy));
+        let external = parent.get("templateRef");
+        let external = external.map(|it| iteration.scope.substitute_all(it, self.budget));
+        if let Some(reference) = external.as_ref().and_then(TemplateRef::read) {
+            self.add_call(Callee::External(reference), parent, site, iteration);
         }
     }
 
-    fn call(&mut self, callee: Callee, holder: &Value, (site, copy): (&str, &Copy)) {
-        if self.calls.len() >= MOST_CALLS {
+    fn add_call(&mut self, callee: Callee, parent: &Value, site: &str, iteration: &Iteration) {
+        if self.calls.len() >= MAX_CALLS {
             // Too many calls. Exhausting the budget makes the caller report the workflow as too
             // large.
-            self.room.0 = 0;
+            self.budget.0 = 0;
             return;
         }
-        let written = holder.get("arguments").unwrap_or(&Value::Null);
+        let arguments = parent.get("arguments").unwrap_or(&Value::Null);
         self.calls.push(Call {
             site: site.to_owned(),
             callee,
-            arguments: copy.scope.fill_all(written, self.room),
-            copies: copy.number,
+            arguments: iteration.scope.substitute_all(arguments, self.budget),
+            copies: iteration.count,
         });
     }
 }
 
 /// A group of identical iterations of a step.
-struct Copy {
+struct Iteration {
     suffix: String,
     scope: Scope,
-    number: Overlap,
+    count: Overlap,
 }
 
-impl Copy {
+impl Iteration {
     fn single(scope: Scope) -> Self {
-        Self::alike(scope, Overlap::AtMost(1))
+        Self::repeated(scope, Overlap::AtMost(1))
     }
 
-    fn alike(scope: Scope, number: Overlap) -> Self {
+    fn repeated(scope: Scope, number: Overlap) -> Self {
         Self {
             suffix: String::new(),
             scope,
-            number,
+            count: number,
         }
     }
 }
 
 /// Returns the iterations of a step. `parallelism` does not bound them, because a step may end
 /// before the chaos it applies does.
-fn copies(step: &Value, scope: &Scope, room: &mut Room) -> Vec<Copy> {
-    let set = |key: &str| step.get(key).filter(|value| !value.is_null());
-    if let Some(items) = set("withItems") {
-        let items = scope.fill_all(items, room);
-        return each("withItems", items.as_array(), scope, room);
+fn iterations(step: &Value, scope: &Scope, budget: &mut ByteBudget) -> Vec<Iteration> {
+    let field = |key: &str| step.get(key).filter(|value| !value.is_null());
+    if let Some(items) = field("withItems") {
+        let items = scope.substitute_all(items, budget);
+        return item_iterations("withItems", items.as_array(), scope, budget);
     }
-    if let Some(list) = set("withParam") {
-        let text = scope.fill(list.as_str().unwrap_or_default(), room);
+    if let Some(list) = field("withParam") {
+        let text = scope.substitute(list.as_str().unwrap_or_default(), budget);
         let list: Option<Value> = serde_json::from_str(&text).ok();
-        return each(
+        return item_iterations(
             "withParam",
             list.as_ref().and_then(Value::as_array),
             scope,
-            room,
+            budget,
         );
     }
-    if let Some(sequence) = set("withSequence") {
-        return counted(&scope.fill_all(sequence, room), scope, room);
+    if let Some(sequence) = field("withSequence") {
+        return sequence_iterations(&scope.substitute_all(sequence, budget), scope, budget);
     }
-    vec![Copy::single(scope.clone())]
+    vec![Iteration::single(scope.clone())]
 }
 
-fn each(key: &str, items: Option<&Vec<Value>>, scope: &Scope, room: &mut Room) -> Vec<Copy> {
+fn item_iterations(
+    key: &str,
+    items: Option<&Vec<Value>>,
+    scope: &Scope,
+    budget: &mut ByteBudget,
+) -> Vec<Iteration> {
     let Some(items) = items else {
-        return vec![Copy::alike(scope.clone(), Overlap::Unbounded)];
+        return vec![Iteration::repeated(scope.clone(), Overlap::Unbounded)];
     };
-    if items.is_empty() || items.len() > MOST_ITEMS {
+    if items.is_empty() || items.len() > MAX_ITEMS {
         let number = u32::try_from(items.len().max(1)).map_or(Overlap::Unbounded, Overlap::AtMost);
-        return vec![Copy::alike(scope.clone(), number)];
+        return vec![Iteration::repeated(scope.clone(), number)];
     }
-    let copy = |(index, item)| Copy {
+    let iteration = |(index, item)| Iteration {
         suffix: format!(".{key}[{index}]"),
-        scope: scope.with_item(item, room),
-        number: Overlap::AtMost(1),
+        scope: scope.with_item(item, budget),
+        count: Overlap::AtMost(1),
     };
-    items.iter().enumerate().map(copy).collect()
+    items.iter().enumerate().map(iteration).collect()
 }
 
 /// Returns the iterations of `withSequence`: `count` of them, or from `start` to `end`.
-fn counted(sequence: &Value, scope: &Scope, room: &mut Room) -> Vec<Copy> {
+fn sequence_iterations(sequence: &Value, scope: &Scope, budget: &mut ByteBudget) -> Vec<Iteration> {
     let number = |key: &str| -> Option<Option<i64>> {
         match sequence.get(key).filter(|value| !value.is_null()) {
             None => Some(None),
@@ -262,7 +272,7 @@ fn counted(sequence: &Value, scope: &Scope, room: &mut Room) -> Vec<Copy> {
             Some(value) => value.as_i64().map(Some),
         }
     };
-    let told = || {
+    let bounds = || {
         let (start, end, count) = (number("start")?, number("end")?, number("count")?);
         let start = start.unwrap_or(0);
         let last = |count: i64| match count {
@@ -272,19 +282,19 @@ fn counted(sequence: &Value, scope: &Scope, room: &mut Room) -> Vec<Copy> {
         };
         Some((start, end.or(count.map(last))?))
     };
-    let Some((start, end)) = told() else {
-        return vec![Copy::alike(scope.clone(), Overlap::Unbounded)];
+    let Some((start, end)) = bounds() else {
+        return vec![Iteration::repeated(scope.clone(), Overlap::Unbounded)];
     };
     let length = end.abs_diff(start).saturating_add(1);
     let formatted = sequence
         .get("format")
         .is_some_and(|format| !format.is_null());
-    if formatted || length > MOST_ITEMS as u64 {
+    if formatted || length > MAX_ITEMS as u64 {
         let number = u32::try_from(length).map_or(Overlap::Unbounded, Overlap::AtMost);
-        return vec![Copy::alike(scope.clone(), number)];
+        return vec![Iteration::repeated(scope.clone(), number)];
     }
     let numbers: Vec<Value> = (start.min(end)..=start.max(end)).map(Value::from).collect();
-    each("withSequence", Some(&numbers), scope, room)
+    item_iterations("withSequence", Some(&numbers), scope, budget)
 }
 
 #[cfg(test)]
@@ -294,23 +304,23 @@ mod tests {
     use super::*;
 
     /// Asserts the number of iteration groups and the size of each.
-    fn assert_copies(found: &[Copy], copies: usize, number: u32) {
-        let numbers: Vec<Overlap> = found.iter().map(|copy| copy.number).collect();
+    fn assert_iterations(groups: &[Iteration], copies: usize, number: u32) {
+        let numbers: Vec<Overlap> = groups.iter().map(|iteration| iteration.count).collect();
         assert_eq!(numbers, vec![Overlap::AtMost(number); copies]);
     }
 
     #[test]
-    fn no_items_count_as_one_and_many_by_their_number() {
+    fn empty_list_counts_as_one_and_long_list_is_only_counted() {
         for (length, copies, number) in [(0, 1, 1), (64, 64, 1), (65, 1, 65)] {
             let items = vec![Value::Null; length];
-            let mut room = Room(1 << 20);
-            let found = each("withItems", Some(&items), &Scope::default(), &mut room);
-            assert_copies(&found, copies, number);
+            let mut budget = ByteBudget(1 << 20);
+            let found = item_iterations("withItems", Some(&items), &Scope::default(), &mut budget);
+            assert_iterations(&found, copies, number);
         }
     }
 
     #[test]
-    fn the_numbers_of_a_sequence_are_told_apart_unless_there_are_many_or_they_are_formatted() {
+    fn sequence_is_expanded_unless_long_or_formatted() {
         for (sequence, copies, number) in [
             (json!({"count": 0}), 1, 1),
             (json!({"count": 3}), 3, 1),
@@ -318,29 +328,30 @@ mod tests {
             (json!({"start": 1, "end": 65}), 1, 65),
             (json!({"count": 3, "format": "pg-%d"}), 1, 3),
         ] {
-            let found = counted(&sequence, &Scope::default(), &mut Room(1 << 20));
-            assert_copies(&found, copies, number);
+            let found = sequence_iterations(&sequence, &Scope::default(), &mut ByteBudget(1 << 20));
+            assert_iterations(&found, copies, number);
         }
     }
 
     #[test]
-    fn more_calls_than_anybody_follows_leave_no_room() {
-        let has_room = |steps: usize| {
+    fn too_many_calls_exhaust_the_budget() {
+        let has_budget = |steps: usize| {
             let steps = vec![json!({"template": "t"}); steps];
             let template = json!({"steps": [steps]});
-            let mut room = Room(1 << 20);
-            let calls = of_template(&template, "", &Scope::default(), &mut room);
-            assert_eq!(calls.len(), MOST_CALLS);
-            room.0 > 0
+            let mut budget = ByteBudget(1 << 20);
+            let calls = of_template(&template, "", &Scope::default(), &mut budget);
+            assert_eq!(calls.len(), MAX_CALLS);
+            budget.0 > 0
         };
-        assert!(has_room(MOST_CALLS));
-        assert!(!has_room(MOST_CALLS + 1));
+        assert!(has_budget(MAX_CALLS));
+        assert!(!has_budget(MAX_CALLS + 1));
     }
 
     #[test]
-    fn no_step_is_followed_once_the_room_is_used_up() {
+    fn no_step_is_followed_once_the_budget_is_exhausted() {
         let template = json!({"steps": [[{"template": "a"}, {"template": "b"}]]});
-        let calls = |room| of_template(&template, "", &Scope::default(), &mut Room(room)).len();
+        let calls =
+            |budget| of_template(&template, "", &Scope::default(), &mut ByteBudget(budget)).len();
         assert_eq!([0, 1 << 20].map(calls), [0, 2]);
     }
 }

@@ -3,31 +3,31 @@
 use serde_json::Value;
 
 use super::scope::UNTOLD;
-use crate::fault::GROUPS_OF_TOOLS;
+use crate::fault::TOOL_GROUPS;
 use crate::fault::shell::{Script, basename};
 
 const KUBECTL: &str = "kubectl";
 
 /// Maximum depth of quoted scripts that are searched for calls.
-const MAX_QUOTING: usize = 3;
+const MAX_QUOTE_DEPTH: usize = 3;
 
 /// Subcommands that apply a manifest.
-const APPLYING: &[&str] = &["apply", "create", "replace"];
+const APPLY_VERBS: &[&str] = &["apply", "create", "replace"];
 
 /// Subcommands that disrupt pods or nodes without creating an object that could be judged.
-const MEDDLING: &[&str] = &[
+const DISRUPTIVE_VERBS: &[&str] = &[
     "annotate", "cordon", "cp", "debug", "drain", "edit", "exec", "patch", "replace", "rollout",
     "run", "scale", "set", "taint",
 ];
 
 /// Subcommands that may activate an existing chaos object.
-const STIRRING: &[&str] = &["annotate", "edit", "patch", "replace", "set"];
+const MODIFY_VERBS: &[&str] = &["annotate", "edit", "patch", "replace", "set"];
 
 /// `engineState` of a stopped ChaosEngine.
 const STOP: &str = "stop";
 
 /// kubectl flags that take the next argument as their value.
-const VALUED: &[&str] = &[
+const VALUE_FLAGS: &[&str] = &[
     "-n",
     "--namespace",
     "--context",
@@ -53,16 +53,16 @@ const VALUED: &[&str] = &[
 ];
 
 /// Returns the positional arguments of a command, starting with the subcommand.
-pub(super) fn plain<'w>(words: impl Iterator<Item = &'w str>) -> Vec<&'w str> {
-    let mut found = Vec::new();
+pub(super) fn positional_args<'w>(args: impl Iterator<Item = &'w str>) -> Vec<&'w str> {
+    let mut positional = Vec::new();
     let mut is_value = false;
-    for word in words {
-        if !is_value && !word.starts_with('-') {
-            found.push(word);
+    for arg in args {
+        if !is_value && !arg.starts_with('-') {
+            positional.push(arg);
         }
-        is_value = !is_value && VALUED.contains(&word);
+        is_value = !is_value && VALUE_FLAGS.contains(&arg);
     }
-    found
+    positional
 }
 
 /// Returns the arguments of each kubectl command in a container, script or resource template.
@@ -94,17 +94,17 @@ fn calls(container: &Value) -> Vec<Vec<String>> {
             .map(str::to_owned),
     );
     let mut found = Vec::new();
-    find_calls(&words, MAX_QUOTING, &mut found);
+    find_calls(&words, MAX_QUOTE_DEPTH, &mut found);
     found
 }
 
 /// Finds kubectl calls in these arguments and in the scripts that they quote. Other languages write
 /// a call as a list, which the shell parser returns as words with brackets and commas.
 fn find_calls(words: &[String], depth: usize, found: &mut Vec<Vec<String>>) {
-    let bare = |word: &str| word.trim_matches(['"', '\'', ',', '[', ']']).to_owned();
+    let unquote = |word: &str| word.trim_matches(['"', '\'', ',', '[', ']']).to_owned();
     let mut arguments = words.iter().flat_map(|word| {
         let is_list = word.starts_with('[');
-        word.split(move |c| is_list && c == ',').map(bare)
+        word.split(move |c| is_list && c == ',').map(unquote)
     });
     if arguments.any(|word| basename(&word) == KUBECTL) {
         found.push(arguments.filter(|word| !word.is_empty()).collect());
@@ -132,37 +132,42 @@ pub(super) fn containers(template: &Value) -> Vec<(String, &Value)> {
     for key in ["containerSet.containers", "initContainers", "sidecars"] {
         let list = template.pointer(&format!("/{}", key.replace('.', "/")));
         let list = list.and_then(Value::as_array).into_iter().flatten();
-        let each = list
+        let indexed = list
             .enumerate()
             .map(|(index, it)| (format!("{key}[{index}]"), it));
-        found.extend(each);
+        found.extend(indexed);
     }
     found
 }
 
 /// Returns the namespace in which a template applies objects that specify none; `None` if it is
 /// only known at run time.
-pub(super) fn namespace(template: &Value, own: &str) -> Option<String> {
-    let mut named: Vec<Option<String>> = applying(template).map(|words| flag(&words)).collect();
-    named.sort();
-    named.dedup();
-    let chosen = match named.as_slice() {
-        [] | [None] => own.to_owned(),
+pub(super) fn namespace(template: &Value, workflow_namespace: &str) -> Option<String> {
+    let mut namespaces: Vec<Option<String>> = apply_commands(template)
+        .map(|words| namespace_flag(&words))
+        .collect();
+    namespaces.sort();
+    namespaces.dedup();
+    let chosen = match namespaces.as_slice() {
+        [] | [None] => workflow_namespace.to_owned(),
         [Some(one)] => one.clone(),
         _ => return None,
     };
-    let told = !chosen.is_empty() && !chosen.contains(UNTOLD) && !chosen.contains(['$', '{']);
-    told.then_some(chosen)
+    let is_resolved =
+        !chosen.is_empty() && !chosen.contains(UNTOLD) && !chosen.contains(['$', '{']);
+    is_resolved.then_some(chosen)
 }
 
 /// Returns the value of `-n` or `--namespace`.
-fn flag(words: &[String]) -> Option<String> {
-    words.iter().enumerate().find_map(|(at, word)| {
-        if ["-n", "--namespace"].contains(&word.as_str()) {
-            return words.get(at.saturating_add(1)).cloned();
+fn namespace_flag(args: &[String]) -> Option<String> {
+    args.iter().enumerate().find_map(|(index, arg)| {
+        if ["-n", "--namespace"].contains(&arg.as_str()) {
+            return args.get(index.saturating_add(1)).cloned();
         }
-        let joined = ["--namespace=", "-n=", "-n"];
-        let value = joined.iter().find_map(|prefix| word.strip_prefix(prefix))?;
+        let prefixes = ["--namespace=", "-n=", "-n"];
+        let value = prefixes
+            .iter()
+            .find_map(|prefix| arg.strip_prefix(prefix))?;
         Some(value.to_owned())
     })
 }
@@ -171,61 +176,65 @@ fn flag(words: &[String]) -> Option<String> {
 pub(super) fn applies(template: &Value) -> bool {
     let image = template.pointer("/container/image").and_then(Value::as_str);
     let checker = image.is_some_and(|image| image.contains("litmus-checker"));
-    checker || applying(template).next().is_some()
+    checker || apply_commands(template).next().is_some()
 }
 
 /// Returns the URL from which a template applies manifests.
 pub(super) fn url(template: &Value) -> Option<String> {
     let is_url = |word: &String| ["http://", "https://"].iter().any(|it| word.contains(it));
-    applying(template).flatten().find(is_url)
+    apply_commands(template).flatten().find(is_url)
 }
 
 /// Returns the commands that apply manifests.
-fn applying(template: &Value) -> impl Iterator<Item = Vec<String>> {
+fn apply_commands(template: &Value) -> impl Iterator<Item = Vec<String>> {
     commands(template).into_iter().filter(|words| {
-        let verb = plain(words.iter().map(String::as_str)).first().copied();
-        verb.is_some_and(|verb| APPLYING.contains(&verb))
+        let verb = positional_args(words.iter().map(String::as_str))
+            .first()
+            .copied();
+        verb.is_some_and(|verb| APPLY_VERBS.contains(&verb))
     })
 }
 
 /// Returns true if a container runs a disruptive kubectl command, as opposed to writing objects
 /// that are judged themselves.
-pub(super) fn meddles(container: &Value) -> bool {
-    calls(container).iter().any(
-        |words| match plain(words.iter().map(String::as_str)).as_slice() {
-            ["delete", kind, ..] => !is_chaos(kind),
+pub(super) fn is_disruptive(container: &Value) -> bool {
+    calls(container).iter().any(|words| {
+        match positional_args(words.iter().map(String::as_str)).as_slice() {
+            ["delete", kind, ..] => !is_chaos_kind(kind),
             ["delete"] => true,
-            [verb, ..] => MEDDLING.contains(verb),
+            [verb, ..] => DISRUPTIVE_VERBS.contains(verb),
             [] => false,
-        },
-    )
+        }
+    })
 }
 
 /// Returns true if a template modifies existing chaos objects other than to stop them.
-pub(super) fn stirs(template: &Value) -> bool {
+pub(super) fn modifies_chaos(template: &Value) -> bool {
     let manifest = template
         .pointer("/resource/manifest")
         .and_then(Value::as_str);
     let manifest = manifest.unwrap_or_default();
     // A manifest that identifies its object is read as an embedded object.
-    let told = manifest.contains("apiVersion");
+    let identifies_object = manifest.contains("apiVersion");
     let stops =
         |words: &[String]| manifest.contains(STOP) || words.iter().any(|word| word.contains(STOP));
-    let stirred = commands(template).into_iter().any(|words| {
-        match plain(words.iter().map(String::as_str)).as_slice() {
-            [verb, kind, ..] => STIRRING.contains(verb) && is_chaos(kind) && !stops(&words),
+    let modifies = commands(template).into_iter().any(|words| {
+        match positional_args(words.iter().map(String::as_str)).as_slice() {
+            [verb, kind, ..] => {
+                MODIFY_VERBS.contains(verb) && is_chaos_kind(kind) && !stops(&words)
+            }
             [_] | [] => false,
         }
     });
-    stirred && !told
+    modifies && !identifies_object
 }
 
 /// Returns true if a resource name refers to kinds of a chaos tool. Deleting those only ends chaos.
-pub(super) fn is_chaos(kind: &str) -> bool {
+pub(super) fn is_chaos_kind(kind: &str) -> bool {
     let kind = kind.split('/').next().unwrap_or_default();
     kind.split(',').all(|kind| {
-        let of_tool = GROUPS_OF_TOOLS.iter().any(|it| kind.ends_with(it));
-        kind.starts_with("chaos") || kind.trim_end_matches('s').ends_with("chao") || of_tool
+        let in_tool_group = TOOL_GROUPS.iter().any(|it| kind.ends_with(it));
+        kind.starts_with("chaos") || kind.trim_end_matches('s').ends_with("chao") || in_tool_group
     })
 }
 
@@ -235,13 +244,13 @@ mod tests {
 
     use super::*;
 
-    fn named(container: &Value) -> Option<String> {
+    fn namespace_of(container: &Value) -> Option<String> {
         namespace(&json!({"container": container}), "own")
     }
 
     #[test]
-    fn the_namespace_is_the_one_that_every_command_names() {
-        let sh = |text: &str| named(&json!({"command": ["sh", "-c"], "args": [text]}));
+    fn namespace_is_known_only_if_all_commands_agree() {
+        let sh = |text: &str| namespace_of(&json!({"command": ["sh", "-c"], "args": [text]}));
         assert_eq!(
             sh("kubectl apply -f /tmp/ -n db && sleep 30").as_deref(),
             Some("db")
@@ -257,17 +266,18 @@ mod tests {
         assert_eq!(sh("kubectl apply -f x -n $NS"), None);
         assert_eq!(sh("kubectl apply -f x -n db; kubectl apply -f y"), None);
         let args = json!({"command": ["kubectl", "apply"], "args": ["-n", "db", "-f", "x"]});
-        assert_eq!(named(&args).as_deref(), Some("db"));
+        assert_eq!(namespace_of(&args).as_deref(), Some("db"));
         assert_eq!(
-            named(&json!({"args": ["-file=/tmp/x"]})).as_deref(),
+            namespace_of(&json!({"args": ["-file=/tmp/x"]})).as_deref(),
             Some("own")
         );
     }
 
     #[test]
-    fn chaos_is_set_off_from_afar_and_stopped() {
-        let runs =
-            |text: &str| stirs(&json!({"container": {"command": ["sh", "-c"], "args": [text]}}));
+    fn patching_chaos_counts_unless_it_stops_it() {
+        let runs = |text: &str| {
+            modifies_chaos(&json!({"container": {"command": ["sh", "-c"], "args": [text]}}))
+        };
         assert!(runs(
             "kubectl patch chaosengine/x -p '{\"spec\":{\"engineState\":\"active\"}}'"
         ));
@@ -282,27 +292,27 @@ mod tests {
             "action": "patch", "mergeStrategy": "json", "flags": ["chaosengine/x"],
             "manifest": "[{\"op\": \"replace\", \"path\": \"/spec/engineState\", \"value\": \"active\"}]"
         }});
-        assert!(stirs(&patch));
+        assert!(modifies_chaos(&patch));
     }
 
     #[test]
-    fn deleting_chaos_is_no_meddling() {
-        let meddles = |text: &str| meddles(&json!({"args": [text]}));
-        assert!(!meddles("kubectl delete chaosengine -l run=1 -n db"));
-        assert!(!meddles(
+    fn deleting_chaos_is_not_disruptive() {
+        let disrupts = |text: &str| is_disruptive(&json!({"args": [text]}));
+        assert!(!disrupts("kubectl delete chaosengine -l run=1 -n db"));
+        assert!(!disrupts(
             "kubectl delete podchaos,networkchaos.chaos-mesh.org x"
         ));
-        assert!(!meddles("kubectl get pods && kubectl -n db apply -f x"));
-        assert!(meddles("kubectl -n db delete pods --all"));
-        assert!(meddles("cat victims | xargs kubectl delete"));
-        assert!(!meddles("kubectl --help"));
-        assert!(meddles("kubectl delete chaosengine x; kubectl drain n1"));
-        assert!(meddles("kubectl --context a drain n1"));
-        assert!(meddles("run([\"kubectl\", \"delete\", \"pod\", name])"));
+        assert!(!disrupts("kubectl get pods && kubectl -n db apply -f x"));
+        assert!(disrupts("kubectl -n db delete pods --all"));
+        assert!(disrupts("cat victims | xargs kubectl delete"));
+        assert!(!disrupts("kubectl --help"));
+        assert!(disrupts("kubectl delete chaosengine x; kubectl drain n1"));
+        assert!(disrupts("kubectl --context a drain n1"));
+        assert!(disrupts("run([\"kubectl\", \"delete\", \"pod\", name])"));
     }
 
     #[test]
-    fn manifests_are_applied_by_kubectl_or_by_the_program_of_litmus() {
+    fn manifests_are_applied_by_kubectl_or_litmus_checker() {
         let applies = |container: Value| applies(&json!({"container": container}));
         assert!(applies(
             json!({"image": "litmuschaos/litmus-checker:2.11.0"})

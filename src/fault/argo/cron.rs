@@ -2,32 +2,32 @@
 
 use std::time::Duration;
 
-use super::carrier::Carried;
+use super::embedded::StepFault;
 use crate::calendar::Dialect;
-use crate::fault::rhythm::{self, Rhythm};
+use crate::fault::recurrence::{self, Cadence};
 use crate::fault::{Experiment, Fault, Note, Recurrence, Unreadable};
 use crate::object::Field;
 
 /// Reads the schedule of a CronWorkflow and counts the runs whose faults overlap. `when` and
 /// `stopStrategy` are ignored, because they can only skip runs.
-pub(super) fn recur(
+pub(super) fn apply_schedule(
     spec: &Field<'_>,
-    carried: Vec<Carried>,
+    step_faults: Vec<StepFault>,
     experiment: &mut Experiment,
 ) -> Result<(), Unreadable> {
     let recurrence = recurrence(spec)?;
-    let late = lateness(spec, experiment)?;
-    let policy = spec.get("concurrencyPolicy").text()?.unwrap_or_default();
+    let delay = max_start_delay(spec, experiment)?;
+    let policy = spec.get("concurrencyPolicy").string()?.unwrap_or_default();
     let forbids = policy == "Forbid";
-    let stacked = carried.into_iter().map(|Carried { fault, waits }| {
-        let rhythm = Rhythm {
-            gap: recurrence.shortest_gap.saturating_sub(late),
+    let stacked = step_faults.into_iter().map(|StepFault { fault, waits }| {
+        let repetition = Cadence {
+            gap: recurrence.shortest_gap.saturating_sub(delay),
             // `Replace` ends the previous workflow but not the chaos it has applied, and `Forbid`
             // waits only for the workflow.
             allows_overlap: !(forbids && waits),
         };
         let mut fault = [fault];
-        rhythm.stack(&mut fault);
+        repetition.multiply_overlap(&mut fault);
         let [fault]: [Fault; 1] = fault;
         fault
     });
@@ -44,36 +44,40 @@ pub(super) fn recur(
 }
 
 /// Returns how long after its tick a run may start.
-fn lateness(spec: &Field<'_>, experiment: &mut Experiment) -> Result<Duration, Unreadable> {
+fn max_start_delay(spec: &Field<'_>, experiment: &mut Experiment) -> Result<Duration, Unreadable> {
     let field = spec.get("startingDeadlineSeconds");
     let seconds = field.integer()?.and_then(|it| u64::try_from(it).ok());
-    let late = Duration::from_secs(seconds.unwrap_or(0));
-    if !late.is_zero() {
+    let delay = Duration::from_secs(seconds.unwrap_or(0));
+    if !delay.is_zero() {
         experiment.notes.push(Note {
             field: field.path().to_owned(),
             message: format!(
                 "a missed run may start up to {} s late, outside its schedule",
-                late.as_secs()
+                delay.as_secs()
             ),
         });
     }
-    Ok(late)
+    Ok(delay)
 }
 
 /// Reads both `schedule`, which older workflows use, and the newer `schedules` list.
 fn recurrence(spec: &Field<'_>) -> Result<Recurrence, Unreadable> {
-    let (one, many) = (spec.get("schedule"), spec.get("schedules"));
-    let mut schedules = many.texts()?.unwrap_or_default();
+    let (single, list) = (spec.get("schedule"), spec.get("schedules"));
+    let mut schedules = list.strings()?.unwrap_or_default();
     schedules.extend(
-        one.text()?
+        single
+            .string()?
             .filter(|text| !text.is_empty())
             .map(str::to_owned),
     );
     if schedules.is_empty() {
-        return Err(many.unreadable("at least one schedule"));
+        return Err(list.unreadable("at least one schedule"));
     }
-    let field = if many.is_set() { many } else { one };
-    let zone = spec.get("timezone").text()?.filter(|zone| !zone.is_empty());
+    let field = if list.is_set() { list } else { single };
+    let zone = spec
+        .get("timezone")
+        .string()?
+        .filter(|zone| !zone.is_empty());
     let path = field.path().to_owned();
-    rhythm::recurrence(schedules, path, zone.map(str::to_owned), Dialect::Standard)
+    recurrence::parse_recurrence(schedules, path, zone.map(str::to_owned), Dialect::Standard)
 }

@@ -18,32 +18,34 @@
 
 mod callers;
 mod calls;
-mod carrier;
+mod embedded;
 mod commands;
 mod cron;
-mod gather;
+mod collect;
 mod library;
 mod manifests;
-mod packed;
-mod piece;
-mod program;
+mod encoded;
+mod fragment;
+mod pods;
 mod runs;
 mod scope;
-mod signs;
-mod unfold;
-mod unseen;
+mod detect;
+mod expand;
+mod opaque;
 mod walk;
 
-use self::carrier::{Cargo, Carried, Carrier};
-use self::commands::stirs;
-use self::gather::{Gathered, gather};
-use self::manifests::about_chaos;
-use self::program::Programs;
-use self::signs::{is_declared, is_suspicious};
-use self::unfold::{Unfolded, unfold};
-use self::unseen::unseen;
-use self::walk::texts;
-use crate::fault::{Aim, Experiment, Fault, Note, Reading, Surroundings, Tool, Unreadable};
+use self::collect::{EmbeddedObjects, collect_objects};
+use self::commands::modifies_chaos;
+use self::detect::{is_declared, is_suspicious};
+use self::embedded::{EmbeddedReader, StepFault, WorkflowFindings};
+use self::expand::{ExpandedWorkflow, expand};
+use self::manifests::mentions_chaos_group;
+use self::opaque::opaque_parts;
+use self::pods::PodReader;
+use self::walk::all_strings;
+use crate::fault::{
+    Experiment, Fault, FaultTarget, Note, ReadResult, ReferencedObjects, Tool, Unreadable,
+};
 use crate::object::{Field, Object};
 use serde_json::Value;
 
@@ -56,22 +58,22 @@ pub(super) const WORKFLOW: (&str, &str) = (GROUP, "Workflow");
 const TEMPLATES: &[&str] = &["ClusterWorkflowTemplate", "WorkflowTemplate"];
 
 /// Maximum depth to which a workflow or manifest may be nested in strings.
-const DEEPEST: usize = 4;
+const MAX_DEPTH: usize = 4;
 
 /// Reads a Workflow, CronWorkflow, WorkflowTemplate or ClusterWorkflowTemplate.
-pub(super) fn read(object: &Object, surroundings: &Surroundings) -> Reading {
-    read_within(object, surroundings, 0)
+pub(super) fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
+    read_nested(object, referenced, 0)
 }
 
 /// Reads the worst case of a workflow that does not declare itself as chaos, if that exceeds the evidence.
-pub(super) fn read_suspicion(object: &Object, surroundings: &Surroundings) -> Reading {
-    let evidence = read(object, surroundings)?;
+pub(super) fn read_suspicion(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
+    let evidence = read(object, referenced)?;
     if evidence.as_ref().is_some_and(|it| it.declared) {
         return Ok(None);
     }
-    let found = read_as(object, surroundings, 0, Pass::Suspicion)?;
+    let worst_case = read_as(object, referenced, 0, Pass::Suspicion)?;
     let evidence = evidence.map(|it| it.faults).unwrap_or_default();
-    Ok(found.filter(|it| it.faults != evidence))
+    Ok(worst_case.filter(|it| it.faults != evidence))
 }
 
 /// Mode in which a workflow is read.
@@ -85,11 +87,16 @@ enum Pass {
     Declared,
 }
 
-fn read_within(object: &Object, surroundings: &Surroundings, depth: usize) -> Reading {
-    read_as(object, surroundings, depth, Pass::Evidence)
+fn read_nested(object: &Object, referenced: &ReferencedObjects, depth: usize) -> ReadResult {
+    read_as(object, referenced, depth, Pass::Evidence)
 }
 
-fn read_as(object: &Object, surroundings: &Surroundings, depth: usize, pass: Pass) -> Reading {
+fn read_as(
+    object: &Object,
+    referenced: &ReferencedObjects,
+    depth: usize,
+    pass: Pass,
+) -> ReadResult {
     let spec = object.spec();
     let cron = object.reference().kind == "CronWorkflow";
     let workflow = if cron {
@@ -99,37 +106,38 @@ fn read_as(object: &Object, surroundings: &Surroundings, depth: usize, pass: Pas
     };
     let labelled = is_declared(object, &workflow);
     let pass = if labelled { Pass::Declared } else { pass };
-    let manuscript = Manuscript {
+    let raw = RawWorkflow {
         object,
-        surroundings,
+        referenced,
         suspicious: labelled || pass != Pass::Evidence && is_suspicious(object, &workflow),
         pass,
         workflow,
         depth,
     };
-    let Some((mut experiment, carried)) = manuscript.read()? else {
+    let Some((mut experiment, step_faults)) = raw.read()? else {
         return Ok(None);
     };
     if pass == Pass::Evidence && experiment.declared {
-        return read_as(object, surroundings, depth, Pass::Declared);
+        return read_as(object, referenced, depth, Pass::Declared);
     }
-    experiment.faults = carried.iter().map(|it| it.fault.clone()).collect();
+    experiment.faults = step_faults.iter().map(|it| it.fault.clone()).collect();
     if cron {
-        let scheduled = cron::recur(&spec, carried, &mut experiment);
+        let scheduled = cron::apply_schedule(&spec, step_faults, &mut experiment);
         if experiment.declared {
             scheduled?;
         }
     }
-    if is_template(object) && !(depth == 0 && callers::add(object, surroundings, &mut experiment)?)
+    if is_template(object)
+        && !(depth == 0 && callers::add_faults(object, referenced, &mut experiment)?)
     {
-        leave_to_callers(&mut experiment);
+        defer_to_callers(&mut experiment);
     }
     Ok(Some(experiment))
 }
 
 /// Returns true for the kinds of Argo Workflows. They act only through the objects and pods that
 /// they create.
-pub(super) fn is_one(object: &Object) -> bool {
+pub(super) fn is_argo_kind(object: &Object) -> bool {
     let workflows = ["CronWorkflow", "Workflow"].iter();
     workflows
         .chain(TEMPLATES)
@@ -142,9 +150,9 @@ fn is_template(object: &Object) -> bool {
 }
 
 /// A workflow that has not been expanded yet.
-struct Manuscript<'a> {
+struct RawWorkflow<'a> {
     object: &'a Object,
-    surroundings: &'a Surroundings,
+    referenced: &'a ReferencedObjects,
     suspicious: bool,
     pass: Pass,
     /// The workflow spec.
@@ -152,37 +160,37 @@ struct Manuscript<'a> {
     depth: usize,
 }
 
-impl Manuscript<'_> {
-    fn read(&self) -> Result<Option<(Experiment, Vec<Carried>)>, Unreadable> {
+impl RawWorkflow<'_> {
+    fn read(&self) -> Result<Option<(Experiment, Vec<StepFault>)>, Unreadable> {
         let namespace = &self.object.reference().namespace;
         let path = self.workflow.path();
-        let unfolded = unfold(self.object, &self.workflow, self.surroundings);
-        let gathered = gather(&unfolded.pieces, namespace, self.depth)?;
-        let mut cargo = self.cargo(&unfolded, &gathered)?;
-        if unfolded.too_large && (cargo.declared || self.suspicious || self.speaks_of_chaos()) {
-            let accepted =
+        let expanded = expand(self.object, &self.workflow, self.referenced);
+        let embedded = collect_objects(&expanded.fragments, namespace, self.depth)?;
+        let mut findings = self.findings(&expanded, &embedded)?;
+        if expanded.too_large && (findings.declared || self.suspicious || self.mentions_chaos()) {
+            let expected =
                 "a workflow that expands to fewer than 2000 steps and less than 8 MiB of text";
-            return Err(Unreadable::new(path, "too large to analyze", accepted));
+            return Err(Unreadable::new(path, "too large to analyze", expected));
         }
         // Unresolved content counts only for chaos: a workflow that merely restarts an application
         // may fetch anything.
-        if cargo.declared || self.suspicious {
-            let missing = unfolded.missing.into_iter().map(|it| (it.path, it.what));
-            let hidden = unfolded.pieces.iter().flat_map(unseen);
-            for (path, what) in missing.chain(hidden) {
-                cargo.push(Fault::untold(path, what));
+        if findings.declared || self.suspicious {
+            let missing = expanded.missing.into_iter().map(|it| (it.path, it.reason));
+            let hidden = expanded.fragments.iter().flat_map(opaque_parts);
+            for (path, reason) in missing.chain(hidden) {
+                findings.push(Fault::unresolved(path, reason));
             }
         }
-        if self.pass == Pass::Evidence && !cargo.declared {
-            cargo
+        if self.pass == Pass::Evidence && !findings.declared {
+            findings
                 .faults
-                .retain(|it| !matches!(it.fault.aim, Aim::Unknown(_)));
+                .retain(|it| !matches!(it.fault.aim, FaultTarget::Unknown(_)));
         }
-        if cargo.faults.is_empty() && cargo.refusals.is_empty() {
+        if findings.faults.is_empty() && findings.refusals.is_empty() {
             return Ok(None);
         }
         if !is_template(self.object) {
-            cargo.notes.push(Note {
+            findings.notes.push(Note {
                 field: path.to_owned(),
                 message: "stopping the workflow does not stop the chaos it has applied".to_owned(),
             });
@@ -191,71 +199,82 @@ impl Manuscript<'_> {
             object: self.object.reference().clone(),
             tool: Tool::Argo,
             faults: Vec::new(),
-            schedule: cargo.schedule,
-            notes: cargo.notes,
-            refusals: cargo.refusals,
+            schedule: findings.schedule,
+            notes: findings.notes,
+            refusals: findings.refusals,
             dormant: false,
-            declared: self.pass == Pass::Declared || self.pass == Pass::Evidence && cargo.declared,
+            declared: self.pass == Pass::Declared
+                || self.pass == Pass::Evidence && findings.declared,
         };
-        Ok(Some((experiment, cargo.faults)))
+        Ok(Some((experiment, findings.faults)))
     }
 
     /// Returns true if any string in the spec mentions the API group of a chaos tool.
-    fn speaks_of_chaos(&self) -> bool {
+    fn mentions_chaos(&self) -> bool {
         let spec = self.workflow.value().unwrap_or(&Value::Null);
-        texts(spec, "").iter().any(|(_, text)| about_chaos(text))
+        all_strings(spec, "")
+            .iter()
+            .any(|(_, text)| mentions_chaos_group(text))
     }
 
     /// Reads the faults of the embedded objects and containers of all fragments.
-    fn cargo(&self, unfolded: &Unfolded, gathered: &Gathered) -> Result<Cargo, Unreadable> {
-        let mut cargo = Cargo::default();
-        let carrier = Carrier::new(gathered, self.surroundings, self.suspicious);
-        for found in &gathered.found {
-            carrier.carry(found, &mut cargo)?;
+    fn findings(
+        &self,
+        expanded: &ExpandedWorkflow,
+        embedded: &EmbeddedObjects,
+    ) -> Result<WorkflowFindings, Unreadable> {
+        let mut findings = WorkflowFindings::default();
+        let reader = EmbeddedReader::new(embedded, self.referenced, self.suspicious);
+        for object in &embedded.objects {
+            reader.add_faults(object, &mut findings)?;
         }
-        for path in &gathered.unread {
-            let what =
+        for path in &embedded.unparsed {
+            let reason =
                 "this manifest cannot be parsed; the chaos in it is judged when it is created";
-            cargo.declared = true;
-            cargo.push(Fault::untold(path, what));
+            findings.declared = true;
+            findings.push(Fault::unresolved(path, reason));
         }
-        for piece in unfolded.pieces.iter().filter(|it| stirs(&it.content)) {
-            let what = "this step modifies an existing chaos object; the change is judged when it is applied";
-            cargo.declared = true;
-            cargo.push(Fault::untold(piece.path.clone(), what));
+        for fragment in expanded
+            .fragments
+            .iter()
+            .filter(|it| modifies_chaos(&it.content))
+        {
+            let reason = "this step modifies an existing chaos object; the change is judged when it is applied";
+            findings.declared = true;
+            findings.push(Fault::unresolved(fragment.path.clone(), reason));
         }
-        let specs = unfolded.pieces.iter().take(unfolded.specs);
-        let programs = Programs {
-            surroundings: self.surroundings,
+        let specs = expanded.fragments.iter().take(expanded.spec_count);
+        let pod_reader = PodReader {
+            referenced: self.referenced,
             namespace: &self.object.reference().namespace,
-            specs: specs.map(|piece| &piece.content).collect(),
+            specs: specs.map(|fragment| &fragment.content).collect(),
             suspicious: self.suspicious,
             pass: self.pass,
         };
-        for piece in &unfolded.pieces {
-            programs.read(piece, &mut cargo)?;
+        for fragment in &expanded.fragments {
+            pod_reader.read(fragment, &mut findings)?;
         }
-        Ok(cargo)
+        Ok(findings)
     }
 }
 
 /// Marks a template as dormant and turns its unknown faults into notes. They are judged with the
 /// calling workflow.
-fn leave_to_callers(experiment: &mut Experiment) {
+fn defer_to_callers(experiment: &mut Experiment) {
     experiment.dormant = true;
     for fault in std::mem::take(&mut experiment.faults) {
         match &fault.aim {
-            Aim::Unknown(what) => experiment.notes.push(Note {
+            FaultTarget::Unknown(reason) => experiment.notes.push(Note {
                 message: format!(
-                    "{what}; this counts against each workflow that uses the template"
+                    "{reason}; this counts against each workflow that uses the template"
                 ),
                 field: fault.field,
             }),
-            Aim::Pods(_)
-            | Aim::Each { .. }
-            | Aim::Cut { .. }
-            | Aim::Nodes(_)
-            | Aim::Isolation(_) => {
+            FaultTarget::Pods(_)
+            | FaultTarget::Each { .. }
+            | FaultTarget::Cut { .. }
+            | FaultTarget::Nodes(_)
+            | FaultTarget::Isolation(_) => {
                 experiment.faults.push(fault);
             }
         }
@@ -269,7 +288,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_workflow_too_large_to_be_looked_through_is_refused_where_it_may_be_chaos() {
+    fn oversized_workflow_is_rejected_only_if_it_may_be_chaos() {
         let read = |name: &str, command: &[&str]| {
             let container = json!({"image": "alpine", "command": command});
             let mut templates = vec![json!({"name": "t", "suspend": {}}); 2_000];
@@ -278,7 +297,7 @@ mod tests {
                 "apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow",
                 "metadata": {"name": name, "namespace": "db"}, "spec": {"templates": templates}
             });
-            read(&Object::new(workflow).unwrap(), Surroundings::NONE)
+            read(&Object::new(workflow).unwrap(), ReferencedObjects::NONE)
         };
         assert!(read("x", &["stress-ng", "--cpu", "4"]).is_err());
         assert_eq!(read("chaos", &["true"]), Ok(None));

@@ -27,29 +27,33 @@ pub(super) fn attempts(template: &Value) -> Overlap {
 /// is multiplied by the fragment's `attempts`. Fragments in a cycle are unbounded.
 pub(super) fn count(attempts: &[Overlap], edges: &[Edge]) -> Vec<Overlap> {
     let mut runs: Vec<Option<Overlap>> = vec![None; attempts.len()];
-    let mut open = vec![0_usize; attempts.len()];
+    let mut in_degree = vec![0_usize; attempts.len()];
     let mut calls: Vec<Vec<(usize, Overlap)>> = vec![Vec::new(); attempts.len()];
     for (from, to, copies) in edges {
-        if let (Some(calls), Some(open)) = (calls.get_mut(*from), open.get_mut(*to)) {
+        if let (Some(calls), Some(in_degree)) = (calls.get_mut(*from), in_degree.get_mut(*to)) {
             calls.push((*to, *copies));
-            *open = open.saturating_add(1);
+            *in_degree = in_degree.saturating_add(1);
         }
     }
-    let mut ready: Vec<usize> = (0..open.len()).filter(|at| open[*at] == 0).collect();
-    let mut settled = vec![Overlap::Unbounded; attempts.len()];
-    while let Some(at) = ready.pop() {
-        let own = runs[at].unwrap_or(Overlap::AtMost(1)).times(attempts[at]);
-        settled[at] = own;
-        for (to, copies) in &calls[at] {
-            let more = own.times(*copies);
-            runs[*to] = Some(runs[*to].map_or(more, |before| before.plus(more)));
-            open[*to] = open[*to].saturating_sub(1);
-            if open[*to] == 0 {
+    let mut ready: Vec<usize> = (0..in_degree.len())
+        .filter(|index| in_degree[*index] == 0)
+        .collect();
+    let mut totals = vec![Overlap::Unbounded; attempts.len()];
+    while let Some(index) = ready.pop() {
+        let total = runs[index]
+            .unwrap_or(Overlap::AtMost(1))
+            .times(attempts[index]);
+        totals[index] = total;
+        for (to, copies) in &calls[index] {
+            let added = total.times(*copies);
+            runs[*to] = Some(runs[*to].map_or(added, |before| before.plus(added)));
+            in_degree[*to] = in_degree[*to].saturating_sub(1);
+            if in_degree[*to] == 0 {
                 ready.push(*to);
             }
         }
     }
-    settled
+    totals
 }
 
 #[cfg(test)]
@@ -60,7 +64,7 @@ mod tests {
     const TWICE: Overlap = Overlap::AtMost(2);
 
     #[test]
-    fn runs_multiply_along_a_path_and_add_up_over_several() {
+    fn runs_multiply_along_a_path_and_add_up_across_paths() {
         let edges = [(0, 1, TWICE), (0, 2, ONCE), (1, 3, TWICE), (2, 3, ONCE)];
         let runs = count(&[ONCE, ONCE, TWICE, ONCE], &edges);
         let expected = [1, 2, 2, 6].map(Overlap::AtMost);
@@ -68,14 +72,14 @@ mod tests {
     }
 
     #[test]
-    fn what_leads_back_to_itself_runs_without_bound_and_so_does_what_it_calls() {
+    fn cycle_and_its_callees_are_unbounded() {
         let edges = [(0, 1, ONCE), (1, 1, ONCE), (1, 2, ONCE)];
         let runs = count(&[ONCE; 3], &edges);
         assert_eq!(runs, [ONCE, Overlap::Unbounded, Overlap::Unbounded]);
     }
 
     #[test]
-    fn a_strategy_without_a_limit_tries_for_ever() {
+    fn retry_strategy_without_a_limit_is_unbounded() {
         let attempts = |text: &str| super::attempts(&serde_json::from_str(text).unwrap());
         assert_eq!(attempts("{}"), ONCE);
         assert_eq!(

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 /// Returns every string in `value` with its path. `path` is the path of `value` itself.
-pub(super) fn texts<'a>(value: &'a Value, path: &str) -> Vec<(String, &'a str)> {
+pub(super) fn all_strings<'a>(value: &'a Value, path: &str) -> Vec<(String, &'a str)> {
     let mut found = Vec::new();
     walk(value, path.to_owned(), &mut found);
     found

@@ -1,137 +1,145 @@
 //! Objects that Chaos Mesh creates internally. If a user creates one directly, it injects faults
 //! without an experiment, a selector or a permission check.
 
-use super::network::{blocks, isolation, narrow};
-use super::pods::effect_at;
-use super::site::{Found, Harm, duration_at, namespace};
-use super::workflow::step;
+use super::chaos_spec::{Impact, SpecFindings, duration_at, namespace};
+use super::network::{bandwidth_impact, isolation_impact, tc_impacts};
+use super::pods::http_effect;
+use super::workflow::read_step;
 use crate::fault::experiment::EXTREME_DELAY;
 use crate::fault::{
-    Action, Aim, Effect, Fault, Intensity, Lifetime, Namespaces, Overlap, PodQuery, Reading,
-    Target, Unreadable,
+    Action, Effect, Fault, FaultTarget, Intensity, Lifetime, Namespaces, Overlap, PodQuery,
+    ReadResult, Target, Unreadable,
 };
 use crate::object::{Field, Object};
 
 /// The impact of each rule of an object, with the rule's field path.
-type Harms = Vec<(String, Harm)>;
+type RuleImpacts = Vec<(String, Impact)>;
 
 /// Reads a PodNetworkChaos.
-pub(in crate::fault) fn read_network(object: &Object) -> Reading {
-    on_its_pod(object, |spec| {
-        let mut harms = Vec::new();
+pub(in crate::fault) fn read_network(object: &Object) -> ReadResult {
+    read_pod_rules(object, |spec| {
+        let mut impacts = Vec::new();
         for rule in spec.get("iptables").items()? {
-            harms.push((rule.path().to_owned(), isolation(Action::NetworkPartition)));
+            impacts.push((
+                rule.path().to_owned(),
+                isolation_impact(Action::NetworkPartition),
+            ));
         }
         for rule in spec.get("tcs").items()? {
             let bandwidth = rule.get("bandwidth");
-            let mut shaping = blocks(&rule)?;
+            let mut shaping = tc_impacts(&rule)?;
             if bandwidth.is_set() {
-                shaping.push(narrow(Action::NetworkBandwidth, &bandwidth));
+                shaping.push(bandwidth_impact(Action::NetworkBandwidth, &bandwidth));
             }
-            harms.extend(
+            impacts.extend(
                 shaping
                     .into_iter()
-                    .map(|harm| (rule.path().to_owned(), harm)),
+                    .map(|impact| (rule.path().to_owned(), impact)),
             );
         }
-        Ok(harms)
+        Ok(impacts)
     })
 }
 
 /// Reads a PodIOChaos.
-pub(in crate::fault) fn read_io(object: &Object) -> Reading {
-    on_its_pod(object, |spec| {
-        let mut harms = Vec::new();
+pub(in crate::fault) fn read_io(object: &Object) -> ReadResult {
+    read_pod_rules(object, |spec| {
+        let mut impacts = Vec::new();
         for rule in spec.get("actions").items()? {
-            harms.push((rule.path().to_owned(), io(&rule)?));
+            impacts.push((rule.path().to_owned(), io_impact(&rule)?));
         }
-        Ok(harms)
+        Ok(impacts)
     })
 }
 
-fn io(rule: &Field<'_>) -> Result<Harm, Unreadable> {
+fn io_impact(rule: &Field<'_>) -> Result<Impact, Unreadable> {
     let latency = duration_at(&rule.get("latency"))?;
     let intensity = Intensity {
         latency,
         ..Intensity::default()
     };
-    Ok(match rule.get("type").required_text()? {
+    Ok(match rule.get("type").required_string()? {
         "latency" if latency.is_some_and(|latency| latency >= EXTREME_DELAY) => {
-            Harm::new(Action::IoDelay, Effect::Down, intensity)
+            Impact::new(Action::IoDelay, Effect::Down, intensity)
         }
-        "latency" => Harm::new(Action::IoDelay, Effect::Degraded, intensity),
-        "fault" => Harm::new(Action::IoFault, Effect::Down, intensity),
-        _ => Harm::new(Action::DiskCorruption, Effect::Corrupting, intensity),
+        "latency" => Impact::new(Action::IoDelay, Effect::Degraded, intensity),
+        "fault" => Impact::new(Action::IoFault, Effect::Down, intensity),
+        _ => Impact::new(Action::DiskCorruption, Effect::Corrupting, intensity),
     })
 }
 
 /// Reads a PodHttpChaos.
-pub(in crate::fault) fn read_http(object: &Object) -> Reading {
-    on_its_pod(object, |spec| {
-        let mut harms = Vec::new();
+pub(in crate::fault) fn read_http(object: &Object) -> ReadResult {
+    read_pod_rules(object, |spec| {
+        let mut impacts = Vec::new();
         for rule in spec.get("rules").items()? {
-            let effect = effect_at(&rule.get("port"))?;
-            let harm = Harm::new(Action::HttpFault, effect, Intensity::default());
-            harms.push((rule.path().to_owned(), harm));
+            let effect = http_effect(&rule.get("port"))?;
+            let impact = Impact::new(Action::HttpFault, effect, Intensity::default());
+            impacts.push((rule.path().to_owned(), impact));
         }
-        Ok(harms)
+        Ok(impacts)
     })
 }
 
 /// Reads a WorkflowNode, from which the controller creates the embedded object.
-pub(in crate::fault) fn read_node(object: &Object) -> Reading {
+pub(in crate::fault) fn read_node(object: &Object) -> ReadResult {
     let spec = object.spec();
-    let mut found = Found::default();
-    step(&spec, "type", namespace(object), &mut found)?;
+    let mut findings = SpecFindings::default();
+    read_step(&spec, "type", namespace(object), &mut findings)?;
     let starts =
         spec.get("children").items()?.len() + spec.get("conditionalBranches").items()?.len();
     if starts > 0 {
-        let workflow = spec.get("workflowName").text()?.unwrap_or_default();
-        let what = format!("the WorkflowNode starts templates of Workflow \"{workflow}\"");
-        let harm = Harm::new(
+        let workflow = spec.get("workflowName").string()?.unwrap_or_default();
+        let description = format!("the WorkflowNode starts templates of Workflow \"{workflow}\"");
+        let impact = Impact::new(
             Action::ArbitraryCode,
             Effect::Corrupting,
             Intensity::default(),
         );
-        found
-            .faults
-            .push(fault(&spec.get("children"), harm, Aim::Unknown(what)));
+        findings.faults.push(permanent_fault(
+            &spec.get("children"),
+            impact,
+            FaultTarget::Unknown(description),
+        ));
     }
-    for fault in &mut found.faults {
+    for fault in &mut findings.faults {
         fault.later = true;
     }
-    Ok(Some(found.experiment(object)))
+    Ok(Some(findings.into_experiment(object)))
 }
 
 /// Reads an internal object. Each of its rules affects the pod with the same namespace and name.
-fn on_its_pod(object: &Object, harms: fn(&Field<'_>) -> Result<Harms, Unreadable>) -> Reading {
+fn read_pod_rules(
+    object: &Object,
+    read_rules: fn(&Field<'_>) -> Result<RuleImpacts, Unreadable>,
+) -> ReadResult {
     let spec = object.spec();
-    let mut found = Found::default();
-    for (path, harm) in harms(&spec)? {
-        let fault = fault(&spec, harm, Aim::Pods(its_pod(object)));
-        found.faults.push(Fault {
+    let mut findings = SpecFindings::default();
+    for (path, impact) in read_rules(&spec)? {
+        let fault = permanent_fault(&spec, impact, FaultTarget::Pods(own_pod_target(object)));
+        findings.faults.push(Fault {
             field: path,
             ..fault
         });
     }
-    Ok(Some(found.experiment(object)))
+    Ok(Some(findings.into_experiment(object)))
 }
 
-fn fault(field: &Field<'_>, harm: Harm, aim: Aim) -> Fault {
+fn permanent_fault(field: &Field<'_>, impact: Impact, target: FaultTarget) -> Fault {
     Fault {
-        action: harm.action,
-        effect: harm.effect,
-        aim,
+        action: impact.action,
+        effect: impact.effect,
+        aim: target,
         lifetime: Lifetime::Forever,
         overlap: Overlap::AtMost(1),
-        intensity: harm.intensity,
+        intensity: impact.intensity,
         field: field.path().to_owned(),
         duration_field: field.path().to_owned(),
         later: false,
     }
 }
 
-fn its_pod(object: &Object) -> Target {
+fn own_pod_target(object: &Object) -> Target {
     let reference = object.reference();
     let query = PodQuery {
         namespaces: Namespaces::Named(vec![reference.namespace.clone()]),
@@ -148,7 +156,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_node_may_do_anything_as_soon_as_it_starts_one_template() {
+    fn workflow_node_that_starts_a_template_may_do_anything() {
         let faults = |children: &[&str], targets: &[&str]| {
             let branches: Vec<_> = targets.iter().map(|it| json!({"target": it})).collect();
             let node = json!({

@@ -1,22 +1,22 @@
 //! Tables of Chaos Mesh experiment kinds and their actions.
 
-use super::site::{Found, Site};
-use super::{elsewhere, network, pods, stress};
+use super::chaos_spec::{ChaosSpec, SpecFindings};
+use super::{external, network, pods, stress};
 use crate::fault::{Action, Effect, Unreadable};
 
 /// An experiment kind.
-pub(super) struct Kind {
+pub(super) struct ChaosKind {
     /// Value of `kind`.
     pub(super) name: &'static str,
     /// The field of a Schedule or Workflow template that embeds its spec.
-    pub(super) embed: &'static str,
+    pub(super) embedded_field: &'static str,
     /// Reader of the spec.
-    pub(super) read: fn(&Site<'_>, &mut Found) -> Result<(), Unreadable>,
+    pub(super) read: fn(&ChaosSpec<'_>, &mut SpecFindings) -> Result<(), Unreadable>,
     /// Valid fields of the spec.
     pub(super) fields: &'static [&'static str],
 }
 
-impl Kind {
+impl ChaosKind {
     /// Looks up a kind by name.
     pub(super) fn named(name: &str) -> Option<&'static Self> {
         KINDS.iter().find(|kind| kind.name == name)
@@ -38,74 +38,74 @@ macro_rules! names {
 }
 
 /// All experiment kinds.
-pub(super) const KINDS: &[Kind] = &[
-    Kind {
+pub(super) const KINDS: &[ChaosKind] = &[
+    ChaosKind {
         name: "PodChaos",
-        embed: "podChaos",
+        embedded_field: "podChaos",
         read: pods::read,
         fields: names![
             action containerNames duration gracePeriod mode remoteCluster selector value
         ],
     },
-    Kind {
+    ChaosKind {
         name: "NetworkChaos",
-        embed: "networkChaos",
+        embedded_field: "networkChaos",
         read: network::read,
         fields: names![
             action bandwidth corrupt delay device direction duplicate duration externalTargets
             loss mode rate remoteCluster selector target targetDevice value
         ],
     },
-    Kind {
+    ChaosKind {
         name: "IOChaos",
-        embed: "ioChaos",
+        embedded_field: "ioChaos",
         read: pods::read,
         fields: names![
             action attr containerNames delay duration errno methods mistake mode path percent
             remoteCluster selector value volumePath
         ],
     },
-    Kind {
+    ChaosKind {
         name: "StressChaos",
-        embed: "stressChaos",
+        embedded_field: "stressChaos",
         read: stress::read,
         fields: names![
             containerNames duration mode remoteCluster selector stressngStressors stressors
             value
         ],
     },
-    Kind {
+    ChaosKind {
         name: "TimeChaos",
-        embed: "timeChaos",
+        embedded_field: "timeChaos",
         read: pods::read,
         fields: names![
             clockIds containerNames duration mode remoteCluster selector timeOffset value
         ],
     },
-    Kind {
+    ChaosKind {
         name: "DNSChaos",
-        embed: "dnsChaos",
+        embedded_field: "dnsChaos",
         read: pods::read,
         fields: names![action containerNames duration mode patterns remoteCluster selector value],
     },
-    Kind {
+    ChaosKind {
         name: "KernelChaos",
-        embed: "kernelChaos",
+        embedded_field: "kernelChaos",
         read: pods::read,
         fields: names![containerNames duration failKernRequest mode remoteCluster selector value],
     },
-    Kind {
+    ChaosKind {
         name: "HTTPChaos",
-        embed: "httpChaos",
+        embedded_field: "httpChaos",
         read: pods::read,
         fields: names![
             abort code delay duration method mode patch path port remoteCluster replace
             request_headers response_headers selector target tls value
         ],
     },
-    Kind {
+    ChaosKind {
         name: "JVMChaos",
-        embed: "jvmChaos",
+        embedded_field: "jvmChaos",
         read: pods::read,
         fields: names![
             action class containerNames cpuCount database duration exception latency memType
@@ -113,52 +113,52 @@ pub(super) const KINDS: &[Kind] = &[
             selector sqlType table value
         ],
     },
-    Kind {
+    ChaosKind {
         name: "BlockChaos",
-        embed: "blockChaos",
+        embedded_field: "blockChaos",
         read: pods::read,
         fields: names![
             action containerNames delay duration mode remoteCluster selector value volumeName
         ],
     },
-    Kind {
+    ChaosKind {
         name: "AWSChaos",
-        embed: "awsChaos",
-        read: elsewhere::read_cloud,
+        embedded_field: "awsChaos",
+        read: external::read_cloud,
         fields: names![
             action awsRegion deviceName duration ec2Instance endpoint remoteCluster secretName
             volumeID
         ],
     },
-    Kind {
+    ChaosKind {
         name: "AzureChaos",
-        embed: "azureChaos",
-        read: elsewhere::read_cloud,
+        embedded_field: "azureChaos",
+        read: external::read_cloud,
         fields: names![
             action diskName duration lun remoteCluster resourceGroupName secretName
             subscriptionID vmName
         ],
     },
-    Kind {
+    ChaosKind {
         name: "GCPChaos",
-        embed: "gcpChaos",
-        read: elsewhere::read_cloud,
+        embedded_field: "gcpChaos",
+        read: external::read_cloud,
         fields: names![action deviceNames duration instance project remoteCluster secretName zone],
     },
-    Kind {
+    ChaosKind {
         name: "PhysicalMachineChaos",
-        embed: "physicalmachineChaos",
-        read: elsewhere::read_machine,
+        embedded_field: "physicalmachineChaos",
+        read: external::read_machine,
         // There is a block for each of the many actions, and none of them changes the target.
         fields: ANY_FIELD,
     },
 ];
 
 /// The effect of one action of a kind.
-pub(super) struct Row {
+pub(super) struct ActionInfo {
     kind: &'static str,
     /// Value of `spec.action`. Empty for kinds without actions.
-    written: &'static str,
+    name: &'static str,
     /// The corresponding firebreak action.
     pub(super) action: Action,
     /// Effect on an affected pod.
@@ -168,10 +168,15 @@ pub(super) struct Row {
 }
 
 /// Defines an action that lasts for a duration.
-const fn row(kind: &'static str, written: &'static str, action: Action, effect: Effect) -> Row {
-    Row {
+const fn lasting(
+    kind: &'static str,
+    name: &'static str,
+    action: Action,
+    effect: Effect,
+) -> ActionInfo {
+    ActionInfo {
         kind,
-        written,
+        name,
         action,
         effect,
         one_shot: false,
@@ -179,78 +184,78 @@ const fn row(kind: &'static str, written: &'static str, action: Action, effect: 
 }
 
 /// Defines an instantaneous action.
-const fn once(kind: &'static str, written: &'static str, action: Action) -> Row {
-    Row {
+const fn one_shot(kind: &'static str, name: &'static str, action: Action) -> ActionInfo {
+    ActionInfo {
         one_shot: true,
-        ..row(kind, written, action, Effect::Down)
+        ..lasting(kind, name, action, Effect::Down)
     }
 }
 
 /// Actions of all kinds except NetworkChaos, StressChaos and PhysicalMachineChaos, which combine
 /// several.
-const ACTIONS: &[Row] = &[
-    once("PodChaos", "pod-kill", Action::PodKill),
-    row("PodChaos", "pod-failure", Action::PodFailure, Effect::Down),
-    once("PodChaos", "container-kill", Action::ContainerKill),
-    row("IOChaos", "latency", Action::IoDelay, Effect::Degraded),
-    row("IOChaos", "fault", Action::IoFault, Effect::Down),
-    row(
+const ACTIONS: &[ActionInfo] = &[
+    one_shot("PodChaos", "pod-kill", Action::PodKill),
+    lasting("PodChaos", "pod-failure", Action::PodFailure, Effect::Down),
+    one_shot("PodChaos", "container-kill", Action::ContainerKill),
+    lasting("IOChaos", "latency", Action::IoDelay, Effect::Degraded),
+    lasting("IOChaos", "fault", Action::IoFault, Effect::Down),
+    lasting(
         "IOChaos",
         "attrOverride",
         Action::DiskCorruption,
         Effect::Corrupting,
     ),
-    row(
+    lasting(
         "IOChaos",
         "mistake",
         Action::DiskCorruption,
         Effect::Corrupting,
     ),
-    row("TimeChaos", "", Action::ClockSkew, Effect::Degraded),
-    row("DNSChaos", "error", Action::DnsError, Effect::Degraded),
-    row("DNSChaos", "random", Action::DnsRandom, Effect::Degraded),
-    row("KernelChaos", "", Action::KernelFault, Effect::Corrupting),
-    row("HTTPChaos", "", Action::HttpFault, Effect::Degraded),
-    row("JVMChaos", "latency", Action::JvmFault, Effect::Degraded),
-    row("JVMChaos", "return", Action::JvmFault, Effect::Degraded),
-    row("JVMChaos", "exception", Action::JvmFault, Effect::Degraded),
-    row("JVMChaos", "stress", Action::JvmFault, Effect::Degraded),
-    row("JVMChaos", "gc", Action::JvmFault, Effect::Degraded),
-    row("JVMChaos", "ruleData", Action::JvmFault, Effect::Degraded),
-    row("JVMChaos", "mysql", Action::JvmFault, Effect::Degraded),
-    row("BlockChaos", "delay", Action::BlockDelay, Effect::Degraded),
-    row("AWSChaos", "ec2-stop", Action::NodeStop, Effect::Down),
-    once("AWSChaos", "ec2-restart", Action::NodeRestart),
-    row(
+    lasting("TimeChaos", "", Action::ClockSkew, Effect::Degraded),
+    lasting("DNSChaos", "error", Action::DnsError, Effect::Degraded),
+    lasting("DNSChaos", "random", Action::DnsRandom, Effect::Degraded),
+    lasting("KernelChaos", "", Action::KernelFault, Effect::Corrupting),
+    lasting("HTTPChaos", "", Action::HttpFault, Effect::Degraded),
+    lasting("JVMChaos", "latency", Action::JvmFault, Effect::Degraded),
+    lasting("JVMChaos", "return", Action::JvmFault, Effect::Degraded),
+    lasting("JVMChaos", "exception", Action::JvmFault, Effect::Degraded),
+    lasting("JVMChaos", "stress", Action::JvmFault, Effect::Degraded),
+    lasting("JVMChaos", "gc", Action::JvmFault, Effect::Degraded),
+    lasting("JVMChaos", "ruleData", Action::JvmFault, Effect::Degraded),
+    lasting("JVMChaos", "mysql", Action::JvmFault, Effect::Degraded),
+    lasting("BlockChaos", "delay", Action::BlockDelay, Effect::Degraded),
+    lasting("AWSChaos", "ec2-stop", Action::NodeStop, Effect::Down),
+    one_shot("AWSChaos", "ec2-restart", Action::NodeRestart),
+    lasting(
         "AWSChaos",
         "detach-volume",
         Action::VolumeLoss,
         Effect::Down,
     ),
-    row("AzureChaos", "vm-stop", Action::NodeStop, Effect::Down),
-    once("AzureChaos", "vm-restart", Action::NodeRestart),
-    row(
+    lasting("AzureChaos", "vm-stop", Action::NodeStop, Effect::Down),
+    one_shot("AzureChaos", "vm-restart", Action::NodeRestart),
+    lasting(
         "AzureChaos",
         "disk-detach",
         Action::VolumeLoss,
         Effect::Down,
     ),
-    row("GCPChaos", "node-stop", Action::NodeStop, Effect::Down),
-    once("GCPChaos", "node-reset", Action::NodeRestart),
-    row("GCPChaos", "disk-loss", Action::VolumeLoss, Effect::Down),
+    lasting("GCPChaos", "node-stop", Action::NodeStop, Effect::Down),
+    one_shot("GCPChaos", "node-reset", Action::NodeRestart),
+    lasting("GCPChaos", "disk-loss", Action::VolumeLoss, Effect::Down),
 ];
 
 /// Looks up the action that `chaos` specifies.
-pub(super) fn action(site: &Site<'_>) -> Result<&'static Row, Unreadable> {
-    let rows = || ACTIONS.iter().filter(|row| row.kind == site.kind.name);
-    let field = site.spec.get("action");
-    let written = if rows().all(|row| row.written.is_empty()) {
+pub(super) fn lookup_action(chaos: &ChaosSpec<'_>) -> Result<&'static ActionInfo, Unreadable> {
+    let rows = || ACTIONS.iter().filter(|row| row.kind == chaos.kind.name);
+    let field = chaos.spec.get("action");
+    let name = if rows().all(|row| row.name.is_empty()) {
         ""
     } else {
-        field.required_text()?
+        field.required_string()?
     };
-    rows().find(|row| row.written == written).ok_or_else(|| {
-        let accepted: Vec<&str> = rows().map(|row| row.written).collect();
+    rows().find(|row| row.name == name).ok_or_else(|| {
+        let accepted: Vec<&str> = rows().map(|row| row.name).collect();
         field.unreadable(format!("one of {}", accepted.join(", ")))
     })
 }

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
-use super::kinds::{ANY_FIELD, KINDS, Kind};
+use super::chaos_spec::{ChaosSpec, SpecFindings};
+use super::kinds::{ANY_FIELD, ChaosKind, KINDS};
 use super::schedule;
-use super::selector::misspelt;
-use super::site::{Found, Site};
+use super::selector::unknown_fields;
 use crate::fault::Unreadable;
 use crate::object::{Field, LAST_APPLIED, Object};
 
@@ -19,44 +19,47 @@ const RENAMED: &[(&str, &str)] = &[("IoChaos", "IOChaos"), ("AwsChaos", "AWSChao
 
 /// Checks a spec for fields that would be dropped. Those that the author relies on are rejected,
 /// and the rest get a note.
-pub(super) fn spec(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable> {
-    for key in site.spec.keys()? {
-        if key != SCHEDULER && !knows(site.kind, key) {
+pub(super) fn check_spec(
+    chaos: &ChaosSpec<'_>,
+    findings: &mut SpecFindings,
+) -> Result<(), Unreadable> {
+    for key in chaos.spec.keys()? {
+        if key != SCHEDULER && !has_field(chaos.kind, key) {
             let dropped = "unknown field; the API server drops it";
-            found.note(site.spec.get(key).path(), dropped);
+            findings.note(chaos.spec.get(key).path(), dropped);
         }
     }
-    refuse_dropped(&site.spec, site.kind, found);
-    for selector in selectors(&site.spec) {
-        note_repeats(&selector, found);
+    reject_dropped_fields(&chaos.spec, chaos.kind, findings);
+    for selector in selectors(&chaos.spec) {
+        note_duplicates(&selector, findings);
     }
     Ok(())
 }
 
 /// Adds a note for each selector that matches all namespaces because its namespace was not
 /// defaulted during admission.
-pub(super) fn without_namespaces(site: &Site<'_>, found: &mut Found) {
-    if site.kind.fields == ANY_FIELD {
+pub(super) fn note_missing_namespaces(chaos: &ChaosSpec<'_>, findings: &mut SpecFindings) {
+    if chaos.kind.fields == ANY_FIELD {
         return;
     }
-    for selector in selectors(&site.spec) {
+    for selector in selectors(&chaos.spec) {
         let namespaces = selector.get("namespaces");
-        if lacks(&namespaces) && lacks(&selector.get("pods")) {
+        if is_empty(&namespaces) && is_empty(&selector.get("pods")) {
             let message = "the Chaos Mesh webhook did not set a namespace, so this selects pods in all namespaces; list the intended ones";
-            found.note(namespaces.path(), message);
+            findings.note(namespaces.path(), message);
         }
     }
 }
 
 /// Whether a list or map is missing or empty.
-pub(super) fn lacks(field: &Field<'_>) -> bool {
+pub(super) fn is_empty(field: &Field<'_>) -> bool {
     field.value().is_none_or(|value| {
         value.as_array().is_some_and(Vec::is_empty) || value.as_object().is_some_and(Map::is_empty)
     })
 }
 
 /// Checks the last-applied configuration, because the object itself may have been pruned.
-pub(super) fn last_applied(object: &Object, found: &mut Found) {
+pub(super) fn check_last_applied(object: &Object, findings: &mut SpecFindings) {
     let document = object.annotation(LAST_APPLIED).map(serde_json::from_str);
     let Some(Ok::<Value, _>(document)) = document else {
         return;
@@ -64,22 +67,22 @@ pub(super) fn last_applied(object: &Object, found: &mut Found) {
     let annotations = object.root().get("metadata").get("annotations");
     let spec = Field::at(annotations.get(LAST_APPLIED).path(), &document).get("spec");
     let mut specs = embedded_specs(&spec);
-    specs.extend(Kind::named(&object.reference().kind).map(|kind| (kind, spec)));
+    specs.extend(ChaosKind::named(&object.reference().kind).map(|kind| (kind, spec)));
     for (kind, spec) in specs {
-        refuse_dropped(&spec, kind, found);
-        schedule::as_meant(&spec.get(SCHEDULER), 0, found);
+        reject_dropped_fields(&spec, kind, findings);
+        schedule::apply_legacy_scheduler(&spec.get(SCHEDULER), 0, findings);
     }
 }
 
 /// Rejects the removed `scheduler` field and misspelled selector fields.
-fn refuse_dropped(spec: &Field<'_>, kind: &Kind, found: &mut Found) {
+fn reject_dropped_fields(spec: &Field<'_>, kind: &ChaosKind, findings: &mut SpecFindings) {
     let scheduler = spec.get(SCHEDULER);
     if scheduler.is_set() {
-        let cron = scheduler.get("cron").text().ok().flatten();
-        let written = cron.map_or_else(String::new, |cron| format!("\"{cron}\", "));
-        found.refuse(Unreadable::new(
+        let cron = scheduler.get("cron").string().ok().flatten();
+        let quoted_cron = cron.map_or_else(String::new, |cron| format!("\"{cron}\", "));
+        findings.reject(Unreadable::new(
             scheduler.path(),
-            format!("{written}a recurrence that Chaos Mesh 2 drops (the experiment would run once, immediately)"),
+            format!("{quoted_cron}a recurrence that Chaos Mesh 2 drops (the experiment would run once, immediately)"),
             "kind Schedule for recurring chaos, or no scheduler",
         ));
     }
@@ -87,30 +90,34 @@ fn refuse_dropped(spec: &Field<'_>, kind: &Kind, found: &mut Found) {
         return;
     }
     for selector in selectors(spec) {
-        for problem in misspelt(&selector) {
-            found.refuse(problem);
+        for error in unknown_fields(&selector) {
+            findings.reject(error);
         }
     }
 }
 
 /// Returns the selectors of a spec: its own and that of its `target`.
 fn selectors<'a>(spec: &Field<'a>) -> impl Iterator<Item = Field<'a>> {
-    let holders = [spec.clone(), spec.get("target")].into_iter();
-    let holders = holders.filter(Field::is_set);
-    let selectors = holders.map(|holder| holder.get("selector"));
+    let parents = [spec.clone(), spec.get("target")].into_iter();
+    let parents = parents.filter(Field::is_set);
+    let selectors = parents.map(|parent| parent.get("selector"));
     selectors.filter(Field::is_set)
 }
 
 /// Returns all experiment specs embedded in a Schedule or Workflow, at any depth.
-fn embedded_specs<'a>(spec: &Field<'a>) -> Vec<(&'static Kind, Field<'a>)> {
+fn embedded_specs<'a>(spec: &Field<'a>) -> Vec<(&'static ChaosKind, Field<'a>)> {
     let mut specs = Vec::new();
-    let mut holders = vec![spec.clone()];
-    while let Some(holder) = holders.pop() {
-        specs.extend(KINDS.iter().map(|kind| (kind, holder.get(kind.embed))));
-        holders.extend(holder.get("templates").items().unwrap_or_default());
-        let nested = ["schedule", "workflow"].map(|key| holder.get(key));
+    let mut parents = vec![spec.clone()];
+    while let Some(parent) = parents.pop() {
+        specs.extend(
+            KINDS
+                .iter()
+                .map(|kind| (kind, parent.get(kind.embedded_field))),
+        );
+        parents.extend(parent.get("templates").items().unwrap_or_default());
+        let nested = ["schedule", "workflow"].map(|key| parent.get(key));
         let objects = nested.into_iter().filter(is_object);
-        holders.extend(objects);
+        parents.extend(objects);
     }
     specs.retain(|(_, spec)| is_object(spec));
     specs
@@ -125,20 +132,20 @@ pub(super) fn current_kind(kind: &str) -> Option<&'static str> {
     let renamed = RENAMED.iter().find(|(old, _)| *old == kind);
     renamed
         .map(|(_, new)| *new)
-        .or_else(|| Some(Kind::named(kind)?.name))
+        .or_else(|| Some(ChaosKind::named(kind)?.name))
 }
 
 /// Adds a note for each spec under `parent` other than the one in use.
-pub(super) fn unused_specs(holder: &Field<'_>, used: &str, found: &mut Found) {
+pub(super) fn note_unused_specs(parent: &Field<'_>, used: &str, findings: &mut SpecFindings) {
     let embeds = KINDS
         .iter()
-        .map(|kind| kind.embed)
+        .map(|kind| kind.embedded_field)
         .chain(["workflow", "schedule"]);
     for embed in embeds.filter(|embed| *embed != used) {
-        let field = holder.get(embed);
+        let field = parent.get(embed);
         // In a Schedule, `schedule` is the cron expression.
         if is_object(&field) {
-            found.note(
+            findings.note(
                 field.path(),
                 "ignored, because the type selects a different spec",
             );
@@ -146,12 +153,12 @@ pub(super) fn unused_specs(holder: &Field<'_>, used: &str, found: &mut Found) {
     }
 }
 
-fn knows(kind: &Kind, key: &str) -> bool {
+fn has_field(kind: &ChaosKind, key: &str) -> bool {
     kind.fields == ANY_FIELD || kind.fields.contains(&key)
 }
 
 /// Adds a note if a namespace or pod is listed twice, because it is then drawn twice.
-fn note_repeats(selector: &Field<'_>, found: &mut Found) {
+fn note_duplicates(selector: &Field<'_>, findings: &mut SpecFindings) {
     let pods = selector.get("pods").entries().unwrap_or_default();
     let pods = pods.into_iter().map(|(_, names)| names);
     for list in [selector.get("namespaces")].into_iter().chain(pods) {
@@ -159,7 +166,7 @@ fn note_repeats(selector: &Field<'_>, found: &mut Found) {
         let mut names = entries.into_iter().flatten().filter_map(Value::as_str);
         let mut seen = BTreeSet::new();
         if names.any(|name| !seen.insert(name)) {
-            found.note(
+            findings.note(
                 list.path(),
                 "duplicate entry: its pods count twice and may be hit twice",
             );
@@ -175,19 +182,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_empty_list_or_map_names_nothing() {
+    fn empty_list_or_map_counts_as_missing() {
         for (value, expected) in [
             (json!([]), true),
             (json!({}), true),
             (json!(["db"]), false),
             (json!({"db": ["pg-0"]}), false),
         ] {
-            assert_eq!(lacks(&Field::at("pods", &value)), expected, "{value}");
+            assert_eq!(is_empty(&Field::at("pods", &value)), expected, "{value}");
         }
     }
 
     #[test]
-    fn what_has_come_without_namespaces_is_told_unless_it_names_its_pods() {
+    fn missing_namespaces_are_noted_unless_pods_are_named() {
         for (selector, notes) in [
             (json!({}), 1),
             (json!({"namespaces": ["db"]}), 0),
@@ -198,8 +205,8 @@ mod tests {
                 "metadata": {"name": "x", "namespace": "db", "uid": "1"},
                 "spec": {"action": "pod-kill", "mode": "one", "selector": selector}
             }));
-            let found = read(&kill.unwrap()).unwrap().unwrap().notes;
-            assert_eq!(found.len(), notes, "{selector}");
+            let actual = read(&kill.unwrap()).unwrap().unwrap().notes;
+            assert_eq!(actual.len(), notes, "{selector}");
         }
     }
 }

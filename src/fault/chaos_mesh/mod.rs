@@ -9,7 +9,7 @@
 //! Mesh creates to execute them. `lint` finds fields that would be dropped or changed when the
 //! object is stored.
 
-mod elsewhere;
+mod external;
 mod internal;
 mod kinds;
 mod lint;
@@ -18,52 +18,53 @@ mod pods;
 mod records;
 mod schedule;
 pub mod selector;
-mod site;
+mod chaos_spec;
 mod stress;
 mod workflow;
 
-pub(super) use elsewhere::{read_check, read_cluster, read_harmless};
+pub(super) use external::{read_check, read_cluster, read_harmless};
 pub(super) use internal::{read_http, read_io, read_network, read_node};
 pub(super) use schedule::read as read_schedule;
 pub(super) use workflow::{read as read_workflow, recurs};
 
-use kinds::Kind;
-use site::{Found, Site, home};
+use chaos_spec::{ChaosSpec, SpecFindings, default_namespace};
+use kinds::ChaosKind;
 
-use crate::fault::{Reading, Unreadable};
+use crate::fault::{ReadResult, Unreadable};
 use crate::object::Object;
 
 /// Reads an object of an experiment kind.
-pub(super) fn read(object: &Object) -> Reading {
-    let Some(kind) = Kind::named(&object.reference().kind) else {
+pub(super) fn read(object: &Object) -> ReadResult {
+    let Some(kind) = ChaosKind::named(&object.reference().kind) else {
         return read_unknown(object);
     };
-    let mut found = Found::of_one();
-    let site = Site::new(kind, object.spec(), home(object))?;
-    site.read(&mut found)?;
+    let mut findings = SpecFindings::for_single_fault();
+    let chaos = ChaosSpec::new(kind, object.spec(), default_namespace(object))?;
+    chaos.read(&mut findings)?;
     if object.uid().is_some() {
-        lint::without_namespaces(&site, &mut found);
+        lint::note_missing_namespaces(&chaos, &mut findings);
     }
-    lint::last_applied(object, &mut found);
-    Ok(Some(found.experiment(object)))
+    lint::check_last_applied(object, &mut findings);
+    Ok(Some(findings.into_experiment(object)))
 }
 
 /// Reads an unrecognized kind, which could affect anything. A kind that was only renamed is
 /// rejected too, but is still evaluated under its current name.
-pub(in crate::fault) fn read_unknown(object: &Object) -> Reading {
+pub(in crate::fault) fn read_unknown(object: &Object) -> ReadResult {
     let reference = object.reference();
-    let written = format!("\"{}\" in {}", reference.kind, reference.group);
+    let actual = format!("\"{}\" in {}", reference.kind, reference.group);
     let name = lint::current_kind(&reference.kind);
-    let Some(kind) = name.and_then(Kind::named) else {
+    let Some(kind) = name.and_then(ChaosKind::named) else {
         let accepted = "a Chaos Mesh 2 kind in chaos-mesh.org/v1alpha1";
-        return Err(Unreadable::new("kind", written, accepted));
+        return Err(Unreadable::new("kind", actual, accepted));
     };
     let accepted = format!("{} in chaos-mesh.org/v1alpha1", kind.name);
-    let renamed = Unreadable::new("kind", written, accepted);
-    let mut found = Found::default();
-    found.refuse(renamed.clone());
-    let site = Site::new(kind, object.spec(), home(object));
-    site.and_then(|site| site.read(&mut found))
+    let renamed = Unreadable::new("kind", actual, accepted);
+    let mut findings = SpecFindings::default();
+    findings.reject(renamed.clone());
+    let chaos = ChaosSpec::new(kind, object.spec(), default_namespace(object));
+    chaos
+        .and_then(|chaos| chaos.read(&mut findings))
         .map_err(|_| renamed)?;
-    Ok(Some(found.experiment(object)))
+    Ok(Some(findings.into_experiment(object)))
 }

@@ -1,110 +1,115 @@
 //! Reader for NetworkChaos: partitions and traffic shaping.
 
+use super::chaos_spec::{ChaosSpec, Impact, SpecFindings, delay_at, round_up_percent};
 use super::selector::target;
-use super::site::{Found, Harm, Site, delay_at, whole_percent};
 use crate::fault::bandwidth::cuts_off;
 use crate::fault::experiment::{EXTREME_DELAY, EXTREME_LOSS};
-use crate::fault::{Action, Aim, Effect, Fault, Intensity, PodQuery, Target, Unreadable};
+use crate::fault::{Action, Effect, Fault, FaultTarget, Intensity, PodQuery, Target, Unreadable};
 use crate::object::Field;
 
 /// Size of a full packet. A packet that is larger than a queue is dropped.
-const PACKET: i64 = 1_500;
+const PACKET_BYTES: i64 = 1_500;
 
 const ACTIONS: &str = "one of netem, delay, loss, duplicate, corrupt, partition, bandwidth";
 
 /// The endpoints of the affected traffic.
-struct Ends {
+struct Endpoints {
     sources: Target,
     targets: Option<Target>,
     externals: Option<Target>,
 }
 
 /// Reads a NetworkChaos.
-pub(super) fn read(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable> {
-    let spec = &site.spec;
-    let ends = ends(site)?;
-    let harms = match spec.get("action").required_text()? {
-        "partition" => vec![isolation(Action::NetworkPartition)],
+pub(super) fn read(chaos: &ChaosSpec<'_>, findings: &mut SpecFindings) -> Result<(), Unreadable> {
+    let spec = &chaos.spec;
+    let endpoints = read_endpoints(chaos)?;
+    let impacts = match spec.get("action").required_string()? {
+        "partition" => vec![isolation_impact(Action::NetworkPartition)],
         action => {
-            refuse_directions(spec, &ends)?;
-            shaping(site, action)?
+            validate_direction(spec, &endpoints)?;
+            shaping_impacts(chaos, action)?
         }
     };
-    if ends.externals.is_some() {
-        found.note(
+    if endpoints.externals.is_some() {
+        findings.note(
             spec.get("externalTargets").path(),
             "the controller resolves these names once; the pods behind the addresses are also affected",
         );
     }
-    note_short_queue(spec, found);
-    for harm in harms {
-        strike(site, found, harm, &ends);
+    note_short_queue(spec, findings);
+    for impact in impacts {
+        add_faults(chaos, findings, impact, &endpoints);
     }
     Ok(())
 }
 
 /// Adds a note if a short queue blocks traffic, even though the rate looks high enough.
-fn note_short_queue(spec: &Field<'_>, found: &mut Found) {
-    let acts = spec.get("action").text().ok().flatten() == Some("bandwidth");
-    if let Some(queue) = short_queue(&spec.get("bandwidth")).filter(|_| acts) {
+fn note_short_queue(spec: &Field<'_>, findings: &mut SpecFindings) {
+    let is_bandwidth = spec.get("action").string().ok().flatten() == Some("bandwidth");
+    if let Some(queue) = short_queue(&spec.get("bandwidth")).filter(|_| is_bandwidth) {
         let message = "smaller than one packet, so almost no traffic gets through; use 10000 bytes or more to only slow it";
-        found.note(queue.path(), message);
+        findings.note(queue.path(), message);
     }
 }
 
 /// Adds the faults for one impact. Without a remote endpoint, all traffic of the sources is
 /// affected. A cut applies between two endpoints, while a slowdown affects both.
-fn strike(site: &Site<'_>, found: &mut Found, harm: Harm, ends: &Ends) {
-    let cuts = harm.effect.takes_down();
-    let cut = |from: &Target, to: &Target| Aim::Cut {
+fn add_faults(
+    chaos: &ChaosSpec<'_>,
+    findings: &mut SpecFindings,
+    impact: Impact,
+    endpoints: &Endpoints,
+) {
+    let cuts = impact.effect.takes_down();
+    let cut = |from: &Target, to: &Target| FaultTarget::Cut {
         from: from.clone(),
         to: to.clone(),
     };
-    let at_far_end = |far: &Target| {
+    let remote_target = |remote: &Target| {
         if cuts {
-            cut(&ends.sources, far)
+            cut(&endpoints.sources, remote)
         } else {
-            Aim::Pods(far.clone())
+            FaultTarget::Pods(remote.clone())
         }
     };
-    let far = [&ends.targets, &ends.externals].map(Option::as_ref);
-    if !cuts || far == [None, None] {
-        found.hit(site, harm, Aim::Pods(ends.sources.clone()));
+    let remote = [&endpoints.targets, &endpoints.externals].map(Option::as_ref);
+    if !cuts || remote == [None, None] {
+        findings.add_fault(chaos, impact, FaultTarget::Pods(endpoints.sources.clone()));
     }
-    let mut aims: Vec<(&str, Aim)> = Vec::new();
-    for (field, far) in ["target", "externalTargets"].into_iter().zip(far) {
-        aims.extend(far.map(|far| (field, at_far_end(far))));
+    let mut remote_targets: Vec<(&str, FaultTarget)> = Vec::new();
+    for (field, remote) in ["target", "externalTargets"].into_iter().zip(remote) {
+        remote_targets.extend(remote.map(|remote| (field, remote_target(remote))));
     }
     // In a partition, the targets also drop traffic from the external addresses.
-    if let (true, [Some(targets), Some(externals)]) = (cuts, far) {
-        aims.push(("externalTargets", cut(targets, externals)));
+    if let (true, [Some(targets), Some(externals)]) = (cuts, remote) {
+        remote_targets.push(("externalTargets", cut(targets, externals)));
     }
-    for (field, aim) in aims {
-        found.faults.push(Fault {
-            field: site.spec.get(field).path().to_owned(),
-            ..site.fault(harm, aim)
+    for (field, target) in remote_targets {
+        findings.faults.push(Fault {
+            field: chaos.spec.get(field).path().to_owned(),
+            ..chaos.fault(impact, target)
         });
     }
 }
 
-fn ends(site: &Site<'_>) -> Result<Ends, Unreadable> {
-    let field = site.spec.get("target");
+fn read_endpoints(chaos: &ChaosSpec<'_>) -> Result<Endpoints, Unreadable> {
+    let field = chaos.spec.get("target");
     let targets = if field.is_set() {
-        Some(target(&field, site.namespace)?)
+        Some(target(&field, chaos.namespace)?)
     } else {
         None
     };
-    Ok(Ends {
-        sources: target(&site.spec, site.namespace)?,
+    Ok(Endpoints {
+        sources: target(&chaos.spec, chaos.namespace)?,
         targets,
-        externals: externals(&site.spec.get("externalTargets"))?,
+        externals: read_external_targets(&chaos.spec.get("externalTargets"))?,
     })
 }
 
 /// Reads `externalTargets`: addresses inside or outside the cluster, which may belong to a Service
 /// or a pod.
-fn externals(field: &Field<'_>) -> Result<Option<Target>, Unreadable> {
-    let listed = field.texts()?.unwrap_or_default();
+fn read_external_targets(field: &Field<'_>) -> Result<Option<Target>, Unreadable> {
+    let listed = field.strings()?.unwrap_or_default();
     if listed.is_empty() {
         return Ok(None);
     }
@@ -125,25 +130,25 @@ fn without_port(entry: &str) -> &str {
     }
 }
 
-fn refuse_directions(spec: &Field<'_>, ends: &Ends) -> Result<(), Unreadable> {
+fn validate_direction(spec: &Field<'_>, endpoints: &Endpoints) -> Result<(), Unreadable> {
     let direction = spec.get("direction");
-    let needed = match direction.text()?.unwrap_or("to") {
-        "from" | "both" if ends.targets.is_none() => "\"to\" when target is not set",
-        "from" | "both" if ends.externals.is_some() => "\"to\" when externalTargets is set",
+    let expected = match direction.string()?.unwrap_or("to") {
+        "from" | "both" if endpoints.targets.is_none() => "\"to\" when target is not set",
+        "from" | "both" if endpoints.externals.is_some() => "\"to\" when externalTargets is set",
         "" | "to" | "from" | "both" => return Ok(()),
         _ => "one of to, from, both",
     };
-    Err(direction.unreadable(needed))
+    Err(direction.unreadable(expected))
 }
 
 /// Returns the impacts of traffic shaping. Chaos Mesh applies every block, regardless of the
 /// action.
-fn shaping(site: &Site<'_>, action: &str) -> Result<Vec<Harm>, Unreadable> {
+fn shaping_impacts(chaos: &ChaosSpec<'_>, action: &str) -> Result<Vec<Impact>, Unreadable> {
     let named = match action {
         "bandwidth" => {
-            return Ok(vec![narrow(
+            return Ok(vec![bandwidth_impact(
                 Action::NetworkBandwidth,
-                &site.spec.get("bandwidth"),
+                &chaos.spec.get("bandwidth"),
             )]);
         }
         "netem" => None,
@@ -151,75 +156,79 @@ fn shaping(site: &Site<'_>, action: &str) -> Result<Vec<Harm>, Unreadable> {
         "loss" => Some(Action::NetworkLoss),
         "duplicate" => Some(Action::NetworkDuplicate),
         "corrupt" => Some(Action::NetworkCorrupt),
-        _ => return Err(site.spec.get("action").unreadable(ACTIONS)),
+        _ => return Err(chaos.spec.get("action").unreadable(ACTIONS)),
     };
-    let mut harms = blocks(&site.spec)?;
-    if let Some(action) = named.filter(|named| harms.iter().all(|harm| harm.action != *named)) {
-        harms.push(Harm::new(action, Effect::Degraded, Intensity::default()));
+    let mut impacts = tc_impacts(&chaos.spec)?;
+    if let Some(action) = named.filter(|named| impacts.iter().all(|impact| impact.action != *named))
+    {
+        impacts.push(Impact::new(action, Effect::Degraded, Intensity::default()));
     }
-    if harms.is_empty() {
+    if impacts.is_empty() {
         let accepted = "netem with at least one of delay, loss, duplicate, corrupt, rate";
-        return Err(site.spec.get("action").unreadable(accepted));
+        return Err(chaos.spec.get("action").unreadable(accepted));
     }
-    Ok(harms)
+    Ok(impacts)
 }
 
 /// Returns one impact for each traffic control block under `parent`.
-pub(super) fn blocks(holder: &Field<'_>) -> Result<Vec<Harm>, Unreadable> {
-    let mut harms = Vec::new();
-    let delay = holder.get("delay");
+pub(super) fn tc_impacts(parent: &Field<'_>) -> Result<Vec<Impact>, Unreadable> {
+    let mut impacts = Vec::new();
+    let delay = parent.get("delay");
     if delay.is_set() {
-        harms.push(slow(delay_at(&delay)?));
+        impacts.push(delay_impact(delay_at(&delay)?));
     }
     for (block, action) in [
         ("loss", Action::NetworkLoss),
         ("corrupt", Action::NetworkCorrupt),
     ] {
-        if holder.get(block).is_set() {
-            harms.push(lossy(action, percent(&holder.get(block).get(block))?));
+        if parent.get(block).is_set() {
+            impacts.push(loss_impact(action, percent(&parent.get(block).get(block))?));
         }
     }
-    if holder.get("duplicate").is_set() {
-        harms.push(Harm::new(
+    if parent.get("duplicate").is_set() {
+        impacts.push(Impact::new(
             Action::NetworkDuplicate,
             Effect::Degraded,
             Intensity::default(),
         ));
     }
-    if holder.get("rate").is_set() {
-        harms.push(narrow(Action::NetworkBandwidth, &holder.get("rate")));
+    if parent.get("rate").is_set() {
+        impacts.push(bandwidth_impact(
+            Action::NetworkBandwidth,
+            &parent.get("rate"),
+        ));
     }
-    Ok(harms)
+    Ok(impacts)
 }
 
 /// Returns the impact of blocking all traffic to and from a pod.
-pub(super) fn isolation(action: Action) -> Harm {
-    Harm::new(action, Effect::Isolated, Intensity::default())
+pub(super) fn isolation_impact(action: Action) -> Impact {
+    Impact::new(action, Effect::Isolated, Intensity::default())
 }
 
-fn slow(latency: Option<std::time::Duration>) -> Harm {
-    let lost = latency.is_some_and(|latency| latency >= EXTREME_DELAY);
+fn delay_impact(latency: Option<std::time::Duration>) -> Impact {
+    let isolated = latency.is_some_and(|latency| latency >= EXTREME_DELAY);
     let intensity = Intensity {
         latency,
         ..Intensity::default()
     };
-    Harm::new(Action::NetworkDelay, isolated_if(lost), intensity)
+    Impact::new(Action::NetworkDelay, isolated_if(isolated), intensity)
 }
 
-fn lossy(action: Action, percent: u32) -> Harm {
+fn loss_impact(action: Action, percent: u32) -> Impact {
     let intensity = Intensity {
         loss_percent: Some(percent),
         ..Intensity::default()
     };
-    Harm::new(action, isolated_if(percent >= EXTREME_LOSS), intensity)
+    Impact::new(action, isolated_if(percent >= EXTREME_LOSS), intensity)
 }
 
 /// Returns the impact of a bandwidth limit. It isolates the pod if no useful traffic gets through,
 /// or if the rate cannot be parsed.
-pub(super) fn narrow(action: Action, block: &Field<'_>) -> Harm {
-    let rate = block.get("rate").text().ok().flatten();
-    let lost = rate.and_then(cuts_off).unwrap_or(true) || short_queue(block).is_some();
-    Harm::new(action, isolated_if(lost), Intensity::default())
+pub(super) fn bandwidth_impact(action: Action, block: &Field<'_>) -> Impact {
+    let rate = block.get("rate").string().ok().flatten();
+    let isolated = rate.and_then(cuts_off).unwrap_or(true) || short_queue(block).is_some();
+    Impact::new(action, isolated_if(isolated), Intensity::default())
 }
 
 /// Returns the first queue of a bandwidth limit that is too small for a full packet.
@@ -228,13 +237,13 @@ fn short_queue<'a>(block: &Field<'a>) -> Option<Field<'a>> {
     let queues = ["limit", "buffer"].into_iter().chain(peak);
     let is_short = |queue: &Field<'_>| {
         let bytes = queue.integer().ok().flatten();
-        bytes.is_some_and(|bytes| bytes < PACKET)
+        bytes.is_some_and(|bytes| bytes < PACKET_BYTES)
     };
     queues.map(|key| block.get(key)).find(is_short)
 }
 
-fn isolated_if(lost: bool) -> Effect {
-    if lost {
+fn isolated_if(isolated: bool) -> Effect {
+    if isolated {
         Effect::Isolated
     } else {
         Effect::Degraded
@@ -242,9 +251,9 @@ fn isolated_if(lost: bool) -> Effect {
 }
 
 fn percent(field: &Field<'_>) -> Result<u32, Unreadable> {
-    let number = field.required_text()?.parse::<f64>();
+    let number = field.required_string()?.parse::<f64>();
     number
-        .map(whole_percent)
+        .map(round_up_percent)
         .map_err(|_| field.unreadable("a quoted percentage such as \"25\""))
 }
 
@@ -252,11 +261,11 @@ fn percent(field: &Field<'_>) -> Result<u32, Unreadable> {
 mod tests {
     use serde_json::json;
 
-    use super::{PACKET, short_queue, without_port};
+    use super::{PACKET_BYTES, short_queue, without_port};
     use crate::object::Field;
 
     #[test]
-    fn a_port_is_left_out_and_the_end_of_an_address_is_not() {
+    fn without_port_strips_only_a_numeric_port() {
         for (entry, host) in [
             ("pg.db.svc", "pg.db.svc"),
             ("pg.db.svc:5432", "pg.db.svc"),
@@ -269,8 +278,8 @@ mod tests {
     }
 
     #[test]
-    fn a_queue_is_short_where_it_has_no_room_for_a_packet() {
-        for (limit, expected) in [(PACKET - 1, true), (PACKET, false)] {
+    fn queue_smaller_than_a_packet_is_short() {
+        for (limit, expected) in [(PACKET_BYTES - 1, true), (PACKET_BYTES, false)] {
             let block = json!({"limit": limit});
             let short = short_queue(&Field::at("bandwidth", &block)).is_some();
             assert_eq!(short, expected, "{limit}");

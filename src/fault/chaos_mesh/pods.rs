@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use super::kinds::action;
-use super::site::{Found, Harm, Site, delay_at, duration_at};
+use super::chaos_spec::{ChaosSpec, Impact, SpecFindings, delay_at, duration_at};
+use super::kinds::lookup_action;
 use crate::fault::experiment::EXTREME_DELAY;
 use crate::fault::{Action, Effect, Intensity, Unreadable};
 use crate::object::Field;
@@ -23,16 +23,16 @@ const NOTES: &[(Action, &str, &str)] = &[
 ];
 
 /// Ports of database protocols, which are not HTTP.
-const DATABASES: &[i64] = &[
+const DATABASE_PORTS: &[i64] = &[
     3306, 4444, 4567, 4568, 5432, 6379, 6432, 9042, 26257, 26379, 27017, 33060, 33061,
 ];
 
 /// Returns the effect of an HTTP fault on `port`. The injected proxy blocks all traffic that is not
 /// HTTP.
-pub(super) fn effect_at(port: &Field<'_>) -> Result<Effect, Unreadable> {
+pub(super) fn http_effect(port: &Field<'_>) -> Result<Effect, Unreadable> {
     let port = port.integer()?;
-    let is_barred = port.is_some_and(|port| DATABASES.contains(&port));
-    Ok(if is_barred {
+    let is_database_port = port.is_some_and(|port| DATABASE_PORTS.contains(&port));
+    Ok(if is_database_port {
         Effect::Isolated
     } else {
         Effect::Degraded
@@ -41,52 +41,52 @@ pub(super) fn effect_at(port: &Field<'_>) -> Result<Effect, Unreadable> {
 
 /// Reads any of these kinds. The action table gives the base effect, and this function handles the
 /// special cases.
-pub(super) fn read(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable> {
-    let row = action(site)?;
+pub(super) fn read(chaos: &ChaosSpec<'_>, findings: &mut SpecFindings) -> Result<(), Unreadable> {
+    let row = lookup_action(chaos)?;
     if row.action == Action::ContainerKill {
-        require_containers(site)?;
+        require_containers(chaos)?;
     }
-    let latency = latency(site)?;
-    let fatal = fills_memory(site) || latency.is_some_and(|latency| latency >= EXTREME_DELAY);
-    let code = runs_code(site)?;
-    let least = match (code, fatal) {
+    let latency = latency(chaos)?;
+    let fatal = fills_memory(chaos) || latency.is_some_and(|latency| latency >= EXTREME_DELAY);
+    let has_custom_code = runs_code(chaos)?;
+    let min_effect = match (has_custom_code, fatal) {
         (true, _) => Effect::Corrupting,
         (false, true) => Effect::Down,
-        (false, false) if row.action == Action::HttpFault => effect_at(&site.spec.get("port"))?,
+        (false, false) if row.action == Action::HttpFault => http_effect(&chaos.spec.get("port"))?,
         (false, false) => row.effect,
     };
-    let harm = Harm {
+    let impact = Impact {
         action: row.action,
-        effect: row.effect.max(least),
+        effect: row.effect.max(min_effect),
         intensity: Intensity {
             latency,
-            grace: grace(site, row.action)?,
+            grace: grace_period(chaos, row.action)?,
             ..Intensity::default()
         },
         one_shot: row.one_shot,
     };
     for (_, field, message) in NOTES.iter().filter(|(action, _, _)| *action == row.action) {
-        found.note(site.spec.get(field).path(), *message);
+        findings.note(chaos.spec.get(field).path(), *message);
     }
-    if code {
-        found.note(
-            site.spec.get("ruleData").path(),
+    if has_custom_code {
+        findings.note(
+            chaos.spec.get("ruleData").path(),
             "this code runs in the target, regardless of the action",
         );
     }
-    if harm.action == Action::HttpFault && harm.effect == Effect::Isolated {
-        found.note(
-            site.spec.get("port").path(),
+    if impact.action == Action::HttpFault && impact.effect == Effect::Isolated {
+        findings.note(
+            chaos.spec.get("port").path(),
             "this is a database port, and the proxy passes only HTTP, so databases are cut off",
         );
     }
-    found.hit(site, harm, site.pods()?);
+    findings.add_fault(chaos, impact, chaos.pods()?);
     Ok(())
 }
 
-fn require_containers(site: &Site<'_>) -> Result<(), Unreadable> {
-    let field = site.spec.get("containerNames");
-    let names = field.texts()?.unwrap_or_default();
+fn require_containers(chaos: &ChaosSpec<'_>) -> Result<(), Unreadable> {
+    let field = chaos.spec.get("containerNames");
+    let names = field.strings()?.unwrap_or_default();
     if names.is_empty() {
         return Err(field.unreadable("the names of the containers to kill"));
     }
@@ -94,23 +94,23 @@ fn require_containers(site: &Site<'_>) -> Result<(), Unreadable> {
 }
 
 /// Returns the grace period of a pod kill, which defaults to zero.
-fn grace(site: &Site<'_>, action: Action) -> Result<Option<Duration>, Unreadable> {
+fn grace_period(chaos: &ChaosSpec<'_>, action: Action) -> Result<Option<Duration>, Unreadable> {
     if action != Action::PodKill {
         return Ok(None);
     }
-    let seconds = site.spec.get("gracePeriod").integer()?.unwrap_or(0);
+    let seconds = chaos.spec.get("gracePeriod").integer()?.unwrap_or(0);
     Ok(Some(Duration::from_secs(
         u64::try_from(seconds).unwrap_or(0),
     )))
 }
 
 /// Returns the added delay, which each kind specifies in its own field.
-fn latency(site: &Site<'_>) -> Result<Option<Duration>, Unreadable> {
-    match site.kind.name {
-        "IOChaos" | "HTTPChaos" => duration_at(&site.spec.get("delay")),
-        "BlockChaos" => delay_at(&site.spec.get("delay")),
+fn latency(chaos: &ChaosSpec<'_>) -> Result<Option<Duration>, Unreadable> {
+    match chaos.kind.name {
+        "IOChaos" | "HTTPChaos" => duration_at(&chaos.spec.get("delay")),
+        "BlockChaos" => delay_at(&chaos.spec.get("delay")),
         "JVMChaos" => {
-            let milliseconds = site.spec.get("latency").integer()?;
+            let milliseconds = chaos.spec.get("latency").integer()?;
             Ok(milliseconds.map(|ms| Duration::from_millis(u64::try_from(ms).unwrap_or(0))))
         }
         _ => Ok(None),
@@ -118,17 +118,17 @@ fn latency(site: &Site<'_>) -> Result<Option<Duration>, Unreadable> {
 }
 
 /// Whether the spec fills the memory of a JVM, which gets it killed.
-fn fills_memory(site: &Site<'_>) -> bool {
-    site.kind.name == "JVMChaos" && site.spec.get("memType").is_set()
+fn fills_memory(chaos: &ChaosSpec<'_>) -> bool {
+    chaos.kind.name == "JVMChaos" && chaos.spec.get("memType").is_set()
 }
 
 /// Whether the spec gives a JVM a custom rule instead of the action's own. Such a rule can do
 /// anything that the target process can.
-fn runs_code(site: &Site<'_>) -> Result<bool, Unreadable> {
-    if site.kind.name != "JVMChaos" {
+fn runs_code(chaos: &ChaosSpec<'_>) -> Result<bool, Unreadable> {
+    if chaos.kind.name != "JVMChaos" {
         return Ok(false);
     }
-    let rule = site.spec.get("ruleData").text()?;
+    let rule = chaos.spec.get("ruleData").string()?;
     Ok(rule.is_some_and(|rule| !rule.is_empty()))
 }
 
@@ -136,20 +136,20 @@ fn runs_code(site: &Site<'_>) -> Result<bool, Unreadable> {
 mod tests {
     use serde_json::{Value, json};
 
-    use super::super::kinds::Kind;
+    use super::super::kinds::ChaosKind;
     use super::*;
     use crate::fault::Fault;
 
     fn fault(kind: &str, spec: &Value) -> Fault {
-        let kind = Kind::named(kind).unwrap();
-        let site = Site::new(kind, Field::at("spec", spec), Some("db")).unwrap();
-        let mut found = Found::default();
-        read(&site, &mut found).unwrap();
-        found.faults.remove(0)
+        let kind = ChaosKind::named(kind).unwrap();
+        let chaos = ChaosSpec::new(kind, Field::at("spec", spec), Some("db")).unwrap();
+        let mut findings = SpecFindings::default();
+        read(&chaos, &mut findings).unwrap();
+        findings.faults.remove(0)
     }
 
     #[test]
-    fn the_port_of_an_agent_of_java_cuts_nothing_off() {
+    fn jvm_agent_port_does_not_isolate() {
         let spec = json!({
             "action": "gc", "port": 5432, "mode": "all", "selector": {"namespaces": ["db"]}
         });
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn a_killed_pod_has_no_time_to_stop_but_what_it_is_given() {
+    fn pod_kill_grace_period_defaults_to_zero() {
         let grace = |action: &str, seconds: Option<u64>| {
             let spec = json!({
                 "action": action, "gracePeriod": seconds, "mode": "all",

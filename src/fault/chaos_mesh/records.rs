@@ -7,17 +7,17 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use crate::fault::writes::RECORDS;
-use crate::fault::{Aim, Fault, Mode, Namespaces, PodQuery, Selection, Target};
+use crate::fault::{Fault, FaultTarget, Mode, Namespaces, PodQuery, Selection, Target};
 use crate::object::Object;
 
 /// `selectorKey` of the records for the `target` side of a NetworkChaos.
-const FAR_SIDE: &str = ".Target";
+const TARGET_SELECTOR_KEY: &str = ".Target";
 
 /// Field path of the selector for the `target` side.
-const FAR_SELECTOR: &str = "spec.target.selector";
+const TARGET_SELECTOR_PATH: &str = "spec.target.selector";
 
 /// Retargets the faults at the pods in the records of `object`, if it has any.
-pub(super) fn aim(faults: &mut [Fault], object: &Object) {
+pub(super) fn retarget(faults: &mut [Fault], object: &Object) {
     let records = object.at(RECORDS).and_then(Value::as_array);
     let Some(records) = records.filter(|records| !records.is_empty()) else {
         return;
@@ -26,29 +26,32 @@ pub(super) fn aim(faults: &mut [Fault], object: &Object) {
         let value = record.get(key).and_then(Value::as_str);
         value.unwrap_or_default().to_owned()
     };
-    let (far, near): (Vec<&Value>, Vec<&Value>) = records
+    let (targets, sources): (Vec<&Value>, Vec<&Value>) = records
         .iter()
-        .partition(|record| text(record, "selectorKey") == FAR_SIDE);
+        .partition(|record| text(record, "selectorKey") == TARGET_SELECTOR_KEY);
     let ids = |records: &[&Value]| records.iter().map(|it| text(it, "id")).collect::<Vec<_>>();
-    let (near, far) = (ids(&near), ids(&far));
-    let sides = [near.as_slice(), far.as_slice()];
+    let (sources, targets) = (ids(&sources), ids(&targets));
+    let sides = [sources.as_slice(), targets.as_slice()];
     for fault in faults {
         match &mut fault.aim {
-            Aim::Pods(target) => hold(target, sides),
-            Aim::Cut { from, to } => {
-                hold(from, sides);
-                hold(to, sides);
+            FaultTarget::Pods(target) => select_recorded_pods(target, sides),
+            FaultTarget::Cut { from, to } => {
+                select_recorded_pods(from, sides);
+                select_recorded_pods(to, sides);
             }
-            Aim::Each { .. } | Aim::Nodes(_) | Aim::Isolation(_) | Aim::Unknown(_) => {}
+            FaultTarget::Each { .. }
+            | FaultTarget::Nodes(_)
+            | FaultTarget::Isolation(_)
+            | FaultTarget::Unknown(_) => {}
         }
     }
 }
 
 /// Replaces the selection with the pods recorded for its side, as `namespace/pod` or
 /// `namespace/pod/container`. Pods behind external addresses have no records.
-fn hold(target: &mut Target, [near, far]: [&[String]; 2]) {
-    let is_far = target.selector_field == FAR_SELECTOR;
-    let ids = if is_far { far } else { near };
+fn select_recorded_pods(target: &mut Target, [sources, targets]: [&[String]; 2]) {
+    let is_target_side = target.selector_field == TARGET_SELECTOR_PATH;
+    let ids = if is_target_side { targets } else { sources };
     let mut queries = target.selection.queries.iter();
     if ids.is_empty() || queries.any(|query| query.addresses.is_some()) {
         return;

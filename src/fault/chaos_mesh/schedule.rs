@@ -2,140 +2,157 @@
 
 use std::time::Duration;
 
-use super::kinds::Kind;
+use super::chaos_spec::{ChaosSpec, SpecFindings, namespace};
+use super::kinds::ChaosKind;
 use super::lint;
-use super::site::{Found, Site, namespace};
 use super::workflow;
 use crate::calendar::{Dialect, Schedule};
-use crate::fault::rhythm::{Rhythm, at_once, shortest_gap};
-use crate::fault::{Effect, Lifetime, Overlap, Reading, Recurrence, Unreadable};
+use crate::fault::recurrence::{Cadence, overlap_of, shortest_gap};
+use crate::fault::{Effect, Lifetime, Overlap, ReadResult, Recurrence, Unreadable};
 use crate::object::{Field, Object};
 
 const ACCEPTED: &str = "a schedule in Chaos Mesh's cron syntax";
 
 /// Frequency and concurrency of the runs of a Schedule.
-struct Runs {
-    rhythm: Rhythm,
+struct RunPolicy {
+    cadence: Cadence,
     /// Number of endless runs that are retained, or `None` if they are not garbage-collected.
-    history: Option<u32>,
+    history_limit: Option<u32>,
 }
 
 /// Reads a Schedule.
-pub(in crate::fault) fn read(object: &Object) -> Reading {
-    let mut found = Found::default();
-    schedule(&object.spec(), namespace(object), &mut found)?;
-    lint::last_applied(object, &mut found);
-    Ok(Some(found.experiment(object)))
+pub(in crate::fault) fn read(object: &Object) -> ReadResult {
+    let mut findings = SpecFindings::default();
+    read_schedule_spec(&object.spec(), namespace(object), &mut findings)?;
+    lint::check_last_applied(object, &mut findings);
+    Ok(Some(findings.into_experiment(object)))
 }
 
 /// Reads the spec of a Schedule, or of a Workflow template of that type.
-pub(super) fn schedule(
+pub(super) fn read_schedule_spec(
     spec: &Field<'_>,
     namespace: Option<&str>,
-    found: &mut Found,
+    findings: &mut SpecFindings,
 ) -> Result<(), Unreadable> {
-    let recurrence = recurrence(spec, found)?;
-    let runs = runs(spec, recurrence.shortest_gap)?;
-    let first = found.faults.len();
-    let span = embedded(spec, namespace, found)?;
-    for fault in found.faults.iter_mut().skip(first) {
+    let recurrence = read_recurrence(spec, findings)?;
+    let runs = read_run_policy(spec, recurrence.shortest_gap)?;
+    let first = findings.faults.len();
+    let run_lifetime = read_embedded(spec, namespace, findings)?;
+    for fault in findings.faults.iter_mut().skip(first) {
         fault.later = true;
         let one_shot = fault.lifetime == Lifetime::Instant;
-        let lifetime = if one_shot { Lifetime::Instant } else { span };
-        let copies = runs.copies(lifetime, fault.effect);
-        fault.overlap = fault.overlap.times(copies);
+        let lifetime = if one_shot {
+            Lifetime::Instant
+        } else {
+            run_lifetime
+        };
+        let overlap = runs.max_overlap(lifetime, fault.effect);
+        fault.overlap = fault.overlap.times(overlap);
     }
-    runs.note(spec, span, found);
-    found.recur(recurrence);
+    runs.note_lifetime(spec, run_lifetime, findings);
+    findings.add_recurrence(recurrence);
     Ok(())
 }
 
 /// Evaluates the faults from index `first` on as the Schedule that a pre-2.0 `scheduler` field was
 /// meant to be. The result is at least as bad as a single run. No recurrence is recorded.
-pub(super) fn as_meant(scheduler: &Field<'_>, first: usize, found: &mut Found) {
+pub(super) fn apply_legacy_scheduler(
+    scheduler: &Field<'_>,
+    first: usize,
+    findings: &mut SpecFindings,
+) {
     if !scheduler.is_set() {
         return;
     }
     let field = scheduler.get("cron");
-    let cron = field.text().ok().flatten().unwrap_or_default();
+    let cron = field.string().ok().flatten().unwrap_or_default();
     let Ok(schedule) = Schedule::parse(cron, Dialect::ChaosMesh, &jiff::tz::TimeZone::UTC) else {
         return;
     };
-    let rhythm = Rhythm {
+    let cadence = Cadence {
         gap: shortest_gap(&schedule),
         allows_overlap: false,
     };
-    let runs = Runs {
-        rhythm,
-        history: None,
+    let runs = RunPolicy {
+        cadence,
+        history_limit: None,
     };
-    for fault in found.faults.iter_mut().skip(first) {
+    for fault in findings.faults.iter_mut().skip(first) {
         fault.later = true;
         fault.overlap = fault
             .overlap
-            .times(runs.copies(fault.lifetime, fault.effect));
+            .times(runs.max_overlap(fault.lifetime, fault.effect));
     }
 }
 
 /// Reads the spec that a Schedule's `type` selects, and returns the lifetime of one run.
-fn embedded(
+fn read_embedded(
     spec: &Field<'_>,
     namespace: Option<&str>,
-    found: &mut Found,
+    findings: &mut SpecFindings,
 ) -> Result<Lifetime, Unreadable> {
     let kind = spec.get("type");
-    let name = kind.required_text()?;
+    let name = kind.required_string()?;
     if name == "Workflow" {
-        lint::unused_specs(spec, "workflow", found);
-        return workflow::expand(&spec.get("workflow"), namespace, found);
+        lint::note_unused_specs(spec, "workflow", findings);
+        return workflow::read_workflow_spec(&spec.get("workflow"), namespace, findings);
     }
-    let Some(kind) = Kind::named(name) else {
-        return Err(kind.unreadable(format!("Workflow, or one of {}", Kind::names())));
+    let Some(kind) = ChaosKind::named(name) else {
+        return Err(kind.unreadable(format!("Workflow, or one of {}", ChaosKind::names())));
     };
-    lint::unused_specs(spec, kind.embed, found);
-    let first = found.faults.len();
-    Site::new(kind, spec.get(kind.embed), namespace)?.read(found)?;
-    let fault = found.faults.get(first);
+    lint::note_unused_specs(spec, kind.embedded_field, findings);
+    let first = findings.faults.len();
+    ChaosSpec::new(kind, spec.get(kind.embedded_field), namespace)?.read(findings)?;
+    let fault = findings.faults.get(first);
     Ok(fault.map_or(Lifetime::Never, |fault| fault.lifetime))
 }
 
-impl Runs {
+impl RunPolicy {
     /// Returns how many runs with this lifetime may overlap, including runs whose targets have not
     /// recovered yet.
-    fn copies(&self, lifetime: Lifetime, effect: Effect) -> Overlap {
-        let rhythm = self.rhythm;
+    fn max_overlap(&self, lifetime: Lifetime, effect: Effect) -> Overlap {
+        let cadence = self.cadence;
         match lifetime {
             Lifetime::Never => Overlap::AtMost(1),
-            Lifetime::Instant => at_once(rhythm.hurting(Duration::ZERO, Effect::Down)),
-            Lifetime::For(span) => {
-                let there = span.as_nanos() / rhythm.gap.as_nanos().max(1);
-                let there = if rhythm.allows_overlap { there } else { 0 };
-                at_once(rhythm.hurting(span, effect).max(there.saturating_add(1)))
+            Lifetime::Instant => overlap_of(cadence.runs_in_effect(Duration::ZERO, Effect::Down)),
+            Lifetime::For(duration) => {
+                let concurrent = duration.as_nanos() / cadence.gap.as_nanos().max(1);
+                let concurrent = if cadence.allows_overlap {
+                    concurrent
+                } else {
+                    0
+                };
+                overlap_of(
+                    cadence
+                        .runs_in_effect(duration, effect)
+                        .max(concurrent.saturating_add(1)),
+                )
             }
-            Lifetime::Forever => match self.history {
+            Lifetime::Forever => match self.history_limit {
                 // A garbage-collected run has ended, but its targets have not recovered yet.
-                Some(kept) if rhythm.allows_overlap || kept == 0 => {
-                    at_once(rhythm.hurting(Duration::ZERO, effect)).plus(Overlap::AtMost(kept))
+                Some(retained) if cadence.allows_overlap || retained == 0 => {
+                    overlap_of(cadence.runs_in_effect(Duration::ZERO, effect))
+                        .plus(Overlap::AtMost(retained))
                 }
-                None if rhythm.allows_overlap => Overlap::Unbounded,
+                None if cadence.allows_overlap => Overlap::Unbounded,
                 Some(_) | None => Overlap::AtMost(1),
             },
         }
     }
 
     /// Adds a note on how the lifetime of a run affects the next run.
-    fn note(&self, spec: &Field<'_>, lifetime: Lifetime, found: &mut Found) {
-        let (rhythm, policy) = (self.rhythm, spec.get("concurrencyPolicy"));
+    fn note_lifetime(&self, spec: &Field<'_>, lifetime: Lifetime, findings: &mut SpecFindings) {
+        let (cadence, policy) = (self.cadence, spec.get("concurrencyPolicy"));
         match lifetime {
-            Lifetime::For(span) if !rhythm.allows_overlap && span >= rhythm.gap => found.note(
+            Lifetime::For(duration) if !cadence.allows_overlap && duration >= cadence.gap => findings.note(
                 policy.path(),
                 "a run lasts longer than the interval, so the next run starts as soon as it has recovered",
             ),
-            Lifetime::Forever if self.history == Some(0) => found.note(
+            Lifetime::Forever if self.history_limit == Some(0) => findings.note(
                 spec.get("historyLimit").path(),
                 "without a duration and a history limit, each run is reverted almost immediately",
             ),
-            Lifetime::Forever if !rhythm.allows_overlap => found.note(
+            Lifetime::Forever if !cadence.allows_overlap => findings.note(
                 policy.path(),
                 "without a duration, the first run never ends and no other run starts",
             ),
@@ -144,32 +161,35 @@ impl Runs {
     }
 }
 
-fn runs(spec: &Field<'_>, gap: Duration) -> Result<Runs, Unreadable> {
+fn read_run_policy(spec: &Field<'_>, gap: Duration) -> Result<RunPolicy, Unreadable> {
     let policy = spec.get("concurrencyPolicy");
-    let allows_overlap = match policy.text()?.unwrap_or_default() {
+    let allows_overlap = match policy.string()?.unwrap_or_default() {
         "" | "Forbid" => false,
         "Allow" => true,
         _ => return Err(policy.unreadable("Forbid or Allow")),
     };
     // Only experiments are known to be garbage-collected before they end.
-    let collected = spec.get("type").text()? != Some("Workflow");
+    let collected = spec.get("type").string()? != Some("Workflow");
     let history = spec.get("historyLimit").integer()?.unwrap_or(0).max(0);
-    Ok(Runs {
-        rhythm: Rhythm {
+    Ok(RunPolicy {
+        cadence: Cadence {
             gap,
             allows_overlap,
         },
-        history: collected.then(|| u32::try_from(history).unwrap_or(u32::MAX)),
+        history_limit: collected.then(|| u32::try_from(history).unwrap_or(u32::MAX)),
     })
 }
 
-fn recurrence(spec: &Field<'_>, found: &mut Found) -> Result<Recurrence, Unreadable> {
+fn read_recurrence(
+    spec: &Field<'_>,
+    findings: &mut SpecFindings,
+) -> Result<Recurrence, Unreadable> {
     let field = spec.get("schedule");
-    let text = field.required_text()?;
+    let text = field.required_string()?;
     let schedule = Schedule::parse(text, Dialect::ChaosMesh, &jiff::tz::TimeZone::UTC)
         .map_err(|error| Unreadable::new(field.path(), error.to_string(), ACCEPTED))?;
     if !schedule.is_possible() {
-        found.note(
+        findings.note(
             field.path(),
             "the schedule matches no date, so it never fires",
         );
@@ -177,8 +197,8 @@ fn recurrence(spec: &Field<'_>, found: &mut Found) -> Result<Recurrence, Unreada
     let shortest_gap = shortest_gap(&schedule);
     let deadline = spec.get("startingDeadlineSeconds").integer()?;
     let deadline = deadline.map(|seconds| Duration::from_secs(u64::try_from(seconds).unwrap_or(0)));
-    if schedule.is_beat() && deadline.is_some_and(|deadline| deadline < shortest_gap) {
-        found.note(
+    if schedule.is_interval() && deadline.is_some_and(|deadline| deadline < shortest_gap) {
+        findings.note(
             spec.get("startingDeadlineSeconds").path(),
             "shorter than the interval between runs, so the schedule never fires",
         );
@@ -206,7 +226,7 @@ mod tests {
 
     /// Returns the fields that get a note for a Schedule that runs every ten minutes, with the
     /// given duration and `startingDeadlineSeconds`.
-    fn noted(duration: &str, deadline: u32) -> Vec<String> {
+    fn noted_fields(duration: &str, deadline: u32) -> Vec<String> {
         let failure = json!({
             "action": "pod-failure", "mode": "one", "duration": duration,
             "selector": {"namespaces": ["db"]}
@@ -222,31 +242,31 @@ mod tests {
     }
 
     #[test]
-    fn a_run_that_has_not_recovered_when_the_next_is_due_holds_it_up() {
-        assert!(noted("599s", 600).is_empty());
-        assert_eq!(noted("600s", 600), ["spec.concurrencyPolicy"]);
+    fn run_as_long_as_the_interval_delays_the_next() {
+        assert!(noted_fields("599s", 600).is_empty());
+        assert_eq!(noted_fields("600s", 600), ["spec.concurrencyPolicy"]);
     }
 
     #[test]
-    fn a_beat_fires_where_its_deadline_is_as_long_as_its_gap() {
-        assert!(noted("1m", 600).is_empty());
-        assert_eq!(noted("1m", 599), ["spec.startingDeadlineSeconds"]);
+    fn deadline_shorter_than_the_interval_is_noted() {
+        assert!(noted_fields("1m", 600).is_empty());
+        assert_eq!(noted_fields("1m", 599), ["spec.startingDeadlineSeconds"]);
     }
 
     #[test]
-    fn of_workflows_without_an_end_that_wait_for_each_other_there_is_one() {
-        let copies = |allows_overlap| {
-            let rhythm = Rhythm {
+    fn endless_workflows_overlap_only_if_concurrency_is_allowed() {
+        let overlap = |allows_overlap| {
+            let cadence = Cadence {
                 gap: Duration::from_mins(10),
                 allows_overlap,
             };
-            let runs = Runs {
-                rhythm,
-                history: None,
+            let runs = RunPolicy {
+                cadence,
+                history_limit: None,
             };
-            runs.copies(Lifetime::Forever, Effect::Down)
+            runs.max_overlap(Lifetime::Forever, Effect::Down)
         };
-        assert_eq!(copies(false), Overlap::AtMost(1));
-        assert_eq!(copies(true), Overlap::Unbounded);
+        assert_eq!(overlap(false), Overlap::AtMost(1));
+        assert_eq!(overlap(true), Overlap::Unbounded);
     }
 }

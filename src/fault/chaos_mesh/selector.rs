@@ -51,16 +51,16 @@ const POD_FIELDS: &[(&str, PodField)] = &[
 /// # Errors
 ///
 /// Fails if Chaos Mesh would reject the selection.
-pub fn target(holder: &Field<'_>, namespace: Option<&str>) -> Result<Target, Unreadable> {
-    let selector = holder.get("selector");
+pub fn target(parent: &Field<'_>, namespace: Option<&str>) -> Result<Target, Unreadable> {
+    let selector = parent.get("selector");
     if !selector.is_set() {
         return Err(selector.unreadable("a selector"));
     }
     Ok(Target {
         selection: selection(&selector, namespace, Installation::default())?,
-        mode: mode(holder)?,
-        mode_field: holder.get("mode").path().to_owned(),
-        value_field: holder.get("value").path().to_owned(),
+        mode: mode(parent)?,
+        mode_field: parent.get("mode").path().to_owned(),
+        value_field: parent.get("value").path().to_owned(),
         selector_field: selector.path().to_owned(),
     })
 }
@@ -77,7 +77,7 @@ pub fn selection(
 ) -> Result<Selection, Unreadable> {
     let by_name = selector.get("pods").entries()?;
     let queries = if by_name.is_empty() {
-        vec![by_conditions(selector, namespace, installation)?]
+        vec![pods_by_conditions(selector, namespace, installation)?]
     } else {
         let query = |(namespace, names)| pods_by_name(namespace, &names, installation);
         by_name.into_iter().map(query).collect::<Result<_, _>>()?
@@ -93,13 +93,13 @@ pub fn selection(
 /// # Errors
 ///
 /// Fails if the mode is unknown, or the value is invalid for the mode.
-pub fn mode(holder: &Field<'_>) -> Result<Mode, Unreadable> {
-    let mode = holder.get("mode");
-    let value = holder.get("value");
-    match mode.required_text()? {
-        "one" => value.text().map(|_| Mode::One),
-        "all" => value.text().map(|_| Mode::All),
-        "fixed" => number(&value, u64::MAX).map(Mode::Fixed),
+pub fn mode(parent: &Field<'_>) -> Result<Mode, Unreadable> {
+    let mode = parent.get("mode");
+    let value = parent.get("value");
+    match mode.required_string()? {
+        "one" => value.string().map(|_| Mode::One),
+        "all" => value.string().map(|_| Mode::All),
+        "fixed" => parse_value(&value, u64::MAX).map(Mode::Fixed),
         "fixed-percent" => percent(&value).map(Mode::Percent),
         "random-max-percent" => percent(&value).map(Mode::UpToPercent),
         _ => Err(mode.unreadable("one of one, all, fixed, fixed-percent, random-max-percent")),
@@ -107,29 +107,29 @@ pub fn mode(holder: &Field<'_>) -> Result<Mode, Unreadable> {
 }
 
 fn percent(value: &Field<'_>) -> Result<u32, Unreadable> {
-    let percent = number(value, 100)?;
+    let percent = parse_value(value, 100)?;
     Ok(u32::try_from(percent).unwrap_or(100))
 }
 
 /// Parses a 64-bit integer from a string. Rust's parser accepts the same input as Go's `Atoi`.
-fn number(value: &Field<'_>, most: u64) -> Result<u64, Unreadable> {
-    let accepted = if most == u64::MAX {
+fn parse_value(value: &Field<'_>, max: u64) -> Result<u64, Unreadable> {
+    let accepted = if max == u64::MAX {
         "a quoted integer greater than 0"
     } else {
         "a quoted integer from 1 to 100, without a percent sign"
     };
-    let Ok(Some(text)) = value.text() else {
+    let Ok(Some(text)) = value.string() else {
         return Err(value.unreadable(accepted));
     };
     let number = text.parse::<i64>().ok().and_then(|n| u64::try_from(n).ok());
     number
-        .filter(|number| (1..=most).contains(number))
+        .filter(|number| (1..=max).contains(number))
         .ok_or_else(|| value.unreadable(accepted))
 }
 
 /// Returns an error for each unknown selector field. The API server drops these silently, which
 /// widens the selection.
-pub(super) fn misspelt(selector: &Field<'_>) -> Vec<Unreadable> {
+pub(super) fn unknown_fields(selector: &Field<'_>) -> Vec<Unreadable> {
     let keys = selector.keys().into_iter().flatten();
     let unknown = keys.filter(|key| !FIELDS.contains(key));
     let dropped = "an unknown field (the API server drops it, so more pods match)";
@@ -147,12 +147,12 @@ fn pods_by_name(
 ) -> Result<PodQuery, Unreadable> {
     Ok(PodQuery {
         namespaces: named_namespaces(vec![namespace.to_owned()], installation),
-        names: Some(names.texts()?.unwrap_or_default()),
+        names: Some(names.strings()?.unwrap_or_default()),
         ..PodQuery::default()
     })
 }
 
-fn by_conditions(
+fn pods_by_conditions(
     selector: &Field<'_>,
     namespace: Option<&str>,
     installation: Installation,
@@ -173,9 +173,9 @@ fn namespaces(
     namespace: Option<&str>,
     installation: Installation,
 ) -> Result<Namespaces, Unreadable> {
-    let listed = selector.get("namespaces").texts()?.unwrap_or_default();
+    let listed = selector.get("namespaces").strings()?.unwrap_or_default();
     Ok(match (listed.is_empty(), namespace) {
-        (false, _) => named_namespaces(with_everywhere(listed), installation),
+        (false, _) => named_namespaces(expand_empty_namespace(listed), installation),
         (true, Some(namespace)) => named_namespaces(vec![namespace.to_owned()], installation),
         (true, None) => Namespaces::All,
     })
@@ -183,7 +183,7 @@ fn namespaces(
 
 /// Expands each `""` entry. It lists the pods of all namespaces, but only those in the other listed
 /// namespaces remain.
-fn with_everywhere(listed: Vec<String>) -> Vec<String> {
+fn expand_empty_namespace(listed: Vec<String>) -> Vec<String> {
     let mut others: Vec<String> = listed.iter().filter(|n| !n.is_empty()).cloned().collect();
     others.sort();
     others.dedup();
@@ -211,19 +211,22 @@ fn named_namespaces(namespaces: Vec<String>, installation: Installation) -> Name
 fn labels(selector: &Field<'_>) -> Result<LabelSelector, Unreadable> {
     let mut requirements = Vec::new();
     for (key, value) in selector.get("labelSelectors").entries()? {
-        requirements.push(valid(
+        requirements.push(validate_requirement(
             &value,
-            Requirement::equals(key, value.required_text()?),
+            Requirement::equals(key, value.required_string()?),
         )?);
     }
     let field = selector.get("expressionSelectors");
     for requirement in expressions(&field)? {
-        requirements.push(valid(&field, requirement)?);
+        requirements.push(validate_requirement(&field, requirement)?);
     }
     Ok(LabelSelector { requirements })
 }
 
-fn valid(field: &Field<'_>, requirement: Requirement) -> Result<Requirement, Unreadable> {
+fn validate_requirement(
+    field: &Field<'_>,
+    requirement: Requirement,
+) -> Result<Requirement, Unreadable> {
     match selector_text::validate(&requirement) {
         Ok(()) => Ok(requirement),
         Err(error) => Err(Unreadable::new(
@@ -242,7 +245,7 @@ const LABEL_RULES: &str = "valid Kubernetes label keys and values";
 fn annotations(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
     let mut requirements = Vec::new();
     for (key, value) in field.entries()? {
-        let text = format!("{key}={}", value.required_text()?);
+        let text = format!("{key}={}", value.required_string()?);
         if key.is_empty() {
             continue;
         }
@@ -265,17 +268,17 @@ fn fields(field: &Field<'_>) -> Result<Vec<(PodField, String)>, Unreadable> {
                 accepted,
             ));
         };
-        fields.push((*pod_field, value.required_text()?.to_owned()));
+        fields.push((*pod_field, value.required_string()?.to_owned()));
     }
     Ok(fields)
 }
 
 /// Reads `nodes` and `nodeSelectors`. A node that matches either one is selected.
 fn nodes(selector: &Field<'_>) -> Result<Option<NodeQuery>, Unreadable> {
-    let names = selector.get("nodes").texts()?.unwrap_or_default();
+    let names = selector.get("nodes").strings()?.unwrap_or_default();
     let labels = selector
         .get("nodeSelectors")
-        .text_map()?
+        .string_map()?
         .unwrap_or_default();
     if names.is_empty() && labels.is_empty() {
         return Ok(None);
@@ -291,15 +294,15 @@ fn nodes(selector: &Field<'_>) -> Result<Option<NodeQuery>, Unreadable> {
 /// Phases are joined with commas and parsed as a label selector: `Running`, `!Succeeded`.
 fn phases(field: &Field<'_>) -> Result<Phases, Unreadable> {
     const ACCEPTED: &str = "pod phases such as Running or !Running";
-    let joined = field.texts()?.unwrap_or_default().join(",");
-    let refuse = |what: String| Unreadable::new(field.path(), what, ACCEPTED);
-    let parsed = selector_text::parse(&joined).map_err(|error| refuse(error.to_string()))?;
+    let joined = field.strings()?.unwrap_or_default().join(",");
+    let invalid = |actual: String| Unreadable::new(field.path(), actual, ACCEPTED);
+    let parsed = selector_text::parse(&joined).map_err(|error| invalid(error.to_string()))?;
     let mut phases = Phases::default();
     for requirement in parsed.requirements {
         match requirement.operator {
             Operator::Exists => phases.include.push(requirement.key),
             Operator::DoesNotExist => phases.exclude.push(requirement.key),
-            Operator::In | Operator::NotIn => return Err(refuse(format!("\"{requirement}\""))),
+            Operator::In | Operator::NotIn => return Err(invalid(format!("\"{requirement}\""))),
         }
     }
     Ok(phases)
@@ -316,28 +319,28 @@ mod tests {
         selection(&field, Some("db"), Installation::default())
     }
 
-    fn only(selector: &Value) -> PodQuery {
+    fn first_query(selector: &Value) -> PodQuery {
         read(selector).unwrap().queries.remove(0)
     }
 
     #[test]
-    fn a_selector_without_namespaces_selects_in_its_own() {
+    fn selector_defaults_to_the_object_namespace() {
         for selector in [
             json!({}),
             json!({"namespaces": []}),
             json!({"namespaces": null}),
         ] {
             let expected = Namespaces::Named(vec!["db".to_owned()]);
-            assert_eq!(only(&selector).namespaces, expected);
+            assert_eq!(first_query(&selector).namespaces, expected);
         }
     }
 
     #[test]
-    fn pods_by_name_win_over_every_other_condition() {
-        let query = only(&json!({"pods": {"x": ["a", "a"]}, "labelSelectors": {"!": "?"}}));
+    fn pod_names_override_all_other_conditions() {
+        let query = first_query(&json!({"pods": {"x": ["a", "a"]}, "labelSelectors": {"!": "?"}}));
         assert_eq!(query.names, Some(vec!["a".to_owned(), "a".to_owned()]));
         assert!(query.labels.is_empty());
-        let query = only(&json!({"pods": {}, "labelSelectors": {"app": "a"}}));
+        let query = first_query(&json!({"pods": {}, "labelSelectors": {"app": "a"}}));
         assert_eq!(
             (query.names, query.labels.to_string()),
             (None, "app=a".to_owned())
@@ -345,27 +348,27 @@ mod tests {
     }
 
     #[test]
-    fn a_misspelt_condition_is_told_and_counts_for_nothing() {
+    fn unknown_selector_field_is_reported_and_ignored() {
         for typo in ["namespace", "labelSelector", "matchLabels", "phases"] {
             let selector = json!({typo: "x"});
-            let told = misspelt(&Field::at("spec.selector", &selector));
-            assert_eq!(told[0].field, format!("spec.selector.{typo}"));
-            assert_eq!(only(&selector), only(&json!({})));
+            let errors = unknown_fields(&Field::at("spec.selector", &selector));
+            assert_eq!(errors[0].field, format!("spec.selector.{typo}"));
+            assert_eq!(first_query(&selector), first_query(&json!({})));
         }
     }
 
     #[test]
-    fn the_empty_namespace_lists_the_pods_of_the_others_once_more() {
-        let query = only(&json!({"namespaces": ["", "b", "a", "b"]}));
+    fn empty_namespace_repeats_the_other_namespaces() {
+        let query = first_query(&json!({"namespaces": ["", "b", "a", "b"]}));
         let expected = ["a", "b", "b", "a", "b"].map(str::to_owned).to_vec();
         assert_eq!(query.namespaces, Namespaces::Named(expected));
-        let query = only(&json!({"namespaces": [""]}));
+        let query = first_query(&json!({"namespaces": [""]}));
         assert_eq!(query.namespaces, Namespaces::Named(Vec::new()));
     }
 
     #[test]
-    fn an_annotation_with_a_comma_is_two_conditions() {
-        let query = only(&json!({"annotationSelectors": {"team": "a,b", "": "x"}}));
+    fn annotation_with_a_comma_is_two_requirements() {
+        let query = first_query(&json!({"annotationSelectors": {"team": "a,b", "": "x"}}));
         assert_eq!(query.annotations.to_string(), "team=a,b");
         assert_eq!(query.annotations.requirements.len(), 2);
         assert!(read(&json!({"annotationSelectors": {"note": "x y z"}})).is_err());
@@ -373,7 +376,7 @@ mod tests {
 
     #[test]
     fn phases_are_included_and_excluded() {
-        let query = only(&json!({"podPhaseSelectors": ["Running", "!Failed"]}));
+        let query = first_query(&json!({"podPhaseSelectors": ["Running", "!Failed"]}));
         assert_eq!(query.phases.include, ["Running"]);
         assert_eq!(query.phases.exclude, ["Failed"]);
         for phases in [json!(["Running=x"]), json!(["!"]), json!(["Running", ""])] {
@@ -382,15 +385,15 @@ mod tests {
     }
 
     #[test]
-    fn a_field_that_the_api_server_cannot_select_by_is_an_error() {
+    fn unsupported_field_selector_is_an_error() {
         let error = read(&json!({"fieldSelectors": {"spec.foo": "x"}})).unwrap_err();
         assert_eq!(error.field, "spec.selector.fieldSelectors[\"spec.foo\"]");
     }
 
     #[test]
-    fn a_value_out_of_bounds_names_what_is_accepted() {
-        let holder = json!({"mode": "fixed-percent", "value": "101"});
-        let error = mode(&Field::at("spec", &holder)).unwrap_err();
+    fn out_of_range_value_error_names_the_range() {
+        let parent = json!({"mode": "fixed-percent", "value": "101"});
+        let error = mode(&Field::at("spec", &parent)).unwrap_err();
         assert_eq!(
             error.to_string(),
             "spec.value: \"101\", expected a quoted integer from 1 to 100, without a percent sign"

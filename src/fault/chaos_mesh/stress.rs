@@ -1,96 +1,105 @@
 //! Reader for StressChaos, which consumes CPU, memory or disk inside a container.
 
-use super::site::{Found, Harm, Site};
+use super::chaos_spec::{ChaosSpec, Impact, SpecFindings};
 use crate::fault::experiment::cpu_load;
 use crate::fault::{Action, Effect, Intensity, Unreadable};
 use crate::object::Field;
 
-const EVERYTHING: u32 = 100;
+const FULL_PERCENT: u32 = 100;
 
 /// stress-ng options that add no stressor.
 const HARMLESS_OPTIONS: &[&str] = &["--timeout", "-t"];
 
 /// stress-ng options that set the number of CPU workers.
-const WORKERS: &[&str] = &["--cpu", "-c"];
+const CPU_WORKER_OPTIONS: &[&str] = &["--cpu", "-c"];
 
 /// Reads the stressors. `stressngStressors` takes precedence over `stressors`.
-pub(super) fn read(site: &Site<'_>, found: &mut Found) -> Result<(), Unreadable> {
-    let raw = site.spec.get("stressngStressors");
-    let stressors = site.spec.get("stressors");
-    let harms = if raw.text()?.is_some_and(|text| !text.is_empty()) {
-        found.note(
+pub(super) fn read(chaos: &ChaosSpec<'_>, findings: &mut SpecFindings) -> Result<(), Unreadable> {
+    let raw = chaos.spec.get("stressngStressors");
+    let stressors = chaos.spec.get("stressors");
+    let impacts = if raw.string()?.is_some_and(|text| !text.is_empty()) {
+        findings.note(
             raw.path(),
             "stress-ng options are not parsed, so they are assumed to use all resources",
         );
-        anything().to_vec()
+        worst_case().to_vec()
     } else {
-        let mut harms = Vec::new();
-        harms.extend(cpu(&stressors.get("cpu"), found)?);
-        harms.extend(memory(&stressors.get("memory"))?);
-        harms
+        let mut impacts = Vec::new();
+        impacts.extend(cpu_impacts(&stressors.get("cpu"), findings)?);
+        impacts.extend(memory_impacts(&stressors.get("memory"))?);
+        impacts
     };
-    if harms.is_empty() {
+    if impacts.is_empty() {
         return Err(stressors.unreadable("cpu, memory or both"));
     }
-    for harm in merged(harms) {
-        found.hit(site, harm, site.pods()?);
+    for impact in strongest_per_action(impacts) {
+        findings.add_fault(chaos, impact, chaos.pods()?);
     }
     Ok(())
 }
 
-fn cpu(field: &Field<'_>, found: &mut Found) -> Result<Vec<Harm>, Unreadable> {
+fn cpu_impacts(field: &Field<'_>, findings: &mut SpecFindings) -> Result<Vec<Impact>, Unreadable> {
     if !field.is_set() {
         return Ok(Vec::new());
     }
     let load = field.get("load").integer()?;
-    let load = load.map_or(EVERYTHING, |load| u32::try_from(load).unwrap_or(EVERYTHING));
+    let load = load.map_or(FULL_PERCENT, |load| {
+        u32::try_from(load).unwrap_or(FULL_PERCENT)
+    });
     let workers = field.get("workers");
-    let told = options(field)?
+    let set_by_option = option_names(field)?
         .iter()
-        .any(|name| WORKERS.contains(&name.as_str()));
+        .any(|name| CPU_WORKER_OPTIONS.contains(&name.as_str()));
     // Zero workers means one per CPU. Options override the field, and their values are not parsed.
-    let many = if told {
+    let worker_count = if set_by_option {
         0
     } else {
         u32::try_from(workers.integer()?.unwrap_or(1)).unwrap_or(0)
     };
-    let together = cpu_load(if many == 0 { u32::MAX } else { many }, load);
-    if together > load {
+    let total_load = cpu_load(
+        if worker_count == 0 {
+            u32::MAX
+        } else {
+            worker_count
+        },
+        load,
+    );
+    if total_load > load {
         let message = format!(
-            "each worker uses {load}% of a CPU, in total {together}% for a pod with one CPU"
+            "each worker uses {load}% of a CPU, in total {total_load}% for a pod with one CPU"
         );
-        found.note(workers.path(), message);
+        findings.note(workers.path(), message);
     }
-    let mut harms = with_options(field, WORKERS)?;
-    harms.push(Harm::new(
+    let mut impacts = option_impacts(field, CPU_WORKER_OPTIONS)?;
+    impacts.push(Impact::new(
         Action::CpuStress,
         Effect::Degraded,
-        loaded(together),
+        cpu_intensity(total_load),
     ));
-    Ok(harms)
+    Ok(impacts)
 }
 
-fn memory(field: &Field<'_>) -> Result<Vec<Harm>, Unreadable> {
+fn memory_impacts(field: &Field<'_>) -> Result<Vec<Impact>, Unreadable> {
     if !field.is_set() {
         return Ok(Vec::new());
     }
     let workers = field.get("workers").integer()?.unwrap_or(1);
     let workers = u32::try_from(workers).unwrap_or(u32::MAX);
-    let each = memory_percent(&field.get("size"))?;
+    let per_worker = memory_percent(&field.get("size"))?;
     let intensity = Intensity {
-        memory_percent: each.map(|percent| percent.saturating_mul(workers)),
+        memory_percent: per_worker.map(|percent| percent.saturating_mul(workers)),
         ..Intensity::default()
     };
-    let mut harms = with_options(field, &[])?;
-    harms.push(Harm::new(Action::MemoryStress, Effect::Down, intensity));
-    Ok(harms)
+    let mut impacts = option_impacts(field, &[])?;
+    impacts.push(Impact::new(Action::MemoryStress, Effect::Down, intensity));
+    Ok(impacts)
 }
 
 /// Returns the percentage of memory that one worker uses: 100 by default, or `None` for an absolute
 /// size.
 fn memory_percent(size: &Field<'_>) -> Result<Option<u32>, Unreadable> {
-    match size.text()? {
-        None | Some("") => Ok(Some(EVERYTHING)),
+    match size.string()? {
+        None | Some("") => Ok(Some(FULL_PERCENT)),
         Some(text) => match text.strip_suffix('%') {
             Some(_) => size_percent(size, text).map(Some),
             None => Ok(None),
@@ -101,43 +110,47 @@ fn memory_percent(size: &Field<'_>) -> Result<Option<u32>, Unreadable> {
 fn size_percent(size: &Field<'_>, text: &str) -> Result<u32, Unreadable> {
     let number = text.trim_end_matches('%').trim().parse::<f64>();
     let number = number.map_err(|_| size.unreadable("a size such as 256MB or 25%"))?;
-    Ok(super::site::whole_percent(number))
+    Ok(super::chaos_spec::round_up_percent(number))
 }
 
 /// Returns the worst case if there are options other than `own` and the harmless ones, because they
 /// may start any stressor.
-fn with_options(field: &Field<'_>, own: &[&str]) -> Result<Vec<Harm>, Unreadable> {
-    let known = [HARMLESS_OPTIONS, own].concat();
-    let harmless = |name: &String| known.contains(&name.as_str());
-    if options(field)?.iter().all(harmless) {
+fn option_impacts(field: &Field<'_>, own: &[&str]) -> Result<Vec<Impact>, Unreadable> {
+    let allowed = [HARMLESS_OPTIONS, own].concat();
+    let harmless = |name: &String| allowed.contains(&name.as_str());
+    if option_names(field)?.iter().all(harmless) {
         return Ok(Vec::new());
     }
-    Ok(anything().to_vec())
+    Ok(worst_case().to_vec())
 }
 
 /// Returns the names of the options in `field`.
-fn options(field: &Field<'_>) -> Result<Vec<String>, Unreadable> {
-    let texts = field.get("options").texts()?.unwrap_or_default();
-    let words = texts.iter().flat_map(|text| text.split_whitespace());
-    let options = words.filter(|word| word.starts_with('-'));
+fn option_names(field: &Field<'_>) -> Result<Vec<String>, Unreadable> {
+    let values = field.get("options").strings()?.unwrap_or_default();
+    let tokens = values.iter().flat_map(|text| text.split_whitespace());
+    let options = tokens.filter(|token| token.starts_with('-'));
     let name = |option: &str| option.split('=').next().unwrap_or_default().to_owned();
     Ok(options.map(name).collect())
 }
 
 /// Returns the worst case of stress-ng.
-fn anything() -> [Harm; 3] {
+fn worst_case() -> [Impact; 3] {
     let memory = Intensity {
-        memory_percent: Some(EVERYTHING),
+        memory_percent: Some(FULL_PERCENT),
         ..Intensity::default()
     };
     [
-        Harm::new(Action::CpuStress, Effect::Degraded, loaded(EVERYTHING)),
-        Harm::new(Action::MemoryStress, Effect::Down, memory),
-        Harm::new(Action::IoStress, Effect::Degraded, Intensity::default()),
+        Impact::new(
+            Action::CpuStress,
+            Effect::Degraded,
+            cpu_intensity(FULL_PERCENT),
+        ),
+        Impact::new(Action::MemoryStress, Effect::Down, memory),
+        Impact::new(Action::IoStress, Effect::Degraded, Intensity::default()),
     ]
 }
 
-fn loaded(percent: u32) -> Intensity {
+fn cpu_intensity(percent: u32) -> Intensity {
     Intensity {
         cpu_percent: Some(percent),
         ..Intensity::default()
@@ -145,9 +158,14 @@ fn loaded(percent: u32) -> Intensity {
 }
 
 /// Keeps only the strongest impact of each action.
-fn merged(mut harms: Vec<Harm>) -> Vec<Harm> {
-    let strength = |harm: &Harm| (harm.intensity.cpu_percent, harm.intensity.memory_percent);
-    harms.sort_by_key(|harm| (harm.action, std::cmp::Reverse(strength(harm))));
-    harms.dedup_by_key(|harm| harm.action);
-    harms
+fn strongest_per_action(mut impacts: Vec<Impact>) -> Vec<Impact> {
+    let intensity_key = |impact: &Impact| {
+        (
+            impact.intensity.cpu_percent,
+            impact.intensity.memory_percent,
+        )
+    };
+    impacts.sort_by_key(|impact| (impact.action, std::cmp::Reverse(intensity_key(impact))));
+    impacts.dedup_by_key(|impact| impact.action);
+    impacts
 }

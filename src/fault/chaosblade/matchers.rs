@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::Deed;
+use super::BladeAction;
 use crate::calendar::parse_duration;
 use crate::fault::{
-    Aim, Intensity, Lifetime, Listing, Mode, Namespaces, NodeQuery, NodeTarget, PodQuery,
-    Selection, Sets, Target, Unreadable,
+    FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces, NodeQuery, NodeTarget, PodQuery,
+    Selection, SetGrouping, Target, Unreadable,
 };
 use crate::object::Field;
 use crate::selector::{LabelSelector, Operator, Requirement};
@@ -15,50 +15,51 @@ use crate::selector::{LabelSelector, Operator, Requirement};
 /// Namespace searched if the experiment specifies none.
 const DEFAULT_NAMESPACE: &str = "default";
 
-const WHOM: &str = "at least one of the matchers names, labels, evict-count, evict-percent";
+const EXPECTED_SELECTOR: &str =
+    "at least one of the matchers names, labels, evict-count, evict-percent";
 
 /// The matchers of an experiment by name. Values are joined with commas, as ChaosBlade does.
 pub(super) struct Matchers {
     field: String,
-    all: BTreeMap<String, (String, String)>,
+    by_name: BTreeMap<String, (String, String)>,
 }
 
 impl Matchers {
     /// Reads the matchers and rejects duplicates.
     pub(super) fn read(experiment: &Field<'_>) -> Result<Self, Unreadable> {
         let list = experiment.get("matchers");
-        let mut all = BTreeMap::new();
+        let mut by_name = BTreeMap::new();
         for matcher in list.items()? {
             let (name, value) = (matcher.get("name"), matcher.get("value"));
-            let text = value.texts()?.unwrap_or_default().join(",");
-            let known = all.insert(
-                name.required_text()?.to_owned(),
+            let text = value.strings()?.unwrap_or_default().join(",");
+            let previous = by_name.insert(
+                name.required_string()?.to_owned(),
                 (text, value.path().to_owned()),
             );
-            if known.is_some() {
+            if previous.is_some() {
                 return Err(name.unreadable("a unique matcher name"));
             }
         }
         let field = list.path().to_owned();
-        Ok(Self { field, all })
+        Ok(Self { field, by_name })
     }
 
     /// Returns the value of a matcher. An empty value counts as unset.
     fn text(&self, name: &str) -> Option<&str> {
-        let found = self.all.get(name).map(|(text, _)| text.as_str());
-        found.filter(|text| !text.is_empty())
+        let value = self.by_name.get(name).map(|(text, _)| text.as_str());
+        value.filter(|text| !text.is_empty())
     }
 
     /// Returns the field path of a matcher, or of the list if the matcher is missing.
     pub(super) fn path(&self, name: &str) -> String {
-        let found = self.all.get(name);
-        found.map_or_else(|| self.field.clone(), |(_, path)| path.clone())
+        let entry = self.by_name.get(name);
+        entry.map_or_else(|| self.field.clone(), |(_, path)| path.clone())
     }
 
     fn unreadable(&self, name: &str, accepted: &str) -> Unreadable {
         let text = self.text(name);
-        let found = text.map_or_else(|| format!("no matcher {name}"), |it| format!("\"{it}\""));
-        Unreadable::new(self.path(name), found, accepted)
+        let actual = text.map_or_else(|| format!("no matcher {name}"), |it| format!("\"{it}\""));
+        Unreadable::new(self.path(name), actual, accepted)
     }
 
     /// Returns the comma-separated parts of a matcher.
@@ -69,35 +70,35 @@ impl Matchers {
     }
 
     /// Parses a positive integer. ChaosBlade treats a literal 0 as an error.
-    fn number(&self, name: &str, most: u32) -> Result<Option<u32>, Unreadable> {
+    fn number(&self, name: &str, max: u32) -> Result<Option<u32>, Unreadable> {
         let Some(text) = self.text(name) else {
             return Ok(None);
         };
         let number = text.parse::<u32>().ok();
-        let number = number.filter(|number| (1..=most).contains(number));
+        let number = number.filter(|number| (1..=max).contains(number));
         match number {
             Some(number) => Ok(Some(number)),
-            None if most == u32::MAX => Err(self.unreadable(name, "an integer greater than 0")),
+            None if max == u32::MAX => Err(self.unreadable(name, "an integer greater than 0")),
             None => Err(self.unreadable(name, "an integer from 1 to 100")),
         }
     }
 
     /// Returns the intensity of an action, and whether it isolates its targets.
-    pub(super) fn strength(&self, deed: &Deed) -> Result<(Intensity, bool), Unreadable> {
+    pub(super) fn intensity(&self, action: &BladeAction) -> Result<(Intensity, bool), Unreadable> {
         let mut intensity = Intensity::default();
-        let Some((name, absent, set)) = deed.strength else {
+        let Some((name, default, set)) = action.intensity_matcher else {
             return Ok((intensity, false));
         };
         let number = |name: &str| self.text(name).map(|text| text.parse::<u32>().ok());
         let unreadable = || self.unreadable(name, "a non-negative integer");
-        let strength = match number(name) {
-            None => absent.ok_or_else(unreadable)?,
+        let value = match number(name) {
+            None => default.ok_or_else(unreadable)?,
             Some(number) => number.ok_or_else(unreadable)?,
         };
         // The jitter is added to the delay.
-        let spread = number("offset").flatten().filter(|_| name == "time");
-        let cut = set(&mut intensity, strength.saturating_add(spread.unwrap_or(0)));
-        Ok((intensity, cut))
+        let jitter = number("offset").flatten().filter(|_| name == "time");
+        let isolates = set(&mut intensity, value.saturating_add(jitter.unwrap_or(0)));
+        Ok((intensity, isolates))
     }
 
     /// Parses `timeout` as seconds or as a duration. Without it, the fault lasts until the object
@@ -107,9 +108,9 @@ impl Matchers {
             return Ok(Lifetime::Forever);
         };
         let seconds = text.parse::<u64>().ok().map(Duration::from_secs);
-        let written = || parse_duration(text).ok();
+        let as_duration = || parse_duration(text).ok();
         let accepted = "an integer number of seconds, or a duration such as 10m";
-        match seconds.or_else(written) {
+        match seconds.or_else(as_duration) {
             Some(Duration::ZERO) => Ok(Lifetime::Forever),
             Some(duration) => Ok(Lifetime::For(duration)),
             None => Err(self.unreadable("timeout", accepted)),
@@ -120,13 +121,20 @@ impl Matchers {
     fn mode(&self) -> Result<(Mode, String), Unreadable> {
         let count = self.number("evict-count", u32::MAX)?;
         let percent = self.number("evict-percent", 100)?;
-        let whom = ["names", "labels"].iter().any(|it| self.text(it).is_some());
-        let most = count.map_or(u64::MAX, u64::from);
+        let has_selector = ["names", "labels"].iter().any(|it| self.text(it).is_some());
+        let max = count.map_or(u64::MAX, u64::from);
         match (count, percent) {
-            (None, None) if !whom => Err(Unreadable::new(&*self.field, "no such matcher", WHOM)),
+            (None, None) if !has_selector => Err(Unreadable::new(
+                &*self.field,
+                "no such matcher",
+                EXPECTED_SELECTOR,
+            )),
             (None, None) => Ok((Mode::All, self.field.clone())),
-            (Some(_), None) => Ok((Mode::Fixed(most), self.path("evict-count"))),
-            (_, Some(percent)) => Ok((Mode::Nearest { percent, most }, self.path("evict-percent"))),
+            (Some(_), None) => Ok((Mode::Fixed(max), self.path("evict-count"))),
+            (_, Some(percent)) => Ok((
+                Mode::Nearest { percent, most: max },
+                self.path("evict-percent"),
+            )),
         }
     }
 
@@ -160,25 +168,25 @@ impl Matchers {
     }
 
     /// Returns the targeted pods.
-    pub(super) fn pods(&self) -> Result<Aim, Unreadable> {
-        let (mode, amount) = self.mode()?;
+    pub(super) fn pods(&self) -> Result<FaultTarget, Unreadable> {
+        let (mode, amount_field) = self.mode()?;
         let target = Target {
             selection: Selection {
                 queries: self.queries()?,
                 list: Listing::WithRepeats,
             },
             mode,
-            mode_field: amount.clone(),
-            value_field: amount,
+            mode_field: amount_field.clone(),
+            value_field: amount_field,
             selector_field: self.selector_path(),
         };
         let keys = self.parts("evict-group");
         if keys.is_empty() {
-            return Ok(Aim::Pods(target));
+            return Ok(FaultTarget::Pods(target));
         }
-        Ok(Aim::Each {
+        Ok(FaultTarget::Each {
             target,
-            sets: Sets::Labels(keys),
+            sets: SetGrouping::Labels(keys),
             most: u32::MAX,
         })
     }
@@ -187,13 +195,13 @@ impl Matchers {
     /// label is enough.
     fn queries(&self) -> Result<Vec<PodQuery>, Unreadable> {
         let namespaces = self.parts("namespace");
-        let home = match namespaces.as_slice() {
+        let namespace = match namespaces.as_slice() {
             [] => DEFAULT_NAMESPACE.to_owned(),
             [only] => only.clone(),
             _ => return Err(self.unreadable("namespace", "exactly one namespace")),
         };
         let query = PodQuery {
-            namespaces: Namespaces::Named(vec![home]),
+            namespaces: Namespaces::Named(vec![namespace]),
             ..PodQuery::default()
         };
         let labels = self.labels()?;
@@ -222,7 +230,7 @@ impl Matchers {
 
     /// Returns the targeted nodes. Named nodes are hit regardless of their labels, and node groups
     /// are not counted separately.
-    pub(super) fn nodes(&self) -> Result<Aim, Unreadable> {
+    pub(super) fn nodes(&self) -> Result<FaultTarget, Unreadable> {
         let (mode, _) = self.mode()?;
         let names = self.parts("names");
         let requirements = self.labels()?;
@@ -235,7 +243,7 @@ impl Matchers {
             ..NodeQuery::default()
         };
         let grouped = self.text("evict-group").is_some();
-        Ok(Aim::Nodes(NodeTarget {
+        Ok(FaultTarget::Nodes(NodeTarget {
             nodes: (!any).then_some(query),
             hosting: None,
             mode: if grouped { Mode::All } else { mode },

@@ -8,9 +8,11 @@ mod matchers;
 
 use std::time::Duration;
 
-use super::experiment::{EVICTING, EXTREME_DELAY, EXTREME_LOSS};
+use super::experiment::{EVICTION_DISK_PERCENT, EXTREME_DELAY, EXTREME_LOSS};
 use super::workload::experiment;
-use super::{Action, Aim, Effect, Fault, Intensity, Lifetime, Overlap, Reading, Tool, Unreadable};
+use super::{
+    Action, Effect, Fault, FaultTarget, Intensity, Lifetime, Overlap, ReadResult, Tool, Unreadable,
+};
 use crate::object::{Field, Object};
 use matchers::Matchers;
 
@@ -19,44 +21,44 @@ const KIND: &str = "ChaosBlade";
 const SCOPES: &str = "one of node, pod, container";
 
 /// A ChaosBlade target and its actions, mapped to a firebreak action.
-struct Deed {
+struct BladeAction {
     target: &'static str,
     actions: &'static [&'static str],
     action: Action,
     effect: Effect,
     /// Whether the action is instantaneous, regardless of its timeout.
-    once: bool,
+    one_shot: bool,
     /// The matcher that sets the intensity, its default value, and the function that stores the
     /// value.
-    strength: Option<(&'static str, Option<u32>, Set)>,
+    intensity_matcher: Option<(&'static str, Option<u32>, SetIntensity)>,
 }
 
 /// Stores an intensity value, and returns whether it is high enough to isolate a pod.
-type Set = fn(&mut Intensity, u32) -> bool;
+type SetIntensity = fn(&mut Intensity, u32) -> bool;
 
-const DEEDS: &[Deed] = &[
-    deed("pod", &["delete"], Action::PodKill, Effect::Down).once(),
-    deed("pod", &["fail"], Action::PodFailure, Effect::Down),
-    deed("pod", &["IO"], Action::IoFault, Effect::Down),
-    deed(
+const ACTIONS: &[BladeAction] = &[
+    blade_action("pod", &["delete"], Action::PodKill, Effect::Down).one_shot(),
+    blade_action("pod", &["fail"], Action::PodFailure, Effect::Down),
+    blade_action("pod", &["IO"], Action::IoFault, Effect::Down),
+    blade_action(
         "container",
         &["remove"],
         Action::ContainerKill,
         Effect::Down,
     )
-    .once(),
-    deed(
+    .one_shot(),
+    blade_action(
         "cpu",
         &["fullload", "load"],
         Action::CpuStress,
         Effect::Degraded,
     )
-    .strong("cpu-percent", Some(100), |intensity, percent| {
+    .with_intensity("cpu-percent", Some(100), |intensity, percent| {
         intensity.cpu_percent = Some(percent);
         false
     }),
     // An absolute amount instead of a percentage may be all of the memory.
-    deed("mem", &["load"], Action::MemoryStress, Effect::Down).strong(
+    blade_action("mem", &["load"], Action::MemoryStress, Effect::Down).with_intensity(
         "mem-percent",
         Some(100),
         |intensity, percent| {
@@ -64,56 +66,57 @@ const DEEDS: &[Deed] = &[
             false
         },
     ),
-    deed("disk", &["fill"], Action::DiskFill, Effect::Down).strong(
+    blade_action("disk", &["fill"], Action::DiskFill, Effect::Down).with_intensity(
         "percent",
         Some(100),
         |intensity, percent| {
             intensity.disk_fill_percent = Some(percent);
             // The path may be on a volume instead, but that cannot be determined.
-            intensity.node_disk = percent >= EVICTING;
+            intensity.node_disk = percent >= EVICTION_DISK_PERCENT;
             false
         },
     ),
-    deed("disk", &["burn"], Action::IoStress, Effect::Down),
-    deed(
+    blade_action("disk", &["burn"], Action::IoStress, Effect::Down),
+    blade_action(
         "network",
         &["delay"],
         Action::NetworkDelay,
         Effect::Degraded,
     )
-    .strong("time", None, slow),
-    deed(
+    .with_intensity("time", None, set_delay),
+    blade_action(
         "network",
         &["reorder"],
         Action::NetworkDelay,
         Effect::Degraded,
     ),
-    deed("network", &["loss"], Action::NetworkLoss, Effect::Degraded).strong("percent", None, lose),
-    deed(
+    blade_action("network", &["loss"], Action::NetworkLoss, Effect::Degraded)
+        .with_intensity("percent", None, set_loss),
+    blade_action(
         "network",
         &["corrupt"],
         Action::NetworkCorrupt,
         Effect::Degraded,
     )
-    .strong("percent", None, lose),
-    deed(
+    .with_intensity("percent", None, set_loss),
+    blade_action(
         "network",
         &["duplicate"],
         Action::NetworkDuplicate,
         Effect::Degraded,
     ),
-    deed(
+    blade_action(
         "network",
         &["drop"],
         Action::NetworkPartition,
         Effect::Isolated,
     ),
-    deed("network", &["dns"], Action::DnsError, Effect::Degraded),
+    blade_action("network", &["dns"], Action::DnsError, Effect::Degraded),
     // A port that is in use is taken from the process that uses it.
-    deed("network", &["occupy"], Action::PodFailure, Effect::Down),
-    deed("process", &["kill"], Action::ContainerKill, Effect::Down).once(),
-    deed("process", &["stop"], Action::PodFailure, Effect::Down),
-    deed(
+    blade_action("network", &["occupy"], Action::PodFailure, Effect::Down),
+    blade_action("process", &["kill"], Action::ContainerKill, Effect::Down).one_shot(),
+    blade_action("process", &["stop"], Action::PodFailure, Effect::Down),
+    blade_action(
         "file",
         &["add", "append", "chmod", "delete", "move"],
         Action::DiskCorruption,
@@ -122,63 +125,75 @@ const DEEDS: &[Deed] = &[
 ];
 
 /// Targets that exist only in the scope of the same name.
-const OWN_SCOPE: &[&str] = &["pod", "container"];
+const SCOPED_TARGETS: &[&str] = &["pod", "container"];
 
 /// Targets whose actions run arbitrary code or change the responses that processes receive.
-const CODE: &[&str] = &["script", "strace"];
+const CODE_TARGETS: &[&str] = &["script", "strace"];
 
-const fn deed(
+const fn blade_action(
     target: &'static str,
     actions: &'static [&'static str],
     action: Action,
     effect: Effect,
-) -> Deed {
-    Deed {
+) -> BladeAction {
+    BladeAction {
         target,
         actions,
         action,
         effect,
-        once: false,
-        strength: None,
+        one_shot: false,
+        intensity_matcher: None,
     }
 }
 
-impl Deed {
-    const fn once(self) -> Self {
-        Self { once: true, ..self }
+impl BladeAction {
+    const fn one_shot(self) -> Self {
+        Self {
+            one_shot: true,
+            ..self
+        }
     }
 
-    const fn strong(self, matcher: &'static str, absent: Option<u32>, set: Set) -> Self {
-        let strength = Some((matcher, absent, set));
-        Self { strength, ..self }
+    const fn with_intensity(
+        self,
+        matcher: &'static str,
+        default: Option<u32>,
+        set: SetIntensity,
+    ) -> Self {
+        let intensity_matcher = Some((matcher, default, set));
+        Self {
+            intensity_matcher,
+            ..self
+        }
     }
 
-    fn of(scope: &str, target: &str, action: &str) -> Option<&'static Self> {
-        let fits = |deed: &&Self| deed.target == target && deed.actions.contains(&action);
-        let elsewhere = OWN_SCOPE.contains(&target) && scope != target;
-        DEEDS.iter().find(fits).filter(|_| !elsewhere)
+    fn lookup(scope: &str, target: &str, action: &str) -> Option<&'static Self> {
+        let is_match = |entry: &&Self| entry.target == target && entry.actions.contains(&action);
+        let wrong_scope = SCOPED_TARGETS.contains(&target) && scope != target;
+        ACTIONS.iter().find(is_match).filter(|_| !wrong_scope)
     }
 }
 
-fn slow(intensity: &mut Intensity, millis: u32) -> bool {
+fn set_delay(intensity: &mut Intensity, millis: u32) -> bool {
     let delay = Duration::from_millis(millis.into());
     intensity.latency = Some(delay);
     delay >= EXTREME_DELAY
 }
 
-fn lose(intensity: &mut Intensity, percent: u32) -> bool {
+fn set_loss(intensity: &mut Intensity, percent: u32) -> bool {
     intensity.loss_percent = Some(percent);
     percent >= EXTREME_LOSS
 }
 
 /// Reads a ChaosBlade object.
-pub(super) fn read(object: &Object) -> Reading {
+pub(super) fn read(object: &Object) -> ReadResult {
     let kind = object.root().get("kind");
     if object.reference().kind != KIND {
         return Err(kind.unreadable(KIND));
     }
     let experiments = object.spec().get("experiments");
-    let faults: Result<Vec<Fault>, Unreadable> = experiments.items()?.iter().map(fault).collect();
+    let faults: Result<Vec<Fault>, Unreadable> =
+        experiments.items()?.iter().map(read_experiment).collect();
     let faults = faults?;
     if faults.is_empty() {
         return Err(experiments.unreadable("at least one experiment"));
@@ -187,34 +202,38 @@ pub(super) fn read(object: &Object) -> Reading {
 }
 
 /// Reads one experiment.
-fn fault(experiment: &Field<'_>) -> Result<Fault, Unreadable> {
+fn read_experiment(experiment: &Field<'_>) -> Result<Fault, Unreadable> {
     let (scope, target) = (experiment.get("scope"), experiment.get("target"));
-    let action = experiment.get("action").required_text()?;
+    let action = experiment.get("action").required_string()?;
     let matchers = Matchers::read(experiment)?;
-    let aim = match scope.required_text()? {
+    let aim = match scope.required_string()? {
         "node" => matchers.nodes()?,
         "pod" | "container" => matchers.pods()?,
         _ => return Err(scope.unreadable(SCOPES)),
     };
-    let on_node = matches!(aim, Aim::Nodes(_));
-    let (scope, target) = (scope.required_text()?, target.required_text()?);
-    let Some(deed) = Deed::of(scope, target, action) else {
-        return Ok(Fault::untold(
+    let on_node = matches!(aim, FaultTarget::Nodes(_));
+    let (scope, target) = (scope.required_string()?, target.required_string()?);
+    let Some(entry) = BladeAction::lookup(scope, target, action) else {
+        return Ok(Fault::unresolved(
             experiment.path(),
-            untold(scope, target, action),
+            describe_unknown(scope, target, action),
         ));
     };
-    let (intensity, cut) = matchers.strength(deed)?;
+    let (intensity, isolates) = matchers.intensity(entry)?;
     let timeout = matchers.lifetime()?;
     Ok(Fault {
         action: if on_node {
-            on_a_node(deed.action)
+            node_action(entry.action)
         } else {
-            deed.action
+            entry.action
         },
-        effect: if cut { Effect::Isolated } else { deed.effect },
+        effect: if isolates {
+            Effect::Isolated
+        } else {
+            entry.effect
+        },
         aim,
-        lifetime: if deed.once {
+        lifetime: if entry.one_shot {
             Lifetime::Instant
         } else {
             timeout
@@ -227,24 +246,24 @@ fn fault(experiment: &Field<'_>) -> Result<Fault, Unreadable> {
     })
 }
 
-fn untold(scope: &str, target: &str, action: &str) -> String {
-    let why = if CODE.contains(&target) {
+fn describe_unknown(scope: &str, target: &str, action: &str) -> String {
+    let reason = if CODE_TARGETS.contains(&target) {
         "runs arbitrary code"
     } else {
         "has an unknown effect"
     };
-    format!("the ChaosBlade action \"{target} {action}\" on a {scope} {why}")
+    format!("the ChaosBlade action \"{target} {action}\" on a {scope} {reason}")
 }
 
 /// Maps resource stress to `NodeStress` for experiments in the node scope.
-fn on_a_node(action: Action) -> Action {
-    let loads = [
+fn node_action(action: Action) -> Action {
+    let stress_actions = [
         Action::CpuStress,
         Action::MemoryStress,
         Action::IoStress,
         Action::DiskFill,
     ];
-    if loads.contains(&action) {
+    if stress_actions.contains(&action) {
         Action::NodeStress
     } else {
         action
@@ -258,8 +277,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_disk_that_is_filled_until_its_node_evicts_is_felt_by_all_of_it() {
-        let is_felt = |percent: &str| {
+    fn disk_fill_at_the_eviction_threshold_affects_the_node() {
+        let affects_node = |percent: &str| {
             let matchers = json!([{"name": "names", "value": ["web-0"]}, {"name": "percent", "value": [percent]}]);
             let fill = json!({"scope": "container", "target": "disk", "action": "fill", "matchers": matchers});
             let object = json!({"apiVersion": "chaosblade.io/v1alpha1", "kind": "ChaosBlade",
@@ -267,12 +286,12 @@ mod tests {
             let experiment = read(&Object::new(object).unwrap()).unwrap().unwrap();
             experiment.faults[0].intensity.node_disk
         };
-        assert_eq!(["84", "85", ""].map(is_felt), [false, true, true]);
+        assert_eq!(["84", "85", ""].map(affects_node), [false, true, true]);
     }
 
     #[test]
-    fn a_pod_is_cut_off_as_soon_as_replication_does_not_get_through() {
-        let cuts = |percent| lose(&mut Intensity::default(), percent);
+    fn extreme_loss_isolates_the_pod() {
+        let cuts = |percent| set_loss(&mut Intensity::default(), percent);
         assert_eq!([EXTREME_LOSS - 1, EXTREME_LOSS].map(cuts), [false, true]);
     }
 }

@@ -8,12 +8,12 @@ mod flags;
 
 use std::time::Duration;
 
-use super::rhythm::Rhythm;
-use super::workload::{containers, experiment, image, join};
+use super::recurrence::Cadence;
+use super::workload::{containers, experiment, image, merge};
 use super::{
-    Action, Aim, Effect, Experiment, Fault, Intensity, Lifetime, Listing, Mode, Namespaces, Note,
-    Overlap, OwnerQuery, PodQuery, Reading, Recurrence, Selection, Sets, Surroundings, Target,
-    Tool, Unreadable,
+    Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
+    Note, Overlap, OwnerQuery, PodQuery, ReadResult, Recurrence, ReferencedObjects, Selection,
+    SetGrouping, Target, Tool, Unreadable,
 };
 use crate::calendar::{format_duration, parse_duration};
 use crate::object::Object;
@@ -22,59 +22,63 @@ use crate::selector_text;
 use flags::Flags;
 
 /// Name of the binary and of the image.
-const PROGRAM: &str = "chaoskube";
+const BINARY_NAME: &str = "chaoskube";
 
 /// Default interval between kills.
-const INTERVAL: Duration = Duration::from_mins(10);
+const DEFAULT_INTERVAL: Duration = Duration::from_mins(10);
 
 /// Label that holds the name of every namespace.
-const NAMESPACE: &str = "kubernetes.io/metadata.name";
+const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
 /// Filters that are not evaluated, because their effect cannot be bounded.
-const UNFOLLOWED: &[&str] = &["included-pod-names", "excluded-pod-names", "minimum-age"];
+const IGNORED_FILTERS: &[&str] = &["included-pod-names", "excluded-pod-names", "minimum-age"];
 
 /// Reads the containers of a workload that run chaoskube.
-pub(super) fn read(object: &Object, _: &Surroundings) -> Reading {
-    let mut found: Option<Experiment> = None;
+pub(super) fn read(object: &Object, _: &ReferencedObjects) -> ReadResult {
+    let mut result: Option<Experiment> = None;
     for container in containers(object)? {
-        let Some(flags) = Flags::of(&container, PROGRAM, image(&container) == PROGRAM)? else {
+        let Some(flags) =
+            Flags::from_container(&container, BINARY_NAME, image(&container) == BINARY_NAME)?
+        else {
             continue;
         };
-        let one = armed(object, &flags)?;
-        found = match (found, one) {
-            (Some(one), Some(other)) => Some(at_any_time(join(one, other))),
+        let one = read_flags(object, &flags)?;
+        result = match (result, one) {
+            (Some(one), Some(other)) => Some(with_zero_gap(merge(one, other))),
             (one, other) => one.or(other),
         };
     }
-    Ok(found)
+    Ok(result)
 }
 
 /// Returns the experiment for these flags, or `None` in dry-run mode.
-fn armed(object: &Object, flags: &Flags) -> Result<Option<Experiment>, Unreadable> {
+fn read_flags(object: &Object, flags: &Flags) -> Result<Option<Experiment>, Unreadable> {
     if flags.is_on("dry-run", true) {
         return Ok(None);
     }
-    flags.settled()?;
+    flags.require_resolved()?;
     let interval = interval(flags)?;
-    let mut fault = kill(flags)?;
-    let rhythm = Rhythm {
+    let mut fault = kill_fault(flags)?;
+    let cadence = Cadence {
         gap: interval,
         allows_overlap: true,
     };
-    rhythm.stack(std::slice::from_mut(&mut fault));
-    let programs = programs(object)?;
-    fault.overlap = fault.overlap.times(programs);
+    cadence.multiply_overlap(std::slice::from_mut(&mut fault));
+    let instances = instance_count(object)?;
+    fault.overlap = fault.overlap.times(instances);
     let note = |message: String| Note {
         field: flags.path("dry-run"),
         message,
     };
-    let unfollowed = UNFOLLOWED.iter().filter(|name| flags.text(name).is_some());
+    let ignored_filters = IGNORED_FILTERS
+        .iter()
+        .filter(|name| flags.text(name).is_some());
     let ignored = |name: &&str| {
         format!("--{name} is not evaluated, so pods that it excludes still count as candidates")
     };
-    let hard = fault.intensity.grace == Some(Duration::ZERO);
-    let hard =
-        hard.then(|| "with a grace period of 0, pods do not shut down gracefully".to_owned());
+    let force_note = fault.intensity.grace == Some(Duration::ZERO);
+    let force_note =
+        force_note.then(|| "with a grace period of 0, pods do not shut down gracefully".to_owned());
     let experiment = Experiment {
         schedule: Some(Recurrence {
             schedules: vec![format!("@every {}", format_duration(interval))],
@@ -82,20 +86,24 @@ fn armed(object: &Object, flags: &Flags) -> Result<Option<Experiment>, Unreadabl
             time_zone: None,
             shortest_gap: interval,
         }),
-        notes: unfollowed.map(ignored).chain(hard).map(note).collect(),
+        notes: ignored_filters
+            .map(ignored)
+            .chain(force_note)
+            .map(note)
+            .collect(),
         ..experiment(object, Tool::Chaoskube, vec![fault])
     };
-    let is_alone = matches!(programs, Overlap::AtMost(0 | 1));
-    Ok(Some(if is_alone {
+    let is_single = matches!(instances, Overlap::AtMost(0 | 1));
+    Ok(Some(if is_single {
         experiment
     } else {
-        at_any_time(experiment)
+        with_zero_gap(experiment)
     }))
 }
 
 /// Sets the shortest gap to zero. Each of several instances counts from its own start, so the time
 /// between their kills is unknown.
-fn at_any_time(mut experiment: Experiment) -> Experiment {
+fn with_zero_gap(mut experiment: Experiment) -> Experiment {
     if let Some(recurrence) = &mut experiment.schedule {
         recurrence.shortest_gap = Duration::ZERO;
     }
@@ -104,14 +112,14 @@ fn at_any_time(mut experiment: Experiment) -> Experiment {
 
 fn interval(flags: &Flags) -> Result<Duration, Unreadable> {
     let Some(text) = flags.text("interval") else {
-        return Ok(INTERVAL);
+        return Ok(DEFAULT_INTERVAL);
     };
     let interval = parse_duration(text).ok().filter(|it| !it.is_zero());
     interval.ok_or_else(|| flags.unreadable("interval", "a duration such as 10m"))
 }
 
 /// Returns the number of instances that run concurrently.
-fn programs(object: &Object) -> Result<Overlap, Unreadable> {
+fn instance_count(object: &Object) -> Result<Overlap, Unreadable> {
     let spec = object.spec();
     let copies = match object.reference().kind.as_str() {
         "DaemonSet" | "CronJob" => return Ok(Overlap::Unbounded),
@@ -122,12 +130,12 @@ fn programs(object: &Object) -> Result<Overlap, Unreadable> {
     Ok(u32::try_from(copies).map_or(Overlap::Unbounded, Overlap::AtMost))
 }
 
-fn kill(flags: &Flags) -> Result<Fault, Unreadable> {
-    let most = match flags.text("max-kill") {
+fn kill_fault(flags: &Flags) -> Result<Fault, Unreadable> {
+    let max_kill = match flags.text("max-kill") {
         None => 1,
         Some(text) => {
-            let most = text.parse::<u32>().ok();
-            most.ok_or_else(|| flags.unreadable("max-kill", "a non-negative integer"))?
+            let max_kill = text.parse::<u32>().ok();
+            max_kill.ok_or_else(|| flags.unreadable("max-kill", "a non-negative integer"))?
         }
     };
     let labels = flags.path("labels");
@@ -144,10 +152,10 @@ fn kill(flags: &Flags) -> Result<Fault, Unreadable> {
     Ok(Fault {
         action: Action::PodKill,
         effect: Effect::Down,
-        aim: Aim::Each {
+        aim: FaultTarget::Each {
             target,
-            sets: Sets::Owners,
-            most,
+            sets: SetGrouping::Owners,
+            most: max_kill,
         },
         lifetime: Lifetime::Instant,
         overlap: Overlap::AtMost(1),
@@ -166,18 +174,21 @@ fn kill(flags: &Flags) -> Result<Fault, Unreadable> {
 
 /// Returns one query for each requested owner kind.
 fn queries(flags: &Flags) -> Result<Vec<PodQuery>, Unreadable> {
-    let (kinds, spared) = listed(flags, "kinds");
+    let (kinds, excluded) = split_list(flags, "kinds");
     let all = PodQuery {
         namespaces: namespaces(flags)?,
         labels: selector(flags, "labels")?,
         annotations: selector(flags, "annotations")?,
-        not_owned_by: spared.iter().flat_map(|kind| left_out(kind)).collect(),
+        not_owned_by: excluded
+            .iter()
+            .flat_map(|kind| excluded_owners(kind))
+            .collect(),
         ..PodQuery::default()
     };
     if kinds.is_empty() {
         return Ok(vec![all]);
     }
-    let kinds = kinds.iter().flat_map(|kind| owners(kind));
+    let kinds = kinds.iter().flat_map(|kind| included_owners(kind));
     let of = |kind| PodQuery {
         owner: Some(OwnerQuery {
             kind,
@@ -191,7 +202,7 @@ fn queries(flags: &Flags) -> Result<Vec<PodQuery>, Unreadable> {
 
 /// Returns the owner kinds that a controller kind selects. Pods of a ReplicaSet are attributed to
 /// its Deployment, if it has one.
-fn owners(kind: &str) -> Vec<String> {
+fn included_owners(kind: &str) -> Vec<String> {
     let kind = kind.to_lowercase();
     if kind == "replicaset" {
         vec![kind, "deployment".to_owned()]
@@ -203,7 +214,7 @@ fn owners(kind: &str) -> Vec<String> {
 /// Returns the owner kinds that excluding `kind` spares. chaoskube compares the pod's direct owner,
 /// case-sensitively: pods of a Deployment are owned by a ReplicaSet, and no pod is owned by a
 /// `statefulset`.
-fn left_out(kind: &str) -> Vec<String> {
+fn excluded_owners(kind: &str) -> Vec<String> {
     match kind {
         "Deployment" => Vec::new(),
         "ReplicaSet" => vec![kind.to_owned(), "Deployment".to_owned()],
@@ -212,13 +223,14 @@ fn left_out(kind: &str) -> Vec<String> {
 }
 
 /// Splits a list flag into included items and items excluded with a leading `!`.
-fn listed(flags: &Flags, name: &str) -> (Vec<String>, Vec<String>) {
+fn split_list(flags: &Flags, name: &str) -> (Vec<String>, Vec<String>) {
     let parts = flags.text(name).unwrap_or_default().split(',');
     let parts = parts.map(str::trim).filter(|part| !part.is_empty());
-    let (spared, listed): (Vec<&str>, Vec<&str>) = parts.partition(|part| part.starts_with('!'));
+    let (excluded, included): (Vec<&str>, Vec<&str>) =
+        parts.partition(|part| part.starts_with('!'));
     let bare = |part: &str| part.trim_start_matches('!').trim().to_owned();
     let bare = |parts: Vec<&str>| parts.into_iter().map(bare).collect();
-    (bare(listed), bare(spared))
+    (bare(included), bare(excluded))
 }
 
 /// Returns the selected namespaces, from the client's namespace scope, the namespace list and the
@@ -228,25 +240,25 @@ fn namespaces(flags: &Flags) -> Result<Namespaces, Unreadable> {
         return Ok(Namespaces::Named(vec![only.to_owned()]));
     }
     let mut labels = selector(flags, "namespace-labels")?;
-    let (listed, spared) = listed(flags, "namespaces");
-    if labels.is_empty() && spared.is_empty() {
-        return Ok(if listed.is_empty() {
+    let (included, excluded) = split_list(flags, "namespaces");
+    if labels.is_empty() && excluded.is_empty() {
+        return Ok(if included.is_empty() {
             Namespaces::All
         } else {
-            Namespaces::Named(listed)
+            Namespaces::Named(included)
         });
     }
     let mut by_name = |operator, values: Vec<String>| {
         if !values.is_empty() {
             labels.requirements.push(Requirement {
-                key: NAMESPACE.to_owned(),
+                key: NAMESPACE_NAME_LABEL.to_owned(),
                 operator,
                 values,
             });
         }
     };
-    by_name(Operator::In, listed);
-    by_name(Operator::NotIn, spared);
+    by_name(Operator::In, included);
+    by_name(Operator::NotIn, excluded);
     Ok(Namespaces::Labelled(labels))
 }
 
@@ -268,20 +280,20 @@ mod tests {
     }
 
     #[test]
-    fn what_a_deployment_makes_is_spared_with_replica_sets() {
-        assert_eq!(left_out("ReplicaSet"), ["ReplicaSet", "Deployment"]);
-        assert!(left_out("Deployment").is_empty());
-        assert_eq!(left_out("StatefulSet"), ["StatefulSet"]);
+    fn excluding_replica_sets_spares_deployment_pods() {
+        assert_eq!(excluded_owners("ReplicaSet"), ["ReplicaSet", "Deployment"]);
+        assert!(excluded_owners("Deployment").is_empty());
+        assert_eq!(excluded_owners("StatefulSet"), ["StatefulSet"]);
     }
 
     #[test]
-    fn what_a_replica_set_owns_may_be_of_a_deployment() {
-        assert_eq!(owners("ReplicaSet"), ["replicaset", "deployment"]);
-        assert_eq!(owners("StatefulSet"), ["statefulset"]);
+    fn including_replica_sets_selects_deployment_pods() {
+        assert_eq!(included_owners("ReplicaSet"), ["replicaset", "deployment"]);
+        assert_eq!(included_owners("StatefulSet"), ["statefulset"]);
     }
 
     #[test]
-    fn every_pod_that_runs_it_kills_by_itself() {
+    fn each_replica_counts_as_an_instance() {
         for (kind, spec, expected) in [
             ("CronJob", json!({}), Overlap::Unbounded),
             ("DaemonSet", json!({}), Overlap::Unbounded),
@@ -289,12 +301,12 @@ mod tests {
             ("Job", json!({"parallelism": 3}), Overlap::AtMost(3)),
             ("Pod", json!({}), Overlap::AtMost(1)),
         ] {
-            assert_eq!(programs(&object(kind, &spec)), Ok(expected), "{kind}");
+            assert_eq!(instance_count(&object(kind, &spec)), Ok(expected), "{kind}");
         }
     }
 
     #[test]
-    fn only_one_program_kills_as_seldom_as_it_says() {
+    fn interval_holds_only_for_a_single_instance() {
         let gap = |replicas: u32, containers: usize| {
             let args = ["--no-dry-run", "--interval=1h"];
             let container = json!({"name": "c", "image": "chaoskube", "args": args});
@@ -303,8 +315,8 @@ mod tests {
             let mut deployment = object("Deployment", &spec).value().clone();
             deployment["apiVersion"] = json!("apps/v1");
             let deployment = Object::new(deployment).unwrap();
-            let found = read(&deployment, Surroundings::NONE).unwrap();
-            found.unwrap().schedule.unwrap().shortest_gap
+            let result = read(&deployment, ReferencedObjects::NONE).unwrap();
+            result.unwrap().schedule.unwrap().shortest_gap
         };
         assert_eq!(gap(1, 1), Duration::from_hours(1));
         assert_eq!(gap(2, 1), Duration::ZERO);
@@ -312,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn pods_have_the_time_to_stop_that_a_flag_gives_them() {
+    fn grace_period_flag_is_applied() {
         for (text, grace, notes) in [
             ("0", Some(Duration::ZERO), 1),
             ("0s", Some(Duration::ZERO), 1),
@@ -321,10 +333,10 @@ mod tests {
         ] {
             let args = ["--no-dry-run".to_owned(), format!("--grace-period={text}")];
             let pod = json!({"containers": [{"name": "c", "image": "chaoskube", "args": args}]});
-            let found = read(&object("Pod", &pod), Surroundings::NONE).unwrap();
-            let found = found.unwrap();
-            assert_eq!(found.faults[0].intensity.grace, grace, "{text}");
-            assert_eq!(found.notes.len(), notes, "{text}");
+            let result = read(&object("Pod", &pod), ReferencedObjects::NONE).unwrap();
+            let result = result.unwrap();
+            assert_eq!(result.faults[0].intensity.grace, grace, "{text}");
+            assert_eq!(result.notes.len(), notes, "{text}");
         }
     }
 }

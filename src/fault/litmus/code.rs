@@ -1,10 +1,10 @@
 //! Finds arbitrary code that an engine runs: images, commands, sidecars and probes.
 
-use super::engine::Found;
+use super::engine::EngineFindings;
 use super::env::Env;
-use super::values::{is_word, own_image, stays_quoted};
+use super::shell_safety::{is_litmus_image, is_single_argument, stays_quoted};
 use crate::fault::{
-    Action, Aim, Effect, Fault, Intensity, Lifetime, Namespaces, Overlap, PodQuery, Target,
+    Action, Effect, Fault, FaultTarget, Intensity, Lifetime, Namespaces, Overlap, PodQuery, Target,
     Unreadable,
 };
 use crate::object::Field;
@@ -12,28 +12,31 @@ use crate::selector::LabelSelector;
 use crate::selector_text;
 
 /// Checks what the engine runs in addition to its experiments.
-pub(super) fn of_engine(spec: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
+pub(super) fn check_engine(
+    spec: &Field<'_>,
+    findings: &mut EngineFindings,
+) -> Result<(), Unreadable> {
     let components = spec.get("components");
     let runner = components.get("runner");
-    image(&runner.get("image"), found)?;
+    check_image(&runner.get("image"), findings)?;
     for name in ["command", "args"] {
         let field = runner.get(name);
         if !field.items()?.is_empty() {
-            found.arbitrary(&field, "a custom command");
+            findings.add_arbitrary_code(&field, "a custom command");
         }
     }
     for sidecar in components.get("sidecar").items()? {
-        found.arbitrary(&sidecar, "a sidecar container");
+        findings.add_arbitrary_code(&sidecar, "a sidecar container");
     }
     Ok(())
 }
 
 /// Checks whether a fault's environment variables reach beyond its targets.
-pub(super) fn of_shot(env: &Env, found: &mut Found) -> Result<(), Unreadable> {
-    const ADDRESS: &str = "TARGET_NODE_IP";
-    if !env.text(ADDRESS)?.is_empty() {
-        found.untold(
-            env.path(ADDRESS),
+pub(super) fn check_env(env: &Env, findings: &mut EngineFindings) -> Result<(), Unreadable> {
+    const NODE_IP: &str = "TARGET_NODE_IP";
+    if !env.text(NODE_IP)?.is_empty() {
+        findings.add_unknown_fault(
+            env.path(NODE_IP),
             "the machine at this address may not be the target node",
         );
     }
@@ -41,40 +44,43 @@ pub(super) fn of_shot(env: &Env, found: &mut Found) -> Result<(), Unreadable> {
 }
 
 /// Checks what an experiment runs in addition to its fault.
-pub(super) fn of_experiment(item: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
+pub(super) fn check_experiment(
+    item: &Field<'_>,
+    findings: &mut EngineFindings,
+) -> Result<(), Unreadable> {
     let spec = item.get("spec");
-    image(&spec.get("components").get("experimentImage"), found)?;
+    check_image(&spec.get("components").get("experimentImage"), findings)?;
     for probe in spec.get("probe").items()? {
-        self::probe(&probe, found)?;
+        self::check_probe(&probe, findings)?;
     }
     Ok(())
 }
 
-fn image(field: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
-    let image = field.text()?.unwrap_or_default();
-    if !image.is_empty() && !own_image(image) {
-        found.arbitrary(field, "an image that is not part of Litmus");
+fn check_image(field: &Field<'_>, findings: &mut EngineFindings) -> Result<(), Unreadable> {
+    let image = field.string()?.unwrap_or_default();
+    if !image.is_empty() && !is_litmus_image(image) {
+        findings.add_arbitrary_code(field, "an image that is not part of Litmus");
     }
     Ok(())
 }
 
-fn probe(probe: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
-    match probe.get("type").text()?.unwrap_or_default() {
-        "cmdProbe" => found.arbitrary(probe, "a probe that runs a command"),
+fn check_probe(probe: &Field<'_>, findings: &mut EngineFindings) -> Result<(), Unreadable> {
+    match probe.get("type").string()?.unwrap_or_default() {
+        "cmdProbe" => findings.add_arbitrary_code(probe, "a probe that runs a command"),
         "httpProbe" => {
             let post = probe.get("httpProbe/inputs").get("method").get("post");
             if post.is_set() {
-                let why = "the effect of a POST probe is unknown (only GET is read-only)";
-                found.untold(post.path().to_owned(), why);
+                let reason = "the effect of a POST probe is unknown (only GET is read-only)";
+                findings.add_unknown_fault(post.path().to_owned(), reason);
             }
         }
-        "promProbe" => metrics(&probe.get("promProbe/inputs"), found)?,
+        "promProbe" => check_prom_probe(&probe.get("promProbe/inputs"), findings)?,
         "k8sProbe" => {
             let inputs = probe.get("k8sProbe/inputs");
             let operation = inputs.get("operation");
-            match operation.text()?.unwrap_or_default() {
-                "create" => found.arbitrary(&operation, "a probe that creates objects"),
-                "delete" => deletion(&inputs, found)?,
+            match operation.string()?.unwrap_or_default() {
+                "create" => findings.add_arbitrary_code(&operation, "a probe that creates objects"),
+                "delete" => check_delete_probe(&inputs, findings)?,
                 _ => {}
             }
         }
@@ -85,14 +91,18 @@ fn probe(probe: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
 
 /// Checks a Prometheus probe. Its client runs in a shell, with the query in double quotes and the
 /// other inputs unquoted.
-fn metrics(inputs: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
+fn check_prom_probe(inputs: &Field<'_>, findings: &mut EngineFindings) -> Result<(), Unreadable> {
     let fields = [("endpoint", false), ("query", true), ("queryPath", false)];
     for (name, is_quoted) in fields {
         let field = inputs.get(name);
-        let text = field.text()?.unwrap_or_default();
-        let harmless = if is_quoted { stays_quoted } else { is_word };
+        let text = field.string()?.unwrap_or_default();
+        let harmless = if is_quoted {
+            stays_quoted
+        } else {
+            is_single_argument
+        };
         if !harmless(text) {
-            found.arbitrary(&field, "a value that a shell may execute as a command");
+            findings.add_arbitrary_code(&field, "a value that a shell may execute as a command");
         }
     }
     Ok(())
@@ -100,11 +110,11 @@ fn metrics(inputs: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
 
 /// Checks a probe that deletes objects. Deleting pods kills every pod that matches. Deleting
 /// anything else may also remove whatever depends on it.
-fn deletion(inputs: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
-    let text = |name: &'static str| Ok(inputs.get(name).text()?.unwrap_or_default());
+fn check_delete_probe(inputs: &Field<'_>, findings: &mut EngineFindings) -> Result<(), Unreadable> {
+    let text = |name: &'static str| Ok(inputs.get(name).string()?.unwrap_or_default());
     let resource = (text("group")?, text("resource")?);
     if resource != ("", "pods") {
-        found.arbitrary(&inputs.get("operation"), "a probe that deletes objects");
+        findings.add_arbitrary_code(&inputs.get("operation"), "a probe that deletes objects");
         return Ok(());
     }
     let names = text("resourceNames")?.split(',').map(str::trim);
@@ -114,15 +124,15 @@ fn deletion(inputs: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
         .collect();
     let query = PodQuery {
         namespaces: Namespaces::of(text("namespace")?),
-        labels: labels(&inputs.get("labelSelector"))?,
+        labels: parse_labels(&inputs.get("labelSelector"))?,
         names: (!names.is_empty()).then_some(names),
         ..PodQuery::default()
     };
     let path = inputs.path();
-    found.faults.push(Fault {
+    findings.faults.push(Fault {
         action: Action::PodKill,
         effect: Effect::Down,
-        aim: Aim::Pods(Target::all_of(query, path)),
+        aim: FaultTarget::Pods(Target::all_of(query, path)),
         lifetime: Lifetime::Instant,
         overlap: Overlap::AtMost(1),
         intensity: Intensity::default(),
@@ -133,8 +143,8 @@ fn deletion(inputs: &Field<'_>, found: &mut Found) -> Result<(), Unreadable> {
     Ok(())
 }
 
-fn labels(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
-    let text = field.text()?.unwrap_or_default();
+fn parse_labels(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
+    let text = field.string()?.unwrap_or_default();
     selector_text::parse(text)
         .map_err(|error| field.unreadable(format!("a label selector ({error})")))
 }
@@ -146,11 +156,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_probe_deletes_only_what_its_labels_select() {
+    fn delete_probe_label_selector_is_parsed() {
         let read = |text: &str| {
-            let written = json!(text);
-            let found = labels(&Field::at("labelSelector", &written));
-            found.map(|it| it.to_string())
+            let value = json!(text);
+            let parsed = parse_labels(&Field::at("labelSelector", &value));
+            parsed.map(|it| it.to_string())
         };
         assert_eq!(read("app=pg,!legacy").as_deref(), Ok("app=pg,!legacy"));
         assert!(read("app=(").is_err());

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::number::{self, Span};
-use super::values::{grammar, is_harmless, is_number};
+use super::number::{self, NumberRange};
+use super::shell_safety::{grammar, is_harmless, is_number};
 use crate::fault::{Note, Unreadable};
 use crate::object::Field;
 
@@ -25,56 +25,56 @@ pub(super) struct Env {
     /// unset.
     complete: bool,
     /// Notes and errors about the numbers read so far, by variable name.
-    told: RefCell<BTreeMap<String, Told>>,
+    diagnostics: RefCell<BTreeMap<String, Diagnostic>>,
 }
 
 struct Setting {
-    value: Written,
+    value: EnvValue,
     /// Whether the value comes from the ChaosExperiment and not from the engine.
     inherited: bool,
 }
 
-enum Written {
-    Text(String),
+enum EnvValue {
+    Literal(String),
     /// A `valueFrom` reference to a Secret, ConfigMap or field, whose value is not in this object.
-    Elsewhere,
+    Reference,
 }
 
 /// The note and the error for one variable.
 #[derive(Default)]
-struct Told {
+struct Diagnostic {
     note: Option<String>,
-    refusal: Option<Unreadable>,
+    error: Option<Unreadable>,
 }
 
 /// A numeric environment variable and its defaults.
 #[derive(Clone, Copy)]
-pub(super) struct Knob {
+pub(super) struct NumericVar {
     pub(super) name: &'static str,
     /// Default in the published ChaosExperiment.
-    pub(super) chart: u32,
+    pub(super) chart_default: u32,
     /// Default that the binary uses for an empty value.
-    pub(super) program: u32,
+    pub(super) binary_default: u32,
     /// Whether `20-40` means a random number in that range.
     pub(super) ranged: bool,
     /// Whether 0 still selects one target.
     pub(super) at_least_one: bool,
 }
 
-impl Knob {
+impl NumericVar {
     /// Creates a variable whose two defaults are equal.
     pub(super) const fn new(name: &'static str, default: u32) -> Self {
         Self {
             name,
-            chart: default,
-            program: default,
+            chart_default: default,
+            binary_default: default,
             ranged: false,
             at_least_one: false,
         }
     }
 
     /// Creates a percentage of a list, from which at least one item is selected.
-    pub(super) const fn share(name: &'static str, default: u32) -> Self {
+    pub(super) const fn percentage(name: &'static str, default: u32) -> Self {
         Self {
             at_least_one: true,
             ..Self::new(name, default)
@@ -82,8 +82,8 @@ impl Knob {
     }
 
     /// Sets a default for the binary that differs from the chart's.
-    pub(super) const fn program(mut self, default: u32) -> Self {
-        self.program = default;
+    pub(super) const fn with_binary_default(mut self, default: u32) -> Self {
+        self.binary_default = default;
         self
     }
 
@@ -103,11 +103,11 @@ impl Knob {
 }
 
 /// Variables that would let an experiment impersonate another.
-const IDENTITY: &[&str] = &["CHAOSENGINE", "CHAOS_UID", "EXPERIMENT_NAME"];
+const IDENTITY_VARS: &[&str] = &["CHAOSENGINE", "CHAOS_UID", "EXPERIMENT_NAME"];
 
 impl Env {
     /// Reads the variables of an engine's experiment, layered over those of its `definition`.
-    pub(super) fn of(
+    pub(super) fn for_experiment(
         experiment: &Field<'_>,
         definition: Option<&Field<'_>>,
     ) -> Result<Self, Unreadable> {
@@ -117,15 +117,15 @@ impl Env {
             env.read(definition, true)?;
         }
         env.read(&own, false)?;
-        env.refuse_unsafe()?;
+        env.reject_unsafe_values()?;
         Ok(env)
     }
 
     /// Reads the variables at `field`, with no inherited values.
-    pub(super) fn alone(field: &Field<'_>) -> Result<Self, Unreadable> {
+    pub(super) fn from_list(field: &Field<'_>) -> Result<Self, Unreadable> {
         let mut env = Self::empty(field, true);
         env.read(field, false)?;
-        env.refuse_unsafe()?;
+        env.reject_unsafe_values()?;
         Ok(env)
     }
 
@@ -134,24 +134,24 @@ impl Env {
             path: field.path().to_owned(),
             settings: BTreeMap::new(),
             complete,
-            told: RefCell::default(),
+            diagnostics: RefCell::default(),
         }
     }
 
     /// Adds a list of variables. For duplicate names, the last one wins.
     fn read(&mut self, field: &Field<'_>, inherited: bool) -> Result<(), Unreadable> {
         for item in field.items()? {
-            let name = item.get("name").required_text()?;
-            let value = written(&item)?;
+            let name = item.get("name").required_string()?;
+            let value = read_value(&item)?;
             let setting = Setting { value, inherited };
             self.settings.insert(name.to_owned(), setting);
         }
         Ok(())
     }
 
-    fn refuse_unsafe(&self) -> Result<(), Unreadable> {
+    fn reject_unsafe_values(&self) -> Result<(), Unreadable> {
         for (name, setting) in &self.settings {
-            if IDENTITY.contains(&name.as_str()) {
+            if IDENTITY_VARS.contains(&name.as_str()) {
                 let accepted = "no such variable: it prevents the experiment from being stopped with the engine";
                 return Err(self.unreadable(name, accepted));
             }
@@ -159,53 +159,55 @@ impl Env {
                 continue;
             };
             let text = match &setting.value {
-                Written::Text(text) => Some(text.as_str()),
-                Written::Elsewhere => None,
+                EnvValue::Literal(text) => Some(text.as_str()),
+                EnvValue::Reference => None,
             };
             let safe = text.is_some_and(|text| text.is_empty() || (grammar.accepts)(text));
             if safe {
                 continue;
             }
-            let refusal = self.unreadable(name, grammar.accepted);
+            let error = self.unreadable(name, grammar.accepted);
             // A malformed number like this is harmless in a shell, and is still parsed as some
             // number.
             if !is_number(name) || !text.is_some_and(is_harmless) {
-                return Err(refusal);
+                return Err(error);
             }
-            self.tell(name, None, Some(refusal));
+            self.set_diagnostic(name, None, Some(error));
         }
         Ok(())
     }
 
     /// Adds a note for the author about a variable.
     pub(super) fn note(&self, name: &str, message: &str) {
-        let mut told = self.told.borrow_mut();
-        told.entry(name.to_owned()).or_default().note = Some(message.to_owned());
+        let mut diagnostics = self.diagnostics.borrow_mut();
+        diagnostics.entry(name.to_owned()).or_default().note = Some(message.to_owned());
     }
 
-    fn tell(&self, name: &str, note: Option<String>, refusal: Option<Unreadable>) {
-        let told = Told { note, refusal };
-        self.told.borrow_mut().insert(name.to_owned(), told);
+    fn set_diagnostic(&self, name: &str, note: Option<String>, error: Option<Unreadable>) {
+        let diagnostic = Diagnostic { note, error };
+        self.diagnostics
+            .borrow_mut()
+            .insert(name.to_owned(), diagnostic);
     }
 
     /// Records an error for a variable without stopping the read.
-    pub(super) fn refuse(&self, name: &str, accepted: &str) {
-        let refusal = self.unreadable(name, accepted);
-        let mut told = self.told.borrow_mut();
-        told.entry(name.to_owned()).or_default().refusal = Some(refusal);
+    pub(super) fn reject(&self, name: &str, accepted: &str) {
+        let error = self.unreadable(name, accepted);
+        let mut diagnostics = self.diagnostics.borrow_mut();
+        diagnostics.entry(name.to_owned()).or_default().error = Some(error);
     }
 
     /// Returns the notes and errors about the variables read so far.
-    pub(super) fn told(&self) -> (Vec<Note>, Vec<Unreadable>) {
-        let (mut notes, mut refusals) = (Vec::new(), Vec::new());
-        for (name, told) in self.told.borrow().iter() {
-            notes.extend(told.note.as_ref().map(|message| Note {
+    pub(super) fn diagnostics(&self) -> (Vec<Note>, Vec<Unreadable>) {
+        let (mut notes, mut errors) = (Vec::new(), Vec::new());
+        for (name, diagnostic) in self.diagnostics.borrow().iter() {
+            notes.extend(diagnostic.note.as_ref().map(|message| Note {
                 field: self.path(name),
                 message: message.clone(),
             }));
-            refusals.extend(told.refusal.clone());
+            errors.extend(diagnostic.error.clone());
         }
-        (notes, refusals)
+        (notes, errors)
     }
 
     /// Returns the field path of a variable, as shown in denials.
@@ -216,25 +218,25 @@ impl Env {
     /// Builds an error about a variable.
     pub(super) fn unreadable(&self, name: &str, accepted: impl Into<String>) -> Unreadable {
         let setting = self.settings.get(name);
-        let mut found = match setting.map(|setting| &setting.value) {
+        let mut actual = match setting.map(|setting| &setting.value) {
             None => "missing".to_owned(),
-            Some(Written::Elsewhere) => "a valueFrom reference".to_owned(),
-            Some(Written::Text(text)) => format!("\"{}\"", text.escape_debug()),
+            Some(EnvValue::Reference) => "a valueFrom reference".to_owned(),
+            Some(EnvValue::Literal(text)) => format!("\"{}\"", text.escape_debug()),
         };
         if setting.is_some_and(|setting| setting.inherited) {
-            found += " in its ChaosExperiment";
+            actual += " in its ChaosExperiment";
         }
-        Unreadable::new(self.path(name), found, accepted)
+        Unreadable::new(self.path(name), actual, accepted)
     }
 
     /// Whether the engine or its ChaosExperiment sets the variable, even to an empty value.
-    pub(super) fn sets(&self, name: &str) -> bool {
+    pub(super) fn is_set(&self, name: &str) -> bool {
         self.settings.contains_key(name)
     }
 
     /// Whether the variable may have the default of the published ChaosExperiment.
     pub(super) fn may_be_published(&self, name: &str) -> bool {
-        !self.complete && !self.sets(name)
+        !self.complete && !self.is_set(name)
     }
 
     /// Returns the names of all variables that are set.
@@ -247,8 +249,10 @@ impl Env {
         let accepted = "a literal value: a referenced value may change after admission";
         match self.settings.get(name).map(|setting| &setting.value) {
             None => Ok(""),
-            Some(Written::Text(text)) if !text.contains("$(") => Ok(text),
-            Some(Written::Text(_) | Written::Elsewhere) => Err(self.unreadable(name, accepted)),
+            Some(EnvValue::Literal(text)) if !text.contains("$(") => Ok(text),
+            Some(EnvValue::Literal(_) | EnvValue::Reference) => {
+                Err(self.unreadable(name, accepted))
+            }
         }
     }
 
@@ -256,8 +260,8 @@ impl Env {
     pub(super) fn is_on(&self, name: &str, default: bool) -> Result<bool, Unreadable> {
         const TRUE: [&str; 3] = ["1", "t", "true"];
         let text = self.text(name)?;
-        let says = TRUE.iter().any(|it| text.eq_ignore_ascii_case(it));
-        Ok(says || text.is_empty() && default)
+        let is_true = TRUE.iter().any(|it| text.eq_ignore_ascii_case(it));
+        Ok(is_true || text.is_empty() && default)
     }
 
     /// Returns the trimmed, non-empty items of a comma-separated list.
@@ -271,64 +275,64 @@ impl Env {
 
     /// Returns the range of numbers that Litmus may parse from a variable. Adds a diagnostic if
     /// that differs from how a person would read the value.
-    pub(super) fn number(&self, knob: Knob) -> Result<Span, Unreadable> {
-        let text = self.text(knob.name)?;
-        if self.may_be_published(knob.name) {
-            return Ok(Span {
-                least: knob.chart.min(knob.program),
-                most: knob.chart.max(knob.program),
+    pub(super) fn number(&self, var: NumericVar) -> Result<NumberRange, Unreadable> {
+        let text = self.text(var.name)?;
+        if self.may_be_published(var.name) {
+            return Ok(NumberRange {
+                min: var.chart_default.min(var.binary_default),
+                max: var.chart_default.max(var.binary_default),
             });
         }
         if text.is_empty() {
-            self.tell_default(knob);
-            return Ok(Span::only(knob.program));
+            self.note_empty_value(var);
+            return Ok(NumberRange::exact(var.binary_default));
         }
-        let reading = number::read(text, knob.ranged);
-        let mut note = format!("\"{}\" {}", text.escape_debug(), reading.told());
-        if knob.at_least_one && reading.span.most == 0 {
+        let parsed = number::parse(text, var.ranged);
+        let mut note = format!("\"{}\" {}", text.escape_debug(), parsed.describe());
+        if var.at_least_one && parsed.range.max == 0 {
             note += ", but at least one target is hit";
-        } else if reading.plain {
-            return Ok(reading.span);
+        } else if parsed.well_formed {
+            return Ok(parsed.range);
         }
-        let refusal = (!reading.plain).then(|| self.unreadable(knob.name, knob.accepted()));
-        self.tell(knob.name, Some(note), refusal);
-        Ok(reading.span)
+        let error = (!parsed.well_formed).then(|| self.unreadable(var.name, var.accepted()));
+        self.set_diagnostic(var.name, Some(note), error);
+        Ok(parsed.range)
     }
 
     /// Adds a note for an empty value, whose default may differ from that of the published
     /// ChaosExperiment.
-    fn tell_default(&self, knob: Knob) {
-        let own = self.settings.get(knob.name);
+    fn note_empty_value(&self, var: NumericVar) {
+        let own = self.settings.get(var.name);
         if own.is_none_or(|setting| setting.inherited) {
             return;
         }
-        let note = match (knob.program, knob.chart == knob.program) {
-            (0, true) if knob.at_least_one => {
+        let note = match (var.binary_default, var.chart_default == var.binary_default) {
+            (0, true) if var.at_least_one => {
                 "\"\" is read as 0, but at least one target is hit".to_owned()
             }
             (0, true) => return,
-            (_, true) => format!("\"\" is read as {}, the default", knob.program),
+            (_, true) => format!("\"\" is read as {}, the default", var.binary_default),
             (_, false) => format!(
                 "\"\" is read as {}, the default of the Litmus binary, not as {}, the default of the published ChaosExperiment",
-                knob.program, knob.chart
+                var.binary_default, var.chart_default
             ),
         };
-        self.tell(knob.name, Some(note), None);
+        self.set_diagnostic(var.name, Some(note), None);
     }
 }
 
 /// Returns a value as Kubernetes would pass it to the container. Unquoted numbers, which occur in
 /// embedded manifests, are taken as written.
-fn written(item: &Field<'_>) -> Result<Written, Unreadable> {
+fn read_value(item: &Field<'_>) -> Result<EnvValue, Unreadable> {
     if item.get("valueFrom").is_set() {
-        return Ok(Written::Elsewhere);
+        return Ok(EnvValue::Reference);
     }
     let value = item.get("value");
     match value.value() {
-        None => Ok(Written::Text(String::new())),
-        Some(Value::Number(number)) => Ok(Written::Text(number.to_string())),
-        Some(Value::Bool(truth)) => Ok(Written::Text(truth.to_string())),
-        Some(_) => Ok(Written::Text(value.required_text()?.to_owned())),
+        None => Ok(EnvValue::Literal(String::new())),
+        Some(Value::Number(number)) => Ok(EnvValue::Literal(number.to_string())),
+        Some(Value::Bool(flag)) => Ok(EnvValue::Literal(flag.to_string())),
+        Some(_) => Ok(EnvValue::Literal(value.required_string()?.to_owned())),
     }
 }
 
@@ -338,73 +342,73 @@ mod tests {
 
     use super::*;
 
-    const LOAD: Knob = Knob::new("LOAD", 1).program(4).ranged();
+    const LOAD: NumericVar = NumericVar::new("LOAD", 1).with_binary_default(4).ranged();
 
     fn layered(own: &Value, definition: Option<&Value>) -> Env {
         let experiment = json!({"spec": {"components": {"env": own}}});
         let definition = definition.map(|list| Field::at("definition", list));
-        Env::of(&Field::at("", &experiment), definition.as_ref()).unwrap()
+        Env::for_experiment(&Field::at("", &experiment), definition.as_ref()).unwrap()
     }
 
     fn env(value: &Value) -> Env {
         layered(&json!([{"name": "LOAD", "value": value}]), None)
     }
 
-    fn most(value: &Value) -> u32 {
-        env(value).number(LOAD).unwrap().most
+    fn parsed_max(value: &Value) -> u32 {
+        env(value).number(LOAD).unwrap().max
     }
 
     #[test]
-    fn what_go_misreads_is_read_so_and_refused() {
+    fn malformed_number_is_parsed_like_go_and_rejected() {
         let env = env(&json!("50%"));
-        assert_eq!(env.number(LOAD), Ok(Span::only(0)));
-        let (notes, refusals) = env.told();
+        assert_eq!(env.number(LOAD), Ok(NumberRange::exact(0)));
+        let (notes, errors) = env.diagnostics();
         assert_eq!(notes[0].message, "\"50%\" is read as 0");
-        assert_eq!(refusals[0].found, "\"50%\"");
-        assert_eq!(refusals[0].field, "spec.components.env[LOAD]");
-        assert_eq!(most(&json!("+60")), 60);
-        assert_eq!(most(&json!("20-40")), 40);
-        assert_eq!(most(&json!(60)), 60);
+        assert_eq!(errors[0].found, "\"50%\"");
+        assert_eq!(errors[0].field, "spec.components.env[LOAD]");
+        assert_eq!(parsed_max(&json!("+60")), 60);
+        assert_eq!(parsed_max(&json!("20-40")), 40);
+        assert_eq!(parsed_max(&json!(60)), 60);
     }
 
     #[test]
-    fn nothing_is_the_default_of_the_program_and_absence_either_default() {
-        assert_eq!(most(&json!("")), 4);
+    fn empty_uses_binary_default_and_unset_uses_either() {
+        assert_eq!(parsed_max(&json!("")), 4);
         let absent = layered(&json!([]), None);
-        assert_eq!(absent.number(LOAD), Ok(Span { least: 1, most: 4 }));
+        assert_eq!(absent.number(LOAD), Ok(NumberRange { min: 1, max: 4 }));
     }
 
     #[test]
-    fn the_engine_counts_over_its_definition_and_what_neither_sets_is_the_programs() {
+    fn engine_overrides_chaos_experiment_then_binary_default() {
         let definition = json!([{"name": "LOAD", "value": "2"}]);
         let number = |own: Value, definition: &Value| {
             let env = layered(&own, Some(definition));
             env.number(LOAD).unwrap()
         };
-        assert_eq!(number(json!([]), &definition), Span::only(2));
+        assert_eq!(number(json!([]), &definition), NumberRange::exact(2));
         let own = json!([{"name": "LOAD", "value": "3"}]);
-        assert_eq!(number(own, &definition), Span::only(3));
+        assert_eq!(number(own, &definition), NumberRange::exact(3));
         let empty = json!([{"name": "LOAD", "value": ""}]);
-        assert_eq!(number(empty, &definition), Span::only(4));
-        assert_eq!(number(json!([]), &json!([])), Span::only(4));
+        assert_eq!(number(empty, &definition), NumberRange::exact(4));
+        assert_eq!(number(json!([]), &json!([])), NumberRange::exact(4));
     }
 
     #[test]
-    fn a_value_from_elsewhere_is_refused() {
+    fn referenced_value_is_rejected() {
         let list = json!([{"name": "LOAD", "valueFrom": {"configMapKeyRef": {}}}]);
         assert!(layered(&list, None).number(LOAD).is_err());
         assert!(env(&json!("$(X)")).number(LOAD).is_err());
     }
 
     #[test]
-    fn an_empty_value_is_told_unless_it_is_zero_and_hits_nobody() {
-        let notes = |knob: Knob| {
+    fn empty_value_is_noted_unless_it_is_plain_zero() {
+        let notes = |var: NumericVar| {
             let env = env(&json!(""));
-            env.number(knob).unwrap();
-            env.told().0.len()
+            env.number(var).unwrap();
+            env.diagnostics().0.len()
         };
-        assert_eq!(notes(Knob::new("LOAD", 0)), 0);
-        assert_eq!(notes(Knob::share("LOAD", 0)), 1);
-        assert_eq!(notes(Knob::new("LOAD", 1)), 1);
+        assert_eq!(notes(NumericVar::new("LOAD", 0)), 0);
+        assert_eq!(notes(NumericVar::percentage("LOAD", 0)), 1);
+        assert_eq!(notes(NumericVar::new("LOAD", 1)), 1);
     }
 }

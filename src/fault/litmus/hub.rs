@@ -1,7 +1,7 @@
 //! Table of the Litmus hub faults, with their target selection, effect and duration.
 
-use super::env::Knob;
-use super::strength::{self, Set};
+use super::env::NumericVar;
+use super::intensity::{self, IntensityReader};
 use crate::fault::{Action, Effect, Intensity};
 
 /// A fault from the Litmus hub.
@@ -9,41 +9,41 @@ pub(super) struct HubFault {
     /// Name as used in `experiments[].name`.
     pub(super) name: &'static str,
     /// Method of target selection.
-    pub(super) select: Select,
+    pub(super) select: TargetSelection,
     /// The corresponding firebreak action.
     pub(super) action: Action,
     /// Effect at the default intensity.
     pub(super) effect: Effect,
     /// Variable that holds the duration in seconds.
-    pub(super) duration: Knob,
+    pub(super) duration: NumericVar,
     /// Intensity, if it is not configurable.
     pub(super) intensity: Intensity,
     /// Reader of the intensity, if it is configurable.
-    pub(super) strength: Option<Set>,
+    pub(super) read_intensity: Option<IntensityReader>,
     /// Whether the fault selects new targets in every round.
     pub(super) redraws: bool,
     /// Maximum lifetime as a multiple of the duration, or `None` if the fault never ends.
-    pub(super) stretch: Option<u32>,
+    pub(super) duration_factor: Option<u32>,
     /// Order in which the binary hits the targets if `SEQUENCE` is unset.
-    pub(super) order: Order,
+    pub(super) sequence: Sequence,
 }
 
 /// Whether an experiment hits its targets in parallel or serially.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Order {
+pub(super) enum Sequence {
     /// All targets at the same time.
-    Together,
+    Parallel,
     /// One target at a time.
-    InTurn,
+    Serial,
     /// Parallel or serial; which one is unknown.
-    Either,
+    Unknown,
     /// The binary refuses to run.
-    Refused,
+    Rejected,
 }
 
 /// The way in which a fault selects its targets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Select {
+pub(super) enum TargetSelection {
     /// The selection that most pod faults use.
     Pods,
     /// Like `Pods`, but without a node label or ranges.
@@ -59,30 +59,30 @@ pub(super) enum Select {
     /// The broker of a Kafka cluster, plus the engine's targets.
     Broker,
     /// Cloud instances, by ID if they are listed.
-    Machines(&'static Machines),
+    Machines(&'static InstanceList),
     /// Targets that cannot be identified in this cluster, with a description.
-    Elsewhere(&'static str),
+    External(&'static str),
 }
 
 /// A variable that lists cloud instances.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Machines {
+pub(super) struct InstanceList {
     /// Name of the variable.
-    pub(super) list: &'static str,
+    pub(super) variable: &'static str,
     /// Text that precedes the instance name at the end of a Node's `spec.providerID`.
     pub(super) prefix: &'static str,
 }
 
-const EC2: Machines = Machines {
-    list: "EC2_INSTANCE_ID",
+const EC2: InstanceList = InstanceList {
+    variable: "EC2_INSTANCE_ID",
     prefix: "/",
 };
-const AZURE: Machines = Machines {
-    list: "AZURE_INSTANCE_NAMES",
+const AZURE: InstanceList = InstanceList {
+    variable: "AZURE_INSTANCE_NAMES",
     prefix: "/virtualmachines/",
 };
-const GCP: Machines = Machines {
-    list: "VM_INSTANCE_NAMES",
+const GCP: InstanceList = InstanceList {
+    variable: "VM_INSTANCE_NAMES",
     prefix: "/",
 };
 
@@ -93,16 +93,16 @@ impl HubFault {
     }
 
     /// Looks up the fault that the binary runs for this `-name` argument.
-    pub(super) fn run_as(name: &str) -> Option<&'static Self> {
-        match PUBLISHED_AS.iter().find(|(_, program)| *program == name) {
+    pub(super) fn by_argument(name: &str) -> Option<&'static Self> {
+        match PUBLISHED_AS.iter().find(|(_, binary)| *binary == name) {
             Some((published, _)) => Self::named(published),
-            None => Self::named(name).filter(|it| !OBJECTS_ONLY.contains(&it.name)),
+            None => Self::named(name).filter(|it| !PUBLISHED_ONLY.contains(&it.name)),
         }
     }
 }
 
 /// Names of published ChaosExperiments that no binary recognizes.
-const OBJECTS_ONLY: &[&str] = &[
+const PUBLISHED_ONLY: &[&str] = &[
     "ec2-stop-by-id",
     "ec2-stop-by-tag",
     "node-poweroff",
@@ -159,51 +159,52 @@ const HUB: &[HubFault] = &[
     HubFault {
         redraws: true,
         ..pods("pod-delete", Action::PodKill, Effect::Down)
-            .lasts(15, 30)
-            .reads(strength::deletion)
+            .with_duration(15, 30)
+            .with_reader(intensity::deletion)
     },
     HubFault {
         redraws: true,
         ..pods("cassandra-pod-delete", Action::PodKill, Effect::Down)
-            .lasts(30, 30)
-            .reads(strength::deletion)
+            .with_duration(30, 30)
+            .with_reader(intensity::deletion)
     },
     HubFault {
         redraws: true,
         ..row(
             "kafka-broker-pod-failure",
-            Select::Broker,
+            TargetSelection::Broker,
             Action::PodKill,
             Effect::Down,
         )
-        .reads(strength::broker_deletion)
+        .with_reader(intensity::broker_deletion)
     },
-    pods("container-kill", Action::ContainerKill, Effect::Down).lasts(20, 20),
-    pods("pod-cpu-hog", Action::CpuStress, Effect::Degraded).reads(strength::pod_cpu),
-    plain("pod-cpu-hog-exec", Action::CpuStress, Effect::Degraded).at(strength::FULL_CPU),
-    pods("pod-memory-hog", Action::MemoryStress, Effect::Down).reads(strength::pod_memory),
-    plain("pod-memory-hog-exec", Action::MemoryStress, Effect::Down).lasts(60, 30),
+    pods("container-kill", Action::ContainerKill, Effect::Down).with_duration(20, 20),
+    pods("pod-cpu-hog", Action::CpuStress, Effect::Degraded).with_reader(intensity::pod_cpu),
+    plain("pod-cpu-hog-exec", Action::CpuStress, Effect::Degraded)
+        .with_intensity(intensity::FULL_CPU),
+    pods("pod-memory-hog", Action::MemoryStress, Effect::Down).with_reader(intensity::pod_memory),
+    plain("pod-memory-hog-exec", Action::MemoryStress, Effect::Down).with_duration(60, 30),
     pods("pod-io-stress", Action::IoStress, Effect::Degraded)
-        .lasts(120, 120)
-        .reads(strength::pod_io),
+        .with_duration(120, 120)
+        .with_reader(intensity::pod_io),
     plain("pod-fio-stress", Action::IoStress, Effect::Down)
-        .lasts(30, 30)
-        .at(strength::FULL_DISK)
-        .ordered(Order::Refused),
-    pods("disk-fill", Action::DiskFill, Effect::Down).reads(strength::disk_fill),
-    pods("pod-network-loss", Action::NetworkLoss, Effect::Isolated).reads(strength::loss),
+        .with_duration(30, 30)
+        .with_intensity(intensity::FULL_DISK)
+        .with_sequence(Sequence::Rejected),
+    pods("disk-fill", Action::DiskFill, Effect::Down).with_reader(intensity::disk_fill),
+    pods("pod-network-loss", Action::NetworkLoss, Effect::Isolated).with_reader(intensity::loss),
     pods(
         "pod-network-latency",
         Action::NetworkDelay,
         Effect::Degraded,
     )
-    .reads(strength::latency),
+    .with_reader(intensity::latency),
     pods(
         "pod-network-corruption",
         Action::NetworkCorrupt,
         Effect::Isolated,
     )
-    .reads(strength::corruption),
+    .with_reader(intensity::corruption),
     pods(
         "pod-network-duplication",
         Action::NetworkDuplicate,
@@ -214,18 +215,19 @@ const HUB: &[HubFault] = &[
         Action::NetworkBandwidth,
         Effect::Degraded,
     )
-    .reads(strength::bandwidth),
+    .with_reader(intensity::bandwidth),
     row(
         "pod-network-partition",
-        Select::Partition,
+        TargetSelection::Partition,
         Action::NetworkPartition,
         Effect::Isolated,
     )
-    .lasts(60, 30),
+    .with_duration(60, 30),
     plain("pod-dns-error", Action::DnsError, Effect::Degraded),
     plain("pod-dns-spoof", Action::DnsRandom, Effect::Degraded),
     // The injected proxy effectively cuts off a port that does not serve HTTP.
-    pods("pod-http-latency", Action::HttpFault, Effect::Isolated).reads(strength::http_latency),
+    pods("pod-http-latency", Action::HttpFault, Effect::Isolated)
+        .with_reader(intensity::http_latency),
     pods("pod-http-reset-peer", Action::HttpFault, Effect::Isolated),
     pods("pod-http-status-code", Action::HttpFault, Effect::Isolated),
     pods("pod-http-modify-body", Action::HttpFault, Effect::Isolated),
@@ -236,42 +238,42 @@ const HUB: &[HubFault] = &[
     ),
     row(
         "pod-autoscaler",
-        Select::Workloads,
+        TargetSelection::Workloads,
         Action::Scale,
         Effect::Down,
     ),
     nodes("node-cpu-hog", Effect::Degraded)
-        .lasts(60, 30)
-        .reads(strength::node_cpu),
+        .with_duration(60, 30)
+        .with_reader(intensity::node_cpu),
     nodes("node-memory-hog", Effect::Down)
-        .lasts(120, 60)
-        .reads(strength::node_memory),
+        .with_duration(120, 60)
+        .with_reader(intensity::node_memory),
     nodes("node-io-stress", Effect::Down)
-        .lasts(120, 120)
-        .reads(strength::node_io),
+        .with_duration(120, 120)
+        .with_reader(intensity::node_io),
     HubFault {
-        stretch: Some(2),
+        duration_factor: Some(2),
         ..node("node-drain", Action::NodeDrain)
     },
     node("node-taint", Action::NodeDrain),
     node("node-restart", Action::NodeRestart)
-        .lasts(60, 30)
-        .reads(strength::reboot),
+        .with_duration(60, 30)
+        .with_reader(intensity::reboot),
     HubFault {
-        stretch: None,
+        duration_factor: None,
         ..node("node-poweroff", Action::NodeStop)
     },
-    node("kubelet-service-kill", Action::NodeRestart).lasts(60, 90),
-    node("docker-service-kill", Action::NodeRestart).lasts(90, 90),
+    node("kubelet-service-kill", Action::NodeRestart).with_duration(60, 90),
+    node("docker-service-kill", Action::NodeRestart).with_duration(90, 90),
     spring("spring-boot-app-kill", Effect::Down),
-    spring("spring-boot-cpu-stress", Effect::Degraded).at(strength::FULL_CPU),
+    spring("spring-boot-cpu-stress", Effect::Degraded).with_intensity(intensity::FULL_CPU),
     spring("spring-boot-exceptions", Effect::Down),
     spring("spring-boot-faults", Effect::Down),
-    spring("spring-boot-latency", Effect::Degraded).reads(strength::http_latency),
+    spring("spring-boot-latency", Effect::Degraded).with_reader(intensity::http_latency),
     spring("spring-boot-memory-stress", Effect::Down),
     cloud("aws-az-chaos", Action::MachineFault, INSTANCES),
-    machines("aws-ssm-chaos-by-id", Action::MachineFault, &EC2).lasts(60, 60),
-    cloud("aws-ssm-chaos-by-tag", Action::MachineFault, COMMANDS).lasts(60, 60),
+    machines("aws-ssm-chaos-by-id", Action::MachineFault, &EC2).with_duration(60, 60),
+    cloud("aws-ssm-chaos-by-tag", Action::MachineFault, COMMANDS).with_duration(60, 60),
     cloud("azure-disk-loss", Action::VolumeLoss, VOLUMES),
     machines("azure-instance-stop", Action::NodeStop, &AZURE),
     cloud("ebs-loss-by-id", Action::VolumeLoss, VOLUMES),
@@ -298,72 +300,83 @@ const HUB: &[HubFault] = &[
     ),
 ];
 
-const fn row(name: &'static str, select: Select, action: Action, effect: Effect) -> HubFault {
+const fn row(
+    name: &'static str,
+    select: TargetSelection,
+    action: Action,
+    effect: Effect,
+) -> HubFault {
     HubFault {
         name,
         select,
         action,
         effect,
-        duration: Knob::new("TOTAL_CHAOS_DURATION", 60),
-        intensity: strength::UNTOLD,
-        strength: None,
+        duration: NumericVar::new("TOTAL_CHAOS_DURATION", 60),
+        intensity: intensity::UNSPECIFIED,
+        read_intensity: None,
         redraws: false,
-        stretch: Some(1),
-        order: Order::Together,
+        duration_factor: Some(1),
+        sequence: Sequence::Parallel,
     }
 }
 
 const fn pods(name: &'static str, action: Action, effect: Effect) -> HubFault {
-    row(name, Select::Pods, action, effect)
+    row(name, TargetSelection::Pods, action, effect)
 }
 
 const fn plain(name: &'static str, action: Action, effect: Effect) -> HubFault {
-    row(name, Select::PodsPlain, action, effect)
+    row(name, TargetSelection::PodsPlain, action, effect)
 }
 
 const fn nodes(name: &'static str, effect: Effect) -> HubFault {
-    row(name, Select::ManyNodes, Action::NodeStress, effect)
+    row(name, TargetSelection::ManyNodes, Action::NodeStress, effect)
 }
 
 const fn node(name: &'static str, action: Action) -> HubFault {
-    row(name, Select::OneNode, action, Effect::Down)
+    row(name, TargetSelection::OneNode, action, Effect::Down)
 }
 
 const fn spring(name: &'static str, effect: Effect) -> HubFault {
     plain(name, Action::JvmFault, effect)
-        .lasts(30, 30)
-        .ordered(Order::InTurn)
+        .with_duration(30, 30)
+        .with_sequence(Sequence::Serial)
 }
 
-const fn machines(name: &'static str, action: Action, list: &'static Machines) -> HubFault {
-    row(name, Select::Machines(list), action, Effect::Down).lasts(30, 30)
+const fn machines(name: &'static str, action: Action, list: &'static InstanceList) -> HubFault {
+    row(name, TargetSelection::Machines(list), action, Effect::Down).with_duration(30, 30)
 }
 
-const fn cloud(name: &'static str, action: Action, why: &'static str) -> HubFault {
-    row(name, Select::Elsewhere(why), action, Effect::Down).lasts(30, 30)
+const fn cloud(name: &'static str, action: Action, description: &'static str) -> HubFault {
+    row(
+        name,
+        TargetSelection::External(description),
+        action,
+        Effect::Down,
+    )
+    .with_duration(30, 30)
 }
 
 impl HubFault {
     /// Sets the default durations of the chart and of the binary.
-    const fn lasts(mut self, chart: u32, program: u32) -> Self {
-        self.duration = Knob::new("TOTAL_CHAOS_DURATION", chart).program(program);
+    const fn with_duration(mut self, chart: u32, binary: u32) -> Self {
+        self.duration = NumericVar::new("TOTAL_CHAOS_DURATION", chart).with_binary_default(binary);
         self
     }
 
     /// Sets the reader of the intensity.
-    const fn reads(mut self, strength: Set) -> Self {
-        self.strength = Some(strength);
+    const fn with_reader(mut self, reader: IntensityReader) -> Self {
+        self.read_intensity = Some(reader);
         self
     }
 
     /// Sets the order in which the binary hits targets by default.
-    const fn ordered(mut self, order: Order) -> Self {
-        self.order = order;
+    const fn with_sequence(mut self, sequence: Sequence) -> Self {
+        self.sequence = sequence;
         self
     }
 
     /// Sets a fixed intensity.
-    const fn at(mut self, intensity: Intensity) -> Self {
+    const fn with_intensity(mut self, intensity: Intensity) -> Self {
         self.intensity = intensity;
         self
     }
@@ -374,15 +387,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_alias_is_a_name_of_the_hub() {
+    fn no_alias_is_a_hub_fault() {
         for (alias, _) in ALIASES {
             assert!(HubFault::named(alias).is_none(), "{alias}");
         }
     }
 
     #[test]
-    fn what_is_not_published_is_known_to_the_programs() {
-        const PROGRAMS_ONLY: [&str; 6] = [
+    fn table_covers_published_and_binary_only_faults() {
+        const BINARY_ONLY: [&str; 6] = [
             "cassandra-pod-delete",
             "ec2-terminate-by-id",
             "ec2-terminate-by-tag",
@@ -391,19 +404,19 @@ mod tests {
             "redfish-node-restart",
         ];
         const PUBLISHED: usize = 53;
-        assert_eq!(HUB.len(), PUBLISHED + PROGRAMS_ONLY.len());
-        for name in PROGRAMS_ONLY {
-            assert!(HubFault::run_as(name).is_some(), "{name}");
+        assert_eq!(HUB.len(), PUBLISHED + BINARY_ONLY.len());
+        for name in BINARY_ONLY {
+            assert!(HubFault::by_argument(name).is_some(), "{name}");
         }
-        for name in OBJECTS_ONLY {
+        for name in PUBLISHED_ONLY {
             assert!(HubFault::named(name).is_some(), "{name}");
-            assert!(HubFault::run_as(name).is_none(), "{name}");
+            assert!(HubFault::by_argument(name).is_none(), "{name}");
         }
-        assert!(HubFault::run_as("vm-poweroff").is_some());
+        assert!(HubFault::by_argument("vm-poweroff").is_some());
     }
 
     #[test]
-    fn each_name_stands_once() {
+    fn fault_names_are_unique() {
         for fault in HUB {
             let count = HUB.iter().filter(|other| other.name == fault.name).count();
             assert_eq!(count, 1, "{}", fault.name);
@@ -411,9 +424,9 @@ mod tests {
     }
 
     #[test]
-    fn a_name_with_a_category_in_front_is_looked_up_without_it() {
-        let known = suggestion("generic/pod-delete");
-        assert!(known.starts_with("pod-delete: the prefix is"), "{known}");
+    fn suggestion_strips_the_category_prefix() {
+        let hint = suggestion("generic/pod-delete");
+        assert!(hint.starts_with("pod-delete: the prefix is"), "{hint}");
         assert_eq!(suggestion("generic/pod-kill"), "pod-delete");
     }
 }

@@ -15,30 +15,30 @@
 //! without an engine.
 
 mod code;
-mod definition;
+mod chaos_experiment;
 mod engine;
 mod env;
-mod guard;
+mod experiment_write;
 mod hub;
 mod nodes;
 mod number;
 mod partition;
 mod schedule;
-mod values;
-mod shot;
-mod stray;
-mod strength;
+mod shell_safety;
+mod engine_experiment;
+mod standalone;
+mod intensity;
 mod target;
-mod text;
+mod target_string;
 
 pub(super) use engine::{read, read_result, read_unknown};
-pub(super) use guard::read as read_definition;
-pub(super) use partition::{claims, owns};
+pub(super) use experiment_write::read as read_definition;
+pub(super) use partition::{has_litmus_label, is_owned_by_engine};
 pub(super) use schedule::read as read_schedule;
-pub(super) use stray::{disowned, read as read_program};
+pub(super) use standalone::{read as read_program, strip_unverified_label};
 
 /// Whether the hub has a fault with this name.
 pub(super) fn is_fault(name: &str) -> bool {
     hub::HubFault::named(name).is_some()
 }
-pub(crate) use stray::is_account_of_engine;
+pub(crate) use standalone::is_account_of_engine;

@@ -1,16 +1,16 @@
 //! Node selection of Litmus faults: by name, by label, by hosted pod, or by cloud instance.
 
-use super::env::Knob;
-use super::hub::Machines;
-use super::target::{Aimer, Choice, few};
+use super::env::NumericVar;
+use super::hub::InstanceList;
+use super::target::{CountedTarget, TargetResolver, fixed_count};
 use crate::fault::{
-    Aim, Listing, Mode, Namespaces, NodeQuery, NodeTarget, PodQuery, Selection, Unreadable,
+    FaultTarget, Listing, Mode, Namespaces, NodeQuery, NodeTarget, PodQuery, Selection, Unreadable,
 };
 use crate::selector_text;
 
-const NODES_PERCENT: Knob = Knob::share("NODES_AFFECTED_PERC", 0).ranged();
+const NODES_PERCENT: NumericVar = NumericVar::percentage("NODES_AFFECTED_PERC", 0).ranged();
 
-impl Aimer<'_> {
+impl TargetResolver<'_> {
     /// Returns the nodes that `NODE_LABEL` restricts the targets to.
     pub(super) fn node_label(&self) -> Result<Option<NodeQuery>, Unreadable> {
         const NAME: &str = "NODE_LABEL";
@@ -31,39 +31,42 @@ impl Aimer<'_> {
 
     /// Returns a separate target for each cloud instance. An instance that is not a node of this
     /// cluster counts as unknown.
-    pub(super) fn machines(&self, by: &Machines) -> Result<Vec<Aim>, Unreadable> {
-        let named = self.env.list(by.list)?;
+    pub(super) fn machines(
+        &self,
+        instances: &InstanceList,
+    ) -> Result<Vec<FaultTarget>, Unreadable> {
+        let named = self.env.list(instances.variable)?;
         if named.is_empty() {
-            let what = format!("{} lists no cloud instance", by.list);
-            return Ok(vec![Aim::Unknown(what)]);
+            let description = format!("{} lists no cloud instance", instances.variable);
+            return Ok(vec![FaultTarget::Unknown(description)]);
         }
         let target = |name: &String| {
             let nodes = NodeQuery {
-                machines: vec![format!("{}{}", by.prefix, name.to_lowercase())],
+                machines: vec![format!("{}{}", instances.prefix, name.to_lowercase())],
                 ..NodeQuery::default()
             };
-            Aim::Nodes(self.nodes(Some(nodes), Mode::All, by.list))
+            FaultTarget::Nodes(self.node_target(Some(nodes), Mode::All, instances.variable))
         };
         Ok(named.iter().map(target).collect())
     }
 
     /// Selects a percentage of the nodes.
-    pub(super) fn many_nodes(&self) -> Result<Choice<NodeTarget>, Unreadable> {
+    pub(super) fn many_nodes(&self) -> Result<CountedTarget<NodeTarget>, Unreadable> {
         let names = self.env.list("TARGET_NODES")?;
         if !names.is_empty() {
             let count = u32::try_from(names.len()).ok();
-            let target = self.nodes(Some(by_name(names)), Mode::All, "TARGET_NODES");
-            return Ok(Choice { target, count });
+            let target = self.node_target(Some(by_name(names)), Mode::All, "TARGET_NODES");
+            return Ok(CountedTarget { target, count });
         }
-        let percent = self.env.number(NODES_PERCENT)?.most;
+        let percent = self.env.number(NODES_PERCENT)?.max;
         if percent > 100 {
             let accepted = "at most 100: with a higher value, nodes are hit more than once";
-            self.env.refuse(NODES_PERCENT.name, accepted);
+            self.env.reject(NODES_PERCENT.name, accepted);
         }
         let label = self.node_label()?;
-        let target = self.nodes(label, Mode::AtLeastOne(percent), NODES_PERCENT.name);
-        let count = few(percent);
-        Ok(Choice { target, count })
+        let target = self.node_target(label, Mode::AtLeastOne(percent), NODES_PERCENT.name);
+        let count = fixed_count(percent);
+        Ok(CountedTarget { target, count })
     }
 
     /// Selects one node.
@@ -71,10 +74,10 @@ impl Aimer<'_> {
         let name = self.env.text("TARGET_NODE")?;
         if !name.is_empty() {
             let node = by_name(vec![name.to_owned()]);
-            return Ok(self.nodes(Some(node), Mode::One, "TARGET_NODE"));
+            return Ok(self.node_target(Some(node), Mode::One, "TARGET_NODE"));
         }
         if let Some(label) = self.node_label()? {
-            return Ok(self.nodes(Some(label), Mode::One, "NODE_LABEL"));
+            return Ok(self.node_target(Some(label), Mode::One, "NODE_LABEL"));
         }
         let query = if self.entries.is_empty() {
             PodQuery::default()
@@ -92,11 +95,11 @@ impl Aimer<'_> {
         };
         Ok(NodeTarget {
             hosting: Some(hosting),
-            ..self.nodes(None, Mode::One, "TARGET_NODE")
+            ..self.node_target(None, Mode::One, "TARGET_NODE")
         })
     }
 
-    fn nodes(&self, nodes: Option<NodeQuery>, mode: Mode, field: &str) -> NodeTarget {
+    fn node_target(&self, nodes: Option<NodeQuery>, mode: Mode, field: &str) -> NodeTarget {
         NodeTarget {
             nodes,
             hosting: None,

@@ -6,100 +6,100 @@
 
 /// The inclusive range of values that a variable may take.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Span {
-    pub(super) least: u32,
-    pub(super) most: u32,
+pub(super) struct NumberRange {
+    pub(super) min: u32,
+    pub(super) max: u32,
 }
 
-impl Span {
+impl NumberRange {
     /// Creates a range of one value.
-    pub(super) const fn only(number: u32) -> Self {
+    pub(super) const fn exact(number: u32) -> Self {
         Self {
-            least: number,
-            most: number,
+            min: number,
+            max: number,
         }
     }
 }
 
 /// Result of parsing a value as Litmus does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Reading {
-    pub(super) span: Span,
+pub(super) struct ParsedNumber {
+    pub(super) range: NumberRange,
     /// Whether a person would read the value the same way.
-    pub(super) plain: bool,
+    pub(super) well_formed: bool,
     /// Whether the value crashes the fault, which may then be restarted.
     pub(super) crashes: bool,
 }
 
 /// Parses a non-empty value.
-pub(super) fn read(text: &str, ranged: bool) -> Reading {
+pub(super) fn parse(text: &str, ranged: bool) -> ParsedNumber {
     let bare = text.strip_prefix('+').unwrap_or(text);
-    if let Some(number) = digits(bare) {
-        return Reading::plain(Span::only(number));
+    if let Some(number) = parse_digits(bare) {
+        return ParsedNumber::well_formed(NumberRange::exact(number));
     }
-    match range(text).filter(|_| ranged) {
-        Some((least, most)) => Reading::plain(Span { least, most }),
-        None if ranged => odd_range(text),
-        None => Reading::odd(Span::only(whole(text))),
+    match parse_range(text).filter(|_| ranged) {
+        Some((min, max)) => ParsedNumber::well_formed(NumberRange { min, max }),
+        None if ranged => parse_malformed_range(text),
+        None => ParsedNumber::malformed(NumberRange::exact(parse_lenient(text))),
     }
 }
 
-impl Reading {
-    const fn plain(span: Span) -> Self {
+impl ParsedNumber {
+    const fn well_formed(range: NumberRange) -> Self {
         Self {
-            span,
-            plain: true,
+            range,
+            well_formed: true,
             crashes: false,
         }
     }
 
-    const fn odd(span: Span) -> Self {
+    const fn malformed(range: NumberRange) -> Self {
         Self {
-            span,
-            plain: false,
+            range,
+            well_formed: false,
             crashes: false,
         }
     }
 
     /// Describes how the value is parsed, for an author who meant something else.
-    pub(super) fn told(self) -> String {
-        let Span { least, most } = self.span;
+    pub(super) fn describe(self) -> String {
+        let NumberRange { min, max } = self.range;
         if self.crashes {
             return "makes the fault crash and restart".to_owned();
         }
-        let most = match most {
+        let max = match max {
             u32::MAX => "the maximum integer".to_owned(),
             number => number.to_string(),
         };
-        if least == self.span.most {
-            format!("is read as {most}")
+        if min == self.range.max {
+            format!("is read as {max}")
         } else {
-            format!("is read as any number from {least} to {most}")
+            format!("is read as any number from {min} to {max}")
         }
     }
 }
 
 /// Parses a value that is not a valid range, for a variable that accepts ranges.
-fn odd_range(text: &str) -> Reading {
+fn parse_malformed_range(text: &str) -> ParsedNumber {
     match text.split('-').collect::<Vec<_>>()[..] {
-        [only] => Reading::odd(Span::only(whole(only))),
+        [only] => ParsedNumber::malformed(NumberRange::exact(parse_lenient(only))),
         [first, second] => {
-            let (first, second) = (whole(first), whole(second));
-            Reading {
+            let (first, second) = (parse_lenient(first), parse_lenient(second));
+            ParsedNumber {
                 crashes: first > second,
-                ..Reading::odd(Span {
-                    least: first.min(second),
-                    most: first.max(second),
+                ..ParsedNumber::malformed(NumberRange {
+                    min: first.min(second),
+                    max: first.max(second),
                 })
             }
         }
-        _ => Reading::odd(Span::only(0)),
+        _ => ParsedNumber::malformed(NumberRange::exact(0)),
     }
 }
 
 /// Parses an integer as Go does when errors are ignored. Negative values become zero, because no
 /// Litmus fault distinguishes the two.
-fn whole(text: &str) -> u32 {
+fn parse_lenient(text: &str) -> u32 {
     let bare = text.strip_prefix('+').unwrap_or(text);
     if bare.is_empty() || !bare.bytes().all(|byte| byte.is_ascii_digit()) {
         return 0;
@@ -108,16 +108,16 @@ fn whole(text: &str) -> u32 {
 }
 
 /// Parses a number of 1 to 9 digits, which every Litmus parser reads correctly.
-pub(super) fn digits(text: &str) -> Option<u32> {
+pub(super) fn parse_digits(text: &str) -> Option<u32> {
     let plain = (1..=9).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
     plain.then(|| text.parse().ok()).flatten()
 }
 
 /// Parses an inclusive range such as `20-40`.
-pub(super) fn range(text: &str) -> Option<(u32, u32)> {
-    let (least, most) = text.split_once('-')?;
-    let (least, most) = (digits(least)?, digits(most)?);
-    (least <= most).then_some((least, most))
+pub(super) fn parse_range(text: &str) -> Option<(u32, u32)> {
+    let (min, max) = text.split_once('-')?;
+    let (min, max) = (parse_digits(min)?, parse_digits(max)?);
+    (min <= max).then_some((min, max))
 }
 
 #[cfg(test)]
@@ -128,7 +128,7 @@ mod tests {
     /// Spec 2.1.
     type Row = (&'static str, (u32, u32), (u32, u32));
 
-    const MISREAD: &[Row] = &[
+    const MALFORMED: &[Row] = &[
         (" 60", (0, 0), (0, 0)),
         ("60 ", (0, 0), (0, 0)),
         (" 2 ", (0, 0), (0, 0)),
@@ -153,42 +153,51 @@ mod tests {
         ),
     ];
 
-    fn span(text: &str, ranged: bool) -> (u32, u32) {
-        let span = read(text, ranged).span;
-        (span.least, span.most)
+    fn bounds(text: &str, ranged: bool) -> (u32, u32) {
+        let span = parse(text, ranged).range;
+        (span.min, span.max)
     }
 
     #[test]
-    fn what_a_person_reads_otherwise_is_read_as_go_reads_it() {
-        for (text, plain, ranged) in MISREAD {
-            assert_eq!(span(text, false), *plain, "{text:?}");
-            assert_eq!(span(text, true), *ranged, "{text:?} with ranges");
-            assert!(!read(text, true).plain, "{text:?}");
-            assert!(!read(text, false).plain, "{text:?}");
+    fn malformed_values_are_parsed_like_go() {
+        for (text, plain, ranged) in MALFORMED {
+            assert_eq!(bounds(text, false), *plain, "{text:?}");
+            assert_eq!(bounds(text, true), *ranged, "{text:?} with ranges");
+            assert!(!parse(text, true).well_formed, "{text:?}");
+            assert!(!parse(text, false).well_formed, "{text:?}");
         }
-        assert!(read("40-20", true).crashes);
-        assert!(!read("-5", true).crashes);
-        assert!(!read("-0", true).crashes);
+        assert!(parse("40-20", true).crashes);
+        assert!(!parse("-5", true).crashes);
+        assert!(!parse("-0", true).crashes);
     }
 
     #[test]
-    fn plain_numbers_are_read_as_they_stand() {
+    fn well_formed_values_are_parsed_as_written() {
         for (text, number) in [("60", 60), ("+60", 60), ("007", 7)] {
-            assert_eq!(read(text, false), Reading::plain(Span::only(number)));
-            assert_eq!(read(text, true), Reading::plain(Span::only(number)));
+            assert_eq!(
+                parse(text, false),
+                ParsedNumber::well_formed(NumberRange::exact(number))
+            );
+            assert_eq!(
+                parse(text, true),
+                ParsedNumber::well_formed(NumberRange::exact(number))
+            );
         }
-        assert_eq!(span("20-40", true), (20, 40));
-        assert!(read("20-40", true).plain);
-        assert!(read("20-20", true).plain);
-        assert_eq!(span("20-40", false), (0, 0));
-        assert!(!read("20-40", false).plain);
+        assert_eq!(bounds("20-40", true), (20, 40));
+        assert!(parse("20-40", true).well_formed);
+        assert!(parse("20-20", true).well_formed);
+        assert_eq!(bounds("20-40", false), (0, 0));
+        assert!(!parse("20-40", false).well_formed);
     }
 
     #[test]
-    fn a_reading_says_what_it_is() {
-        assert_eq!(read("50%", true).told(), "is read as 0");
-        assert_eq!(read("-5", true).told(), "is read as any number from 0 to 5");
-        let long = read("99999999999999999999", false).told();
+    fn describe_reports_the_parsed_value() {
+        assert_eq!(parse("50%", true).describe(), "is read as 0");
+        assert_eq!(
+            parse("-5", true).describe(),
+            "is read as any number from 0 to 5"
+        );
+        let long = parse("99999999999999999999", false).describe();
         assert_eq!(long, "is read as the maximum integer");
     }
 }

@@ -3,47 +3,54 @@
 
 use super::engine::{self, ENGINE};
 use crate::fault::writes::STOP_LABEL;
-use crate::fault::{Action, Aim, Fault, Namespaces, Surroundings};
+use crate::fault::{Action, Fault, FaultTarget, Namespaces, ReferencedObjects};
 use crate::object::Object;
 use crate::selector::LabelSelector;
 
 const PART_OF: (&str, &str) = ("app.kubernetes.io/part-of", "litmus");
 
 /// Whether a NetworkPolicy is labeled as part of Litmus.
-pub(in crate::fault) fn claims(policy: &Object) -> bool {
+pub(in crate::fault) fn has_litmus_label(policy: &Object) -> bool {
     policy.label(PART_OF.0) == Some(PART_OF.1)
 }
 
 /// Whether a NetworkPolicy belongs to a running engine that partitions exactly the pods it selects.
-pub(in crate::fault) fn owns(policy: &Object, surroundings: &Surroundings) -> bool {
+pub(in crate::fault) fn is_owned_by_engine(
+    policy: &Object,
+    referenced: &ReferencedObjects,
+) -> bool {
     let label = policy.label(STOP_LABEL).unwrap_or_default();
-    if label.is_empty() || !claims(policy) {
+    if label.is_empty() || !has_litmus_label(policy) {
         return false;
     }
-    let mut engines = surroundings
+    let mut engines = referenced
         .all(ENGINE)
         .filter(|engine| engine.uid() == Some(label));
-    engines.any(|engine| cuts(engine, policy, surroundings))
+    engines.any(|engine| engine_matches_policy(engine, policy, referenced))
 }
 
-fn cuts(engine: &Object, policy: &Object, surroundings: &Surroundings) -> bool {
-    let Ok(Some(read)) = engine::read(engine, surroundings) else {
+fn engine_matches_policy(engine: &Object, policy: &Object, referenced: &ReferencedObjects) -> bool {
+    let Ok(Some(read)) = engine::read(engine, referenced) else {
         return false;
     };
-    !read.dormant && read.faults.iter().any(|fault| cuts_off(fault, policy))
+    !read.dormant
+        && read
+            .faults
+            .iter()
+            .any(|fault| fault_matches_policy(fault, policy))
 }
 
 /// Whether a fault partitions the pods that the policy selects.
-fn cuts_off(fault: &Fault, policy: &Object) -> bool {
-    let Aim::Pods(target) = &fault.aim else {
+fn fault_matches_policy(fault: &Fault, policy: &Object) -> bool {
+    let FaultTarget::Pods(target) = &fault.aim else {
         return false;
     };
     let [query] = &target.selection.queries[..] else {
         return false;
     };
-    let here = Namespaces::Named(vec![policy.reference().namespace.clone()]);
+    let policy_namespace = Namespaces::Named(vec![policy.reference().namespace.clone()]);
     let pods = LabelSelector::read(&policy.spec().get("podSelector"));
     fault.action == Action::NetworkPartition
-        && query.namespaces == here
+        && query.namespaces == policy_namespace
         && pods.is_ok_and(|pods| pods == query.labels)
 }

@@ -3,78 +3,83 @@
 //! The controller uses only its own time zone, which firebreak cannot see, and does not start an
 //! engine while another is active. Work hours, work days and time ranges only skip runs.
 
-use super::engine::{Found, engine};
+use super::engine::{EngineFindings, read_engine_spec};
 use crate::calendar::Dialect;
-use crate::fault::rhythm::{self, Rhythm};
-use crate::fault::{Effect, Overlap, Reading, Recurrence, Surroundings, Unreadable};
+use crate::fault::recurrence::{self, Cadence};
+use crate::fault::{Effect, Overlap, ReadResult, Recurrence, ReferencedObjects, Unreadable};
 use crate::object::{Field, Object};
 
 /// States in which no engine is started. The controller does not recognize `stop`.
-const RESTING: &[&str] = &["halt", "complete"];
+const INACTIVE_STATES: &[&str] = &["halt", "complete"];
 
 /// Reads a ChaosSchedule.
-pub(in crate::fault) fn read(object: &Object, surroundings: &Surroundings) -> Reading {
-    let found = spec(&object.spec(), &object.reference().namespace, surroundings)?;
-    Ok(Some(found.experiment(object)))
+pub(in crate::fault) fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
+    let findings = read_schedule_spec(&object.spec(), &object.reference().namespace, referenced)?;
+    Ok(Some(findings.into_experiment(object)))
 }
 
 /// Reads the spec of a schedule in `namespace`.
-pub(super) fn spec(
+pub(super) fn read_schedule_spec(
     spec: &Field<'_>,
     namespace: &str,
-    surroundings: &Surroundings,
-) -> Result<Found, Unreadable> {
+    referenced: &ReferencedObjects,
+) -> Result<EngineFindings, Unreadable> {
     let template = spec.get("engineTemplateSpec");
     if !template.is_set() {
         return Err(template.unreadable("the spec of a ChaosEngine"));
     }
-    let mut found = engine(&template, namespace, surroundings)?;
-    found.stopped = rests(&spec.get("scheduleState"), &mut found)?;
+    let mut findings = read_engine_spec(&template, namespace, referenced)?;
+    findings.stopped = is_inactive(&spec.get("scheduleState"), &mut findings)?;
     let schedule = spec.get("schedule");
-    found.schedule = recurrence(&schedule, &mut found)?;
-    if let Some(recurrence) = &found.schedule {
+    findings.schedule = read_recurrence(&schedule, &mut findings)?;
+    if let Some(recurrence) = &findings.schedule {
         // The controller starts no engine while another runs.
-        let rhythm = Rhythm {
+        let cadence = Cadence {
             gap: recurrence.shortest_gap,
             allows_overlap: false,
         };
-        let alone: Vec<Overlap> = found.faults.iter().map(|fault| fault.overlap).collect();
-        rhythm.stack(&mut found.faults);
-        for (fault, alone) in found.faults.iter_mut().zip(alone) {
+        let single_run: Vec<Overlap> = findings.faults.iter().map(|fault| fault.overlap).collect();
+        cadence.multiply_overlap(&mut findings.faults);
+        for (fault, single_run) in findings.faults.iter_mut().zip(single_run) {
             // The first run starts when the schedule is created, and the first tick may follow soon
             // after that run ends.
             if fault.effect >= Effect::Down {
-                fault.overlap = alone.times(rhythm.behind(fault.lifetime)).plus(alone);
+                fault.overlap = single_run
+                    .times(cadence.runs_during_recovery(fault.lifetime))
+                    .plus(single_run);
             }
         }
     }
-    let waits = found.stopped || found.schedule.is_some() || !schedule.get("now").is_set();
-    for fault in &mut found.faults {
-        fault.later |= waits;
+    let deferred = findings.stopped || findings.schedule.is_some() || !schedule.get("now").is_set();
+    for fault in &mut findings.faults {
+        fault.later |= deferred;
     }
-    Ok(found)
+    Ok(findings)
 }
 
 /// Whether this state prevents engines from starting.
-fn rests(state: &Field<'_>, found: &mut Found) -> Result<bool, Unreadable> {
-    match state.text()?.unwrap_or_default() {
+fn is_inactive(state: &Field<'_>, findings: &mut EngineFindings) -> Result<bool, Unreadable> {
+    match state.string()?.unwrap_or_default() {
         "" | "active" => Ok(false),
         "stop" => {
-            found.note(
+            findings.note(
                 state.path(),
                 "the controller does not recognize stop and keeps running; use halt",
             );
             Ok(false)
         }
-        word if RESTING.contains(&word) => {
-            found.note(state.path(), "an engine that is already running continues");
+        value if INACTIVE_STATES.contains(&value) => {
+            findings.note(state.path(), "an engine that is already running continues");
             Ok(true)
         }
         _ => Err(state.unreadable("active, halt, stop or complete")),
     }
 }
 
-fn recurrence(schedule: &Field<'_>, found: &mut Found) -> Result<Option<Recurrence>, Unreadable> {
+fn read_recurrence(
+    schedule: &Field<'_>,
+    findings: &mut EngineFindings,
+) -> Result<Option<Recurrence>, Unreadable> {
     let repeat = schedule.get("repeat");
     if !repeat.is_set() {
         if schedule.get("now").is_set() || schedule.get("once").is_set() {
@@ -84,19 +89,22 @@ fn recurrence(schedule: &Field<'_>, found: &mut Found) -> Result<Option<Recurren
     }
     let properties = repeat.get("properties").get("minChaosInterval");
     let text = cron(&properties)?;
-    found.note(
+    findings.note(
         properties.path(),
         "the first run starts immediately if the hour and day allow it",
     );
     let field = properties.path().to_owned();
-    rhythm::recurrence(vec![text], field, None, Dialect::Standard).map(Some)
+    recurrence::parse_recurrence(vec![text], field, None, Dialect::Standard).map(Some)
 }
 
 /// Returns the cron expression that the controller generates. Minutes take precedence over hours.
 fn cron(properties: &Field<'_>) -> Result<String, Unreadable> {
     let minutes = properties.get("minute").get("everyNthMinute");
     if let Some(every) = minutes.integer()? {
-        return Ok(format!("*/{} * * * *", within(every, 59, &minutes)?));
+        return Ok(format!(
+            "*/{} * * * *",
+            require_in_range(every, 59, &minutes)?
+        ));
     }
     let hour = properties.get("hour");
     let hours = hour.get("everyNthHour");
@@ -109,14 +117,17 @@ fn cron(properties: &Field<'_>) -> Result<String, Unreadable> {
         None => 0,
         Some(_) => return Err(minute.unreadable("a minute from 0 to 59")),
     };
-    Ok(format!("{at} */{} * * *", within(every, 23, &hours)?))
+    Ok(format!(
+        "{at} */{} * * *",
+        require_in_range(every, 23, &hours)?
+    ))
 }
 
-fn within(every: i64, most: i64, field: &Field<'_>) -> Result<i64, Unreadable> {
-    if (1..=most).contains(&every) {
+fn require_in_range(every: i64, max: i64, field: &Field<'_>) -> Result<i64, Unreadable> {
+    if (1..=max).contains(&every) {
         Ok(every)
     } else {
-        Err(field.unreadable(format!("an integer from 1 to {most}")))
+        Err(field.unreadable(format!("an integer from 1 to {max}")))
     }
 }
 
@@ -127,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_hour_has_sixty_minutes() {
+    fn minute_of_the_hour_must_be_below_60() {
         let cron_at = |minute: i64| {
             let hour = json!({"everyNthHour": 2, "minuteOfTheHour": minute});
             cron(&Field::at("", &json!({"hour": hour})))

@@ -4,50 +4,50 @@
 //! `app=pg,!role` means `app=pg` *or* no role, and a trailing comma selects everything of that
 //! owner kind.
 
-use super::env::{Env, Knob};
+use super::env::{Env, NumericVar};
 
-use super::text::{ANY_KIND, Entry, Members, POD_KIND, entries};
+use super::target_string::{ANY_KIND, NamesOrLabels, POD_KIND, TargetEntry, parse_entries};
 use crate::fault::writes::STOP_LABEL;
 use crate::fault::{
-    Aim, Effect, Listing, Mode, Namespaces, OwnerQuery, PodQuery, Scaling, Selection, Target,
-    Unreadable,
+    Effect, FaultTarget, Listing, Mode, Namespaces, OwnerQuery, PodQuery, Scaling, Selection,
+    Target, Unreadable,
 };
 use crate::selector::{LabelSelector, Operator, Requirement};
 use crate::selector_text;
 
-const PODS_PERCENT: Knob = Knob::share("PODS_AFFECTED_PERC", 0).ranged();
-const PODS_PERCENT_PLAIN: Knob = Knob::share("PODS_AFFECTED_PERC", 0);
-const WORKLOADS_PERCENT: Knob = Knob::share("APP_AFFECT_PERC", 100);
-const REPLICAS: Knob = Knob::new("REPLICA_COUNT", 5).program(0);
+const PODS_PERCENT: NumericVar = NumericVar::percentage("PODS_AFFECTED_PERC", 0).ranged();
+const PODS_PERCENT_PLAIN: NumericVar = NumericVar::percentage("PODS_AFFECTED_PERC", 0);
+const WORKLOADS_PERCENT: NumericVar = NumericVar::percentage("APP_AFFECT_PERC", 100);
+const REPLICAS: NumericVar = NumericVar::new("REPLICA_COUNT", 5).with_binary_default(0);
 
 /// Resolves the targets of one experiment.
-pub(super) struct Aimer<'a> {
+pub(super) struct TargetResolver<'a> {
     pub(super) env: &'a Env,
-    pub(super) entries: Vec<Entry>,
+    pub(super) entries: Vec<TargetEntry>,
     /// Namespace of pods that are named without a target.
     namespace: String,
     /// Path of the field that holds the target.
     pub(super) field: String,
     /// Whether the fault may be from before 3.0, which does not check the kind of a target.
-    old: bool,
+    may_predate_v3: bool,
 }
 
 /// A target and the maximum number of hits, if that is known without the cluster state.
-pub(super) struct Choice<T> {
+pub(super) struct CountedTarget<T> {
     pub(super) target: T,
     pub(super) count: Option<u32>,
 }
 
-impl<'a> Aimer<'a> {
+impl<'a> TargetResolver<'a> {
     /// Reads the targets of an experiment: those of the engine, unless `TARGETS` overrides them.
     pub(super) fn new(
         env: &'a Env,
         engine: &(String, String),
         namespace: &str,
-        old: bool,
+        may_predate_v3: bool,
     ) -> Result<Self, Unreadable> {
-        let (text, field) = if env.sets("TARGETS") {
-            if old {
+        let (text, field) = if env.is_set("TARGETS") {
+            if may_predate_v3 {
                 let accepted =
                     "no such variable: the image may be older than 3.0, which does not support it";
                 return Err(env.unreadable("TARGETS", accepted));
@@ -56,41 +56,41 @@ impl<'a> Aimer<'a> {
         } else {
             engine.clone()
         };
-        let home = match env.text("CHAOS_NAMESPACE")? {
+        let chaos_namespace = match env.text("CHAOS_NAMESPACE")? {
             "" => namespace,
-            home => home,
+            chaos_namespace => chaos_namespace,
         };
         Ok(Self {
             env,
-            entries: entries(&text, &field)?,
-            namespace: home.to_owned(),
+            entries: parse_entries(&text, &field)?,
+            namespace: chaos_namespace.to_owned(),
             field,
-            old,
+            may_predate_v3,
         })
     }
 
     /// Whether a target has several labels, each of which selects independently.
-    pub(super) fn joins_labels(&self) -> bool {
-        let several = |entry: &Entry| match &entry.members {
-            Members::Labels(elements) => elements.len() > 1,
-            Members::Names(_) => false,
+    pub(super) fn has_label_union(&self) -> bool {
+        let several = |entry: &TargetEntry| match &entry.selector {
+            NamesOrLabels::Labels(elements) => elements.len() > 1,
+            NamesOrLabels::Names(_) => false,
         };
         self.entries.iter().any(several)
     }
 
     /// Returns the selection that most pod faults use. `plain` selects its older form.
-    pub(super) fn pods(&self, plain: bool) -> Result<Choice<Target>, Unreadable> {
+    pub(super) fn pods(&self, plain: bool) -> Result<CountedTarget<Target>, Unreadable> {
         let named = self.env.list("TARGET_PODS")?;
         if !named.is_empty() {
-            return Ok(self.named(named));
+            return Ok(self.named_pods(named));
         }
         let node_label = if plain { None } else { self.node_label()? };
-        let knob = if plain {
+        let var = if plain {
             PODS_PERCENT_PLAIN
         } else {
             PODS_PERCENT
         };
-        let percent = self.env.number(knob)?.most;
+        let percent = self.env.number(var)?.max;
         let mut queries = self.queries()?;
         for query in &mut queries {
             query.nodes.clone_from(&node_label);
@@ -103,15 +103,19 @@ impl<'a> Aimer<'a> {
             target.mode = Mode::AtLeastOne(percent);
             target.selection.list = Listing::ByName;
         }
-        Ok(Choice {
-            count: if all { self.named_only() } else { few(percent) },
+        Ok(CountedTarget {
+            count: if all {
+                self.named_pod_count()
+            } else {
+                fixed_count(percent)
+            },
             target,
         })
     }
 
     /// Selects all of the named pods, in the namespace of the first target. Other settings are
     /// ignored.
-    fn named(&self, names: Vec<String>) -> Choice<Target> {
+    fn named_pods(&self, names: Vec<String>) -> CountedTarget<Target> {
         let first = self.entries.first();
         let namespace = first.map_or(&self.namespace, |entry| &entry.namespace);
         let path = self.env.path("TARGET_PODS");
@@ -125,27 +129,27 @@ impl<'a> Aimer<'a> {
             selector_field: path.clone(),
             ..self.target(vec![query], path)
         };
-        Choice { target, count }
+        CountedTarget { target, count }
     }
 
-    fn target(&self, queries: Vec<PodQuery>, amount: String) -> Target {
+    fn target(&self, queries: Vec<PodQuery>, amount_field: String) -> Target {
         Target {
             selection: Selection {
                 queries,
                 list: Listing::WithRepeats,
             },
             mode: Mode::All,
-            mode_field: amount.clone(),
-            value_field: amount,
+            mode_field: amount_field.clone(),
+            value_field: amount_field,
             selector_field: self.field.clone(),
         }
     }
 
     /// Returns the number of named pods, if all targets are named pods.
-    fn named_only(&self) -> Option<u32> {
-        let count = |entry: &Entry| match &entry.members {
-            Members::Names(names) if entry.kind == POD_KIND => Some(names.len()),
-            Members::Names(_) | Members::Labels(_) => None,
+    fn named_pod_count(&self) -> Option<u32> {
+        let count = |entry: &TargetEntry| match &entry.selector {
+            NamesOrLabels::Names(names) if entry.kind == POD_KIND => Some(names.len()),
+            NamesOrLabels::Names(_) | NamesOrLabels::Labels(_) => None,
         };
         let counts: Option<Vec<usize>> = self.entries.iter().map(count).collect();
         u32::try_from(counts?.iter().sum::<usize>()).ok()
@@ -154,11 +158,11 @@ impl<'a> Aimer<'a> {
     fn queries(&self) -> Result<Vec<PodQuery>, Unreadable> {
         match &self.entries[..] {
             [] => Err(self.no_target()),
-            [only] if only.kind == ANY_KIND => Ok(vec![everything(only)]),
+            [only] if only.kind == ANY_KIND => Ok(vec![all_pods(only)]),
             entries => {
                 let mut queries = Vec::new();
                 for entry in entries {
-                    queries.extend(self.entry(entry)?);
+                    queries.extend(self.entry_queries(entry)?);
                 }
                 Ok(queries)
             }
@@ -173,36 +177,36 @@ impl<'a> Aimer<'a> {
         )
     }
 
-    fn entry(&self, entry: &Entry) -> Result<Vec<PodQuery>, Unreadable> {
+    fn entry_queries(&self, entry: &TargetEntry) -> Result<Vec<PodQuery>, Unreadable> {
         let query = || PodQuery {
             namespaces: Namespaces::of(&entry.namespace),
             ..PodQuery::default()
         };
         let owner = |names: Option<Vec<String>>| {
-            (!self.old || names.is_some()).then(|| OwnerQuery {
+            (!self.may_predate_v3 || names.is_some()).then(|| OwnerQuery {
                 kind: entry.kind.clone(),
                 names,
                 ..OwnerQuery::default()
             })
         };
-        match &entry.members {
-            Members::Names(names) if names.is_empty() => Err(self.no_target()),
-            Members::Names(names) if entry.kind == POD_KIND => Ok(vec![PodQuery {
+        match &entry.selector {
+            NamesOrLabels::Names(names) if names.is_empty() => Err(self.no_target()),
+            NamesOrLabels::Names(names) if entry.kind == POD_KIND => Ok(vec![PodQuery {
                 names: Some(names.clone()),
                 ..query()
             }]),
-            Members::Names(names) => {
+            NamesOrLabels::Names(names) => {
                 let mut queries = vec![PodQuery {
                     owner: owner(Some(names.clone())),
                     ..query()
                 }];
-                if self.old {
+                if self.may_predate_v3 {
                     let labels = self.labels(&names.join(","))?;
                     queries.push(PodQuery { labels, ..query() });
                 }
                 Ok(queries)
             }
-            Members::Labels(elements) => elements
+            NamesOrLabels::Labels(elements) => elements
                 .iter()
                 .map(|element| {
                     Ok(PodQuery {
@@ -223,14 +227,14 @@ impl<'a> Aimer<'a> {
     }
 
     /// Returns the first target and its first label. A target given by names crashes the fault.
-    pub(super) fn first_label(&self) -> Result<(&Entry, &str), Unreadable> {
+    pub(super) fn first_label(&self) -> Result<(&TargetEntry, &str), Unreadable> {
         let entry = self.entries.first().ok_or_else(|| self.no_target())?;
-        match &entry.members {
-            Members::Labels(elements) => {
+        match &entry.selector {
+            NamesOrLabels::Labels(elements) => {
                 let element = elements.first().map(String::as_str).unwrap_or_default();
                 Ok((entry, element))
             }
-            Members::Names(_) => Err(Unreadable::new(
+            NamesOrLabels::Names(_) => Err(Unreadable::new(
                 self.field.clone(),
                 "a target without a label",
                 "a label: this fault crashes if it is given names or only a namespace",
@@ -262,21 +266,21 @@ impl<'a> Aimer<'a> {
     /// Selects the pods that are removed when workloads scale down, and those that new pods join
     /// when they scale up. The label is matched against the workload itself, and the first matching
     /// workloads are chosen.
-    pub(super) fn workloads(&self) -> Result<Vec<(Aim, Effect)>, Unreadable> {
+    pub(super) fn workloads(&self) -> Result<Vec<(FaultTarget, Effect)>, Unreadable> {
         let (entry, element) = self.first_label()?;
         if !["deployment", "statefulset"].contains(&entry.kind.as_str()) {
-            let found = format!("\"{}\"", entry.kind);
+            let actual = format!("\"{}\"", entry.kind);
             let accepted = "deployment or statefulset";
-            return Err(Unreadable::new(self.field.clone(), found, accepted));
+            return Err(Unreadable::new(self.field.clone(), actual, accepted));
         }
         let replicas = self.env.number(REPLICAS)?;
-        let percent = self.env.number(WORKLOADS_PERCENT)?.most;
+        let percent = self.env.number(WORKLOADS_PERCENT)?.max;
         let labels = self.labels(element)?;
-        let aim = |keeps: Option<u32>| {
+        let scaled_target = |remaining: Option<u32>| {
             let scaled = Scaling {
                 labels: labels.clone(),
                 percent,
-                keeps,
+                keeps: remaining,
             };
             let owner = OwnerQuery {
                 kind: entry.kind.clone(),
@@ -288,13 +292,13 @@ impl<'a> Aimer<'a> {
                 owner: Some(owner),
                 ..PodQuery::default()
             };
-            Aim::Pods(self.target(vec![query], self.env.path(REPLICAS.name)))
+            FaultTarget::Pods(self.target(vec![query], self.env.path(REPLICAS.name)))
         };
-        let mut aims = vec![(aim(Some(replicas.least)), Effect::Down)];
-        if replicas.most > 0 {
-            aims.push((aim(None), Effect::Degraded));
+        let mut targets = vec![(scaled_target(Some(replicas.min)), Effect::Down)];
+        if replicas.max > 0 {
+            targets.push((scaled_target(None), Effect::Degraded));
         }
-        Ok(aims)
+        Ok(targets)
     }
 
     /// Selects the Kafka pods named by the `KAFKA_*` variables, plus the engine's targets.
@@ -303,19 +307,19 @@ impl<'a> Aimer<'a> {
             [] => Vec::new(),
             _ => self.queries()?,
         };
-        let home = self.env.text("KAFKA_NAMESPACE")?;
+        let kafka_namespace = self.env.text("KAFKA_NAMESPACE")?;
         let labels = self.env.text("KAFKA_LABEL")?;
         let broker = self.env.list("KAFKA_BROKER")?;
-        if !home.is_empty() && !labels.is_empty() {
+        if !kafka_namespace.is_empty() && !labels.is_empty() {
             queries.push(PodQuery {
-                namespaces: Namespaces::of(home),
+                namespaces: Namespaces::of(kafka_namespace),
                 labels: self.labels(labels)?,
                 ..PodQuery::default()
             });
         }
-        if !home.is_empty() && !broker.is_empty() {
+        if !kafka_namespace.is_empty() && !broker.is_empty() {
             queries.push(PodQuery {
-                namespaces: Namespaces::of(home),
+                namespaces: Namespaces::of(kafka_namespace),
                 names: Some(broker),
                 ..PodQuery::default()
             });
@@ -329,12 +333,12 @@ impl<'a> Aimer<'a> {
 
 /// Returns the number of targets hit at this percentage, if it does not depend on the size of the
 /// list.
-pub(super) fn few(percent: u32) -> Option<u32> {
+pub(super) fn fixed_count(percent: u32) -> Option<u32> {
     (percent == 0).then_some(1)
 }
 
 /// Selects every pod in the namespace except Litmus's own.
-fn everything(entry: &Entry) -> PodQuery {
+fn all_pods(entry: &TargetEntry) -> PodQuery {
     let chaos = Requirement {
         key: STOP_LABEL.to_owned(),
         operator: Operator::Exists,
@@ -369,48 +373,48 @@ mod tests {
 
     fn env(list: &Value) -> Env {
         let experiment = json!({"spec": {"components": {"env": list}}});
-        Env::of(&Field::at("", &experiment), None).unwrap()
+        Env::for_experiment(&Field::at("", &experiment), None).unwrap()
     }
 
     #[test]
-    fn pods_are_counted_where_nothing_else_is_named() {
+    fn pods_are_counted_only_if_all_targets_name_pods() {
         let env = env(&json!([]));
         let count = |targets: &str| {
             let engine = (targets.to_owned(), String::new());
-            let aimer = Aimer::new(&env, &engine, "db", false).unwrap();
-            aimer.named_only()
+            let resolver = TargetResolver::new(&env, &engine, "db", false).unwrap();
+            resolver.named_pod_count()
         };
         assert_eq!(count("pod:db:[a,b];pod:db:[c]"), Some(3));
         assert_eq!(count("pod:db:[a];deployment:db:[b]"), None);
     }
 
     #[test]
-    fn a_target_without_names_and_labels_is_none() {
+    fn target_without_names_or_labels_is_rejected() {
         let env = env(&json!([]));
         for text in ["pod:db:[]", "deployment:db:[]"] {
             let engine = (text.to_owned(), String::new());
-            let aimer = Aimer::new(&env, &engine, "db", false).unwrap();
-            assert!(aimer.pods(false).is_err(), "{text}");
+            let resolver = TargetResolver::new(&env, &engine, "db", false).unwrap();
+            assert!(resolver.pods(false).is_err(), "{text}");
         }
     }
 
     #[test]
-    fn a_broker_is_named_with_the_namespace_of_kafka_and_neither_alone_is_a_target() {
+    fn broker_target_needs_both_name_and_namespace() {
         let engine = (String::new(), String::new());
         let broker = |variables: &Value| {
             let env = env(variables);
-            let aimer = Aimer::new(&env, &engine, "db", false).unwrap();
-            aimer.broker().map(|target| target.selection.queries)
+            let resolver = TargetResolver::new(&env, &engine, "db", false).unwrap();
+            resolver.broker().map(|target| target.selection.queries)
         };
-        let home = json!({"name": "KAFKA_NAMESPACE", "value": "kafka"});
+        let kafka_namespace = json!({"name": "KAFKA_NAMESPACE", "value": "kafka"});
         let name = json!({"name": "KAFKA_BROKER", "value": "kafka-0"});
-        assert!(broker(&json!([home])).is_err());
+        assert!(broker(&json!([kafka_namespace])).is_err());
         assert!(broker(&json!([name])).is_err());
         let query = PodQuery {
             namespaces: Namespaces::of("kafka"),
             names: Some(vec!["kafka-0".to_owned()]),
             ..PodQuery::default()
         };
-        assert_eq!(broker(&json!([home, name])), Ok(vec![query]));
+        assert_eq!(broker(&json!([kafka_namespace, name])), Ok(vec![query]));
     }
 }

@@ -1,18 +1,18 @@
 //! `kubectl apply` of a here-document.
 
-use super::call::Call;
+use super::call::KubectlCall;
 use crate::fault::shell::is_literal;
-use crate::fault::{Fault, Namespaces, Surroundings};
+use crate::fault::{Fault, Namespaces, ReferencedObjects};
 use crate::object::Object;
 use crate::yaml;
 
-impl Call<'_> {
+impl KubectlCall<'_> {
     /// Returns the faults of the objects in a here-document; `None` if one is a workload or cannot be parsed.
     pub(super) fn apply(&self, text: &str) -> Option<Vec<Fault>> {
-        const PROGRAMS: &[&str] = &["", "apps", "batch", "argoproj.io"];
+        const WORKLOAD_GROUPS: &[&str] = &["", "apps", "batch", "argoproj.io"];
         (self.file.as_deref() == Some("-") && is_literal(text)).then_some(())?;
         let mut faults = Vec::new();
-        for document in yaml::read(text, yaml::LARGEST) {
+        for document in yaml::read(text, yaml::MAX_DOCUMENT_BYTES) {
             let object = Object::new(document.ok()?.value).ok()?;
             let object = match &self.namespaces {
                 Namespaces::Named(names) => object.in_namespace(names.first()?),
@@ -20,10 +20,10 @@ impl Call<'_> {
             };
             let group = object.reference().group.as_str();
             // kubectl treats any object with `items` as a list, whatever its kind.
-            if PROGRAMS.contains(&group) || object.root().get("items").is_set() {
+            if WORKLOAD_GROUPS.contains(&group) || object.root().get("items").is_set() {
                 return None;
             }
-            let read = crate::fault::read(&object, Surroundings::NONE).ok()??;
+            let read = crate::fault::read(&object, ReferencedObjects::NONE).ok()??;
             (read.schedule.is_none() && read.refusals.is_empty()).then_some(())?;
             faults.extend(read.faults.into_iter().map(|it| Fault {
                 field: self.field.to_owned(),

@@ -1,6 +1,6 @@
 //! Parses the command line of a container and reads its limits and privileges.
 
-use super::program::Program;
+use super::workload_spec::WorkloadSpec;
 use crate::fault::shell::{SHELLS, Script, basename};
 use crate::fault::workload::image;
 use crate::object::Field;
@@ -9,22 +9,22 @@ use crate::object::Field;
 pub(super) const CLIENTS: &[&str] = &["kubectl", "oc"];
 
 /// A container with its parsed command line.
-pub(super) struct Container<'a> {
+pub(super) struct ParsedContainer<'a> {
     pub(super) field: Field<'a>,
     pub(super) script: Script,
 }
 
-impl<'a> Container<'a> {
+impl<'a> ParsedContainer<'a> {
     pub(super) fn parse(field: &Field<'a>) -> Self {
-        let mut words = words(field);
-        let first = words.first().map_or("", |it| basename(it));
+        let mut args = argv(field);
+        let first = args.first().map_or("", |it| basename(it));
         let names_program = SHELLS.contains(&first) || CLIENTS.contains(&first);
         let mut is_known = has_command(field);
         if !is_known && !names_program && CLIENTS.contains(&image(field)) {
-            words.insert(0, CLIENTS[0].to_owned());
+            args.insert(0, CLIENTS[0].to_owned());
             is_known = true;
         }
-        let mut script = Script::from_argv(words);
+        let mut script = Script::from_argv(args);
         // The entrypoint of the image may do anything with the arguments.
         script.indirect |= !is_known;
         Self {
@@ -45,43 +45,45 @@ pub(super) fn has_command(container: &Field<'_>) -> bool {
 }
 
 /// Returns `command` followed by `args`.
-pub(super) fn words(container: &Field<'_>) -> Vec<String> {
-    let list = |name: &str| container.get(name).texts().ok().flatten();
-    let mut words = list("command").unwrap_or_default();
-    words.extend(list("args").unwrap_or_default());
-    words
+pub(super) fn argv(container: &Field<'_>) -> Vec<String> {
+    let list = |name: &str| container.get(name).strings().ok().flatten();
+    let mut args = list("command").unwrap_or_default();
+    args.extend(list("args").unwrap_or_default());
+    args
 }
 
 /// Splits strings into the names of programs that they might mention, without parsing them.
-pub(super) fn names(texts: &[String]) -> impl Iterator<Item = &str> {
+pub(super) fn program_names(strings: &[String]) -> impl Iterator<Item = &str> {
     let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"-_./".contains(c);
-    let parts = texts.iter().flat_map(move |text| text.split(is_separator));
+    let parts = strings
+        .iter()
+        .flat_map(move |text| text.split(is_separator));
     parts.map(basename)
 }
 
 /// Returns true if one of `wanted` occurs as a word in these strings.
-pub(super) fn mentions(texts: &[String], wanted: &[&str]) -> bool {
-    names(texts).any(|name| wanted.contains(&name))
+pub(super) fn mentions(strings: &[String], wanted: &[&str]) -> bool {
+    program_names(strings).any(|name| wanted.contains(&name))
 }
 
 pub(super) fn is_privileged(container: &Field<'_>) -> bool {
     is_true(&container.get("securityContext").get("privileged"))
 }
 
-impl Program<'_> {
+impl WorkloadSpec<'_> {
     /// Returns true if the pod shares the PID namespace of its node.
-    pub(super) fn sees_node(&self) -> bool {
+    pub(super) fn has_host_pid(&self) -> bool {
         is_true(&self.pod.get("hostPID"))
     }
 
     /// Returns true if the pod shares the network namespace of its node.
-    pub(super) fn is_on_node_network(&self) -> bool {
+    pub(super) fn has_host_network(&self) -> bool {
         is_true(&self.pod.get("hostNetwork"))
     }
 
     /// Returns true if a limit on this resource protects the other pods on the node.
     pub(super) fn is_bounded(&self, container: &Field<'_>, resource: &str) -> bool {
         let limits = container.get("resources").get("limits");
-        limits.get(resource).is_set() && !is_privileged(container) && !self.sees_node()
+        limits.get(resource).is_set() && !is_privileged(container) && !self.has_host_pid()
     }
 }

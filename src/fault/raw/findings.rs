@@ -32,10 +32,10 @@ impl Findings {
         }
     }
 
-    pub(super) fn add(&mut self, more: Self) {
-        self.faults.extend(more.faults);
-        self.evidence.extend(more.evidence);
-        self.notes.extend(more.notes);
-        self.declared |= more.declared;
+    pub(super) fn add(&mut self, other: Self) {
+        self.faults.extend(other.faults);
+        self.evidence.extend(other.evidence);
+        self.notes.extend(other.notes);
+        self.declared |= other.declared;
     }
 }

@@ -1,65 +1,65 @@
 //! Resource names as kubectl accepts them.
 
 /// Resource names and their aliases, with the kind that each refers to.
-const KINDS: &[(&[&str], Kind)] = &[
-    (&["all"], Kind::Everything),
-    (&["pod", "pods", "po"], Kind::Pod),
+const KINDS: &[(&[&str], ResourceKind)] = &[
+    (&["all"], ResourceKind::All),
+    (&["pod", "pods", "po"], ResourceKind::Pod),
     (
         &["deployment", "deployments", "deploy"],
-        Kind::Workload("deployment"),
+        ResourceKind::Workload("deployment"),
     ),
     (
         &["statefulset", "statefulsets", "sts"],
-        Kind::Workload("statefulset"),
+        ResourceKind::Workload("statefulset"),
     ),
     (
         &["daemonset", "daemonsets", "ds"],
-        Kind::Workload("daemonset"),
+        ResourceKind::Workload("daemonset"),
     ),
     (
         &["replicaset", "replicasets", "rs"],
-        Kind::Workload("replicaset"),
+        ResourceKind::Workload("replicaset"),
     ),
-    (&["job", "jobs"], Kind::Workload("job")),
-    (&["cronjob", "cronjobs", "cj"], Kind::Nothing),
-    (&["namespace", "namespaces", "ns"], Kind::Namespace),
-    (&["node", "nodes", "no"], Kind::Node),
+    (&["job", "jobs"], ResourceKind::Workload("job")),
+    (&["cronjob", "cronjobs", "cj"], ResourceKind::Harmless),
+    (&["namespace", "namespaces", "ns"], ResourceKind::Namespace),
+    (&["node", "nodes", "no"], ResourceKind::Node),
     (
         &["persistentvolumeclaim", "persistentvolumeclaims", "pvc"],
-        Kind::Claim,
+        ResourceKind::Pvc,
     ),
     (
         &["networkpolicy", "networkpolicies", "netpol"],
-        Kind::NetworkPolicy,
+        ResourceKind::NetworkPolicy,
     ),
 ];
 
 /// Resource kinds, grouped by what deleting an object removes.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum ResourceKind {
     /// `all`: pods and the workloads that own them.
-    Everything,
+    All,
     Pod,
     /// A workload of this kind, with its pods.
     Workload(&'static str),
     Namespace,
     Node,
-    Claim,
+    Pvc,
     NetworkPolicy,
     /// A kind whose deletion affects no serving pod.
-    Nothing,
+    Harmless,
 }
 
 /// Versions and API groups with which those names may be qualified. `nodes.longhorn.io` are not Nodes.
 const QUALIFIERS: &[&str] = &["", "apps", "batch", "networking.k8s.io"];
 
 /// Returns the kind that a resource name refers to.
-pub(super) fn kind_of(word: &str) -> Option<Kind> {
-    let word = word.to_ascii_lowercase();
-    let (name, qualifier) = word.split_once('.').unwrap_or((&word, ""));
+pub(super) fn kind_of(resource: &str) -> Option<ResourceKind> {
+    let resource = resource.to_ascii_lowercase();
+    let (name, qualifier) = resource.split_once('.').unwrap_or((&resource, ""));
     // Deleting a chaos object ends it.
     if name.ends_with("chaos") || name.starts_with("chaosengine") {
-        return Some(Kind::Nothing);
+        return Some(ResourceKind::Harmless);
     }
     let group = qualifier.trim_start_matches("v1").trim_start_matches('.');
     let row = KINDS.iter().find(|row| row.0.contains(&name));
@@ -67,8 +67,8 @@ pub(super) fn kind_of(word: &str) -> Option<Kind> {
 }
 
 /// Returns true if a resource name refers to CRDs.
-pub(super) fn is_crd(word: &str) -> bool {
-    let name = word
+pub(super) fn is_crd(resource: &str) -> bool {
+    let name = resource
         .split('.')
         .next()
         .unwrap_or_default()

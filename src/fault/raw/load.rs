@@ -1,13 +1,13 @@
 //! Reads stress tools that put load on their node.
 
-use super::container::{Container, has_command, mentions, words};
+use super::container::{ParsedContainer, argv, has_command, mentions};
 use super::findings::Findings;
 use super::placement;
-use super::program::Program;
+use super::workload_spec::WorkloadSpec;
 use crate::fault::experiment::cpu_load;
 use crate::fault::shell::{Command, SHELLS, basename, is_literal};
 use crate::fault::workload::image;
-use crate::fault::{Action, Aim, Effect, Fault, Intensity, Overlap, Unreadable};
+use crate::fault::{Action, Effect, Fault, FaultTarget, Intensity, Overlap, Unreadable};
 use crate::object::Field;
 
 /// Stress tools, each with the options that limit its duration.
@@ -19,16 +19,16 @@ const STRESSORS: &[(&str, &[&str])] = &[
 ];
 
 /// Stress tools whose names are not also ordinary words in other languages.
-const UNMISTAKABLE: &[&str] = &["stress-ng", "sysbench"];
+const UNAMBIGUOUS_STRESSORS: &[&str] = &["stress-ng", "sysbench"];
 
 /// Stress tools that also serve as benchmarks, and so do not declare chaos.
 const BENCHMARKS: &[&str] = &["fio", "sysbench"];
 
 /// A kind of load and the options that request it.
-struct Load {
+struct LoadKind {
     options: &'static [&'static str],
     /// Option that sets the amount of load.
-    amount: &'static str,
+    amount_option: &'static str,
     effect: Effect,
     /// Resource whose limit protects the other pods on the node.
     resource: &'static str,
@@ -38,15 +38,15 @@ struct Load {
 /// Option that sets the CPU percentage of each worker.
 const CPU_LOAD: &str = "--cpu-load";
 
-const LOADS: &[Load] = &[
-    Load {
+const LOAD_KINDS: &[LoadKind] = &[
+    LoadKind {
         options: &["--cpu", "-c", "--matrix", "--all", "--sequential"],
-        amount: CPU_LOAD,
+        amount_option: CPU_LOAD,
         effect: Effect::Degraded,
         resource: "cpu",
         set: |intensity, percent| intensity.cpu_percent = Some(percent),
     },
-    Load {
+    LoadKind {
         options: &[
             "--vm",
             "-m",
@@ -56,12 +56,12 @@ const LOADS: &[Load] = &[
             "--all",
             "--sequential",
         ],
-        amount: "--vm-bytes",
+        amount_option: "--vm-bytes",
         effect: Effect::Down,
         resource: "memory",
         set: |intensity, percent| intensity.memory_percent = Some(percent),
     },
-    Load {
+    LoadKind {
         options: &[
             "--hdd",
             "-d",
@@ -72,7 +72,7 @@ const LOADS: &[Load] = &[
             "--all",
             "--sequential",
         ],
-        amount: "--hdd-bytes",
+        amount_option: "--hdd-bytes",
         effect: Effect::Down,
         resource: "ephemeral-storage",
         set: |intensity, percent| intensity.disk_fill_percent = Some(percent),
@@ -95,52 +95,55 @@ const UNITS: &[(&str, u64)] = &[
 /// A stress tool without resource limits declares chaos. With limits, only what can still take down a node that the pod
 /// is pinned to is evidence.
 pub(super) fn read(
-    program: &Program<'_>,
-    container: &Container<'_>,
+    workload: &WorkloadSpec<'_>,
+    container: &ParsedContainer<'_>,
 ) -> Result<Findings, Unreadable> {
-    let mut found = Findings::default();
+    let mut findings = Findings::default();
     let field = &container.field;
-    for command in stressing(container) {
-        let faults = loads(program, field, &command)?;
+    for command in stress_commands(container) {
+        let faults = load_faults(workload, field, &command)?;
         if !BENCHMARKS.iter().any(|it| command.program().ends_with(it)) {
-            found.declared |= !has_limits(program, field);
-            if placement::is_pinned(program)? {
+            findings.declared |= !has_limits(workload, field);
+            if placement::is_pinned(workload)? {
                 let harmful = faults.iter().filter(|it| it.effect.takes_down());
-                found.evidence.extend(harmful.cloned());
+                findings.evidence.extend(harmful.cloned());
             }
         }
-        found.faults.extend(faults);
+        findings.faults.extend(faults);
     }
-    Ok(found)
+    Ok(findings)
 }
 
-fn has_limits(program: &Program<'_>, container: &Field<'_>) -> bool {
-    let mut resources = LOADS.iter().map(|load| load.resource);
-    resources.any(|resource| program.is_bounded(container, resource))
+fn has_limits(workload: &WorkloadSpec<'_>, container: &Field<'_>) -> bool {
+    let mut resources = LOAD_KINDS.iter().map(|load| load.resource);
+    resources.any(|resource| workload.is_bounded(container, resource))
 }
 
 /// Returns the faults of a stress command.
-pub(super) fn loads(
-    program: &Program<'_>,
+pub(super) fn load_faults(
+    workload: &WorkloadSpec<'_>,
     container: &Field<'_>,
     command: &Command,
 ) -> Result<Vec<Fault>, Unreadable> {
-    let words = &command.words;
-    let found: Vec<&Load> = LOADS.iter().filter(|load| load.is_asked(words)).collect();
+    let args = &command.words;
+    let requested: Vec<&LoadKind> = LOAD_KINDS
+        .iter()
+        .filter(|load| load.is_requested(args))
+        .collect();
     // Unrecognized options may load any resource.
-    let is_assumed = found.is_empty();
+    let is_assumed = requested.is_empty();
     let loads = if is_assumed {
-        LOADS.iter().collect()
+        LOAD_KINDS.iter().collect()
     } else {
-        found
+        requested
     };
-    let lifetime = program.lifetime(limit(command))?;
-    let target = placement::nodes(program)?;
-    let fault = |load: &Load| {
+    let lifetime = workload.lifetime(time_limit(command))?;
+    let target = placement::nodes(workload)?;
+    let fault = |load: &LoadKind| {
         let mut intensity = Intensity::default();
-        (load.set)(&mut intensity, load.percent(words));
-        let bounded = program.is_bounded(container, load.resource)
-            || is_assumed && has_limits(program, container);
+        (load.set)(&mut intensity, load.percent(args));
+        let bounded = workload.is_bounded(container, load.resource)
+            || is_assumed && has_limits(workload, container);
         Fault {
             action: Action::NodeStress,
             // A container that exceeds its limit only takes itself down, and slows the other pods.
@@ -149,27 +152,27 @@ pub(super) fn loads(
             } else {
                 load.effect
             },
-            aim: Aim::Nodes(target.clone()),
+            aim: FaultTarget::Nodes(target.clone()),
             lifetime,
             overlap: Overlap::AtMost(1),
             intensity,
             field: container.path().to_owned(),
-            duration_field: program.deadline().path().to_owned(),
-            later: program.job.is_some(),
+            duration_field: workload.deadline().path().to_owned(),
+            later: workload.job.is_some(),
         }
     };
     Ok(loads.into_iter().map(fault).collect())
 }
 
 /// Returns the commands that generate load. Options and time limits that cannot be trusted are removed.
-fn stressing(container: &Container<'_>) -> Vec<Command> {
+fn stress_commands(container: &ParsedContainer<'_>) -> Vec<Command> {
     let (field, script) = (&container.field, &container.script);
     let bare = |name: &str| Command {
         words: vec![name.to_owned()],
         ..Command::default()
     };
     let trusted = |command: &Command| {
-        let is_literal = command.words.iter().all(|word| is_literal(word));
+        let is_literal = command.words.iter().all(|arg| is_literal(arg));
         let runs_once = !command.repeats && (script.is_complete() || script.commands.len() == 1);
         if is_literal && runs_once {
             command.clone()
@@ -182,7 +185,7 @@ fn stressing(container: &Container<'_>) -> Vec<Command> {
         .iter()
         .filter(|it| is_stressor(it.program()));
     let mut called: Vec<Command> = called.map(trusted).collect();
-    let mut arguments = words(field);
+    let mut arguments = argv(field);
     let starts_shell = arguments
         .first()
         .is_some_and(|it| SHELLS.contains(&basename(it)));
@@ -198,7 +201,7 @@ fn stressing(container: &Container<'_>) -> Vec<Command> {
             called.push(bare(image(field)));
         }
     }
-    let unparsed = UNMISTAKABLE
+    let unparsed = UNAMBIGUOUS_STRESSORS
         .iter()
         .filter(|it| mentions(&script.unparsed, &[it]));
     called.extend(unparsed.map(|it| bare(it)));
@@ -208,7 +211,7 @@ fn stressing(container: &Container<'_>) -> Vec<Command> {
 
 /// Returns true for sysbench's database benchmarks, which load a server and not their node.
 fn is_sql_client(command: &Command) -> bool {
-    let is_sql = |word: &String| word.starts_with("--db-driver") || word.contains("oltp");
+    let is_sql = |arg: &String| arg.starts_with("--db-driver") || arg.contains("oltp");
     command.program().ends_with("sysbench") && command.words.iter().any(is_sql)
 }
 
@@ -224,55 +227,54 @@ pub(super) fn is_stressor_image(image: &str) -> bool {
 }
 
 /// Returns the command's own time limit, in seconds.
-fn limit(command: &Command) -> Option<u64> {
+fn time_limit(command: &Command) -> Option<u64> {
     let row = STRESSORS.iter().find(|row| row.0 == command.program());
     // If only the image name identifies the tool, assume the options of stress-ng.
     let options = row.map_or(STRESSORS[2].1, |row| row.1);
-    let own = option(&command.words, options).and_then(seconds);
-    let outer = command.limit.as_deref().and_then(seconds);
+    let own = option_value(&command.words, options).and_then(parse_seconds);
+    let outer = command.limit.as_deref().and_then(parse_seconds);
     [own, outer].into_iter().flatten().min()
 }
 
 /// Returns the value of an option written as `--name value` or `--name=value`.
-fn option<'a>(words: &'a [String], names: &[&str]) -> Option<&'a str> {
-    words
-        .iter()
+fn option_value<'a>(args: &'a [String], names: &[&str]) -> Option<&'a str> {
+    args.iter()
         .enumerate()
-        .find_map(|(index, word)| match word.split_once('=') {
+        .find_map(|(index, arg)| match arg.split_once('=') {
             Some((name, value)) if names.contains(&name) => Some(value),
-            _ if names.contains(&word.as_str()) => {
-                words.get(index.saturating_add(1)).map(String::as_str)
+            _ if names.contains(&arg.as_str()) => {
+                args.get(index.saturating_add(1)).map(String::as_str)
             }
             _ => None,
         })
 }
 
-impl Load {
-    fn is_asked(&self, words: &[String]) -> bool {
-        words.iter().any(|word| {
-            let name = word.split('=').next().unwrap_or_default();
-            self.options.contains(&name) || name == self.amount
+impl LoadKind {
+    fn is_requested(&self, args: &[String]) -> bool {
+        args.iter().any(|arg| {
+            let name = arg.split('=').next().unwrap_or_default();
+            self.options.contains(&name) || name == self.amount_option
         })
     }
 
     /// Returns the requested percentage. An absolute amount may be the entire resource, so it
     /// counts as 100.
-    fn percent(&self, words: &[String]) -> u32 {
-        let text = option(words, &[self.amount]);
+    fn percent(&self, args: &[String]) -> u32 {
+        let text = option_value(args, &[self.amount_option]);
         let number = |text: &str| text.trim_end_matches('%').parse::<u32>().ok();
-        let relative = |text: &&str| text.ends_with('%') || self.amount == CPU_LOAD;
+        let relative = |text: &&str| text.ends_with('%') || self.amount_option == CPU_LOAD;
         let percent = text.filter(relative).and_then(number).unwrap_or(100);
-        if self.amount != CPU_LOAD {
+        if self.amount_option != CPU_LOAD {
             return percent;
         }
         // 0 means one worker for each CPU of the node. Without the option, other stressors load the
         // CPU fully.
-        let workers = option(words, &["--cpu", "-c"]).and_then(number);
+        let workers = option_value(args, &["--cpu", "-c"]).and_then(number);
         cpu_load(workers.map_or(u32::MAX, |it| it.max(1)), percent)
     }
 }
 
-pub(super) fn seconds(text: &str) -> Option<u64> {
+pub(super) fn parse_seconds(text: &str) -> Option<u64> {
     let unit = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let number: u64 = text.strip_suffix(unit)?.parse().ok()?;
     let (_, factor) = UNITS.iter().find(|(name, _)| *name == unit)?;
@@ -287,7 +289,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_stress_image_generates_load_unless_it_runs_another_program() {
+    fn stress_image_generates_load_unless_it_runs_another_program() {
         for (container, expected) in [
             (json!({"image": "stress", "args": ["-c", "1"]}), 1),
             (json!({"image": "stress", "command": ["sh", "-c", "$X"]}), 1),
@@ -296,14 +298,14 @@ mod tests {
             (json!({"command": ["sh", "-c", "echo stress -c 1"]}), 0),
             (json!({"command": ["sh", "-c", "stress-ng 'x"]}), 1),
         ] {
-            let parsed = Container::parse(&Field::at("", &container));
-            assert_eq!(stressing(&parsed).len(), expected, "{container}");
+            let parsed = ParsedContainer::parse(&Field::at("", &container));
+            assert_eq!(stress_commands(&parsed).len(), expected, "{container}");
         }
     }
 
     #[test]
-    fn a_limit_of_zero_is_none() {
-        assert_eq!(seconds("2m"), Some(120));
-        assert_eq!(seconds("0"), None);
+    fn zero_time_limit_means_no_limit() {
+        assert_eq!(parse_seconds("2m"), Some(120));
+        assert_eq!(parse_seconds("0"), None);
     }
 }

@@ -7,7 +7,7 @@
 mod apply;
 mod call;
 mod container;
-mod harm;
+mod rbac_risk;
 mod findings;
 mod kinds;
 mod kubectl;
@@ -15,20 +15,20 @@ mod load;
 mod partition;
 mod patch;
 mod placement;
-mod program;
-mod rights;
+mod workload_spec;
+mod rbac;
 mod script;
-mod tool;
+mod node_tools;
 mod volume;
 
 pub use partition::read_opened;
-pub(super) use partition::{read_foreign, read_policy};
-pub(super) use program::{read_program, read_suspicion};
-pub(crate) use rights::is_granted;
+pub(super) use partition::{read_policy, read_third_party_policy};
+pub(crate) use rbac::is_granted;
+pub(super) use workload_spec::{read_suspicion, read_workload};
 
 use crate::fault::labels::{PROGRAM_LABELS, declares_chaos};
 use crate::fault::writes::STOP_LABEL;
-use crate::fault::{Action, Aim, Effect, Fault, Intensity, Lifetime, Overlap};
+use crate::fault::{Action, Effect, Fault, FaultTarget, Intensity, Lifetime, Overlap};
 use crate::object::Object;
 
 /// Paths to the metadata of the Jobs and pods that an object creates.
@@ -47,11 +47,17 @@ pub(crate) fn is_marked(object: &Object) -> bool {
 }
 
 /// Creates a fault at `field` that selects its targets when it runs.
-fn fault(field: &str, (action, effect): (Action, Effect), aim: Aim, lifetime: Lifetime) -> Fault {
+fn fault(
+    field: &str,
+    action: Action,
+    effect: Effect,
+    target: FaultTarget,
+    lifetime: Lifetime,
+) -> Fault {
     Fault {
         action,
         effect,
-        aim,
+        aim: target,
         lifetime,
         overlap: Overlap::AtMost(1),
         intensity: Intensity::default(),
@@ -68,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_labels_of_a_template_mark_a_program() {
+    fn pod_template_labels_mark_a_workload() {
         let job = |labels: &Value| {
             Object::new(json!({
                 "apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "x"},

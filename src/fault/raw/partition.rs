@@ -4,31 +4,32 @@
 use crate::fault::labels::{POLICY_LABELS, declares_chaos};
 use crate::fault::workload::experiment;
 use crate::fault::{
-    Action, Aim, Effect, Experiment, Fault, Intensity, Isolation, Lifetime, Namespaces,
-    NetworkPolicy, Overlap, PodQuery, Reading, Surroundings, Target, Ties, Tool, litmus,
+    Action, DependencyClass, Effect, Experiment, Fault, FaultTarget, Intensity, Isolation,
+    Lifetime, Namespaces, NetworkPolicy, Overlap, PodQuery, ReadResult, ReferencedObjects, Target,
+    Tool, litmus,
 };
 use crate::object::Object;
 
 /// Peers that a NetworkPolicy without a chaos label may cut off, and the effect on a member.
-const TIES: &[(Ties, Effect)] = &[
-    (Ties::Vital, Effect::Isolated),
-    (Ties::Helpful, Effect::Degraded),
+const PEER_EFFECTS: &[(DependencyClass, Effect)] = &[
+    (DependencyClass::Vital, Effect::Isolated),
+    (DependencyClass::Helpful, Effect::Degraded),
 ];
 
 /// Reads a NetworkPolicy. If it declares itself as chaos, its rules are ignored and every pod that
 /// it selects counts as isolated. Any other policy is judged by the peers that it newly cuts off.
-pub(in crate::fault) fn read_policy(object: &Object, surroundings: &Surroundings) -> Reading {
-    if litmus::owns(object, surroundings) {
+pub(in crate::fault) fn read_policy(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
+    if litmus::is_owned_by_engine(object, referenced) {
         return Ok(None);
     }
     let policy = NetworkPolicy::read(object)?;
     if !policy.isolates() {
         return Ok(None);
     }
-    if marked(object) || litmus::claims(object) {
-        return Ok(Some(declared(object, policy)));
+    if has_chaos_label(object) || litmus::has_litmus_label(object) {
+        return Ok(Some(declared_experiment(object, policy)));
     }
-    Ok(Some(undeclared(object, &policy)))
+    Ok(Some(undeclared_experiment(object, &policy)))
 }
 
 /// Reads an updated NetworkPolicy that blocks nothing. Pods that it no longer selects may have had
@@ -38,30 +39,34 @@ pub(in crate::fault) fn read_policy(object: &Object, surroundings: &Surroundings
 /// # Errors
 ///
 /// Returns an error if a field has the wrong type or a value that is invalid in a NetworkPolicy.
-pub fn read_opened(object: &Object) -> Reading {
+pub fn read_opened(object: &Object) -> ReadResult {
     if !object.is("networking.k8s.io", "NetworkPolicy") {
         return Ok(None);
     }
     let policy = NetworkPolicy::read(object)?;
-    Ok((!policy.isolates()).then(|| undeclared(object, &policy)))
+    Ok((!policy.isolates()).then(|| undeclared_experiment(object, &policy)))
 }
 
 /// Returns the experiment of a policy that does not declare itself as chaos.
-fn undeclared(object: &Object, policy: &NetworkPolicy) -> Experiment {
-    let fault = |(ties, effect): &(Ties, Effect)| {
+fn undeclared_experiment(object: &Object, policy: &NetworkPolicy) -> Experiment {
+    let fault = |(peers, effect): &(DependencyClass, Effect)| {
         let isolation = Isolation {
             policy: policy.clone(),
-            ties: *ties,
+            ties: *peers,
         };
-        fault(object, *effect, Aim::Isolation(Box::new(isolation)))
+        fault(object, *effect, FaultTarget::Isolation(Box::new(isolation)))
     };
     Experiment {
         declared: false,
-        ..experiment(object, Tool::Kubernetes, TIES.iter().map(fault).collect())
+        ..experiment(
+            object,
+            Tool::Kubernetes,
+            PEER_EFFECTS.iter().map(fault).collect(),
+        )
     }
 }
 
-fn declared(object: &Object, policy: NetworkPolicy) -> Experiment {
+fn declared_experiment(object: &Object, policy: NetworkPolicy) -> Experiment {
     let query = PodQuery {
         namespaces: Namespaces::of(&policy.namespace),
         labels: policy.pods,
@@ -71,16 +76,16 @@ fn declared(object: &Object, policy: NetworkPolicy) -> Experiment {
     experiment(
         object,
         Tool::Kubernetes,
-        vec![fault(object, Effect::Isolated, Aim::Pods(target))],
+        vec![fault(object, Effect::Isolated, FaultTarget::Pods(target))],
     )
 }
 
-fn fault(object: &Object, effect: Effect, aim: Aim) -> Fault {
+fn fault(object: &Object, effect: Effect, target: FaultTarget) -> Fault {
     let field = object.spec().path().to_owned();
     Fault {
         action: Action::NetworkPartition,
         effect,
-        aim,
+        aim: target,
         lifetime: Lifetime::Forever,
         overlap: Overlap::AtMost(1),
         intensity: Intensity::default(),
@@ -94,14 +99,14 @@ fn fault(object: &Object, effect: Effect, aim: Aim) -> Fault {
 /// Reads a policy of a network plugin or service mesh, which can block traffic like a
 /// NetworkPolicy. Its selectors are not supported, so it is rejected if it declares itself as
 /// chaos.
-pub(in crate::fault) fn read_foreign(object: &Object) -> Reading {
-    if !marked(object) {
+pub(in crate::fault) fn read_third_party_policy(object: &Object) -> ReadResult {
+    if !has_chaos_label(object) {
         return Ok(None);
     }
     let expected = "a NetworkPolicy or a NetworkChaos, whose targets can be determined";
     Err(object.root().get("kind").unreadable(expected))
 }
 
-fn marked(object: &Object) -> bool {
+fn has_chaos_label(object: &Object) -> bool {
     declares_chaos(object.at(&["metadata"]), POLICY_LABELS)
 }

@@ -5,24 +5,26 @@ use serde_json::Value;
 use crate::yaml;
 
 /// Fields of a workload spec whose change replaces the pods. Other fields replace none.
-const REPLACING: &[&str] = &["ordinals", "template"];
+const POD_REPLACING_FIELDS: &[&str] = &["ordinals", "template"];
 
 /// JSON Patch operation that changes nothing.
-const TEST: &str = "test";
+const TEST_OP: &str = "test";
 
 /// Effect of a patch on the pods of a workload.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct Patch {
+pub(super) struct WorkloadPatch {
     /// New replica count, if the patch sets one.
-    pub(super) keeps: Option<u32>,
+    pub(super) replicas: Option<u32>,
     /// True if every pod is replaced.
-    pub(super) replaces: bool,
+    pub(super) replaces_pods: bool,
 }
 
-impl Patch {
+impl WorkloadPatch {
     /// Parses a merge patch or a JSON Patch. Returns `None` if the string is neither.
-    pub(super) fn read(text: &str) -> Option<Self> {
-        let document = yaml::read(text, yaml::LARGEST).into_iter().next()?;
+    pub(super) fn parse(text: &str) -> Option<Self> {
+        let document = yaml::read(text, yaml::MAX_DOCUMENT_BYTES)
+            .into_iter()
+            .next()?;
         let mut patch = Self::default();
         match document.ok()?.value {
             Value::Object(parts) => {
@@ -33,7 +35,7 @@ impl Patch {
             }
             Value::Array(changes) => {
                 for change in &changes {
-                    patch.change(change)?;
+                    patch.add_operation(change)?;
                 }
             }
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => return None,
@@ -41,10 +43,10 @@ impl Patch {
         Some(patch)
     }
 
-    fn change(&mut self, change: &Value) -> Option<()> {
+    fn add_operation(&mut self, change: &Value) -> Option<()> {
         let text = |key: &str| change.get(key).and_then(Value::as_str);
         let (operation, path) = (text("op")?, text("path")?);
-        if operation == TEST || path.starts_with("/metadata/") {
+        if operation == TEST_OP || path.starts_with("/metadata/") {
             return Some(());
         }
         let key = path.strip_prefix("/spec/")?.split('/').next()?;
@@ -55,10 +57,10 @@ impl Patch {
     /// Records a change to a spec field. An invalid replica count is treated as zero.
     fn set(&mut self, key: &str, value: &Value) {
         if key == "replicas" {
-            let keeps = value.as_u64().and_then(|it| u32::try_from(it).ok());
-            self.keeps = Some(keeps.unwrap_or(0));
+            let replicas = value.as_u64().and_then(|it| u32::try_from(it).ok());
+            self.replicas = Some(replicas.unwrap_or(0));
         }
-        self.replaces |= REPLACING.contains(&key);
+        self.replaces_pods |= POD_REPLACING_FIELDS.contains(&key);
     }
 }
 
@@ -67,8 +69,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_patch_says_how_many_pods_are_left_and_whether_they_are_replaced() {
-        let read = |text: &str| Patch::read(text).map(|it| (it.keeps, it.replaces));
+    fn patch_yields_replica_count_and_pod_replacement() {
+        let read =
+            |text: &str| WorkloadPatch::parse(text).map(|it| (it.replicas, it.replaces_pods));
         let cases = [
             ("{\"spec\": {\"replicas\": 0}}", Some((Some(0), false))),
             ("spec: {replicas: 2, template: {}}", Some((Some(2), true))),

@@ -1,6 +1,6 @@
 //! Determines the nodes on which a workload's pods may be scheduled.
 
-use super::program::Program;
+use super::workload_spec::WorkloadSpec;
 use crate::fault::{Listing, Namespaces, NodeQuery, NodeTarget, PodQuery, Selection, Unreadable};
 use crate::object::Field;
 use crate::selector::{LabelSelector, Operator, Requirement, expressions};
@@ -10,24 +10,24 @@ const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// Returns the nodes on which the pods may be scheduled. Unsupported constraints (taints and
 /// anti-affinity) are ignored, so the result is a superset.
-pub(super) fn nodes(program: &Program<'_>) -> Result<NodeTarget, Unreadable> {
-    let name = program.pod.get("nodeName");
-    let (nodes, hosting) = match name.text()? {
+pub(super) fn nodes(workload: &WorkloadSpec<'_>) -> Result<NodeTarget, Unreadable> {
+    let name = workload.pod.get("nodeName");
+    let (nodes, hosting) = match name.string()? {
         // `nodeName` bypasses the scheduler.
-        Some(name) if !name.is_empty() => (Some(named(vec![name.to_owned()])), None),
-        Some(_) | None => (chosen(program)?, hosting(program)?),
+        Some(name) if !name.is_empty() => (Some(query_by_names(vec![name.to_owned()])), None),
+        Some(_) | None => (selected_nodes(workload)?, colocated_pods(workload)?),
     };
     Ok(NodeTarget {
         nodes,
         hosting,
-        mode: program.mode,
+        mode: workload.mode,
         field: name.path().to_owned(),
     })
 }
 
 /// Returns true if the pods are tied to particular nodes: by name, by hostname label, or by affinity to other pods.
-pub(super) fn is_pinned(program: &Program<'_>) -> Result<bool, Unreadable> {
-    let target = nodes(program)?;
+pub(super) fn is_pinned(workload: &WorkloadSpec<'_>) -> Result<bool, Unreadable> {
+    let target = nodes(workload)?;
     let by_hostname = |it: &Requirement| it.key == HOSTNAME && it.operator == Operator::In;
     let is_named = |query: NodeQuery| {
         let mut requirements = query.labels.iter().flat_map(|it| &it.requirements);
@@ -36,7 +36,7 @@ pub(super) fn is_pinned(program: &Program<'_>) -> Result<bool, Unreadable> {
     Ok(target.hosting.is_some() || target.nodes.is_some_and(is_named))
 }
 
-fn named(names: Vec<String>) -> NodeQuery {
+fn query_by_names(names: Vec<String>) -> NodeQuery {
     NodeQuery {
         names,
         ..NodeQuery::default()
@@ -44,16 +44,16 @@ fn named(names: Vec<String>) -> NodeQuery {
 }
 
 /// Returns the nodes allowed by `nodeSelector` and node affinity; `None` if any node is allowed.
-fn chosen(program: &Program<'_>) -> Result<Option<NodeQuery>, Unreadable> {
-    let selector = program.pod.get("nodeSelector").text_map()?;
+fn selected_nodes(workload: &WorkloadSpec<'_>) -> Result<Option<NodeQuery>, Unreadable> {
+    let selector = workload.pod.get("nodeSelector").string_map()?;
     let mut labels = LabelSelector::equalities(&selector.unwrap_or_default());
-    let affinity = program.pod.get("affinity").get("nodeAffinity");
+    let affinity = workload.pod.get("affinity").get("nodeAffinity");
     let terms = affinity.get(REQUIRED).get("nodeSelectorTerms").items()?;
     // Terms are ORed, which a label selector cannot express, so only a single term is used.
     if let [term] = &terms[..] {
         let names = field_names(&term.get("matchFields"))?;
         if let Some(names) = names {
-            return Ok(Some(named(names)));
+            return Ok(Some(query_by_names(names)));
         }
         labels.requirements.extend(requirements(term)?);
     }
@@ -68,7 +68,7 @@ fn requirements(term: &Field<'_>) -> Result<Vec<Requirement>, Unreadable> {
     let all = term.get("matchExpressions");
     let mut found = Vec::new();
     for expression in all.items()? {
-        let operator = expression.get("operator").required_text()?;
+        let operator = expression.get("operator").required_string()?;
         if !["Gt", "Lt"].contains(&operator) {
             let one = serde_json::Value::Array(expression.value().cloned().into_iter().collect());
             found.extend(expressions(&Field::at(expression.path(), &one))?);
@@ -83,23 +83,23 @@ fn field_names(fields: &Field<'_>) -> Result<Option<Vec<String>>, Unreadable> {
     let [field] = &fields[..] else {
         return Ok(None);
     };
-    let by_name = field.get("key").text()? == Some("metadata.name");
-    let is_in = field.get("operator").text()? == Some("In");
-    let values = field.get("values").texts()?;
+    let by_name = field.get("key").string()? == Some("metadata.name");
+    let is_in = field.get("operator").string()? == Some("In");
+    let values = field.get("values").strings()?;
     Ok(values.filter(|_| by_name && is_in))
 }
 
 /// Returns the pods with which pod affinity requires these pods to share a node.
-fn hosting(program: &Program<'_>) -> Result<Option<Selection>, Unreadable> {
-    let affinity = program.pod.get("affinity").get("podAffinity");
+fn colocated_pods(workload: &WorkloadSpec<'_>) -> Result<Option<Selection>, Unreadable> {
+    let affinity = workload.pod.get("affinity").get("podAffinity");
     for term in affinity.get(REQUIRED).items()? {
-        if term.get("topologyKey").text()? != Some(HOSTNAME) {
+        if term.get("topologyKey").string()? != Some(HOSTNAME) {
             continue;
         }
-        let listed = term.get("namespaces").texts()?.unwrap_or_default();
+        let listed = term.get("namespaces").strings()?.unwrap_or_default();
         let namespaces = match (term.get("namespaceSelector").is_set(), listed.is_empty()) {
             (true, _) => Namespaces::All,
-            (false, true) => Namespaces::of(program.namespace),
+            (false, true) => Namespaces::of(workload.namespace),
             (false, false) => Namespaces::Named(listed),
         };
         let query = PodQuery {
@@ -120,12 +120,12 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::fault::Surroundings;
+    use crate::fault::ReferencedObjects;
 
     #[test]
-    fn an_empty_name_of_a_node_leaves_the_choice_to_the_labels() {
+    fn empty_node_name_falls_back_to_the_node_selector() {
         let pod = json!({"nodeName": "", "nodeSelector": {"disk": "ssd"}});
-        let chosen = nodes(&Program::of_pod(&pod, Surroundings::NONE))
+        let chosen = nodes(&WorkloadSpec::of_pod(&pod, ReferencedObjects::NONE))
             .unwrap()
             .nodes
             .unwrap();
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn fields_name_nodes_where_the_name_has_to_be_one_of_them() {
+    fn match_fields_yields_names_only_for_metadata_name_in() {
         let named = |key: &str, operator: &str| {
             let fields = json!([{"key": key, "operator": operator, "values": ["n1"]}]);
             field_names(&Field::at("matchFields", &fields)).unwrap()
@@ -144,12 +144,12 @@ mod tests {
     }
 
     #[test]
-    fn only_who_has_to_be_on_the_same_node_is_beside_others() {
-        let beside = |topology: &str| {
+    fn pod_affinity_colocates_only_with_hostname_topology() {
+        let colocated = |topology: &str| {
             let labels = json!({"matchLabels": {"app": "pg"}});
             let term = json!({"topologyKey": topology, "labelSelector": labels});
             let pod = json!({"affinity": {"podAffinity": {REQUIRED: [term]}}});
-            hosting(&Program::of_pod(&pod, Surroundings::NONE)).unwrap()
+            colocated_pods(&WorkloadSpec::of_pod(&pod, ReferencedObjects::NONE)).unwrap()
         };
         let query = PodQuery {
             namespaces: Namespaces::of("db"),
@@ -158,8 +158,8 @@ mod tests {
             },
             ..PodQuery::default()
         };
-        let found = beside("kubernetes.io/hostname").unwrap();
+        let found = colocated("kubernetes.io/hostname").unwrap();
         assert_eq!(found.queries, [query]);
-        assert_eq!(beside("topology.kubernetes.io/zone"), None);
+        assert_eq!(colocated("topology.kubernetes.io/zone"), None);
     }
 }

@@ -3,13 +3,13 @@
 
 use std::time::Duration;
 
-use super::call::{Reach, leads_elsewhere, selects_cluster, waits};
-use super::container::{CLIENTS, Container, is_privileged, mentions, words};
+use super::call::{Certainty, blocking_time, changes_identity, selects_cluster};
+use super::container::{CLIENTS, ParsedContainer, argv, is_privileged, mentions};
 use super::findings::Findings;
-use super::load::{is_stressor, seconds};
-use super::program::Program;
-use super::tool::is_tool;
-use super::{kubectl, rights, volume};
+use super::load::{is_stressor, parse_seconds};
+use super::node_tools::is_tool;
+use super::workload_spec::WorkloadSpec;
+use super::{kubectl, rbac, volume};
 use crate::calendar::parse_duration;
 use crate::fault::shell::{Command, basename};
 use crate::fault::workload::image;
@@ -17,7 +17,7 @@ use crate::fault::{Action, Fault, Lifetime, Note, Unreadable};
 use crate::object::Field;
 
 /// Programs that harm nothing, whatever their arguments.
-const HARMLESS: &[&str] = &[
+const HARMLESS_COMMANDS: &[&str] = &[
     "", ":", "[", "cd", "date", "echo", "exit", "false", "printf", "set", "sleep", "test", "true",
 ];
 
@@ -31,7 +31,7 @@ const CONTEXT_SWITCHES: &[&str] = &[
     "use-context",
 ];
 /// Images that run chaos experiments from a file.
-pub(super) const RUNNERS: &[&str] = &["chaostoolkit", "chaos-toolkit"];
+pub(super) const RUNNER_IMAGES: &[&str] = &["chaostoolkit", "chaos-toolkit"];
 /// Signs that a script calls the API server without a client.
 const DIRECT_ACCESS: &[&str] = &[
     "KUBERNETES_SERVICE_HOST",
@@ -45,29 +45,29 @@ const DESTRUCTIVE_HTTP: &[&str] = &["-XDELETE", "DELETE", "eviction"];
 
 /// Reads the API requests of a container. `has_other_fault` is true if it is already known to disturb its node.
 pub(super) fn read(
-    program: &Program<'_>,
-    container: &Container<'_>,
+    workload: &WorkloadSpec<'_>,
+    container: &ParsedContainer<'_>,
     has_other_fault: bool,
 ) -> Result<Findings, Unreadable> {
-    let runs_chaos = RUNNERS.contains(&image(&container.field));
+    let runs_chaos = RUNNER_IMAGES.contains(&image(&container.field));
     let calls_api = runs_chaos || calls_api(&container.field);
     // On a long-running workload the label marks a victim, unless the workload calls the API server itself.
-    let marked = program.marked && (calls_api || !(program.serves || has_other_fault));
+    let marked = workload.marked && (calls_api || !(workload.long_running || has_other_fault));
     if !(marked || calls_api) {
         return Ok(Findings::default());
     }
-    let (mut found, unresolved) = parsed(program, container)?;
+    let (mut findings, unresolved) = read_commands(workload, container)?;
     let is_complete = unresolved.is_empty() && container.script.is_complete();
     if runs_chaos || !is_complete && (marked || may_destroy(container, &unresolved)) {
-        found.add(bounded_by_rbac(program, container, calls_api)?);
+        findings.add(bounded_by_rbac(workload, container, calls_api)?);
     }
-    found.declared |= runs_chaos;
-    Ok(found)
+    findings.declared |= runs_chaos;
+    Ok(findings)
 }
 
 /// Returns true if the image or the command line refers to the API server.
 pub(super) fn calls_api(container: &Field<'_>) -> bool {
-    let words = words(container);
+    let words = argv(container);
     CLIENTS.contains(&image(container)) || mentions(&words, CLIENTS) || has_direct_access(&words)
 }
 
@@ -77,9 +77,9 @@ fn has_direct_access(words: &[String]) -> bool {
 }
 
 /// Returns true if an unresolved command or an unparsed line looks like a destructive API request.
-fn may_destroy(container: &Container<'_>, unresolved: &[&Command]) -> bool {
-    let is_direct = has_direct_access(&words(&container.field));
-    let commands = unresolved.iter().map(|it| request(it));
+fn may_destroy(container: &ParsedContainer<'_>, unresolved: &[&Command]) -> bool {
+    let is_direct = has_direct_access(&argv(&container.field));
+    let commands = unresolved.iter().map(|it| request_args(it));
     let lines = container.script.unparsed.iter().map(|it| vec![it.clone()]);
     commands.chain(lines).any(|words| {
         mentions(&words, CLIENTS) && mentions(&words, DESTRUCTIVE)
@@ -88,73 +88,78 @@ fn may_destroy(container: &Container<'_>, unresolved: &[&Command]) -> bool {
 }
 
 /// Reads each command by itself. Also returns the commands whose worst case is unknown.
-fn parsed<'c>(
-    program: &Program<'_>,
-    container: &'c Container<'_>,
+fn read_commands<'c>(
+    workload: &WorkloadSpec<'_>,
+    container: &'c ParsedContainer<'_>,
 ) -> Result<(Findings, Vec<&'c Command>), Unreadable> {
     let field = &container.field;
     // The faults of a restarting container last until the pod ends, however long it waits in
     // between.
-    let once = !program.serves && !program.restarts(field)?;
-    let end = program.lifetime(None)?;
+    let once = !workload.long_running && !workload.restarts(field)?;
+    let end = workload.lifetime(None)?;
     // Another kubeconfig may have any namespace as its default.
     let default = if has_other_identity(container) {
         ""
     } else {
-        program.namespace
+        workload.namespace
     };
-    let is_this_cluster = !uses_kubeconfig(field) && !mentions(&words(field), CONTEXT_SWITCHES);
-    let before = earlier(program, field).into_iter().filter(|_| once);
-    let mut waited = total(before.map(|it| pauses(&Container::parse(&it))));
-    let (mut found, mut unresolved) = (Findings::default(), Vec::new());
+    let is_this_cluster = !uses_kubeconfig(field) && !mentions(&argv(field), CONTEXT_SWITCHES);
+    let before = preceding_init_containers(workload, field)
+        .into_iter()
+        .filter(|_| once);
+    let mut waited = total(before.map(|it| container_wait(&ParsedContainer::parse(&it))));
+    let (mut findings, mut unresolved) = (Findings::default(), Vec::new());
     for command in &container.script.commands {
         let name = command.program();
         if once {
-            waited = total([waited, pause(command)]);
+            waited = total([waited, command_wait(command)]);
         }
-        let is_known = HARMLESS.contains(&name) || is_stressor(name) || is_tool(name);
+        let is_known = HARMLESS_COMMANDS.contains(&name) || is_stressor(name) || is_tool(name);
         let delay = waited.filter(|_| !(once && command.repeats));
-        let read = |namespace: &str, reach: Reach| {
+        let read = |namespace: &str, certainty: Certainty| {
             CLIENTS.contains(&name).then_some(())?;
-            let faults = kubectl::read(namespace, command, field.path(), reach)?.into_iter();
-            Some(faults.map(|it| postponed(it, delay, program, end)))
+            let faults = kubectl::read(namespace, command, field.path(), certainty)?.into_iter();
+            Some(faults.map(|it| extend_by_delay(it, delay, workload, end)))
         };
-        let evidence = read(program.namespace, Reach::Certain)
+        let evidence = read(workload.namespace, Certainty::Certain)
             .filter(|_| is_this_cluster && !command.words.iter().any(|it| selects_cluster(it)));
         let evidence: Vec<Fault> = evidence.into_iter().flatten().collect();
-        let worst_case = read(default, Reach::Possible);
+        let worst_case = read(default, Certainty::Possible);
         if worst_case.is_none() && !is_known || command.writes_file {
             unresolved.push(command);
         }
         let worst_case = worst_case.map_or_else(|| evidence.clone(), Iterator::collect);
-        found.faults.extend(worst_case);
-        found.evidence.extend(evidence);
+        findings.faults.extend(worst_case);
+        findings.evidence.extend(evidence);
     }
-    Ok((found, unresolved))
+    Ok((findings, unresolved))
 }
 
 /// Returns the init containers that must finish before this container starts. Sidecars do not.
-fn earlier<'a>(program: &Program<'a>, container: &Field<'_>) -> Vec<Field<'a>> {
-    let first = program.pod.get("initContainers").items();
+fn preceding_init_containers<'a>(
+    workload: &WorkloadSpec<'a>,
+    container: &Field<'_>,
+) -> Vec<Field<'a>> {
+    let first = workload.pod.get("initContainers").items();
     let before = first.unwrap_or_default().into_iter();
     let before = before.take_while(|it| it.path() != container.path());
-    let ends = |it: &Field<'_>| it.get("restartPolicy").text().ok().flatten() != Some("Always");
+    let ends = |it: &Field<'_>| it.get("restartPolicy").string().ok().flatten() != Some("Always");
     before.filter(ends).collect()
 }
 
 /// Returns how long a container waits in total; `None` if that has no bound.
-fn pauses(container: &Container<'_>) -> Option<Duration> {
-    total(container.script.commands.iter().map(pause))
+fn container_wait(container: &ParsedContainer<'_>) -> Option<Duration> {
+    total(container.script.commands.iter().map(command_wait))
 }
 
 /// Returns how long a command waits; `None` if that has no bound, as in a loop.
-fn pause(command: &Command) -> Option<Duration> {
+fn command_wait(command: &Command) -> Option<Duration> {
     let own = match command.program() {
         "sleep" => total(command.words.iter().skip(1).map(|it| sleep_duration(it))),
-        name if CLIENTS.contains(&name) => waits(&command.words),
+        name if CLIENTS.contains(&name) => blocking_time(&command.words),
         _ => Some(Duration::ZERO),
     };
-    let limit = command.limit.as_deref().and_then(seconds);
+    let limit = command.limit.as_deref().and_then(parse_seconds);
     let once = own.into_iter().chain(limit.map(Duration::from_secs)).min();
     once.filter(|it| it.is_zero() || !command.repeats)
 }
@@ -171,20 +176,25 @@ fn total(times: impl IntoIterator<Item = Option<Duration>>) -> Option<Duration> 
 }
 
 /// Extends an instant fault that follows a delay until that delay or the pod ends: it is not judged again by then.
-fn postponed(fault: Fault, delay: Option<Duration>, program: &Program<'_>, end: Lifetime) -> Fault {
+fn extend_by_delay(
+    fault: Fault,
+    delay: Option<Duration>,
+    workload: &WorkloadSpec<'_>,
+    end: Lifetime,
+) -> Fault {
     if fault.lifetime != Lifetime::Instant || delay == Some(Duration::ZERO) {
         return fault;
     }
     Fault {
         lifetime: delay.map_or(Lifetime::Forever, Lifetime::For).min(end),
-        duration_field: program.deadline().path().to_owned(),
+        duration_field: workload.deadline().path().to_owned(),
         ..fault
     }
 }
 
 /// Returns the words and the input of a command, without what `kubectl exec` runs in another pod, unless that is a
 /// client too.
-fn request(command: &Command) -> Vec<String> {
+fn request_args(command: &Command) -> Vec<String> {
     let inner = exec_arguments(command);
     let skipped = if mentions(inner, CLIENTS) {
         0
@@ -206,19 +216,19 @@ fn exec_arguments(command: &Command) -> &[String] {
 }
 
 fn uses_kubeconfig(container: &Field<'_>) -> bool {
-    let variables = container.get("env").items().unwrap_or_default();
-    let is_set = |it: &Field<'_>| it.get("name").text().ok().flatten() == Some(KUBECONFIG);
-    variables.iter().any(is_set) || mentions(&words(container), &[KUBECONFIG])
+    let env = container.get("env").items().unwrap_or_default();
+    let is_set = |it: &Field<'_>| it.get("name").string().ok().flatten() == Some(KUBECONFIG);
+    env.iter().any(is_set) || mentions(&argv(container), &[KUBECONFIG])
 }
 
 /// Returns true if a client may use another identity than the pod's ServiceAccount, or another cluster.
-fn has_other_identity(container: &Container<'_>) -> bool {
+fn has_other_identity(container: &ParsedContainer<'_>) -> bool {
     let has_flag = |words: &mut dyn Iterator<Item = &str>| {
         let is_client = |word: &str| CLIENTS.contains(&basename(word.trim_matches(['"', '\''])));
-        words.skip_while(|it| !is_client(it)).any(leads_elsewhere)
+        words.skip_while(|it| !is_client(it)).any(changes_identity)
     };
     let in_command = |command: &Command| {
-        let words = request(command);
+        let words = request_args(command);
         mentions(exec_arguments(command), CLIENTS)
             || has_flag(&mut words.iter().flat_map(|it| it.split_whitespace()))
     };
@@ -231,26 +241,26 @@ fn has_other_identity(container: &Container<'_>) -> bool {
 /// Returns the worst case of an unknown script: what its ServiceAccount may do. With access to the node, or with another
 /// identity, that is anything.
 fn bounded_by_rbac(
-    program: &Program<'_>,
-    container: &Container<'_>,
+    workload: &WorkloadSpec<'_>,
+    container: &ParsedContainer<'_>,
     calls_api: bool,
 ) -> Result<Findings, Unreadable> {
-    const WHAT: &str = "the effect of this container cannot be determined from the object, so it may do anything \
+    const UNKNOWN_EFFECT: &str = "the effect of this container cannot be determined from the object, so it may do anything \
      that its ServiceAccount may";
-    const WHO: &str = "neither the effect of this container nor its identity can be determined from the object, \
+    const UNKNOWN_IDENTITY: &str = "neither the effect of this container nor its identity can be determined from the object, \
      so it may do anything";
     let field = &container.field;
-    let unknown = |why: &str| Findings::possible(vec![Fault::untold(field.path(), why)]);
-    if is_privileged(field) || program.sees_node() || volume::has_node(program) {
-        return Ok(unknown(WHAT));
+    let unknown = |reason: &str| Findings::possible(vec![Fault::unresolved(field.path(), reason)]);
+    if is_privileged(field) || workload.has_host_pid() || volume::controls_node(workload) {
+        return Ok(unknown(UNKNOWN_EFFECT));
     }
-    if has_other_identity(container) || calls_api && rights::is_anybody(program, field) {
-        return Ok(unknown(WHO));
+    if has_other_identity(container) || calls_api && rbac::has_unknown_identity(workload, field) {
+        return Ok(unknown(UNKNOWN_IDENTITY));
     }
-    let Some(rights) = rights::of(program, field) else {
-        return Ok(unknown(WHAT));
+    let Some(grants) = rbac::grants_of(workload, field) else {
+        return Ok(unknown(UNKNOWN_EFFECT));
     };
-    let mut faults = rights.faults(field.path(), program.lifetime(None)?);
+    let mut faults = grants.faults(field.path(), workload.lifetime(None)?);
     if force_deletes(container) {
         for kill in faults.iter_mut().filter(|it| it.action == Action::PodKill) {
             kill.intensity.grace = Some(Duration::ZERO);
@@ -259,7 +269,7 @@ fn bounded_by_rbac(
     Ok(Findings {
         notes: vec![Note {
             field: field.path().to_owned(),
-            message: rights.sentence(),
+            message: grants.describe(),
         }],
         ..Findings::possible(faults)
     })
@@ -267,8 +277,8 @@ fn bounded_by_rbac(
 
 /// Returns true if the script deletes with `--force`, which skips the grace period. For a drain the flag means
 /// something else.
-fn force_deletes(container: &Container<'_>) -> bool {
-    let mut requests = container.script.commands.iter().map(request);
+fn force_deletes(container: &ParsedContainer<'_>) -> bool {
+    let mut requests = container.script.commands.iter().map(request_args);
     requests.any(|words| mentions(&words, &["delete"]) && mentions(&words, &["--force"]))
 }
 
@@ -278,9 +288,9 @@ mod tests {
 
     use super::*;
 
-    fn with_script<T>(script: &str, read: impl Fn(&Container<'_>) -> T) -> T {
+    fn with_script<T>(script: &str, read: impl Fn(&ParsedContainer<'_>) -> T) -> T {
         let container = json!({"command": ["sh", "-c", script]});
-        read(&Container::parse(&Field::at("", &container)))
+        read(&ParsedContainer::parse(&Field::at("", &container)))
     }
 
     #[test]
@@ -313,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn waiting_has_no_bound_in_a_loop() {
+    fn wait_in_a_loop_is_unbounded() {
         for (script, seconds) in [
             ("kubectl wait pod/pg-0; sleep 1m", Some(90)),
             ("redis-cli wait 1 0", Some(0)),
@@ -322,7 +332,7 @@ mod tests {
             ("sleep $DELAY", None),
         ] {
             let expected = seconds.map(Duration::from_secs);
-            assert_eq!(with_script(script, pauses), expected, "{script}");
+            assert_eq!(with_script(script, container_wait), expected, "{script}");
         }
     }
 

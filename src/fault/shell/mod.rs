@@ -88,7 +88,7 @@ impl Script {
 
     /// Adds a command, or the commands of the script that it hands to a shell.
     fn push(&mut self, command: Command, nesting: Nesting) {
-        let command = command.unwrapped();
+        let command = command.strip_wrappers();
         let Some(text) = command.inner_script() else {
             return self.commands.push(command);
         };
@@ -123,7 +123,7 @@ impl Command {
     }
 
     /// Strips leading assignments and wrappers.
-    fn unwrapped(mut self) -> Self {
+    fn strip_wrappers(mut self) -> Self {
         let mut words = std::mem::take(&mut self.words).into_iter().peekable();
         let is_argo = words.peek().is_some_and(|it| basename(it) == ARGO_EXECUTOR);
         if is_argo && words.clone().any(|it| it == "--") {
@@ -133,12 +133,13 @@ impl Command {
         loop {
             while words.next_if(|it| assigned_value(it).is_some()).is_some() {}
             let program = words.peek().map_or("", |it| basename(it));
-            let Some((wrapper, valued)) = WRAPPERS.iter().find(|row| row.0 == program) else {
+            let Some((wrapper, value_options)) = WRAPPERS.iter().find(|row| row.0 == program)
+            else {
                 break;
             };
             words.next();
             while let Some(option) = words.next_if(|it| it.starts_with('-')) {
-                if valued.contains(&option.as_str()) {
+                if value_options.contains(&option.as_str()) {
                     words.next();
                 }
             }

@@ -4,7 +4,7 @@ use super::syntax::{self, Expansion, Token};
 use super::{Command, MAX_DEPTH, Nesting, Script, assigned_value};
 
 /// Keywords that only lead to the next command.
-const SKIPPED: &[&str] = &[
+const SKIPPED_KEYWORDS: &[&str] = &[
     "!", "{", "}", "coproc", "do", "elif", "else", "fi", "if", "then",
 ];
 
@@ -103,7 +103,7 @@ impl Splitter<'_> {
                 self.script.indirect = true;
                 self.mode = Mode::FunctionName;
             }
-            _ => return SKIPPED.contains(&word),
+            _ => return SKIPPED_KEYWORDS.contains(&word),
         }
         true
     }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::asked;
-use crate::inventory::expand::labelled;
+use super::desired_pods;
+use crate::inventory::expand::with_stateful_set_labels;
 use crate::inventory::lenient::map;
 use crate::inventory::world::namespace;
 use crate::inventory::{Owner, Pod};
@@ -18,7 +18,7 @@ pub(super) const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
 pub(super) const PART_OF: &str = "app.kubernetes.io/part-of";
 
 /// A component of a custom resource, for which the operator creates one workload.
-pub(super) struct Part<'p> {
+pub(super) struct Component<'p> {
     /// Kind of the workload, `StatefulSet` or `Deployment`.
     pub(super) workload: &'static str,
     /// Name of the workload.
@@ -32,28 +32,28 @@ pub(super) struct Part<'p> {
     pub(super) containers: Vec<&'p str>,
 }
 
-impl Part<'_> {
+impl Component<'_> {
     /// Returns the pods of this component of `object`.
     pub(super) fn pods(&self, object: &Object) -> Vec<Pod> {
         let template = self.template(object.value());
         let pod = |index: u32| {
             let owner = Owner::app(self.workload, self.name.clone());
             let name = format!("{}-{index}", self.name);
-            labelled(Pod::assumed(&template, namespace(object), name, owner))
+            with_stateful_set_labels(Pod::assumed(&template, namespace(object), name, owner))
         };
-        let size = asked(object.value(), &format!("{}/size", self.spec), self.size);
+        let size = desired_pods(object.value(), &format!("{}/size", self.spec), self.size);
         (0..size).map(pod).collect()
     }
 
     fn template(&self, resource: &Value) -> Value {
-        let described = |what: &str| map(resource, &format!("{}/{what}", self.spec));
-        let mut labels: BTreeMap<String, String> = described("labels");
-        let own = self.labels.iter();
-        labels.extend(own.map(|(key, value)| ((*key).to_owned(), (*value).to_owned())));
+        let from_spec = |field: &str| map(resource, &format!("{}/{field}", self.spec));
+        let mut labels: BTreeMap<String, String> = from_spec("labels");
+        let operator_labels = self.labels.iter();
+        labels.extend(operator_labels.map(|(key, value)| ((*key).to_owned(), (*value).to_owned())));
         let containers = self.containers.iter();
         let containers: Vec<Value> = containers.map(|name| json!({"name": name})).collect();
         json!({
-            "metadata": {"labels": labels, "annotations": described("annotations")},
+            "metadata": {"labels": labels, "annotations": from_spec("annotations")},
             "spec": {"containers": containers},
         })
     }

@@ -5,17 +5,17 @@ use serde_json::Value;
 use super::cnpg_backup::{ARCHIVING, BACKUPS, backup, point_in_time, schedules};
 use super::cnpg_pods::expand;
 use super::cnpg_restore::{HEALTHY, restored};
-use super::{Evidence, Family, Known, Told};
+use super::{Evidence, Family, SupportedVersions, VersionSource};
 use crate::inventory::kinds::{CNPG, FAILOVER_QUORUM};
-use crate::inventory::lenient::{condition, count, list, text, truth};
-use crate::inventory::{Database, Pod, PodId, Quorum, Writer, narrow};
+use crate::inventory::lenient::{condition, count, is_true, list, text};
+use crate::inventory::{Database, Pod, PodId, Quorum, Writer, to_u32};
 use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
     resource: CNPG,
-    known: Known {
+    supported: SupportedVersions {
         api: &["v1"],
-        told: &[Told::Annotation("cnpg.io/operatorVersion")],
+        version_sources: &[VersionSource::Annotation("cnpg.io/operatorVersion")],
         newest: (1, 30),
     },
     member_of: |_, pod| member_of(pod),
@@ -26,7 +26,7 @@ pub(super) const FAMILY: Family = Family {
 };
 
 /// Prefixes of the phases in which the operator is changing the cluster.
-const CHANGING: &[&str] = &[
+const BUSY_PHASES: &[&str] = &[
     "Applying configuration",
     "Cluster is restarting",
     "Creating",
@@ -40,7 +40,7 @@ const CHANGING: &[&str] = &[
 ];
 
 /// The subset of those in which it is replacing missing instances.
-const MENDING: &[&str] = &["Creating", "Failing over", "Waiting for the instances"];
+const RECOVERY_PHASES: &[&str] = &["Creating", "Failing over", "Waiting for the instances"];
 
 pub(super) const CLUSTER: &str = "cnpg.io/cluster";
 pub(super) const POD_ROLE: &str = "cnpg.io/podRole";
@@ -77,9 +77,9 @@ fn database(evidence: &Evidence<'_>) -> Database {
         },
         standbys,
         quorum: Quorum::Standbys(standbys_needed(evidence)),
-        unhealthy: evidence.unknown().or_else(|| unhealthy(evidence)),
+        unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
         busy: busy(evidence),
-        mending: mending(evidence),
+        mending: is_recovering(evidence),
         paused: evidence.annotation("cnpg.io/hibernation") == "on",
         lag: None,
         backup: backup(evidence),
@@ -94,7 +94,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
 fn writers(evidence: &Evidence<'_>) -> Vec<PodId> {
     let named = ["/status/currentPrimary", "/status/targetPrimary"];
     let named = named.map(|pointer| text(evidence.value(), pointer));
-    evidence.those(|pod| role(pod) == "primary" || named.contains(&pod.name.as_str()))
+    evidence.members_where(|pod| role(pod) == "primary" || named.contains(&pod.name.as_str()))
 }
 
 /// Returns the role label of a pod, falling back to the label of older operator versions.
@@ -110,12 +110,12 @@ fn role(pod: &Pod) -> &str {
 fn standbys(evidence: &Evidence<'_>, writers: &[PodId]) -> Vec<PodId> {
     let disabled = evidence.annotation("cnpg.io/reconciliationLoop") == "disabled";
     let quorum = failover_quorum(evidence);
-    if disabled || quorum.is_some_and(|it| !names_standbys(it)) {
+    if disabled || quorum.is_some_and(|it| !lists_standbys(it)) {
         return Vec::new();
     }
     let fenced = fenced(evidence);
     let fenced = |pod: &Pod| fenced.iter().any(|it| it == "*" || *it == pod.name);
-    let mut standbys = evidence.those(|pod| role(pod) == "replica" && !fenced(pod));
+    let mut standbys = evidence.members_where(|pod| role(pod) == "replica" && !fenced(pod));
     standbys.retain(|id| !writers.contains(id));
     standbys
 }
@@ -124,7 +124,7 @@ fn standbys(evidence: &Evidence<'_>, writers: &[PodId]) -> Vec<PodId> {
 fn fenced(evidence: &Evidence<'_>) -> Vec<String> {
     match evidence.annotation("cnpg.io/fencedInstances") {
         "" => Vec::new(),
-        written => serde_json::from_str(written).unwrap_or_else(|_| vec!["*".to_owned()]),
+        annotation => serde_json::from_str(annotation).unwrap_or_else(|_| vec!["*".to_owned()]),
     }
 }
 
@@ -142,10 +142,10 @@ fn standbys_needed(evidence: &Evidence<'_>) -> u32 {
         "preferred" => 1,
         _ => number,
     };
-    let checked = truth(settings, "/failoverQuorum")
+    let quorum_enabled = is_true(settings, "/failoverQuorum")
         || evidence.annotation("alpha.cnpg.io/failoverQuorum") == "true";
-    if checked {
-        return confirming.max(promotion_needs(evidence, settings));
+    if quorum_enabled {
+        return confirming.max(standbys_for_promotion(evidence, settings));
     }
     confirming
 }
@@ -162,17 +162,17 @@ const STANDBYS: &str = "/status/standbyNames";
 
 /// Whether a failover quorum is in force. During reconfiguration it lists no standbys, and none is
 /// promoted.
-fn names_standbys(quorum: &Value) -> bool {
+fn lists_standbys(quorum: &Value) -> bool {
     !list(quorum, STANDBYS).is_empty()
 }
 
 /// Returns how many standbys a promotion needs under a failover quorum, so that at least one of
 /// them has every commit.
-fn promotion_needs(evidence: &Evidence<'_>, settings: &Value) -> u32 {
-    let live = failover_quorum(evidence).filter(|it| names_standbys(it));
+fn standbys_for_promotion(evidence: &Evidence<'_>, settings: &Value) -> u32 {
+    let live = failover_quorum(evidence).filter(|it| lists_standbys(it));
     let standbys = match live {
-        Some(quorum) => narrow(list(quorum, STANDBYS).len()),
-        None => potential(evidence, settings),
+        Some(quorum) => to_u32(list(quorum, STANDBYS).len()),
+        None => potential_standbys(evidence, settings),
     };
     let confirming = live.and_then(|it| count(it, "/status/standbyNumber"));
     let confirming = confirming.or_else(|| count(settings, "/number"));
@@ -180,9 +180,9 @@ fn promotion_needs(evidence: &Evidence<'_>, settings: &Value) -> u32 {
 }
 
 /// Counts the potentially synchronous standbys: all other instances, plus the named external ones.
-fn potential(evidence: &Evidence<'_>, settings: &Value) -> u32 {
+fn potential_standbys(evidence: &Evidence<'_>, settings: &Value) -> u32 {
     let named = ["/standbyNamesPre", "/standbyNamesPost"];
-    let named = named.map(|names| narrow(list(settings, names).len()));
+    let named = named.map(|names| to_u32(list(settings, names).len()));
     let others = evidence.size.saturating_sub(1);
     named.into_iter().fold(others, u32::saturating_add)
 }
@@ -221,23 +221,20 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
             "its primary is switching from \"{current}\" to \"{target}\""
         ));
     }
-    if CHANGING
-        .iter()
-        .any(|beginning| phase.starts_with(beginning))
-    {
+    if BUSY_PHASES.iter().any(|prefix| phase.starts_with(prefix)) {
         return Some(format!("its phase is \"{phase}\""));
     }
-    backing_up(evidence)
+    running_backup(evidence)
 }
 
-fn mending(evidence: &Evidence<'_>) -> bool {
+fn is_recovering(evidence: &Evidence<'_>) -> bool {
     let phase = text(evidence.value(), "/status/phase");
-    let mut beginnings = MENDING.iter();
-    beginnings.any(|it| phase.starts_with(it)) && backing_up(evidence).is_none()
+    let mut prefixes = RECOVERY_PHASES.iter();
+    prefixes.any(|it| phase.starts_with(it)) && running_backup(evidence).is_none()
 }
 
 /// Describes an unfinished backup and the pod that it is taken from.
-fn backing_up(evidence: &Evidence<'_>) -> Option<String> {
+fn running_backup(evidence: &Evidence<'_>) -> Option<String> {
     let (backup, unfinished) = BACKUPS.first_unfinished(evidence)?;
     match text(backup.value(), "/status/instanceID/podName") {
         "" => Some(unfinished),

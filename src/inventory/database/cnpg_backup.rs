@@ -5,19 +5,19 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::Evidence;
-use super::backup::{Records, Success, newest};
-use crate::inventory::Backup;
+use super::backup::{CompletedOperation, OperationSchema, newest};
+use crate::inventory::LastBackup;
 use crate::inventory::kinds::{CNPG_BACKUP, CNPG_SCHEDULE, OBJECT_STORE};
-use crate::inventory::lenient::{condition, instant, is_set, list, text, truth};
+use crate::inventory::lenient::{condition, is_set, is_true, list, text, timestamp};
 use crate::object::Object;
 
-pub(super) const BACKUPS: Records = Records {
+pub(super) const BACKUPS: OperationSchema = OperationSchema {
     kind: CNPG_BACKUP,
-    of: "/spec/cluster/name",
+    database_name: "/spec/cluster/name",
     state: "/status/phase",
     succeeded: "completed",
     failed: &["failed", "invalid backup definition"],
-    at: "/status/stoppedAt",
+    finished_at: "/status/stoppedAt",
 };
 
 pub(super) const ARCHIVING: &str = "ContinuousArchiving";
@@ -26,12 +26,12 @@ pub(super) const ARCHIVING: &str = "ContinuousArchiving";
 pub(super) const IN_TREE: &str = "/spec/backup/barmanObjectStore";
 
 /// Whether WAL archiving is configured.
-fn archives(evidence: &Evidence<'_>) -> bool {
+fn archives_wal(evidence: &Evidence<'_>) -> bool {
     let resource = evidence.value();
     let plugins = list(resource, "/spec/plugins").iter();
-    let mut archivers = plugins.filter(|it| enabled(it) && truth(it, "/isWALArchiver"));
-    let told = archivers.next().is_some() || is_set(resource, IN_TREE);
-    told && evidence.annotation("cnpg.io/skipWalArchiving") != "enabled"
+    let mut archivers = plugins.filter(|it| enabled(it) && is_true(it, "/isWALArchiver"));
+    let configured = archivers.next().is_some() || is_set(resource, IN_TREE);
+    configured && evidence.annotation("cnpg.io/skipWalArchiving") != "enabled"
 }
 
 /// Whether a plugin is enabled, which is the default.
@@ -41,39 +41,39 @@ pub(super) fn enabled(plugin: &Value) -> bool {
 
 pub(super) fn point_in_time(evidence: &Evidence<'_>) -> Option<bool> {
     let resource = evidence.resource?.value();
-    if !archives(evidence) {
+    if !archives_wal(evidence) {
         return Some(false);
     }
     condition(resource, ARCHIVING).map(|status| status == "True")
 }
 
 /// Returns the newest backup. It is usable only together with the WAL written while it was taken.
-pub(super) fn backup(evidence: &Evidence<'_>) -> Backup {
+pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
     let resource = evidence.value();
     let mut backups = BACKUPS.successes(evidence);
     // The status does not report backups taken by a plugin, so with a plugin it refers to earlier
     // ones.
     let in_tree = is_set(resource, IN_TREE);
-    let reported = instant(resource, "/status/lastSuccessfulBackup").filter(|_| in_tree);
-    let reported = reported.into_iter().chain(stored(evidence));
-    backups.extend(reported.map(|at| Success {
-        what: format!("Cluster {}", evidence.name),
-        at: Some(at),
+    let reported = timestamp(resource, "/status/lastSuccessfulBackup").filter(|_| in_tree);
+    let reported = reported.into_iter().chain(plugin_backup_times(evidence));
+    backups.extend(reported.map(|at| CompletedOperation {
+        description: format!("Cluster {}", evidence.name),
+        finished_at: Some(at),
     }));
     let newest = newest(evidence, &backups, &[]);
-    let archived = condition(resource, ARCHIVING) == Some("True") || !archives(evidence);
+    let archived = condition(resource, ARCHIVING) == Some("True") || !archives_wal(evidence);
     match newest {
-        Backup::At(_) if !archived => {
-            Backup::Unknown("the WAL that the backup needs is not known to be archived".to_owned())
-        }
-        Backup::At(_) | Backup::Never | Backup::Unknown(_) => newest,
+        LastBackup::At(_) if !archived => LastBackup::Unknown(
+            "the WAL that the backup needs is not known to be archived".to_owned(),
+        ),
+        LastBackup::At(_) | LastBackup::Never | LastBackup::Unknown(_) => newest,
     }
 }
 
 /// Returns the last successful backup time from the ObjectStore of each enabled plugin.
-fn stored(evidence: &Evidence<'_>) -> Vec<Timestamp> {
+fn plugin_backup_times(evidence: &Evidence<'_>) -> Vec<Timestamp> {
     let plugins = list(evidence.value(), "/spec/plugins").iter();
-    let stored = |plugin: &Value| {
+    let last_backup = |plugin: &Value| {
         let store = text(plugin, "/parameters/barmanObjectName");
         let world = evidence.world;
         let store = world.find(OBJECT_STORE, evidence.namespace, store)?;
@@ -82,31 +82,31 @@ fn stored(evidence: &Evidence<'_>) -> Vec<Timestamp> {
             name => name,
         };
         let windows = store.value().pointer("/status/serverRecoveryWindow")?;
-        instant(windows.get(server)?, "/lastSuccessfulBackupTime")
+        timestamp(windows.get(server)?, "/lastSuccessfulBackupTime")
     };
     plugins
         .filter(|it| enabled(it))
-        .filter_map(stored)
+        .filter_map(last_backup)
         .collect()
 }
 
 pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<(String, Option<String>)> {
-    let objects = evidence.naming(CNPG_SCHEDULE, "/spec/cluster/name");
-    let running = objects.filter(|it| !truth(it.value(), "/spec/suspend"));
-    let schedule = |it: &Object| (five_fields(text(it.value(), "/spec/schedule")), None);
+    let objects = evidence.referencing(CNPG_SCHEDULE, "/spec/cluster/name");
+    let running = objects.filter(|it| !is_true(it.value(), "/spec/suspend"));
+    let schedule = |it: &Object| (to_standard_cron(text(it.value(), "/spec/schedule")), None);
     running.map(schedule).collect()
 }
 
 /// Converts a CloudNativePG schedule to five-field cron. CloudNativePG puts seconds first and makes
 /// the day of the week optional: `0 2 * * *` is minute 2 of every hour.
-fn five_fields(schedule: &str) -> String {
+fn to_standard_cron(schedule: &str) -> String {
     let fields: Vec<&str> = schedule.split_whitespace().collect();
-    let plain = |second: &str| second.parse::<u32>().is_ok();
+    let is_number = |second: &str| second.parse::<u32>().is_ok();
     match *fields.as_slice() {
-        [second, minute, hour, day, month] if plain(second) => {
+        [second, minute, hour, day, month] if is_number(second) => {
             format!("{minute} {hour} {day} {month} *")
         }
-        [second, minute, hour, day, month, weekday] if plain(second) => {
+        [second, minute, hour, day, month, weekday] if is_number(second) => {
             format!("{minute} {hour} {day} {month} {weekday}")
         }
         // These five fields start with seconds, so they must not parse as standard cron.
@@ -120,12 +120,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seconds_are_dropped_and_five_fields_are_read_as_the_operator_does() {
-        assert_eq!(five_fields("0 0 2 * * *"), "0 2 * * *");
-        assert_eq!(five_fields("0 0 1 * * 0"), "0 1 * * 0");
-        assert_eq!(five_fields("0 2 * * *"), "2 * * * *");
-        assert_eq!(five_fields("*/5 0 2 * * *"), "*/5 0 2 * * *");
-        assert_eq!(five_fields("*/5 0 2 * *"), "*/5 0 2 * * *");
-        assert_eq!(five_fields("@daily"), "@daily");
+    fn schedule_conversion_drops_the_seconds_field() {
+        assert_eq!(to_standard_cron("0 0 2 * * *"), "0 2 * * *");
+        assert_eq!(to_standard_cron("0 0 1 * * 0"), "0 1 * * 0");
+        assert_eq!(to_standard_cron("0 2 * * *"), "2 * * * *");
+        assert_eq!(to_standard_cron("*/5 0 2 * * *"), "*/5 0 2 * * *");
+        assert_eq!(to_standard_cron("*/5 0 2 * *"), "*/5 0 2 * * *");
+        assert_eq!(to_standard_cron("@daily"), "@daily");
     }
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::asked;
 use super::cnpg::{CLUSTER, POD_ROLE, ROLE};
+use super::desired_pods;
 use crate::inventory::kinds::{CNPG, POOLER};
 use crate::inventory::lenient::{map, text};
 use crate::inventory::world::{World, namespace};
@@ -17,7 +17,7 @@ pub(super) fn expand(object: &Object) -> Vec<Pod> {
     if object.annotation("cnpg.io/hibernation") == Some("on") {
         return Vec::new();
     }
-    let (name, place) = (&object.reference().name, namespace(object));
+    let (name, ns) = (&object.reference().name, namespace(object));
     let owner = Owner {
         api_group: CNPG.group().into(),
         kind: CNPG.name().into(),
@@ -26,9 +26,9 @@ pub(super) fn expand(object: &Object) -> Vec<Pod> {
     let pod = |index: u32| {
         let instance = format!("{name}-{index}");
         let template = template(object, &instance, index == 1);
-        Pod::assumed(&template, place, instance, owner.clone())
+        Pod::assumed(&template, ns, instance, owner.clone())
     };
-    (1..=asked(resource, "/spec/instances", 1))
+    (1..=desired_pods(resource, "/spec/instances", 1))
         .map(pod)
         .collect()
 }
@@ -36,7 +36,7 @@ pub(super) fn expand(object: &Object) -> Vec<Pod> {
 fn template(object: &Object, instance: &str, primary: bool) -> Value {
     let name = object.reference().name.as_str();
     let role = if primary { "primary" } else { "replica" };
-    let own = [
+    let operator_labels = [
         ("app.kubernetes.io/component", "database"),
         ("app.kubernetes.io/instance", name),
         ("app.kubernetes.io/managed-by", "cloudnative-pg"),
@@ -47,9 +47,9 @@ fn template(object: &Object, instance: &str, primary: bool) -> Value {
         (ROLE, role),
         ("role", role),
     ];
-    let inherited = |what: &str| map(object.value(), &format!("/spec/inheritedMetadata/{what}"));
+    let inherited = |field: &str| map(object.value(), &format!("/spec/inheritedMetadata/{field}"));
     let mut labels: BTreeMap<String, String> = inherited("labels");
-    labels.extend(own.map(|(key, value)| (key.to_owned(), value.to_owned())));
+    labels.extend(operator_labels.map(|(key, value)| (key.to_owned(), value.to_owned())));
     json!({
         "metadata": {"labels": labels, "annotations": inherited("annotations")},
         "spec": {"serviceAccountName": name, "containers": [{"name": "postgres"}]},
@@ -59,7 +59,7 @@ fn template(object: &Object, instance: &str, primary: bool) -> Value {
 /// Returns the pods of all Poolers. They form a workload and are not members.
 pub(super) fn poolers(world: &World<'_>) -> Vec<Pod> {
     let pods = |pooler: &Object| {
-        let (name, place) = (
+        let (name, ns) = (
             pooler.reference().name.clone(),
             namespace(pooler).to_owned(),
         );
@@ -70,8 +70,8 @@ pub(super) fn poolers(world: &World<'_>) -> Vec<Pod> {
         });
         let owner = Owner::app("Deployment", name.clone());
         let pod =
-            move |index| Pod::assumed(&template, &place, format!("{name}-{index}"), owner.clone());
-        (0..asked(pooler.value(), "/spec/instances", 1)).map(pod)
+            move |index| Pod::assumed(&template, &ns, format!("{name}-{index}"), owner.clone());
+        (0..desired_pods(pooler.value(), "/spec/instances", 1)).map(pod)
     };
     world.all(POOLER).flat_map(pods).collect()
 }

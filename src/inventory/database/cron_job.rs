@@ -1,10 +1,10 @@
 //! CronJobs that take backups.
 
-use super::backup::Success;
-use super::part::backs_up;
-use super::set::{COMPONENTS, INSTANCES, NAMES};
+use super::backup::CompletedOperation;
+use super::pod_set::{COMPONENT_LABELS, INSTANCE_LABELS, NAME_LABELS};
+use super::workload_role::backs_up;
 use crate::inventory::kinds::CRON_JOB;
-use crate::inventory::lenient::{instant, list, text, truth};
+use crate::inventory::lenient::{is_true, list, text, timestamp};
 use crate::inventory::world::{World, namespace};
 use crate::object::Object;
 
@@ -12,10 +12,10 @@ use crate::object::Object;
 pub(super) const BACKS_UP: &str = "firebreak.dev/backs-up";
 
 /// The CronJobs that back up one database.
-pub(super) struct CronJobs<'c>(Vec<&'c Object>);
+pub(super) struct BackupCronJobs<'c>(Vec<&'c Object>);
 
 /// Labels by which a Helm chart's CronJob is matched to a database.
-pub(super) struct Chart<'c> {
+pub(super) struct ChartSelector<'c> {
     pub(super) namespace: &'c str,
     pub(super) instance: &'c str,
     /// Chart name, which distinguishes the databases of one release.
@@ -23,26 +23,27 @@ pub(super) struct Chart<'c> {
     pub(super) engine: &'c str,
     /// Whether this is the only database in its release. If so, a CronJob without a name label
     /// matches too.
-    pub(super) alone: bool,
+    pub(super) only_database: bool,
 }
 
-impl<'c> CronJobs<'c> {
+impl<'c> BackupCronJobs<'c> {
     /// Returns the CronJobs whose annotation lists a database with one of `names`.
-    pub(super) fn marked(world: &World<'c>, place: &str, names: &[&str]) -> Self {
-        let says = |it: &&Object| self::names(it.annotation(BACKS_UP), place, names);
-        Self(world.all(CRON_JOB).filter(says).collect())
+    pub(super) fn annotated(world: &World<'c>, ns: &str, names: &[&str]) -> Self {
+        let targets_database =
+            |it: &&Object| self::lists_database(it.annotation(BACKS_UP), ns, names);
+        Self(world.all(CRON_JOB).filter(targets_database).collect())
     }
 
     /// Adds the backup CronJobs that the database's chart creates.
-    pub(super) fn and_of(mut self, world: &World<'c>, chart: &Chart<'_>) -> Self {
+    pub(super) fn with_chart(mut self, world: &World<'c>, chart: &ChartSelector<'_>) -> Self {
         if chart.instance.is_empty() {
             return self;
         }
-        let all = world.within(CRON_JOB, chart.namespace);
-        let beside = all.filter(|it| chart.makes(it));
-        let known: Vec<&Object> = self.0.clone();
-        let new = |it: &&Object| !known.iter().any(|other| std::ptr::eq(*other, *it));
-        self.0.extend(beside.filter(new));
+        let all = world.in_namespace(CRON_JOB, chart.namespace);
+        let from_chart = all.filter(|it| chart.matches(it));
+        let existing: Vec<&Object> = self.0.clone();
+        let new = |it: &&Object| !existing.iter().any(|other| std::ptr::eq(*other, *it));
+        self.0.extend(from_chart.filter(new));
         self
     }
 
@@ -58,7 +59,7 @@ impl<'c> CronJobs<'c> {
         let active = self
             .0
             .iter()
-            .filter(|it| !truth(it.value(), "/spec/suspend"));
+            .filter(|it| !is_true(it.value(), "/spec/suspend"));
         let schedule = |it: &&Object| {
             let zone = text(it.value(), "/spec/timeZone");
             let zone = (!zone.is_empty()).then(|| zone.to_owned());
@@ -68,12 +69,12 @@ impl<'c> CronJobs<'c> {
     }
 
     /// Returns the last successful run of each CronJob that has one.
-    pub(super) fn successes(&self) -> Vec<Success> {
+    pub(super) fn successes(&self) -> Vec<CompletedOperation> {
         let success = |it: &&Object| {
-            let at = instant(it.value(), "/status/lastSuccessfulTime")?;
-            Some(Success {
-                what: format!("CronJob {}", it.reference().name),
-                at: Some(at),
+            let at = timestamp(it.value(), "/status/lastSuccessfulTime")?;
+            Some(CompletedOperation {
+                description: format!("CronJob {}", it.reference().name),
+                finished_at: Some(at),
             })
         };
         self.0.iter().filter_map(success).collect()
@@ -88,37 +89,38 @@ impl<'c> CronJobs<'c> {
     }
 }
 
-impl Chart<'_> {
+impl ChartSelector<'_> {
     /// Whether a CronJob belongs to the release and backs up this database.
-    fn makes(&self, cron_job: &Object) -> bool {
+    fn matches(&self, cron_job: &Object) -> bool {
         let label = |keys: &[&str]| keys.iter().find_map(|key| label(cron_job, key));
-        let named = match label(&NAMES) {
+        let name_matches = match label(&NAME_LABELS) {
             Some(name) => name == self.name,
-            None => self.alone,
+            None => self.only_database,
         };
-        let backup = label(&COMPONENTS).is_some_and(|word| backs_up(word, self.engine));
-        label(&INSTANCES) == Some(self.instance) && named && backup
+        let backup =
+            label(&COMPONENT_LABELS).is_some_and(|component| backs_up(component, self.engine));
+        label(&INSTANCE_LABELS) == Some(self.instance) && name_matches && backup
     }
 }
 
 /// Returns the namespace and name of a CronJob.
-pub(super) fn placed(cron_job: &Object) -> (String, String) {
+pub(super) fn namespaced_name(cron_job: &Object) -> (String, String) {
     let name = cron_job.reference().name.clone();
     (namespace(cron_job).to_owned(), name)
 }
 
 /// Whether an annotation value lists a database in namespace `ns` with one of `names`.
-pub(super) fn names(said: Option<&str>, place: &str, names: &[&str]) -> bool {
-    let mut said = said.unwrap_or_default().split([',', ' ']);
-    said.any(|said| {
-        let named = said.split_once('/');
-        named.is_some_and(|(namespace, name)| namespace == place && names.contains(&name))
+pub(super) fn lists_database(annotation: Option<&str>, ns: &str, names: &[&str]) -> bool {
+    let mut annotation = annotation.unwrap_or_default().split([',', ' ']);
+    annotation.any(|annotation| {
+        let named = annotation.split_once('/');
+        named.is_some_and(|(namespace, name)| namespace == ns && names.contains(&name))
     })
 }
 
 /// Returns a label of a CronJob, falling back to its pod template.
 fn label<'o>(cron_job: &'o Object, key: &str) -> Option<&'o str> {
-    const POD: &str = "/spec/jobTemplate/spec/template/metadata/labels";
-    let of_pods = || cron_job.value().pointer(POD)?.get(key)?.as_str();
+    const POD_LABELS: &str = "/spec/jobTemplate/spec/template/metadata/labels";
+    let of_pods = || cron_job.value().pointer(POD_LABELS)?.get(key)?.as_str();
     cron_job.label(key).or_else(of_pods)
 }

@@ -5,20 +5,20 @@ use serde_json::Value;
 use super::backup::{latest, newest};
 use super::evidence::Evidence;
 use super::family::Family;
-use super::instances::{self, ROLE, Ways};
-use super::known::Known;
+use super::instances::{self, OperatorProfile, ROLE};
+use super::supported::SupportedVersions;
 use super::{patroni, percona_pg, pgbackrest};
 use crate::inventory::kinds::POSTGRES_CLUSTER;
-use crate::inventory::lenient::{condition, count, is_set, list, text, truth};
+use crate::inventory::lenient::{condition, count, is_set, is_true, list, text};
 use crate::inventory::world::World;
 use crate::inventory::{Database, Pod};
 use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
     resource: POSTGRES_CLUSTER,
-    known: Known {
+    supported: SupportedVersions {
         api: &["v1", "v1beta1"],
-        told: &[],
+        version_sources: &[],
         newest: (6, 0),
     },
     member_of,
@@ -39,7 +39,7 @@ pub(super) const PARAMETERS: &[&str] = &[
 /// excluded.
 fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     let name = instances::cluster_of(pod)?;
-    (!percona_pg::has(world, pod, name)).then_some(name)
+    (!percona_pg::manages_pod(world, pod, name)).then_some(name)
 }
 
 fn database(evidence: &Evidence<'_>) -> Database {
@@ -55,14 +55,14 @@ fn database(evidence: &Evidence<'_>) -> Database {
         writer: patroni::writer(evidence, ROLE),
         standbys: patroni::standbys(evidence, ROLE),
         quorum: patroni::quorum(evidence, PATRONI, PARAMETERS),
-        unhealthy: evidence.unknown().or_else(|| unhealthy(evidence)),
+        unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
         busy: busy(evidence),
         mending: false,
-        paused: truth(resource, "/spec/shutdown") || truth(resource, "/spec/paused"),
+        paused: is_true(resource, "/spec/shutdown") || is_true(resource, "/spec/paused"),
         lag: None,
         backup: newest(evidence, &backups, &restores),
         restored: latest(&restores),
-        point_in_time: pgbackrest::archives(evidence),
+        point_in_time: pgbackrest::archives_wal(evidence),
         backed_up_by: None,
         backup_schedules: pgbackrest::schedules(resource),
     }
@@ -83,13 +83,15 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     if generation.is_some() && generation != count(resource, "/status/observedGeneration") {
         return Some("its operator has not observed the current generation yet".to_owned());
     }
-    let ready = reported(resource, "/readyReplicas");
-    let size = evidence.size.max(reported(resource, "/replicas"));
+    let ready = sum_over_instance_sets(resource, "/readyReplicas");
+    let size = evidence
+        .size
+        .max(sum_over_instance_sets(resource, "/replicas"));
     (ready < size).then(|| format!("{ready} of its {size} instances are ready"))
 }
 
 /// Sums a status field over all instance sets.
-fn reported(resource: &Value, pointer: &str) -> u32 {
+fn sum_over_instance_sets(resource: &Value, pointer: &str) -> u32 {
     let sets = list(resource, "/status/instances").iter();
     let numbers = sets.filter_map(|it| count(it, pointer));
     numbers.fold(0, u32::saturating_add)
@@ -120,23 +122,23 @@ const REQUESTS: &[(&str, &str, &str, &str)] = &[
 
 fn busy(evidence: &Evidence<'_>) -> Option<String> {
     let resource = evidence.value();
-    let asked = |(annotation, agreed, seen, what): &(&str, &str, &str, &str)| {
+    let pending = |(annotation, enabled, observed, operation): &(&str, &str, &str, &str)| {
         let request = evidence.annotation(annotation);
-        let agreed =
-            is_set(resource, agreed) && resource.pointer(agreed) != Some(&Value::Bool(false));
-        let waits = agreed && !request.is_empty() && text(resource, seen) != request;
-        waits.then(|| format!("{what} \"{request}\" has not started"))
+        let enabled =
+            is_set(resource, enabled) && resource.pointer(enabled) != Some(&Value::Bool(false));
+        let is_pending = enabled && !request.is_empty() && text(resource, observed) != request;
+        is_pending.then(|| format!("{operation} \"{request}\" has not started"))
     };
-    let updated = reported(resource, "/updatedReplicas");
-    let updating = updated < reported(resource, "/replicas");
+    let updated = sum_over_instance_sets(resource, "/updatedReplicas");
+    let updating = updated < sum_over_instance_sets(resource, "/replicas");
     let updating = updating.then(|| "its instances are being updated".to_owned());
-    let mut asked = REQUESTS.iter().filter_map(asked);
+    let mut pending = REQUESTS.iter().filter_map(pending);
     pgbackrest::running(evidence)
-        .or_else(|| asked.next())
+        .or_else(|| pending.next())
         .or(updating)
 }
 
-const WAYS: Ways = Ways {
+const PROFILE: OperatorProfile = OperatorProfile {
     leader: "master",
     labels: |_, _| Vec::new(),
     repo_host: pgbackrest::has_repository,
@@ -144,8 +146,8 @@ const WAYS: Ways = Ways {
 };
 
 fn expand(object: &Object) -> Vec<Pod> {
-    if truth(object.value(), "/spec/shutdown") {
+    if is_true(object.value(), "/spec/shutdown") {
         return Vec::new();
     }
-    WAYS.expand(object)
+    PROFILE.expand(object)
 }

@@ -4,15 +4,15 @@ use std::collections::BTreeSet;
 
 /// Replication model of a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum ReplicationModel {
     /// One member takes writes and the others replicate from it. The engine has no built-in
     /// failover.
-    Follow,
+    PrimaryReplica,
     /// A majority elects the primary, or lets every member take writes.
-    Vote,
+    Consensus,
     /// Each piece of data is replicated to an unknown subset of the members, and a majority of that
     /// subset must remain.
-    Spread,
+    Sharded,
 }
 
 /// Chart and image names, and the engine that each stands for.
@@ -95,24 +95,24 @@ const PORTS: &[(u32, &str)] = &[
 ];
 
 /// Replication model by engine. All other engines, including unrecognised ones, use consensus.
-const WAYS: &[(&str, Way)] = &[
-    ("cassandra", Way::Spread),
-    ("cockroachdb", Way::Spread),
-    ("elasticsearch", Way::Spread),
-    ("kafka", Way::Spread),
-    ("mariadb", Way::Follow),
-    ("mssql", Way::Follow),
-    ("mysql", Way::Follow),
-    ("opensearch", Way::Spread),
-    ("postgresql", Way::Follow),
-    ("rabbitmq", Way::Spread),
-    ("redis", Way::Follow),
-    ("redis-cluster", Way::Spread),
-    ("scylla", Way::Spread),
-    ("tikv", Way::Spread),
-    ("valkey", Way::Follow),
-    ("valkey-cluster", Way::Spread),
-    ("vitess", Way::Spread),
+const REPLICATION_MODELS: &[(&str, ReplicationModel)] = &[
+    ("cassandra", ReplicationModel::Sharded),
+    ("cockroachdb", ReplicationModel::Sharded),
+    ("elasticsearch", ReplicationModel::Sharded),
+    ("kafka", ReplicationModel::Sharded),
+    ("mariadb", ReplicationModel::PrimaryReplica),
+    ("mssql", ReplicationModel::PrimaryReplica),
+    ("mysql", ReplicationModel::PrimaryReplica),
+    ("opensearch", ReplicationModel::Sharded),
+    ("postgresql", ReplicationModel::PrimaryReplica),
+    ("rabbitmq", ReplicationModel::Sharded),
+    ("redis", ReplicationModel::PrimaryReplica),
+    ("redis-cluster", ReplicationModel::Sharded),
+    ("scylla", ReplicationModel::Sharded),
+    ("tikv", ReplicationModel::Sharded),
+    ("valkey", ReplicationModel::PrimaryReplica),
+    ("valkey-cluster", ReplicationModel::Sharded),
+    ("vitess", ReplicationModel::Sharded),
 ];
 
 /// Returns all engines that are recognised without an operator.
@@ -154,9 +154,9 @@ pub(super) fn basename(image: &str) -> &str {
 }
 
 /// Returns the replication model of an engine.
-pub(super) fn way(engine: &str) -> Way {
-    let row = WAYS.iter().find(|row| row.0 == engine);
-    row.map_or(Way::Vote, |row| row.1)
+pub(super) fn replication_model(engine: &str) -> ReplicationModel {
+    let row = REPLICATION_MODELS.iter().find(|row| row.0 == engine);
+    row.map_or(ReplicationModel::Consensus, |row| row.1)
 }
 
 #[cfg(test)]
@@ -164,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn images_and_charts_lose_their_versions() {
+    fn engine_lookup_ignores_image_and_chart_versions() {
         assert_eq!(
             by_image("registry.example:5000/a/mysql:8.4@sha256:1"),
             Some("mysql")
@@ -181,15 +181,15 @@ mod tests {
     }
 
     #[test]
-    fn the_tables_are_sorted_and_agree() {
+    fn tables_are_sorted_and_consistent() {
         assert!(NAMES.is_sorted_by(|a, b| a.0 < b.0));
-        assert!(WAYS.is_sorted_by(|a, b| a.0 < b.0));
-        for (engine, _) in WAYS {
+        assert!(REPLICATION_MODELS.is_sorted_by(|a, b| a.0 < b.0));
+        for (engine, _) in REPLICATION_MODELS {
             assert!(NAMES.iter().any(|row| row.1 == *engine), "{engine}");
         }
         for (_, engine) in PORTS {
             assert!(NAMES.iter().any(|row| row.1 == *engine), "{engine}");
         }
-        assert_eq!(way("something"), Way::Vote);
+        assert_eq!(replication_model("something"), ReplicationModel::Consensus);
     }
 }

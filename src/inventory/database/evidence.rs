@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::inventory::kinds::Kind;
 use crate::inventory::lenient::{is_set, text};
 use crate::inventory::world::World;
-use crate::inventory::{Origin, Owner, Pod, PodId, narrow};
+use crate::inventory::{Origin, Owner, Pod, PodId, to_u32};
 use crate::object::Object;
 
 /// The objects and pods in the inventory that belong to one database.
@@ -44,9 +44,9 @@ impl<'e> Evidence<'e> {
     }
 
     /// Returns the members that satisfy `predicate`.
-    pub(super) fn those(&self, fits: impl Fn(&Pod) -> bool) -> Vec<PodId> {
-        let those = self.members().filter(|(_, pod)| fits(pod));
-        those.map(|(id, _)| id).collect()
+    pub(super) fn members_where(&self, predicate: impl Fn(&Pod) -> bool) -> Vec<PodId> {
+        let matching = self.members().filter(|(_, pod)| predicate(pod));
+        matching.map(|(id, _)| id).collect()
     }
 
     /// Describes how the database was recognised.
@@ -59,11 +59,11 @@ impl<'e> Evidence<'e> {
 
     /// Returns why the health of the database is unknown: its resource is missing, is being deleted
     /// or has no status yet. Manifests are not expected to have a status.
-    pub(super) fn unknown(&self) -> Option<String> {
+    pub(super) fn unknown_health(&self) -> Option<String> {
         let Some(resource) = self.resource else {
             return Some("its custom resource is not in the inventory".to_owned());
         };
-        if resource.is_leaving() {
+        if resource.is_terminating() {
             return Some("it is being deleted".to_owned());
         }
         (self.is_recorded() && !self.has_status()).then(|| "it has no status yet".to_owned())
@@ -78,7 +78,7 @@ impl<'e> Evidence<'e> {
     /// Returns the number of voting members: the desired count, or the actual count during a
     /// scale-down.
     pub(super) fn votes(&self) -> u32 {
-        self.size.max(narrow(self.members.len()))
+        self.size.max(to_u32(self.members.len()))
     }
 
     /// Whether the inventory comes from a cluster, where objects have a status, and not from
@@ -98,8 +98,12 @@ impl<'e> Evidence<'e> {
     }
 
     /// Returns the objects of `kind` in the database's namespace whose field at `pointer` names it.
-    pub(super) fn naming(&self, kind: Kind, pointer: &str) -> impl Iterator<Item = &'e Object> {
-        let objects = self.world.within(kind, self.namespace);
+    pub(super) fn referencing(
+        &self,
+        kind: Kind,
+        pointer: &str,
+    ) -> impl Iterator<Item = &'e Object> {
+        let objects = self.world.in_namespace(kind, self.namespace);
         objects.filter(move |object| text(object.value(), pointer) == self.name)
     }
 }

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::evidence::Evidence;
-use super::known::Known;
-use super::{FAMILIES, replicas, unless_followed};
+use super::supported::SupportedVersions;
+use super::{FAMILIES, replicas, reset_stale_primary};
 use crate::inventory::kinds::Kind;
-use crate::inventory::untold::forget_records;
+use crate::inventory::unlistable::assume_worst_case;
 use crate::inventory::workload::controller;
 use crate::inventory::world::{World, namespace};
 use crate::inventory::{Database, Group, Pod, PodId, Writer};
@@ -19,7 +19,7 @@ pub(super) struct Family {
     /// API group and kind of the custom resource that represents a database.
     pub(super) resource: Kind,
     /// Supported API and operator versions.
-    pub(super) known: Known,
+    pub(super) supported: SupportedVersions,
     /// Returns the name of the resource that a pod is a member of, or `None` for any other pod,
     /// such as a proxy or a backup. The world is needed to distinguish operators that use the same
     /// pod labels.
@@ -37,17 +37,17 @@ pub(super) struct Family {
 /// Splits a resource into units, each with its own primary and quorum.
 pub(super) struct Units {
     /// Returns the name and desired size of each unit.
-    pub(super) asked: fn(&Value) -> Vec<(String, u32)>,
+    pub(super) desired: fn(&Value) -> Vec<(String, u32)>,
     /// Returns the unit that a member belongs to.
-    pub(super) of: fn(&Pod) -> String,
+    pub(super) unit_of: fn(&Pod) -> String,
 }
 
 /// Namespace, resource name and unit.
-type Key<'k> = (&'k str, &'k str, String);
+type UnitKey<'k> = (&'k str, &'k str, String);
 
 impl Family {
     pub(super) fn groups(&self, world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
-        let mut found = BTreeMap::<Key<'_>, Vec<PodId>>::new();
+        let mut found = BTreeMap::<UnitKey<'_>, Vec<PodId>>::new();
         for object in self.resources(world) {
             for unit in self.units(object) {
                 let name = &object.reference().name;
@@ -55,15 +55,15 @@ impl Family {
             }
         }
         for (id, pod) in (0..).zip(pods) {
-            if let Some((place, name)) = self.database_of(world, pod) {
-                let unit = self.units.as_ref().map(|units| (units.of)(pod));
-                let key = (place, name, unit.unwrap_or_default());
+            if let Some((ns, name)) = self.database_of(world, pod) {
+                let unit = self.units.as_ref().map(|units| (units.unit_of)(pod));
+                let key = (ns, name, unit.unwrap_or_default());
                 found.entry(key).or_default().push(PodId(id));
             }
         }
         let found = found.into_iter();
         found
-            .map(|(key, members)| self.group(world, pods, (key, members)))
+            .map(|(key, members)| self.group(world, pods, key, members))
             .collect()
     }
 
@@ -79,12 +79,12 @@ impl Family {
             .iter()
             .filter_map(|pod| self.database_of(world, pod));
         let recorded: BTreeSet<(&str, &str)> = recorded.collect();
-        let made = self.resources(world).flat_map(self.expand);
+        let expanded = self.resources(world).flat_map(self.expand);
         let missing = |pod: &Pod| {
             let database = self.database_of(world, pod);
             database.is_none_or(|database| !recorded.contains(&database))
         };
-        made.filter(missing).collect()
+        expanded.filter(missing).collect()
     }
 
     /// Returns the namespace and name of the resource that a pod is a member of.
@@ -97,8 +97,8 @@ impl Family {
         let Some(units) = &self.units else {
             return vec![String::new()];
         };
-        let asked = (units.asked)(object.value()).into_iter();
-        asked.map(|(unit, _)| unit).collect()
+        let desired = (units.desired)(object.value()).into_iter();
+        desired.map(|(unit, _)| unit).collect()
     }
 
     /// Returns the desired number of members of a unit.
@@ -106,8 +106,8 @@ impl Family {
         let Some(units) = &self.units else {
             return (self.size)(resource);
         };
-        let asked = (units.asked)(resource).into_iter();
-        let sizes = asked.filter_map(|(name, size)| (name == unit).then_some(size));
+        let desired = (units.desired)(resource).into_iter();
+        let sizes = desired.filter_map(|(name, size)| (name == unit).then_some(size));
         sizes.max()
     }
 
@@ -115,34 +115,35 @@ impl Family {
         &self,
         world: &World<'_>,
         pods: &[Pod],
-        ((place, name, unit), members): (Key<'_>, Vec<PodId>),
+        (ns, name, unit): UnitKey<'_>,
+        members: Vec<PodId>,
     ) -> Group {
-        let resource = world.find(self.resource, place, name);
-        let asked = resource.and_then(|it| self.size(it.value(), &unit));
+        let resource = world.find(self.resource, ns, name);
+        let desired = resource.and_then(|it| self.size(it.value(), &unit));
         let evidence = Evidence {
-            size: asked.unwrap_or_else(|| replicas(world, pods, &members)),
+            size: desired.unwrap_or_else(|| replicas(world, pods, &members)),
             world,
             pods,
-            namespace: place,
+            namespace: ns,
             name,
             unit: &unit,
             resource,
             members,
         };
-        world.missed.take();
+        world.unlistable_lookups.take();
         let mut database = (self.database)(&evidence);
-        if let Some(why) = world.missed.take() {
-            forget_records(&mut database, &why);
+        if let Some(reason) = world.unlistable_lookups.take() {
+            assume_worst_case(&mut database, &reason);
         }
-        if let Some(doubt) = self.known.doubt(&evidence) {
-            distrust(&mut database, doubt);
+        if let Some(doubt) = self.supported.unsupported_reason(&evidence) {
+            mark_unsupported(&mut database, doubt);
         }
-        let serves = |id: PodId| pods.get(id.0 as usize).is_some_and(|pod| pod.healthy);
-        unless_followed(&mut database, serves);
+        let is_healthy = |id: PodId| pods.get(id.0 as usize).is_some_and(|pod| pod.healthy);
+        reset_stale_primary(&mut database, is_healthy);
         Group {
             kind: self.resource.name().into(),
             api_group: self.resource.group().into(),
-            namespace: place.into(),
+            namespace: ns.into(),
             name: name.into(),
             size: evidence.size,
             database: Some(Box::new(database)),
@@ -163,7 +164,7 @@ fn is_child(object: &Object) -> bool {
 
 /// Records `doubt` and marks the primary as unknown, because an unsupported operator version may
 /// report it differently.
-fn distrust(database: &mut Database, doubt: String) {
+fn mark_unsupported(database: &mut Database, doubt: String) {
     if let Writer::Known(writers) = &database.writer {
         let probable = writers.first().copied();
         database.writer = Writer::Untold { probable };

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::backup::{Records, newest};
+use super::backup::{OperationSchema, newest};
 use super::innodb_restore::restored;
-use super::{Evidence, Family, Known, Told, asked};
-use crate::inventory::expand::labelled;
+use super::{Evidence, Family, SupportedVersions, VersionSource, desired_pods};
+use crate::inventory::expand::with_stateful_set_labels;
 use crate::inventory::kinds::{INNODB_CLUSTER, MYSQL_BACKUP};
 use crate::inventory::lenient::{count, list, map, text};
 use crate::inventory::world::namespace;
@@ -16,9 +16,9 @@ use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
     resource: INNODB_CLUSTER,
-    known: Known {
+    supported: SupportedVersions {
         api: &["v2"],
-        told: &[Told::Field(
+        version_sources: &[VersionSource::Field(
             "/metadata/annotations/mysql.oracle.com~1mysql-operator-version",
         )],
         newest: (9, 1),
@@ -30,13 +30,13 @@ pub(super) const FAMILY: Family = Family {
     expand,
 };
 
-pub(super) const BACKUPS: Records = Records {
+pub(super) const BACKUPS: OperationSchema = OperationSchema {
     kind: MYSQL_BACKUP,
-    of: "/spec/clusterName",
+    database_name: "/spec/clusterName",
     state: "/status/status",
     succeeded: "Completed",
     failed: &["Error"],
-    at: "/status/completionTime",
+    finished_at: "/status/completionTime",
 };
 
 const CLUSTER: &str = "mysql.oracle.com/cluster";
@@ -46,7 +46,7 @@ const READ_REPLICA: &str = "mysql.oracle.com/read-replica";
 const MEMBERSHIP: &str = "mysql.oracle.com/membership-info";
 
 /// States in which the group has a primary and can elect a new one.
-const SERVING: &[&str] = &["ONLINE", "ONLINE_PARTIAL"];
+const SERVING_STATES: &[&str] = &["ONLINE", "ONLINE_PARTIAL"];
 
 /// Returns the cluster of a voting member. Read replicas have all the labels of members, plus one.
 /// Clusters of old operator versions have no instance type label.
@@ -59,7 +59,7 @@ fn member_of(pod: &Pod) -> Option<&str> {
 }
 
 /// Whether a pod is a read replica, which does not vote and is never elected.
-pub(super) fn is_beside(pod: &Pod) -> bool {
+pub(super) fn is_read_replica(pod: &Pod) -> bool {
     pod.label(INSTANCE_TYPE) == "read-replica"
 }
 
@@ -73,7 +73,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         writer: writer(evidence),
         standbys: standbys(evidence),
         quorum: Quorum::Majority(evidence.votes()),
-        unhealthy: evidence.unknown().or_else(|| unhealthy(evidence)),
+        unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
         busy: BACKUPS.unfinished(evidence),
         mending: false,
         paused: false,
@@ -90,12 +90,12 @@ fn database(evidence: &Evidence<'_>) -> Database {
 /// operator may lag, so it is not trusted on an unhealthy member. Without a label, the member's own
 /// membership annotation is used. Failing that, any member may have been elected.
 fn writer(evidence: &Evidence<'_>) -> Writer {
-    let labelled = evidence.those(|pod| pod.label(ROLE) == "PRIMARY");
-    let serves = |pod: &Pod| pod.healthy && pod.label(ROLE) == "PRIMARY";
-    if !evidence.those(serves).is_empty() {
+    let labelled = evidence.members_where(|pod| pod.label(ROLE) == "PRIMARY");
+    let is_healthy_primary = |pod: &Pod| pod.healthy && pod.label(ROLE) == "PRIMARY";
+    if !evidence.members_where(is_healthy_primary).is_empty() {
         return Writer::Known(labelled);
     }
-    let recorded = evidence.those(|pod| {
+    let recorded = evidence.members_where(|pod| {
         let (role, state) = membership(pod);
         pod.healthy && role == "PRIMARY" && state == "ONLINE"
     });
@@ -108,19 +108,19 @@ fn writer(evidence: &Evidence<'_>) -> Writer {
 
 /// Returns the role and state from a member's membership annotation.
 fn membership(pod: &Pod) -> (String, String) {
-    let written = pod.annotations.get(MEMBERSHIP);
-    let read = written.and_then(|it| serde_json::from_str::<Value>(it).ok());
-    let read = read.unwrap_or_default();
-    let word = |pointer| text(&read, pointer).to_owned();
-    (word("/role"), word("/status"))
+    let annotation = pod.annotations.get(MEMBERSHIP);
+    let parsed = annotation.and_then(|it| serde_json::from_str::<Value>(it).ok());
+    let parsed = parsed.unwrap_or_default();
+    let field = |pointer| text(&parsed, pointer).to_owned();
+    (field("/role"), field("/status"))
 }
 
 /// Returns the online secondaries, provided that the group can elect one of them.
 fn standbys(evidence: &Evidence<'_>) -> Vec<PodId> {
-    if evidence.has_status() && !SERVING.contains(&state(evidence)) {
+    if evidence.has_status() && !SERVING_STATES.contains(&state(evidence)) {
         return Vec::new();
     }
-    evidence.those(|pod| pod.label(ROLE) == "SECONDARY")
+    evidence.members_where(|pod| pod.label(ROLE) == "SECONDARY")
 }
 
 fn state<'e>(evidence: &Evidence<'e>) -> &'e str {
@@ -153,7 +153,7 @@ fn schedules(resource: &Value) -> Vec<(String, Option<String>)> {
 }
 
 /// A component of a cluster: its servers, its routers or a set of read replicas.
-struct Part<'p> {
+struct Component<'p> {
     owner: Owner,
     size: u32,
     /// The component's section of the spec.
@@ -162,21 +162,21 @@ struct Part<'p> {
     containers: &'static [&'static str],
 }
 
-const SERVER: &[&str] = &["sidecar", "mysql"];
+const SERVER_CONTAINERS: &[&str] = &["sidecar", "mysql"];
 
 fn expand(object: &Object) -> Vec<Pod> {
     let (resource, name) = (object.value(), object.reference().name.as_str());
     let spec = resource.pointer("/spec").unwrap_or(&Value::Null);
-    let servers = Part {
+    let servers = Component {
         owner: Owner::app("StatefulSet", name),
-        size: asked(resource, "/spec/instances", 1),
+        size: desired_pods(resource, "/spec/instances", 1),
         spec,
         labels: server_labels("group-member"),
-        containers: SERVER,
+        containers: SERVER_CONTAINERS,
     };
-    let routers = Part {
+    let routers = Component {
         owner: Owner::app("Deployment", format!("{name}-router")),
-        size: asked(resource, "/spec/router/instances", 1),
+        size: desired_pods(resource, "/spec/router/instances", 1),
         spec: spec.pointer("/router").unwrap_or(&Value::Null),
         labels: vec![
             ("component", "mysqlrouter".to_owned()),
@@ -186,9 +186,11 @@ fn expand(object: &Object) -> Vec<Pod> {
         containers: &["router"],
     };
     let replicas = list(spec, "/readReplicas").iter();
-    let parts = [servers, routers].into_iter();
-    let parts = parts.chain(replicas.map(|it| read_replica(name, it)));
-    parts.flat_map(|part| pods(object, &part)).collect()
+    let components = [servers, routers].into_iter();
+    let components = components.chain(replicas.map(|it| read_replica(name, it)));
+    components
+        .flat_map(|component| pods(object, &component))
+        .collect()
 }
 
 fn server_labels(instance_type: &str) -> Vec<(&'static str, String)> {
@@ -203,33 +205,33 @@ fn server_labels(instance_type: &str) -> Vec<(&'static str, String)> {
     ]
 }
 
-fn read_replica<'p>(cluster: &str, spec: &'p Value) -> Part<'p> {
+fn read_replica<'p>(cluster: &str, spec: &'p Value) -> Component<'p> {
     let name = format!("{cluster}-{}", text(spec, "/name"));
     let mut labels = server_labels("read-replica");
     labels.push((READ_REPLICA, name.clone()));
-    Part {
+    Component {
         owner: Owner::app("StatefulSet", name),
-        size: asked(spec, "/instances", 1),
+        size: desired_pods(spec, "/instances", 1),
         spec,
         labels,
-        containers: SERVER,
+        containers: SERVER_CONTAINERS,
     }
 }
 
-fn pods(object: &Object, part: &Part<'_>) -> Vec<Pod> {
+fn pods(object: &Object, component: &Component<'_>) -> Vec<Pod> {
     let pod = |index: u32| {
-        let name = format!("{}-{index}", part.owner.name);
-        let template = template(object, part, index);
-        let pod = Pod::assumed(&template, namespace(object), name, part.owner.clone());
-        labelled(pod)
+        let name = format!("{}-{index}", component.owner.name);
+        let template = template(object, component, index);
+        let pod = Pod::assumed(&template, namespace(object), name, component.owner.clone());
+        with_stateful_set_labels(pod)
     };
-    (0..part.size).map(pod).collect()
+    (0..component.size).map(pod).collect()
 }
 
-fn template(object: &Object, part: &Part<'_>, index: u32) -> Value {
-    let mut labels: BTreeMap<String, String> = map(part.spec, "/podLabels");
-    let own = part.labels.iter().cloned();
-    labels.extend(own.map(|(key, value)| (key.to_owned(), value)));
+fn template(object: &Object, component: &Component<'_>, index: u32) -> Value {
+    let mut labels: BTreeMap<String, String> = map(component.spec, "/podLabels");
+    let operator_labels = component.labels.iter().cloned();
+    labels.extend(operator_labels.map(|(key, value)| (key.to_owned(), value)));
     let common = [
         ("tier", "mysql"),
         (CLUSTER, object.reference().name.as_str()),
@@ -244,9 +246,9 @@ fn template(object: &Object, part: &Part<'_>, index: u32) -> Value {
         let role = if index == 0 { "PRIMARY" } else { "SECONDARY" };
         labels.insert(ROLE.to_owned(), role.to_owned());
     }
-    let names = part.containers.iter().map(|it| json!({"name": it}));
+    let names = component.containers.iter().map(|it| json!({"name": it}));
     json!({
-        "metadata": {"labels": labels, "annotations": map(part.spec, "/podAnnotations")},
+        "metadata": {"labels": labels, "annotations": map(component.spec, "/podAnnotations")},
         "spec": {"containers": names.collect::<Vec<_>>()},
     })
 }

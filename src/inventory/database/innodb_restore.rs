@@ -5,10 +5,10 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::Evidence;
-use super::copy::{is_since, latest};
 use super::innodb_cluster::BACKUPS;
+use super::restored_copy::{is_since_creation, latest_copy};
 use crate::inventory::kinds::INNODB_CLUSTER;
-use crate::inventory::lenient::{instant, list, text};
+use crate::inventory::lenient::{list, text, timestamp};
 use crate::inventory::world::namespace;
 use crate::object::Object;
 
@@ -23,7 +23,7 @@ const STORAGES: &[(&str, &str, bool)] = &[
 
 /// Location of a dump.
 #[derive(PartialEq)]
-struct Place<'p> {
+struct DumpLocation<'p> {
     storage: &'static str,
     namespace: &'p str,
     endpoint: &'p str,
@@ -36,54 +36,58 @@ struct Place<'p> {
 /// copies a running server, so it proves nothing about backups.
 pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     let own = dumps(evidence);
-    latest(evidence, INNODB_CLUSTER, |it| {
+    latest_copy(evidence, INNODB_CLUSTER, |it| {
         let online = text(it.value(), "/status/cluster/status") == "ONLINE";
-        online && loaded(it).is_some_and(|place| own.contains(&place))
+        online && initial_dump(it).is_some_and(|location| own.contains(&location))
     })
 }
 
 /// Returns the locations of this database's completed dumps.
-fn dumps<'e>(evidence: &Evidence<'e>) -> Vec<Place<'e>> {
-    let backups = evidence.naming(BACKUPS.kind, BACKUPS.of);
-    let place = |it: &'e Object| {
+fn dumps<'e>(evidence: &Evidence<'e>) -> Vec<DumpLocation<'e>> {
+    let backups = evidence.referencing(BACKUPS.kind, BACKUPS.database_name);
+    let location = |it: &'e Object| {
         let value = it.value();
-        let finished = instant(value, BACKUPS.at).is_some_and(|at| is_since(evidence, at));
+        let finished =
+            timestamp(value, BACKUPS.finished_at).is_some_and(|at| is_since_creation(evidence, at));
         let succeeded = text(value, BACKUPS.state) == BACKUPS.succeeded && finished;
         let output = text(value, "/status/output");
         let storage = profile(evidence, value)?.pointer("/dumpInstance/storage")?;
-        let place = Place::of(storage, evidence.namespace, output)?;
-        (succeeded && !output.is_empty()).then_some(place)
+        let location = DumpLocation::of(storage, evidence.namespace, output)?;
+        (succeeded && !output.is_empty()).then_some(location)
     };
-    backups.filter_map(place).collect()
+    backups.filter_map(location).collect()
 }
 
 /// Returns the profile of a backup: inline, or by name from the database's `backupProfiles`.
 fn profile<'e>(evidence: &Evidence<'e>, backup: &'e Value) -> Option<&'e Value> {
     let name = text(backup, "/spec/backupProfileName");
-    let own = backup.pointer("/spec/backupProfile");
-    let mut known = list(evidence.value(), "/spec/backupProfiles").iter();
-    own.filter(|it| !it.is_null())
-        .or_else(|| known.find(|it| !name.is_empty() && text(it, "/name") == name))
+    let inline = backup.pointer("/spec/backupProfile");
+    let mut profiles = list(evidence.value(), "/spec/backupProfiles").iter();
+    inline
+        .filter(|it| !it.is_null())
+        .or_else(|| profiles.find(|it| !name.is_empty() && text(it, "/name") == name))
 }
 
 /// Returns the location of the dump that a database is initialized from.
-fn loaded(copy: &Object) -> Option<Place<'_>> {
+fn initial_dump(copy: &Object) -> Option<DumpLocation<'_>> {
     let dump = copy.value().pointer("/spec/initDB/dump")?;
-    Place::of(dump.get("storage")?, namespace(copy), text(dump, "/path"))
+    DumpLocation::of(dump.get("storage")?, namespace(copy), text(dump, "/path"))
 }
 
-impl<'p> Place<'p> {
+impl<'p> DumpLocation<'p> {
     /// Returns the location of `subpath` under the prefix of `storage`.
-    fn of(storage: &'p Value, place: &'p str, below: &'p str) -> Option<Self> {
-        let mut known = STORAGES.iter();
-        let (found, (key, field, here)) =
-            known.find_map(|it| Some((storage.get(it.0).filter(|it| !it.is_null())?, *it)))?;
-        let bucket = found.get(field)?.as_str()?;
-        let parts = text(found, "/prefix").split('/').chain(below.split('/'));
+    fn of(storage: &'p Value, ns: &'p str, subpath: &'p str) -> Option<Self> {
+        let mut storage_types = STORAGES.iter();
+        let (settings, (key, field, namespaced)) = storage_types
+            .find_map(|it| Some((storage.get(it.0).filter(|it| !it.is_null())?, *it)))?;
+        let bucket = settings.get(field)?.as_str()?;
+        let parts = text(settings, "/prefix")
+            .split('/')
+            .chain(subpath.split('/'));
         Some(Self {
             storage: key,
-            namespace: if here { place } else { "" },
-            endpoint: text(found, "/endpoint").trim_end_matches('/'),
+            namespace: if namespaced { ns } else { "" },
+            endpoint: text(settings, "/endpoint").trim_end_matches('/'),
             bucket,
             path: parts.filter(|it| !it.is_empty()).collect(),
         })

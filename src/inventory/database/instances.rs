@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::{asked, pgbackrest};
-use crate::inventory::expand::{MOST, labelled, suffix};
+use super::{desired_pods, pgbackrest};
+use crate::inventory::expand::{MAX_EXPANDED_PODS, suffix, with_stateful_set_labels};
 use crate::inventory::lenient::{count, list, map, text};
 use crate::inventory::world::namespace;
 use crate::inventory::{Owner, Pod};
@@ -37,7 +37,7 @@ pub(super) fn size(resource: &Value) -> Option<u32> {
 }
 
 /// The differences between the two operators.
-pub(super) struct Ways {
+pub(super) struct OperatorProfile {
     /// Value of the role label on the leader.
     pub(super) leader: &'static str,
     /// Returns the operator-specific pod labels of a component.
@@ -48,12 +48,12 @@ pub(super) struct Ways {
     pub(super) proxies: fn(&Value) -> u32,
 }
 
-impl Ways {
+impl OperatorProfile {
     /// Returns all pods that the operator would create.
     pub(super) fn expand(&self, object: &Object) -> Vec<Pod> {
         let mut pods = self.instances(object);
         if (self.repo_host)(object.value()) {
-            pods.push(self.host(object));
+            pods.push(self.repo_host_pod(object));
         }
         pods.extend(self.pgbouncers(object));
         pods
@@ -62,17 +62,17 @@ impl Ways {
     /// Returns the instance pods, each in its own StatefulSet. The first is the leader.
     fn instances(&self, object: &Object) -> Vec<Pod> {
         let sets = list(object.value(), SETS).iter().zip(0_u32..);
-        let all = sets.flat_map(|(set, at)| {
+        let all = sets.flat_map(|(set, set_index)| {
             let name = match text(set, "/name") {
-                "" => format!("{at:02}"),
+                "" => format!("{set_index:02}"),
                 name => name.to_owned(),
             };
             let one = move |index| (set, name.clone(), index);
-            (0..asked(set, "/replicas", 1)).map(one)
+            (0..desired_pods(set, "/replicas", 1)).map(one)
         });
-        let limit = usize::try_from(MOST).unwrap_or(usize::MAX);
-        let leads = std::iter::once(self.leader).chain(std::iter::repeat("replica"));
-        let roles = all.take(limit).zip(leads);
+        let limit = usize::try_from(MAX_EXPANDED_PODS).unwrap_or(usize::MAX);
+        let role_names = std::iter::once(self.leader).chain(std::iter::repeat("replica"));
+        let roles = all.take(limit).zip(role_names);
         roles
             .map(|((set, name, index), role)| self.instance(object, set, (&name, index, role)))
             .collect()
@@ -96,79 +96,79 @@ impl Ways {
         }
         let own = ["/containers", "/sidecars"].map(|pointer| list(set, pointer));
         containers.extend(own.iter().copied().flatten().map(|it| text(it, "/name")));
-        let part = Part {
+        let component = Component {
             component: "pg",
             metadata: set.pointer("/metadata"),
             labels: &labels,
             containers: &containers,
-            account: format!("{cluster}-instance"),
+            service_account: format!("{cluster}-instance"),
         };
-        self.alone(object, name, &part)
+        self.single_pod(object, name, &component)
     }
 
     /// Returns the pod of a single-replica StatefulSet.
-    fn alone(&self, object: &Object, name: String, part: &Part<'_>) -> Pod {
-        let template = self.template(object, part);
+    fn single_pod(&self, object: &Object, name: String, component: &Component<'_>) -> Pod {
+        let template = self.template(object, component);
         let pod = format!("{name}-0");
         let owner = Owner::app("StatefulSet", name);
-        labelled(Pod::assumed(&template, namespace(object), pod, owner))
+        with_stateful_set_labels(Pod::assumed(&template, namespace(object), pod, owner))
     }
 
-    fn host(&self, object: &Object) -> Pod {
+    fn repo_host_pod(&self, object: &Object) -> Pod {
         let name = format!("{}-repo-host", object.reference().name);
         let labels = [
             (DATA, "pgbackrest".to_owned()),
             (PGBACKREST, String::new()),
             (REPO_HOST, String::new()),
         ];
-        let part = Part {
+        let component = Component {
             component: "pgbackrest",
             metadata: object.value().pointer("/spec/backups/pgbackrest/metadata"),
             labels: &labels,
             containers: &["pgbackrest", "pgbackrest-config"],
-            account: String::new(),
+            service_account: String::new(),
         };
-        self.alone(object, name, &part)
+        self.single_pod(object, name, &component)
     }
 
     fn pgbouncers(&self, object: &Object) -> Vec<Pod> {
         let name = format!("{}-pgbouncer", object.reference().name);
-        let part = Part {
+        let component = Component {
             component: "pgbouncer",
             metadata: object.value().pointer("/spec/proxy/pgBouncer/metadata"),
             labels: &[(ROLE, "pgbouncer".to_owned())],
             containers: &["pgbouncer", "pgbouncer-config"],
-            account: String::new(),
+            service_account: String::new(),
         };
-        let template = self.template(object, &part);
+        let template = self.template(object, &component);
         let pod = |index| {
             let owner = Owner::app("Deployment", name.clone());
             let name = format!("{name}-{}", suffix(&name, index));
             Pod::assumed(&template, namespace(object), name, owner)
         };
         let default = (self.proxies)(object.value());
-        let number = asked(object.value(), "/spec/proxy/pgBouncer/replicas", default);
+        let number = desired_pods(object.value(), "/spec/proxy/pgBouncer/replicas", default);
         (0..number).map(pod).collect()
     }
 
-    fn template(&self, object: &Object, part: &Part<'_>) -> Value {
-        let inherited = |what: &str| {
-            let mut all = map(object.value(), &format!("/spec/metadata/{what}"));
-            let own = part.metadata.map(|it| map(it, &format!("/{what}")));
+    fn template(&self, object: &Object, component: &Component<'_>) -> Value {
+        let inherited = |field: &str| {
+            let mut all = map(object.value(), &format!("/spec/metadata/{field}"));
+            let own = component.metadata.map(|it| map(it, &format!("/{field}")));
             all.extend(own.unwrap_or_default());
             all
         };
         let mut labels: BTreeMap<String, String> = inherited("labels");
         let cluster = (CLUSTER, object.reference().name.clone());
-        let own = (self.labels)(object, part.component);
-        let own = own.into_iter().chain(part.labels.iter().cloned());
+        let own = (self.labels)(object, component.component);
+        let own = own.into_iter().chain(component.labels.iter().cloned());
         let own = own.chain([cluster]);
         labels.extend(own.map(|(key, value)| (key.to_owned(), value)));
-        let containers = part.containers.iter().map(|it| json!({"name": it}));
+        let containers = component.containers.iter().map(|it| json!({"name": it}));
         json!({
             "metadata": {"labels": labels, "annotations": inherited("annotations")},
             "spec": {
-                "serviceAccountName": part.account,
+                "serviceAccountName": component.service_account,
                 "containers": containers.collect::<Vec<Value>>(),
             },
         })
@@ -176,10 +176,10 @@ impl Ways {
 }
 
 /// The pod settings that differ between the components of a cluster.
-struct Part<'p> {
+struct Component<'p> {
     component: &'p str,
     metadata: Option<&'p Value>,
     labels: &'p [(&'static str, String)],
     containers: &'p [&'p str],
-    account: String,
+    service_account: String,
 }

@@ -5,18 +5,18 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::mariadb_pods::expand;
-use super::{Evidence, Family, Known, mariadb_backup, ordinal};
+use super::{Evidence, Family, SupportedVersions, mariadb_backup, ordinal};
 use crate::inventory::kinds::{MARIADB, MAX_SCALE};
-use crate::inventory::lenient::{condition, count, list, text, truth};
+use crate::inventory::lenient::{condition, count, is_true, list, text};
 use crate::inventory::world::World;
-use crate::inventory::{Database, Facts, Pod, PodId, Quorum, Writer};
+use crate::inventory::{Database, Pod, PodFacts, PodId, Quorum, Writer};
 use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
     resource: MARIADB,
-    known: Known {
+    supported: SupportedVersions {
         api: &["v1alpha1"],
-        told: &[],
+        version_sources: &[],
         newest: (26, 6),
     },
     member_of,
@@ -44,11 +44,11 @@ fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     if pod.label(NAME) != "mariadb" || of_job || !numbered {
         return None;
     }
-    let kin = |it: &Facts| it.label(NAME) == "mariadb" && it.label(INSTANCE) == name;
+    let same_instance = |it: &PodFacts| it.label(NAME) == "mariadb" && it.label(INSTANCE) == name;
     let mut pods = world.pods_in(&pod.namespace);
-    let told = world.find(FAMILY.resource, &pod.namespace, name).is_some()
-        || pods.any(|it| kin(it) && it.labels.contains_key(ROLE));
-    told.then_some(name)
+    let confirmed = world.find(FAMILY.resource, &pod.namespace, name).is_some()
+        || pods.any(|it| same_instance(it) && it.labels.contains_key(ROLE));
+    confirmed.then_some(name)
 }
 
 /// Replication topology of a MariaDB.
@@ -58,7 +58,7 @@ enum Topology {
     Replication,
     Galera,
     /// The resource is missing and the pods have no topology annotation.
-    Untold,
+    Unknown,
 }
 
 fn topology(evidence: &Evidence<'_>) -> Topology {
@@ -67,14 +67,14 @@ fn topology(evidence: &Evidence<'_>) -> Topology {
         let mut members = evidence.members();
         evidence.resource.is_none() && members.any(|(_, pod)| pod.annotations.contains_key(key))
     };
-    if truth(resource, "/spec/galera/enabled") || annotated(GALERA) {
+    if is_true(resource, "/spec/galera/enabled") || annotated(GALERA) {
         Topology::Galera
-    } else if truth(resource, "/spec/replication/enabled") || annotated(REPLICATION) {
+    } else if is_true(resource, "/spec/replication/enabled") || annotated(REPLICATION) {
         Topology::Replication
     } else if evidence.resource.is_some() {
         Topology::Standalone
     } else {
-        Topology::Untold
+        Topology::Unknown
     }
 }
 
@@ -89,9 +89,11 @@ fn database(evidence: &Evidence<'_>) -> Database {
         quorum: match topology {
             Topology::Standalone => Quorum::None,
             Topology::Replication => Quorum::Standbys(evidence.size.saturating_sub(1).min(1)),
-            Topology::Galera | Topology::Untold => Quorum::Majority(evidence.votes()),
+            Topology::Galera | Topology::Unknown => Quorum::Majority(evidence.votes()),
         },
-        unhealthy: evidence.unknown().or_else(|| unhealthy(evidence, &writer)),
+        unhealthy: evidence
+            .unknown_health()
+            .or_else(|| unhealthy(evidence, &writer)),
         busy: busy(evidence),
         mending: false,
         paused: is_suspended(evidence.value()),
@@ -108,10 +110,10 @@ fn database(evidence: &Evidence<'_>) -> Database {
 /// Determines the primary. The label is set only on ready pods and may lag, so if label and status
 /// disagree, both pods count.
 fn writer(evidence: &Evidence<'_>, topology: Topology) -> Writer {
-    let named = named(evidence);
+    let named = reported_primaries(evidence);
     let primary =
         |pod: &Pod| pod.label(ROLE) == "primary" || named.iter().any(|it| pod.name == *it);
-    let primaries = evidence.those(primary);
+    let primaries = evidence.members_where(primary);
     let first = || evidence.members().min_by_key(|(_, pod)| ordinal(pod));
     let probable = primaries.first().copied().or(first().map(|(id, _)| id));
     // If the pod of a named primary is missing, another member is about to take over.
@@ -122,13 +124,15 @@ fn writer(evidence: &Evidence<'_>, topology: Topology) -> Writer {
             Writer::Known(evidence.members.clone())
         }
         _ if primaries.is_empty() || !named.iter().all(present) => Writer::Untold { probable },
-        Topology::Standalone | Topology::Replication | Topology::Untold => Writer::Known(primaries),
+        Topology::Standalone | Topology::Replication | Topology::Unknown => {
+            Writer::Known(primaries)
+        }
     }
 }
 
 /// Returns the names of the pods that the resource, or the MaxScale that handles its failover,
 /// names as the current or target primary.
-fn named(evidence: &Evidence<'_>) -> Vec<String> {
+fn reported_primaries(evidence: &Evidence<'_>) -> Vec<String> {
     let resource = evidence.value();
     let current = text(resource, "/status/currentPrimary").to_owned();
     let other = match MaxScale::of(evidence) {
@@ -153,17 +157,17 @@ impl<'e> MaxScale<'e> {
     /// Returns the MaxScale that failover is delegated to, if any.
     fn of(evidence: &Evidence<'e>) -> Option<Self> {
         let resource = evidence.value();
-        let (name, place) = match text(resource, "/spec/maxScaleRef/name") {
-            "" if truth(resource, "/spec/maxScale/enabled") => {
+        let (name, ns) = match text(resource, "/spec/maxScaleRef/name") {
+            "" if is_true(resource, "/spec/maxScale/enabled") => {
                 (format!("{}-maxscale", evidence.name), evidence.namespace)
             }
             "" => return None,
             name => match text(resource, "/spec/maxScaleRef/namespace") {
                 "" => (name.to_owned(), evidence.namespace),
-                place => (name.to_owned(), place),
+                ns => (name.to_owned(), ns),
             },
         };
-        Some(Self(evidence.world.find(MAX_SCALE, place, &name)))
+        Some(Self(evidence.world.find(MAX_SCALE, ns, &name)))
     }
 
     fn value(&self) -> &'e Value {
@@ -185,28 +189,28 @@ impl<'e> MaxScale<'e> {
     }
 
     /// Whether the MaxScale resource enables automatic failover.
-    fn promotes(&self) -> bool {
+    fn fails_over(&self) -> bool {
         const YES: &[&str] = &["true", "safe", "on", "yes", "1"];
         let value = self.value();
-        let suspended = truth(value, "/spec/suspend") || truth(value, "/spec/monitor/suspend");
-        let told = text(value, "/spec/monitor/params/auto_failover");
-        !suspended && YES.contains(&told)
+        let suspended = is_true(value, "/spec/suspend") || is_true(value, "/spec/monitor/suspend");
+        let auto_failover = text(value, "/spec/monitor/params/auto_failover");
+        !suspended && YES.contains(&auto_failover)
     }
 }
 
 /// Whether another member is promoted automatically when the primary is lost.
-fn promotes(evidence: &Evidence<'_>, topology: Topology) -> bool {
+fn fails_over(evidence: &Evidence<'_>, topology: Topology) -> bool {
     let resource = evidence.value();
-    let part = match topology {
+    let section = match topology {
         Topology::Galera => "galera",
         Topology::Replication => "replication",
-        Topology::Standalone | Topology::Untold => return false,
+        Topology::Standalone | Topology::Unknown => return false,
     };
     if let Some(proxy) = MaxScale::of(evidence) {
-        return topology == Topology::Galera || proxy.promotes();
+        return topology == Topology::Galera || proxy.fails_over();
     }
-    let told = resource.pointer(&format!("/spec/{part}/primary/autoFailover"));
-    let off = told == Some(&Value::Bool(false));
+    let auto_failover = resource.pointer(&format!("/spec/{section}/primary/autoFailover"));
+    let off = auto_failover == Some(&Value::Bool(false));
     let restoring = condition(resource, "BackupRestored") == Some("False");
     evidence.resource.is_some() && !off && !restoring && !is_suspended(resource)
 }
@@ -214,69 +218,73 @@ fn promotes(evidence: &Evidence<'_>, topology: Topology) -> bool {
 /// Returns the members eligible for promotion. A replica must be replicating and within the
 /// operator's lag limit.
 fn standbys(evidence: &Evidence<'_>, topology: Topology, writer: &Writer) -> Vec<PodId> {
-    if !promotes(evidence, topology) {
+    if !fails_over(evidence, topology) {
         return Vec::new();
     }
     let resource = evidence.value();
-    let most = match MaxScale::of(evidence) {
+    let max_lag = match MaxScale::of(evidence) {
         Some(_) => u32::MAX,
         None => count(resource, "/spec/replication/replica/maxLagSeconds").unwrap_or(0),
     };
-    let fits = |pod: &Pod| match topology {
+    let eligible = |pod: &Pod| match topology {
         Topology::Replication if evidence.has_status() => {
-            let replica = replica(resource, pod);
+            let replica = replica_status(resource, pod);
             let lag = count(replica, SECONDS_BEHIND);
-            runs(replica) && lag.is_some_and(|lag| lag <= most)
+            is_replicating(replica) && lag.is_some_and(|lag| lag <= max_lag)
         }
-        Topology::Replication | Topology::Galera | Topology::Standalone | Topology::Untold => true,
+        Topology::Replication | Topology::Galera | Topology::Standalone | Topology::Unknown => true,
     };
-    let mut standbys = evidence.those(fits);
-    standbys.retain(|id| !leads(writer, *id));
+    let mut standbys = evidence.members_where(eligible);
+    standbys.retain(|id| !is_primary(writer, *id));
     standbys
 }
 
-fn leads(writer: &Writer, id: PodId) -> bool {
-    matches!(writer, Writer::Known(known) if known.contains(&id))
+fn is_primary(writer: &Writer, id: PodId) -> bool {
+    matches!(writer, Writer::Known(primaries) if primaries.contains(&id))
 }
 
 const SECONDS_BEHIND: &str = "/secondsBehindMaster";
 
 /// Returns the replication status of a member, or null if there is none.
-fn replica<'e>(resource: &'e Value, pod: &Pod) -> &'e Value {
-    const NOTHING: &Value = &Value::Null;
+fn replica_status<'e>(resource: &'e Value, pod: &Pod) -> &'e Value {
+    const ABSENT: &Value = &Value::Null;
     let replicas = resource.pointer("/status/replication/replicas");
     replicas
         .and_then(|it| it.get(pod.name.as_str()))
-        .unwrap_or(NOTHING)
+        .unwrap_or(ABSENT)
 }
 
 /// Whether both the IO and the SQL thread of a replica are running.
-fn runs(replica: &Value) -> bool {
-    truth(replica, "/slaveIORunning") && truth(replica, "/slaveSQLRunning")
+fn is_replicating(replica: &Value) -> bool {
+    is_true(replica, "/slaveIORunning") && is_true(replica, "/slaveSQLRunning")
 }
 
 /// Returns the highest replica lag. It is zero for a standalone server, and unknown if any replica
 /// does not report it.
 fn lag(evidence: &Evidence<'_>, topology: Topology, writer: &Writer) -> Option<Duration> {
     match topology {
-        Topology::Galera | Topology::Untold => return None,
+        Topology::Galera | Topology::Unknown => return None,
         Topology::Standalone if evidence.votes() <= 1 => return Some(Duration::ZERO),
         Topology::Standalone | Topology::Replication => {}
     }
-    let followers = evidence.members().filter(|(id, _)| !leads(writer, *id));
-    let behind = |(_, pod): (PodId, &Pod)| count(replica(evidence.value(), pod), SECONDS_BEHIND);
+    let followers = evidence
+        .members()
+        .filter(|(id, _)| !is_primary(writer, *id));
+    let behind =
+        |(_, pod): (PodId, &Pod)| count(replica_status(evidence.value(), pod), SECONDS_BEHIND);
     let lags: Option<Vec<u32>> = followers.map(behind).collect();
     let worst = lags?.into_iter().max()?;
     Some(Duration::from_secs(u64::from(worst)))
 }
 
 fn is_suspended(resource: &Value) -> bool {
-    let told = is_reason(resource, "Suspended") || condition(resource, "Suspended") == Some("True");
-    truth(resource, "/spec/suspend") || told
+    let in_status = is_not_ready_because(resource, "Suspended")
+        || condition(resource, "Suspended") == Some("True");
+    is_true(resource, "/spec/suspend") || in_status
 }
 
 /// Whether the resource has a Ready condition that is not True, with this reason.
-fn is_reason(resource: &Value, reason: &str) -> bool {
+fn is_not_ready_because(resource: &Value, reason: &str) -> bool {
     let mut conditions = list(resource, "/status/conditions").iter();
     conditions.any(|it| {
         text(it, "/type") == "Ready"
@@ -285,7 +293,7 @@ fn is_reason(resource: &Value, reason: &str) -> bool {
     })
 }
 
-fn not_ready(resource: &Value) -> String {
+fn describe_not_ready(resource: &Value) -> String {
     let mut conditions = list(resource, "/status/conditions").iter();
     let Some(ready) = conditions.find(|it| text(it, "/type") == "Ready") else {
         return "its Ready condition is not set".to_owned();
@@ -304,21 +312,21 @@ fn unhealthy(evidence: &Evidence<'_>, writer: &Writer) -> Option<String> {
         return Some(format!("its primary has been failing since {since}"));
     }
     if condition(resource, "Ready") != Some("True") {
-        return Some(not_ready(resource));
+        return Some(describe_not_ready(resource));
     }
     if condition(resource, "GaleraReady") == Some("False") {
         return Some("its GaleraReady condition is False".to_owned());
     }
     let stopped = |(id, pod): &(PodId, &Pod)| {
-        let replica = replica(resource, pod);
-        !leads(writer, *id) && !replica.is_null() && !runs(replica)
+        let replica = replica_status(resource, pod);
+        !is_primary(writer, *id) && !replica.is_null() && !is_replicating(replica)
     };
     let (_, pod) = evidence.members().find(stopped)?;
     Some(format!("{} is not replicating", pod.name))
 }
 
 /// Conditions that are False during an operation, each with a description.
-const UNDER_WAY: &[(&str, &str)] = &[
+const PROGRESS_CONDITIONS: &[(&str, &str)] = &[
     ("PrimarySwitched", "its primary is being switched"),
     ("ReplicaRecovered", "a replica is being recovered"),
     ("ScaledOut", "it is being scaled out"),
@@ -329,7 +337,7 @@ const UNDER_WAY: &[(&str, &str)] = &[
 
 /// Operations reported as a reason of the Ready condition or as a condition that is True, each with
 /// a description.
-const WORK: &[(&str, &str)] = &[
+const BUSY_REASONS: &[(&str, &str)] = &[
     ("Maintenance", "it is in maintenance"),
     ("Cordoned", "it is cordoned"),
     ("ScalingOut", "it is being scaled out"),
@@ -338,7 +346,7 @@ const WORK: &[(&str, &str)] = &[
 ];
 
 /// Flags under `spec.maintenance` that a user may set, each with a description.
-const HELD: &[(&str, &str)] = &[
+const MAINTENANCE_FLAGS: &[(&str, &str)] = &[
     ("enabled", "it is in maintenance"),
     ("cordon", "it is cordoned"),
 ];
@@ -349,19 +357,21 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
     if !recovered.is_empty() {
         return Some(format!("the replica {recovered} is being recovered"));
     }
-    let held = |(field, words): &(&str, &'static str)| {
-        truth(resource, &format!("/spec/maintenance/{field}")).then_some(*words)
+    let maintenance = |(field, description): &(&str, &'static str)| {
+        is_true(resource, &format!("/spec/maintenance/{field}")).then_some(*description)
     };
-    let under_way = |(kind, words): &(&str, &'static str)| {
-        (condition(resource, kind) == Some("False")).then_some(*words)
+    let in_progress = |(kind, description): &(&str, &'static str)| {
+        (condition(resource, kind) == Some("False")).then_some(*description)
     };
-    let at_work = |(word, words): &(&str, &'static str)| {
-        let told = condition(resource, word) == Some("True") || is_reason(resource, word);
-        told.then_some(*words)
+    let busy_reason = |(reason, description): &(&str, &'static str)| {
+        let found =
+            condition(resource, reason) == Some("True") || is_not_ready_because(resource, reason);
+        found.then_some(*description)
     };
-    let told = HELD.iter().find_map(held);
-    let told = told.or_else(|| UNDER_WAY.iter().find_map(under_way));
-    let told = told.or_else(|| WORK.iter().find_map(at_work));
-    told.map(str::to_owned)
+    let found = MAINTENANCE_FLAGS.iter().find_map(maintenance);
+    let found = found.or_else(|| PROGRESS_CONDITIONS.iter().find_map(in_progress));
+    let found = found.or_else(|| BUSY_REASONS.iter().find_map(busy_reason));
+    found
+        .map(str::to_owned)
         .or_else(|| mariadb_backup::unfinished(evidence))
 }

@@ -4,16 +4,16 @@
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::backup::{Success, latest, named, newest};
-use super::{Evidence, copy};
+use super::backup::{CompletedOperation, kind_and_name, latest, newest};
+use super::{Evidence, restored_copy};
 use crate::inventory::kinds::{
     CRON_JOB, JOB, Kind, MARIADB, MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, MARIADB_RESTORE,
     VOLUME_SNAPSHOT,
 };
-use crate::inventory::lenient::{condition, instant, is_set, list, text, truth};
+use crate::inventory::lenient::{condition, is_set, is_true, list, text, timestamp};
 use crate::inventory::workload::controller;
 use crate::inventory::world::namespace;
-use crate::inventory::{Backup, Origin};
+use crate::inventory::{LastBackup, Origin};
 use crate::object::Object;
 
 const PHYSICAL: Kind = MARIADB_PHYSICAL_BACKUP;
@@ -22,46 +22,48 @@ const RESTORE: Kind = MARIADB_RESTORE;
 const KINDS: [Kind; 2] = [PHYSICAL, LOGICAL];
 
 /// Kinds that a backup creates, each with the pointer to its time of success.
-const TRACES: [(Kind, &str); 3] = [
+const ARTIFACT_KINDS: [(Kind, &str); 3] = [
     (JOB, "/status/completionTime"),
     (CRON_JOB, "/status/lastSuccessfulTime"),
     (VOLUME_SNAPSHOT, "/status/creationTime"),
 ];
 
-const OF_PHYSICAL: &str = "physicalbackup.k8s.mariadb.com/name";
+const PHYSICAL_BACKUP_LABEL: &str = "physicalbackup.k8s.mariadb.com/name";
 
 /// Returns the newest backup that is known to have succeeded.
-pub(super) fn backup(evidence: &Evidence<'_>) -> Backup {
+pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
     let all = backups(evidence).into_iter();
     let (partial, objects): (Vec<&Object>, Vec<&Object>) = all.partition(|it| is_partial(it));
-    let successes: Vec<Success> = objects
+    let successes: Vec<CompletedOperation> = objects
         .iter()
         .flat_map(|it| successes(evidence, it))
         .collect();
-    let known = newest(evidence, &successes, &restores(evidence));
-    if known != Backup::Never {
-        return known;
+    let latest_backup = newest(evidence, &successes, &restores(evidence));
+    if latest_backup != LastBackup::Never {
+        return latest_backup;
     }
-    let origin = origin(evidence).and_then(|it| it.at);
-    let unproved = || {
-        let unproved = objects.iter().find(|it| is_unproved(evidence, it))?;
-        Some(Backup::Unknown(format!(
+    let bootstrap = bootstrap_backup(evidence).and_then(|it| it.finished_at);
+    let unknown_outcome = || {
+        let unknown_outcome = objects
+            .iter()
+            .find(|it| has_unknown_outcome(evidence, it))?;
+        Some(LastBackup::Unknown(format!(
             "{} ran, but none of the objects that it created is in the inventory",
-            named(unproved)
+            kind_and_name(unknown_outcome)
         )))
     };
-    let chosen = || {
+    let partial_backup = || {
         let mut partial = partial.iter();
-        let chosen =
-            partial.find(|it| traces(evidence, it).any(|(made, at)| succeeded(made, at)))?;
-        Some(Backup::Unknown(format!(
+        let partial_backup = partial
+            .find(|it| artifacts(evidence, it).any(|(artifact, at)| succeeded(artifact, at)))?;
+        Some(LastBackup::Unknown(format!(
             "{} covers only the databases that it lists; omit spec.databases to back up all of them",
-            named(chosen)
+            kind_and_name(partial_backup)
         )))
     };
-    let origin = origin.map(Backup::At);
-    let told = origin.or_else(unproved).or_else(chosen);
-    told.unwrap_or(known)
+    let bootstrap = bootstrap.map(LastBackup::At);
+    let fallback = bootstrap.or_else(unknown_outcome).or_else(partial_backup);
+    fallback.unwrap_or(latest_backup)
 }
 
 /// Whether a backup lists specific databases. There is no way to check that the list is complete.
@@ -80,55 +82,55 @@ fn referring<'e>(
     evidence: &Evidence<'e>,
     kind: Kind,
 ) -> impl Iterator<Item = &'e Object> + use<'e> {
-    let (name, place) = (evidence.name, evidence.namespace);
+    let (name, ns) = (evidence.name, evidence.namespace);
     evidence.world.all(kind).filter(move |object| {
         let reference = |field: &str| text(object.value(), &format!("/spec/mariaDbRef/{field}"));
-        let told = match reference("namespace") {
+        let target_ns = match reference("namespace") {
             "" => namespace(object),
-            place => place,
+            ns => ns,
         };
-        let kept = !object.is_leaving();
+        let live = !object.is_terminating();
         let ours = ["", "MariaDB"].contains(&reference("kind")) && reference("name") == name;
-        kept && ours && told == place
+        live && ours && target_ns == ns
     })
 }
 
 /// Returns the objects that a backup created, each with the pointer to its time of success.
-fn traces<'e>(
+fn artifacts<'e>(
     evidence: &Evidence<'e>,
     backup: &'e Object,
 ) -> impl Iterator<Item = (&'e Object, &'static str)> + use<'e> {
     let reference = backup.reference();
     let world = evidence.world;
-    let made_by = move |object: &Object| {
+    let created_by_backup = move |object: &Object| {
         let owner = controller(object);
         let owned = owner.is_some_and(|it| {
             it.resource() == (LOGICAL.group(), &*reference.kind) && it.name == reference.name
         });
         let labelled = reference.kind == PHYSICAL.name()
-            && object.label(OF_PHYSICAL) == Some(reference.name.as_str());
-        let kept = !object.is_leaving();
-        kept && (owned || labelled)
+            && object.label(PHYSICAL_BACKUP_LABEL) == Some(reference.name.as_str());
+        let live = !object.is_terminating();
+        live && (owned || labelled)
     };
-    TRACES.iter().flat_map(move |(kind, at)| {
-        let objects = world.within(*kind, namespace(backup));
+    ARTIFACT_KINDS.iter().flat_map(move |(kind, at)| {
+        let objects = world.in_namespace(*kind, namespace(backup));
         objects
-            .filter(move |it| made_by(it))
+            .filter(move |it| created_by_backup(it))
             .map(move |it| (it, *at))
     })
 }
 
 /// Whether a Job may have been created by a backup.
-pub(in crate::inventory) fn is_trace(object: &Object) -> bool {
+pub(in crate::inventory) fn is_artifact(object: &Object) -> bool {
     let owned = controller(object).is_some_and(|it| it.api_group == LOGICAL.group());
-    owned || object.label(OF_PHYSICAL).is_some()
+    owned || object.label(PHYSICAL_BACKUP_LABEL).is_some()
 }
 
-fn successes<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> Vec<Success> {
-    let succeeded = traces(evidence, backup).filter(|(object, at)| succeeded(object, at));
-    let success = |(object, at): (&Object, &str)| Success {
-        what: named(object),
-        at: instant(object.value(), at),
+fn successes<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> Vec<CompletedOperation> {
+    let succeeded = artifacts(evidence, backup).filter(|(object, at)| succeeded(object, at));
+    let success = |(object, at): (&Object, &str)| CompletedOperation {
+        description: kind_and_name(object),
+        finished_at: timestamp(object.value(), at),
     };
     succeeded.map(success).collect()
 }
@@ -137,32 +139,34 @@ fn succeeded(object: &Object, at: &str) -> bool {
     let value = object.value();
     match object.reference().kind.as_str() {
         "Job" => condition(value, "Complete") == Some("True"),
-        "VolumeSnapshot" => truth(value, "/status/readyToUse"),
+        "VolumeSnapshot" => is_true(value, "/status/readyToUse"),
         _ => is_set(value, at),
     }
 }
 
 /// Whether a backup reports that it ran, but no object remains that shows the outcome.
-fn is_unproved<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
+fn has_unknown_outcome<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
     let value = backup.value();
     let ran =
         is_set(value, "/status/lastScheduleTime") || condition(value, "Complete") == Some("True");
-    ran && traces(evidence, backup).next().is_none()
+    ran && artifacts(evidence, backup).next().is_none()
 }
 
 /// Returns the backup that the database was bootstrapped from. It holds the database's initial
 /// data, so it counts even though it is older than the database.
-fn origin(evidence: &Evidence<'_>) -> Option<Success> {
+fn bootstrap_backup(evidence: &Evidence<'_>) -> Option<CompletedOperation> {
     let from = evidence.value().pointer("/spec/bootstrapFrom")?;
     let snapshot = text(from, "/volumeSnapshotRef/name");
-    let (kind, at) = TRACES[2];
+    let (kind, at) = ARTIFACT_KINDS[2];
     let snapshot = evidence.world.find(kind, evidence.namespace, snapshot);
-    let snapshot = snapshot.filter(|it| succeeded(it, at)).map(|it| Success {
-        what: named(it),
-        at: instant(it.value(), at),
-    });
-    let told = text(from, "/backupRef/kind");
-    let kind = if told == PHYSICAL.name() {
+    let snapshot = snapshot
+        .filter(|it| succeeded(it, at))
+        .map(|it| CompletedOperation {
+            description: kind_and_name(it),
+            finished_at: timestamp(it.value(), at),
+        });
+    let ref_kind = text(from, "/backupRef/kind");
+    let kind = if ref_kind == PHYSICAL.name() {
         PHYSICAL
     } else {
         LOGICAL
@@ -172,20 +176,20 @@ fn origin(evidence: &Evidence<'_>) -> Option<Success> {
     let of_backup = backup.map(|it| successes(evidence, it)).unwrap_or_default();
     let all = snapshot.into_iter().chain(of_backup);
     let restored = !restores(evidence).is_empty();
-    all.max_by_key(|it| it.at).filter(|_| !restored)
+    all.max_by_key(|it| it.finished_at).filter(|_| !restored)
 }
 
 /// Returns the successful restores, excluding the one that bootstrapped the database.
-fn restores(evidence: &Evidence<'_>) -> Vec<Success> {
+fn restores(evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
     let first = format!("{}-restore", evidence.name);
-    let made_from = is_set(evidence.value(), "/spec/bootstrapFrom");
+    let bootstrapped = is_set(evidence.value(), "/spec/bootstrapFrom");
     let restores = referring(evidence, RESTORE);
-    let later = restores.filter(|it| !(made_from && it.reference().name == first));
+    let later = restores.filter(|it| !(bootstrapped && it.reference().name == first));
     let success = |object: &Object| {
-        let complete = complete(object.value())?;
-        (text(complete, "/reason") == "JobComplete").then(|| Success {
-            what: named(object),
-            at: instant(complete, "/lastTransitionTime"),
+        let complete = complete_condition(object.value())?;
+        (text(complete, "/reason") == "JobComplete").then(|| CompletedOperation {
+            description: kind_and_name(object),
+            finished_at: timestamp(complete, "/lastTransitionTime"),
         })
     };
     later.filter_map(success).collect()
@@ -193,12 +197,12 @@ fn restores(evidence: &Evidence<'_>) -> Vec<Success> {
 
 /// Returns when the database was last restored, in place or into another database.
 pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
-    latest(&restores(evidence)).max(copied(evidence))
+    latest(&restores(evidence)).max(last_copied(evidence))
 }
 
-fn copied(evidence: &Evidence<'_>) -> Option<Timestamp> {
+fn last_copied(evidence: &Evidence<'_>) -> Option<Timestamp> {
     let own = backups(evidence);
-    copy::latest(evidence, MARIADB, |it| {
+    restored_copy::latest_copy(evidence, MARIADB, |it| {
         let from = |field: &str| {
             text(
                 it.value(),
@@ -207,19 +211,19 @@ fn copied(evidence: &Evidence<'_>) -> Option<Timestamp> {
         };
         let kind = match from("kind") {
             "" => LOGICAL.name(),
-            told => told,
+            ref_kind => ref_kind,
         };
         let is_origin = |backup: &&Object| {
             let reference = backup.reference();
-            let here = namespace(backup) == namespace(it);
-            here && reference.kind == kind && reference.name == from("name")
+            let same_namespace = namespace(backup) == namespace(it);
+            same_namespace && reference.kind == kind && reference.name == from("name")
         };
         condition(it.value(), "BackupRestored") == Some("True") && own.iter().any(is_origin)
     })
 }
 
 /// Returns the Complete condition if it is True, which it is after both success and failure.
-fn complete(value: &Value) -> Option<&Value> {
+fn complete_condition(value: &Value) -> Option<&Value> {
     let mut conditions = list(value, "/status/conditions").iter();
     conditions.find(|it| text(it, "/type") == "Complete" && text(it, "/status") == "True")
 }
@@ -230,20 +234,20 @@ pub(super) fn unfinished(evidence: &Evidence<'_>) -> Option<String> {
         return None;
     }
     let backups = backups(evidence);
-    let traces = backups.iter().flat_map(|it| traces(evidence, it));
-    let mut running = traces.filter(|(object, _)| runs(object));
+    let created = backups.iter().flat_map(|it| artifacts(evidence, it));
+    let mut running = created.filter(|(object, _)| is_running(object));
     if let Some((object, _)) = running.next() {
-        return Some(format!("{} is running", named(object)));
+        return Some(format!("{} is running", kind_and_name(object)));
     }
     let mut restores = referring(evidence, RESTORE);
-    if let Some(restore) = restores.find(|it| complete(it.value()).is_none()) {
-        return Some(format!("{} has not finished", named(restore)));
+    if let Some(restore) = restores.find(|it| complete_condition(it.value()).is_none()) {
+        return Some(format!("{} has not finished", kind_and_name(restore)));
     }
     if is_restoring(evidence.value()) {
         return Some("its bootstrap backup has not been restored yet".to_owned());
     }
     let due = backups.iter().find(|it| is_due(evidence, it))?;
-    Some(format!("{} has not started", named(due)))
+    Some(format!("{} has not started", kind_and_name(due)))
 }
 
 fn is_restoring(resource: &Value) -> bool {
@@ -251,39 +255,40 @@ fn is_restoring(resource: &Value) -> bool {
     is_set(resource, "/spec/bootstrapFrom") && !restored
 }
 
-fn runs(object: &Object) -> bool {
+fn is_running(object: &Object) -> bool {
     let value = object.value();
     let is = |kind: &str| condition(value, kind) == Some("True");
     match object.reference().kind.as_str() {
-        "Job" => !is("Complete") && !is("Failed") && !truth(value, "/spec/suspend"),
+        "Job" => !is("Complete") && !is("Failed") && !is_true(value, "/spec/suspend"),
         "CronJob" => !list(value, "/status/active").is_empty(),
-        _ => !truth(value, "/status/readyToUse") && !is_set(value, "/status/error"),
+        _ => !is_true(value, "/status/readyToUse") && !is_set(value, "/status/error"),
     }
 }
 
 /// Whether a backup is about to start, because it has never run or was requested on demand.
 fn is_due<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
     let value = backup.value();
-    let asked = text(value, "/spec/schedule/onDemand");
-    let now = !asked.is_empty() && asked != text(value, "/status/lastScheduleOnDemand");
+    let on_demand = text(value, "/spec/schedule/onDemand");
+    let requested =
+        !on_demand.is_empty() && on_demand != text(value, "/status/lastScheduleOnDemand");
     let physical = backup.reference().kind == PHYSICAL.name();
-    let waits = truth(value, "/spec/schedule/suspend")
+    let waits = is_true(value, "/spec/schedule/suspend")
         || value.pointer("/spec/schedule/immediate") == Some(&Value::Bool(false))
         || (!physical && is_set(value, "/spec/schedule"));
-    let ran = is_set(value, "/status/lastScheduleTime") || complete(value).is_some();
-    let fresh = !ran && traces(evidence, backup).next().is_none();
-    now || (fresh && !waits)
+    let ran = is_set(value, "/status/lastScheduleTime") || complete_condition(value).is_some();
+    let fresh = !ran && artifacts(evidence, backup).next().is_none();
+    requested || (fresh && !waits)
 }
 
 /// Whether the binary log is archived. In a cluster, enabling it is not enough: a log must have
 /// been archived already.
 pub(super) fn point_in_time(evidence: &Evidence<'_>) -> Option<bool> {
     let resource = evidence.resource?.value();
-    let told = !text(resource, "/spec/pointInTimeRecoveryRef/name").is_empty();
+    let configured = !text(resource, "/spec/pointInTimeRecoveryRef/name").is_empty();
     let failing = condition(resource, "BinlogsArchived") == Some("False");
     let archived = is_set(resource, "/status/pointInTimeRecovery/lastArchivedTime");
     let assumed = evidence.world.origin == Origin::Manifests;
-    Some(told && !failing && (archived || assumed))
+    Some(configured && !failing && (archived || assumed))
 }
 
 /// Returns the schedules of the backups that are not suspended.
@@ -293,8 +298,8 @@ pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<(String, Option<String>)
         let value = object.value();
         let cron = text(value, "/spec/schedule/cron");
         let zone = text(value, "/spec/timeZone");
-        let runs = !cron.is_empty() && !truth(value, "/spec/schedule/suspend");
-        runs.then(|| (cron.to_owned(), (!zone.is_empty()).then(|| zone.to_owned())))
+        let active = !cron.is_empty() && !is_true(value, "/spec/schedule/suspend");
+        active.then(|| (cron.to_owned(), (!zone.is_empty()).then(|| zone.to_owned())))
     };
     objects.filter_map(schedule).collect()
 }

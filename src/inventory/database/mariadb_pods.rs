@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::asked;
+use super::desired_pods;
 use super::mariadb::{GALERA, INSTANCE, NAME, REPLICATION, ROLE};
-use crate::inventory::expand::labelled;
+use crate::inventory::expand::with_stateful_set_labels;
 use crate::inventory::kinds::MAX_SCALE;
-use crate::inventory::lenient::{count, list, map, text, truth};
+use crate::inventory::lenient::{count, is_true, list, map, text};
 use crate::inventory::world::{World, namespace};
 use crate::inventory::{Owner, Pod};
 use crate::object::Object;
@@ -17,7 +17,7 @@ use crate::object::Object;
 struct Template<'t> {
     labels: BTreeMap<String, String>,
     annotations: BTreeMap<String, String>,
-    account: &'t str,
+    service_account: &'t str,
     containers: Vec<String>,
 }
 
@@ -27,12 +27,12 @@ impl Template<'_> {
         let template = json!({
             "metadata": {"labels": self.labels, "annotations": self.annotations},
             "spec": {
-                "serviceAccountName": self.account,
+                "serviceAccountName": self.service_account,
                 "containers": containers.collect::<Vec<_>>(),
             },
         });
         let name = format!("{}-{index}", owner.name);
-        labelled(Pod::assumed(
+        with_stateful_set_labels(Pod::assumed(
             &template,
             namespace(object),
             name,
@@ -50,12 +50,12 @@ pub(super) fn expand(object: &Object) -> Vec<Pod> {
 
 fn members(object: &Object) -> Vec<Pod> {
     let (resource, name) = (object.value(), object.reference().name.as_str());
-    let galera = truth(resource, "/spec/galera/enabled");
-    let replication = truth(resource, "/spec/replication/enabled");
+    let galera = is_true(resource, "/spec/galera/enabled");
+    let replication = is_true(resource, "/spec/replication/enabled");
     let mut template = Template {
         labels: inherited(resource, "labels", &[(NAME, "mariadb"), (INSTANCE, name)]),
         annotations: inherited(resource, "annotations", &[]),
-        account: account(resource, name),
+        service_account: account(resource, name),
         containers: containers(resource, galera || replication),
     };
     let kinds = [(galera, GALERA), (replication, REPLICATION)];
@@ -64,8 +64,8 @@ fn members(object: &Object) -> Vec<Pod> {
             .annotations
             .insert((*key).to_owned(), String::new());
     }
-    let part = if galera { "galera" } else { "replication" };
-    let primary = count(resource, &format!("/spec/{part}/primary/podIndex")).unwrap_or(0);
+    let section = if galera { "galera" } else { "replication" };
+    let primary = count(resource, &format!("/spec/{section}/primary/podIndex")).unwrap_or(0);
     let owner = Owner::app("StatefulSet", name);
     let member = |index: u32| {
         let role = if index == primary {
@@ -75,15 +75,15 @@ fn members(object: &Object) -> Vec<Pod> {
         };
         template.pod(object, &owner, index).with_label(ROLE, role)
     };
-    (0..asked(resource, "/spec/replicas", 1))
+    (0..desired_pods(resource, "/spec/replicas", 1))
         .map(member)
         .collect()
 }
 
 /// Returns the container names: the server, the agent (with Galera or replication) and the user's
 /// sidecars.
-fn containers(resource: &Value, together: bool) -> Vec<String> {
-    let agent = together.then_some("agent");
+fn containers(resource: &Value, clustered: bool) -> Vec<String> {
+    let agent = clustered.then_some("agent");
     let sidecars = list(resource, "/spec/sidecarContainers").iter();
     let sidecars = sidecars.map(|it| text(it, "/name"));
     let names = ["mariadb"].into_iter().chain(agent).chain(sidecars);
@@ -100,10 +100,10 @@ fn exporter(object: &Object) -> Option<Pod> {
             &[(NAME, "exporter"), (INSTANCE, &owner.name)],
         ),
         annotations: BTreeMap::new(),
-        account: "default",
+        service_account: "default",
         containers: vec!["exporter".to_owned()],
     };
-    let enabled = truth(resource, "/spec/metrics/enabled");
+    let enabled = is_true(resource, "/spec/metrics/enabled");
     enabled.then(|| template.pod(object, &owner, 0))
 }
 
@@ -116,15 +116,20 @@ fn account<'o>(resource: &'o Value, name: &'o str) -> &'o str {
 
 /// Returns the labels or annotations that pods inherit from the resource, overridden by the
 /// operator's `overrides`.
-fn inherited(resource: &Value, what: &str, own: &[(&str, &str)]) -> BTreeMap<String, String> {
-    let mut found: BTreeMap<String, String> =
-        map(resource, &format!("/spec/inheritMetadata/{what}"));
-    found.extend(map(resource, &format!("/spec/podMetadata/{what}")));
-    found.extend(
-        own.iter()
+fn inherited(
+    resource: &Value,
+    field: &str,
+    overrides: &[(&str, &str)],
+) -> BTreeMap<String, String> {
+    let mut merged: BTreeMap<String, String> =
+        map(resource, &format!("/spec/inheritMetadata/{field}"));
+    merged.extend(map(resource, &format!("/spec/podMetadata/{field}")));
+    merged.extend(
+        overrides
+            .iter()
             .map(|(key, value)| ((*key).to_owned(), (*value).to_owned())),
     );
-    found
+    merged
 }
 
 /// Returns the pods of all MaxScales and their exporters. They form workloads and are not members.
@@ -134,11 +139,11 @@ pub(super) fn proxies(world: &World<'_>) -> Vec<Pod> {
         let template = Template {
             labels: inherited(resource, "labels", &[(NAME, "maxscale"), (INSTANCE, name)]),
             annotations: inherited(resource, "annotations", &[]),
-            account: account(resource, name),
+            service_account: account(resource, name),
             containers: vec!["maxscale".to_owned()],
         };
         let owner = Owner::app("StatefulSet", name);
-        let indices = 0..asked(resource, "/spec/replicas", 1);
+        let indices = 0..desired_pods(resource, "/spec/replicas", 1);
         let pods = indices.map(|index| template.pod(object, &owner, index));
         pods.chain(exporter(object)).collect::<Vec<_>>()
     };

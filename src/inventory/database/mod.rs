@@ -5,7 +5,7 @@
 
 // The interface that every family implements, and its inputs.
 mod family;
-mod known;
+mod supported;
 mod evidence;
 mod assumed;
 
@@ -40,20 +40,20 @@ mod percona;
 // Databases without an operator.
 mod plain;
 mod engine;
-mod program;
-mod part;
+mod container_summary;
+mod workload_role;
 mod role;
-mod set;
+mod pod_set;
 mod sentinel;
 mod release;
-mod outside;
+mod external_backups;
 mod cron_job;
 mod restore_job;
 mod attest;
 
 // Backups and restores, independent of the operator.
 mod backup;
-mod copy;
+mod restored_copy;
 mod snapshot;
 mod velero;
 
@@ -64,16 +64,16 @@ use serde_json::Value;
 use super::lenient::count;
 use super::workload;
 use super::world::World;
-use super::{Database, Group, Owner, Pod, PodId, Writer, narrow};
+use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32};
 use crate::object::Object;
+pub(super) use container_summary::ContainerSummary;
 pub use engine::engines;
 use evidence::Evidence;
 use family::Family;
-use known::{Known, Told};
-pub(super) use program::Program;
+use supported::{SupportedVersions, VersionSource};
 
 pub use role::ROLE_LABEL;
-pub(super) use role::says_writer;
+pub(super) use role::is_primary_label;
 
 /// All supported operators.
 const FAMILIES: &[Family] = &[
@@ -106,8 +106,8 @@ pub fn families() -> impl Iterator<Item = FamilyKind> {
     FAMILIES.iter().map(|family| FamilyKind {
         group: family.resource.group(),
         kind: family.resource.name(),
-        api: family.known.api,
-        newest: family.known.newest,
+        api: family.supported.api,
+        newest: family.supported.newest,
     })
 }
 
@@ -120,7 +120,7 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
         claimed[id.0 as usize] = true;
     }
     for (claimed, pod) in claimed.iter_mut().zip(pods) {
-        *claimed |= innodb_cluster::is_beside(pod);
+        *claimed |= innodb_cluster::is_read_replica(pod);
     }
     groups.extend(plain::groups(world, pods, &claimed));
     groups
@@ -138,19 +138,19 @@ pub(super) fn assumed(world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
 }
 
 /// Whether a Job is evidence of a database backup or restore.
-pub(super) fn is_trace(job: &Object) -> bool {
-    mariadb_backup::is_trace(job) || restore_job::restores(job)
+pub(super) fn is_backup_or_restore_job(job: &Object) -> bool {
+    mariadb_backup::is_artifact(job) || restore_job::is_restore_job(job)
 }
 
 /// Marks the primary as unknown if it is unhealthy while a standby is healthy. A failover may
 /// already have happened, and the label or status that names the primary is only as fresh as its
 /// last update.
-fn unless_followed(database: &mut Database, serves: impl Fn(PodId) -> bool) {
+fn reset_stale_primary(database: &mut Database, is_healthy: impl Fn(PodId) -> bool) {
     let Writer::Known(writers) = &database.writer else {
         return;
     };
-    let any_serves = |pods: &[PodId]| pods.iter().any(|id| serves(*id));
-    if !any_serves(writers) && any_serves(&database.standbys) {
+    let any_healthy = |pods: &[PodId]| pods.iter().any(|id| is_healthy(*id));
+    if !any_healthy(writers) && any_healthy(&database.standbys) {
         let probable = writers.first().copied();
         database.writer = Writer::Untold { probable };
     }
@@ -164,9 +164,9 @@ fn replicas(world: &World<'_>, pods: &[Pod], members: &[PodId]) -> u32 {
             .entry((&pod.namespace, pod.owner.as_deref()))
             .or_default() += 1;
     }
-    let sizes = owners.into_iter().map(|((place, owner), present)| {
-        let asked = owner.map(|owner| workload::size(world, place, owner, present));
-        asked.unwrap_or(0).max(narrow(present))
+    let sizes = owners.into_iter().map(|((ns, owner), present)| {
+        let desired = owner.map(|owner| workload::size(world, ns, owner, present));
+        desired.unwrap_or(0).max(to_u32(present))
     });
     sizes.fold(0, u32::saturating_add)
 }
@@ -178,8 +178,8 @@ fn ordinal(pod: &Pod) -> u32 {
 }
 
 /// Returns the pod count at `pointer`, or `default`, capped at the limit for assumed pods.
-fn asked(resource: &Value, pointer: &str, default: u32) -> u32 {
+fn desired_pods(resource: &Value, pointer: &str, default: u32) -> u32 {
     count(resource, pointer)
         .unwrap_or(default)
-        .min(super::expand::MOST)
+        .min(super::expand::MAX_EXPANDED_PODS)
 }

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::evidence::Evidence;
-use crate::inventory::lenient::{count, text, truth};
+use crate::inventory::lenient::{count, is_true, text};
 use crate::inventory::{Pod, PodId, Quorum, Writer};
 
 /// Role label values of the leader: before Patroni 4, since Patroni 4, and in a standby cluster.
@@ -17,7 +17,7 @@ const STATUS: &str = "status";
 
 /// Determines the leader from its label. Right after a failover there may be two.
 pub(super) fn writer(evidence: &Evidence<'_>, label: &str) -> Writer {
-    let leaders = evidence.those(|pod| leads(pod, label));
+    let leaders = evidence.members_where(|pod| is_leader(pod, label));
     if leaders.is_empty() {
         return Writer::Untold { probable: None };
     }
@@ -25,7 +25,7 @@ pub(super) fn writer(evidence: &Evidence<'_>, label: &str) -> Writer {
 }
 
 /// Whether a member is labelled as the leader.
-pub(super) fn leads(pod: &Pod, label: &str) -> bool {
+pub(super) fn is_leader(pod: &Pod, label: &str) -> bool {
     LEADERS.contains(&pod.label(label))
 }
 
@@ -35,7 +35,9 @@ pub(super) fn standbys(evidence: &Evidence<'_>, label: &str) -> Vec<PodId> {
     if is_paused(evidence) {
         return Vec::new();
     }
-    evidence.those(|pod| FOLLOWERS.contains(&pod.label(label)) && !is_kept_back(pod))
+    evidence.members_where(|pod| {
+        FOLLOWERS.contains(&pod.label(label)) && !is_excluded_from_failover(pod)
+    })
 }
 
 /// Returns why there would be no failover even though the pods are running.
@@ -46,17 +48,17 @@ pub(super) fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
 
 fn is_paused(evidence: &Evidence<'_>) -> bool {
     let mut members = evidence.members();
-    members.any(|(_, pod)| truth(&told(pod), "/pause"))
+    members.any(|(_, pod)| is_true(&member_status(pod), "/pause"))
 }
 
 /// Whether a tag excludes a member from promotion.
-fn is_kept_back(pod: &Pod) -> bool {
-    let told = told(pod);
-    truth(&told, "/tags/nofailover") || count(&told, "/tags/failover_priority") == Some(0)
+fn is_excluded_from_failover(pod: &Pod) -> bool {
+    let status = member_status(pod);
+    is_true(&status, "/tags/nofailover") || count(&status, "/tags/failover_priority") == Some(0)
 }
 
 /// Returns the status annotation of a member, or null if there is none.
-fn told(pod: &Pod) -> Value {
+fn member_status(pod: &Pod) -> Value {
     serde_json::from_str(pod.annotation(STATUS)).unwrap_or_default()
 }
 
@@ -64,15 +66,19 @@ fn told(pod: &Pod) -> Value {
 /// parameters.
 pub(super) fn quorum(evidence: &Evidence<'_>, patroni: &str, parameters: &[&str]) -> Quorum {
     let resource = evidence.value();
-    let by_names = parameters.iter().map(|at| named(resource, at));
-    let needed = by_names.chain([by_mode(evidence, patroni)]).max();
+    let by_names = parameters
+        .iter()
+        .map(|pointer| required_by_standby_names(resource, pointer));
+    let needed = by_names
+        .chain([required_by_sync_mode(evidence, patroni)])
+        .max();
     Quorum::Standbys(needed.unwrap_or(0))
 }
 
 /// Returns how many replicas `synchronous_mode` requires. Only synchronous replicas are promoted
 /// and it is unknown which they are, so enough must remain to include one. In strict mode, commits
 /// also wait for all of them.
-fn by_mode(evidence: &Evidence<'_>, patroni: &str) -> u32 {
+fn required_by_sync_mode(evidence: &Evidence<'_>, patroni: &str) -> u32 {
     let Some(settings) = evidence.value().pointer(patroni) else {
         return 0;
     };
@@ -95,7 +101,7 @@ fn is_on(settings: &Value, pointer: &str) -> bool {
     const OFF: &[&str] = &["", "off", "false", "no", "0"];
     match settings.pointer(pointer) {
         None | Some(Value::Null | Value::Bool(false)) => false,
-        Some(Value::String(word)) => !OFF.contains(&word.to_lowercase().as_str()),
+        Some(Value::String(setting)) => !OFF.contains(&setting.to_lowercase().as_str()),
         Some(_) => true,
     }
 }
@@ -103,7 +109,7 @@ fn is_on(settings: &Value, pointer: &str) -> bool {
 /// Returns how many replicas must acknowledge each commit according to `synchronous_standby_names`:
 /// the number in `ANY 2 (a, b, c)`, `FIRST 2 (a, b)` or `2 (a, b)`, or one for a plain list of
 /// names.
-fn named(resource: &Value, parameters: &str) -> u32 {
+fn required_by_standby_names(resource: &Value, parameters: &str) -> u32 {
     let parameters = resource.pointer(parameters).unwrap_or(&Value::Null);
     let names = text(parameters, "/synchronous_standby_names").trim();
     if names.is_empty() {
@@ -121,10 +127,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_tell_how_many_confirm() {
+    fn standby_names_give_the_number_of_synchronous_replicas() {
         let confirming = |names: &str| {
             let resource = json!({"parameters": {"synchronous_standby_names": names}});
-            named(&resource, "/parameters")
+            required_by_standby_names(&resource, "/parameters")
         };
         for (names, expected) in [
             ("", 0),
@@ -138,11 +144,14 @@ mod tests {
         ] {
             assert_eq!(confirming(names), expected, "{names}");
         }
-        assert_eq!(named(&json!({"parameters": 1}), "/parameters"), 0);
+        assert_eq!(
+            required_by_standby_names(&json!({"parameters": 1}), "/parameters"),
+            0
+        );
     }
 
     #[test]
-    fn what_is_no_word_for_off_may_be_on() {
+    fn unrecognised_setting_counts_as_on() {
         let on = |value: Value| is_on(&json!({"mode": value}), "/mode");
         for off in [
             json!(null),

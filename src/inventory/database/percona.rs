@@ -3,8 +3,8 @@
 use serde_json::Value;
 
 use super::Evidence;
-use super::backup::Records;
-use crate::inventory::lenient::{count, list, text, truth};
+use super::backup::OperationSchema;
+use crate::inventory::lenient::{count, is_true, list, text};
 
 /// States in which the operator is stopping, or has stopped, the database.
 const PAUSED: &[&str] = &["paused", "stopping"];
@@ -14,7 +14,7 @@ pub(super) const INITIALIZING: &str = "it is initializing";
 
 /// Whether the database is intentionally stopped.
 pub(super) fn paused(resource: &Value) -> bool {
-    truth(resource, "/spec/pause") || PAUSED.contains(&text(resource, "/status/state"))
+    is_true(resource, "/spec/pause") || PAUSED.contains(&text(resource, "/status/state"))
 }
 
 /// Returns why the database is unhealthy according to its status.
@@ -42,7 +42,7 @@ pub(super) fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
 /// rollout of one of the StatefulSets `sets`.
 pub(super) fn busy(
     evidence: &Evidence<'_>,
-    records: &[Records],
+    records: &[OperationSchema],
     sets: &[String],
 ) -> Option<String> {
     let mut records = records.iter();
@@ -55,7 +55,7 @@ pub(super) fn busy(
 }
 
 /// Whether the database is busy only replacing missing members, with no rollout of any of `sets`.
-pub(super) fn mending(evidence: &Evidence<'_>, busy: Option<&str>, sets: &[String]) -> bool {
+pub(super) fn is_recovering(evidence: &Evidence<'_>, busy: Option<&str>, sets: &[String]) -> bool {
     busy == Some(INITIALIZING) && sets.iter().all(|set| evidence.rollout(set).is_none())
 }
 
@@ -69,7 +69,10 @@ pub(super) fn schedules<'v>(
 }
 
 /// Returns the scheduled backups that the resource lists, if backups are enabled.
-pub(super) fn scheduled<'v>(resource: &'v Value, pointer: &str) -> impl Iterator<Item = &'v Value> {
-    let on = truth(resource, "/spec/backup/enabled");
+pub(super) fn scheduled_backups<'v>(
+    resource: &'v Value,
+    pointer: &str,
+) -> impl Iterator<Item = &'v Value> {
+    let on = is_true(resource, "/spec/backup/enabled");
     list(resource, pointer).iter().filter(move |_| on)
 }

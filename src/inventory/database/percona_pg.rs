@@ -3,17 +3,17 @@
 
 use serde_json::Value;
 
-use super::backup::{Records, latest, newest};
+use super::backup::{OperationSchema, latest, newest};
 use super::crunchy::{PARAMETERS, PATRONI};
 use super::evidence::Evidence;
 use super::family::Family;
-use super::instances::{self, ROLE, Ways};
-use super::known::{Known, Told};
+use super::instances::{self, OperatorProfile, ROLE};
+use super::supported::{SupportedVersions, VersionSource};
 use super::{patroni, percona, pgbackrest};
 use crate::inventory::kinds::{
     PERCONA_PG, PERCONA_PG_BACKUP, PERCONA_PG_OWN, PERCONA_PG_RESTORE, PERCONA_PG_UPGRADE,
 };
-use crate::inventory::lenient::{condition, count, instant, text, truth};
+use crate::inventory::lenient::{condition, count, is_true, text, timestamp};
 use crate::inventory::workload::controller;
 use crate::inventory::world::World;
 use crate::inventory::{Database, Pod};
@@ -21,9 +21,12 @@ use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
     resource: PERCONA_PG,
-    known: Known {
+    supported: SupportedVersions {
         api: &["v2"],
-        told: &[Told::Field("/spec/crVersion"), Told::Label(VERSION)],
+        version_sources: &[
+            VersionSource::Field("/spec/crVersion"),
+            VersionSource::Label(VERSION),
+        ],
         newest: (3, 0),
     },
     member_of,
@@ -33,16 +36,16 @@ pub(super) const FAMILY: Family = Family {
     expand,
 };
 
-const BACKUPS: Records = Records {
+const BACKUPS: OperationSchema = OperationSchema {
     kind: PERCONA_PG_BACKUP,
-    of: "/spec/pgCluster",
+    database_name: "/spec/pgCluster",
     state: "/status/state",
     succeeded: "Succeeded",
     failed: &["Failed"],
-    at: "/status/completed",
+    finished_at: "/status/completed",
 };
 
-const RESTORES: Records = Records {
+const RESTORES: OperationSchema = OperationSchema {
     kind: PERCONA_PG_RESTORE,
     ..BACKUPS
 };
@@ -53,13 +56,13 @@ const OPERATOR: &str = "percona-postgresql-operator";
 
 fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     let name = instances::cluster_of(pod)?;
-    has(world, pod, name).then_some(name)
+    manages_pod(world, pod, name).then_some(name)
 }
 
 /// Whether a pod with PostgresCluster labels belongs to Percona's operator. True if it has
 /// Percona's labels (which releases before 2.3 do not set), if a Percona resource with that name
 /// exists, or if one controls the PostgresCluster.
-pub(super) fn has(world: &World<'_>, pod: &Pod, name: &str) -> bool {
+pub(super) fn manages_pod(world: &World<'_>, pod: &Pod, name: &str) -> bool {
     let labelled = pod.label(MANAGED_BY) == OPERATOR || !pod.label(VERSION).is_empty();
     let found = |kind| world.find(kind, &pod.namespace, name);
     let child = found(super::crunchy::FAMILY.resource).and_then(controller);
@@ -80,8 +83,8 @@ fn database(evidence: &Evidence<'_>) -> Database {
         writer: patroni::writer(evidence, ROLE),
         standbys: patroni::standbys(evidence, ROLE),
         quorum: patroni::quorum(evidence, PATRONI, PARAMETERS),
-        unhealthy: evidence.unknown().or_else(|| unhealthy(evidence)),
-        mending: percona::mending(evidence, busy.as_deref(), &[]),
+        unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
+        mending: percona::is_recovering(evidence, busy.as_deref(), &[]),
         busy,
         paused: percona::paused(resource),
         lag: None,
@@ -95,7 +98,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
 
 fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     let resource = evidence.value();
-    if truth(resource, "/spec/unmanaged") {
+    if is_true(resource, "/spec/unmanaged") {
         return Some("spec.unmanaged is set, so its status may be stale".to_owned());
     }
     let unhealthy = patroni::unhealthy(evidence);
@@ -115,9 +118,9 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
         return Some(format!("it lags behind its source cluster{bytes}"));
     }
     // Releases before 3.0 do not report `observedGeneration`.
-    let (seen, current) = ("/status/observedGeneration", "/metadata/generation");
-    let seen = count(resource, seen);
-    let behind = seen.is_some() && seen != count(resource, current);
+    let (observed, current) = ("/status/observedGeneration", "/metadata/generation");
+    let observed = count(resource, observed);
+    let behind = observed.is_some() && observed != count(resource, current);
     behind.then(|| "its operator has not observed the current generation yet".to_owned())
 }
 
@@ -136,7 +139,7 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
 
 /// Describes a PostgreSQL version upgrade that is in progress.
 fn upgrade(evidence: &Evidence<'_>) -> Option<String> {
-    let mut upgrades = evidence.naming(PERCONA_PG_UPGRADE, "/spec/postgresClusterName");
+    let mut upgrades = evidence.referencing(PERCONA_PG_UPGRADE, "/spec/postgresClusterName");
     let running = |it: &&Object| condition(it.value(), "Progressing") == Some("True");
     let upgrade = upgrades.find(running)?;
     Some(format!(
@@ -149,23 +152,25 @@ fn upgrade(evidence: &Evidence<'_>) -> Option<String> {
 /// reports the latest restorable time.
 fn point_in_time(evidence: &Evidence<'_>) -> Option<bool> {
     let resource = evidence.resource?.value();
-    if !keeps_backups(resource) {
+    if !backups_enabled(resource) {
         return Some(false);
     }
-    let latest = |it: &Object| instant(it.value(), "/status/latestRestorableTime");
-    let mut backups = evidence.naming(BACKUPS.kind, BACKUPS.of).filter_map(latest);
+    let latest = |it: &Object| timestamp(it.value(), "/status/latestRestorableTime");
+    let mut backups = evidence
+        .referencing(BACKUPS.kind, BACKUPS.database_name)
+        .filter_map(latest);
     backups.next().map(|_| true)
 }
 
-fn keeps_backups(resource: &Value) -> bool {
+fn backups_enabled(resource: &Value) -> bool {
     let off = resource.pointer("/spec/backups/enabled") == Some(&Value::Bool(false));
     !off && pgbackrest::has_repository(resource)
 }
 
-const WAYS: Ways = Ways {
+const PROFILE: OperatorProfile = OperatorProfile {
     leader: "primary",
     labels,
-    repo_host: keeps_backups,
+    repo_host: backups_enabled,
     proxies: |_| 1,
 };
 
@@ -188,8 +193,8 @@ fn labels(object: &Object, component: &str) -> Vec<(&'static str, String)> {
 }
 
 fn expand(object: &Object) -> Vec<Pod> {
-    if truth(object.value(), "/spec/pause") {
+    if is_true(object.value(), "/spec/pause") {
         return Vec::new();
     }
-    WAYS.expand(object)
+    PROFILE.expand(object)
 }

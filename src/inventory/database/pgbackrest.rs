@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
-use super::backup::Success;
+use super::backup::CompletedOperation;
 use super::evidence::Evidence;
-use crate::inventory::lenient::{count, instant, list, text, truth};
+use crate::inventory::lenient::{count, is_true, list, text, timestamp};
 
 const SCHEDULES: [&str; 3] = ["full", "differential", "incremental"];
 
@@ -16,8 +16,11 @@ pub(super) fn has_repository(resource: &Value) -> bool {
 /// Returns the schedules of all repositories.
 pub(super) fn schedules(resource: &Value) -> Vec<(String, Option<String>)> {
     let repositories = list(resource, "/spec/backups/pgbackrest/repos").iter();
-    let of_one = |it| SCHEDULES.map(|kind| text(it, &format!("/schedules/{kind}")).to_owned());
-    let all = repositories.flat_map(of_one).filter(|it| !it.is_empty());
+    let repo_schedules =
+        |it| SCHEDULES.map(|kind| text(it, &format!("/schedules/{kind}")).to_owned());
+    let all = repositories
+        .flat_map(repo_schedules)
+        .filter(|it| !it.is_empty());
     all.map(|schedule| (schedule, None)).collect()
 }
 
@@ -39,48 +42,50 @@ fn restore<'e>(evidence: &Evidence<'e>) -> Option<(String, &'e Value)> {
 
 /// Returns the successful backups in the status. The initial backup for creating replicas has no
 /// completion time.
-pub(super) fn backups(evidence: &Evidence<'_>) -> Vec<Success> {
+pub(super) fn backups(evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
     let repositories = list(evidence.value(), "/status/pgbackrest/repos").iter();
-    let initial = repositories.filter(|it| truth(it, "/replicaCreateBackupComplete"));
-    let initial = initial.map(|it| Success {
-        what: format!("the initial backup in {}", text(it, "/name")),
-        at: None,
+    let initial = repositories.filter(|it| is_true(it, "/replicaCreateBackupComplete"));
+    let initial = initial.map(|it| CompletedOperation {
+        description: format!("the initial backup in {}", text(it, "/name")),
+        finished_at: None,
     });
     let finished = jobs(evidence).into_iter().filter_map(success);
     finished.chain(initial).collect()
 }
 
 /// Returns the restore in the status, if it succeeded.
-pub(super) fn restores(evidence: &Evidence<'_>) -> Vec<Success> {
+pub(super) fn restores(evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
     restore(evidence).and_then(success).into_iter().collect()
 }
 
-fn success((what, job): (String, &Value)) -> Option<Success> {
+fn success((description, job): (String, &Value)) -> Option<CompletedOperation> {
     let number = |field| count(job, field).unwrap_or(0);
     let succeeded = number("/succeeded") > 0 && number("/failed") == 0;
-    succeeded.then(|| Success {
-        what,
-        at: instant(job, "/completionTime"),
+    succeeded.then(|| CompletedOperation {
+        description,
+        finished_at: timestamp(job, "/completionTime"),
     })
 }
 
 /// Describes a restore or backup that the status reports as in progress.
 pub(super) fn running(evidence: &Evidence<'_>) -> Option<String> {
-    let begun = |job: &Value| {
+    let in_progress = |job: &Value| {
         let unfinished = job.pointer("/finished") == Some(&Value::Bool(false));
         unfinished || count(job, "/active").unwrap_or(0) > 0
     };
     let all = restore(evidence).into_iter().chain(jobs(evidence));
-    let mut running = all.filter(|(_, job)| begun(job));
-    running.next().map(|(what, _)| format!("{what} is running"))
+    let mut running = all.filter(|(_, job)| in_progress(job));
+    running
+        .next()
+        .map(|(description, _)| format!("{description} is running"))
 }
 
 /// Whether WAL is archived to a repository, or `None` if the status does not show it.
-pub(super) fn archives(evidence: &Evidence<'_>) -> Option<bool> {
+pub(super) fn archives_wal(evidence: &Evidence<'_>) -> Option<bool> {
     if !has_repository(evidence.resource?.value()) {
         return Some(false);
     }
     let repositories = list(evidence.value(), "/status/pgbackrest/repos").iter();
-    let mut created = repositories.filter(|it| truth(it, "/stanzaCreated"));
+    let mut created = repositories.filter(|it| is_true(it, "/stanzaCreated"));
     created.next().map(|_| true)
 }

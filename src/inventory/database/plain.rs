@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use super::engine::{self, SENTINEL, Way};
-use super::part::{self, Part};
-use super::program::Program;
-use super::release::{Release, Share};
+use super::container_summary::ContainerSummary;
+use super::engine::{self, ReplicationModel, SENTINEL};
+use super::pod_set::{INSTANCE_LABELS, NAME_LABELS, PodSet, pod_sets};
+use super::release::{DatabaseRelease, DatabaseWorkload};
 use super::sentinel;
-use super::set::{INSTANCES, NAMES, Set, sets};
+use super::workload_role::{self, WorkloadRole};
 use crate::inventory::world::World;
 use crate::inventory::{Group, Pod};
 
@@ -23,15 +23,17 @@ const CHARTS: [&str; 2] = ["helm.sh/chart", "chart"];
 
 /// Returns the databases among the pods that no operator claims.
 pub(super) fn groups(world: &World<'_>, pods: &[Pod], claimed: &[bool]) -> Vec<Group> {
-    let mut found = BTreeMap::<(&str, String), Vec<Share<'_>>>::new();
-    for set in sets(world, pods, claimed) {
-        if let Some(share) = recognise(set, world) {
-            let key = (share.set.namespace, together(&share));
-            found.entry(key).or_default().push(share);
+    let mut found = BTreeMap::<(&str, String), Vec<DatabaseWorkload<'_>>>::new();
+    for set in pod_sets(world, pods, claimed) {
+        if let Some(workload) = recognise(set, world) {
+            let key = (workload.set.namespace, grouping_key(&workload));
+            found.entry(key).or_default().push(workload);
         }
     }
-    let releases = found.into_values().flat_map(Release::of_shares);
-    let releases: Vec<Release<'_>> = releases.collect();
+    let releases = found
+        .into_values()
+        .flat_map(DatabaseRelease::from_workloads);
+    let releases: Vec<DatabaseRelease<'_>> = releases.collect();
     // Each release scans all the releases passed to it, and only those in its namespace are
     // relevant.
     let namespaces = releases.chunk_by(|one, other| one.namespace() == other.namespace());
@@ -41,152 +43,171 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod], claimed: &[bool]) -> Vec<G
 
 /// Returns the key that groups workloads into a database: the Helm release if the database spans
 /// several workloads, otherwise the workload itself.
-fn together(share: &Share<'_>) -> String {
-    let Share {
-        set, engine, part, ..
-    } = share;
-    let (instance, words) = (set.first_label(&INSTANCES), set.words());
-    let spread = match engine::way(engine) {
-        _ if *part == Part::Council => false,
-        Way::Spread => true,
-        Way::Follow => part::is_fixed(engine, &words),
-        Way::Vote => part::votes_with_others(engine, &words),
+fn grouping_key(workload: &DatabaseWorkload<'_>) -> String {
+    let DatabaseWorkload {
+        set,
+        engine,
+        role: part,
+        ..
+    } = workload;
+    let (instance, components) = (set.first_label(&INSTANCE_LABELS), set.components());
+    let spans_workloads = match engine::replication_model(engine) {
+        _ if *part == WorkloadRole::Coordinator => false,
+        ReplicationModel::Sharded => true,
+        ReplicationModel::PrimaryReplica => workload_role::has_fixed_role(engine, &components),
+        ReplicationModel::Consensus => workload_role::votes_with_others(engine, &components),
     };
-    if spread && !instance.is_empty() {
+    if spans_workloads && !instance.is_empty() {
         return format!("release {instance} {engine} {}", set.label("shard"));
     }
     format!("{} {}", set.owner.kind, set.owner.name)
 }
 
 /// The detected engine of a workload, and the reason for it.
-struct Sign {
+struct Detection {
     engine: String,
     reason: String,
     /// Whether the detection is a guess that may be wrong.
-    probable: bool,
+    is_guess: bool,
 }
 
-impl Sign {
-    fn sure(engine: &str, reason: String) -> Self {
+impl Detection {
+    fn certain(engine: &str, reason: String) -> Self {
         Self {
             engine: engine.to_owned(),
             reason,
-            probable: false,
+            is_guess: false,
         }
     }
 }
 
-fn recognise<'s>(set: Set<'s>, world: &World<'_>) -> Option<Share<'s>> {
-    let sign = match marked(&set, world) {
+fn recognise<'s>(set: PodSet<'s>, world: &World<'_>) -> Option<DatabaseWorkload<'s>> {
+    let detection = match declared_engine(&set, world) {
         Some((NONE, _)) => None,
-        Some((mark, place)) => {
-            let engine = engine::by_name(mark).unwrap_or(mark);
-            Some(Sign::sure(engine, format!("{OVERRIDE}={mark}{place}")))
+        Some((declared, location)) => {
+            let engine = engine::by_name(declared).unwrap_or(declared);
+            Some(Detection::certain(
+                engine,
+                format!("{OVERRIDE}={declared}{location}"),
+            ))
         }
-        None => told(&set),
+        None => detect(&set),
     }?;
-    let said = part::part(&sign.engine, &set.words());
-    let decides = said == Part::Council;
-    let both = decides && !is_dedicated(&set);
-    let doubt = sign.probable.then(|| {
-        let Sign { engine, reason, .. } = &sign;
+    let role = workload_role::classify(&detection.engine, &set.components());
+    let coordinates = role == WorkloadRole::Coordinator;
+    let also_holds_data = coordinates && !is_dedicated(&set);
+    let doubt = detection.is_guess.then(|| {
+        let Detection { engine, reason, .. } = &detection;
         format!("it is assumed to be {engine} because it is {reason}; annotate it with {OVERRIDE}")
     });
-    let probably = if sign.probable { "probably: " } else { "" };
-    Some(Share {
-        reason: format!("{probably}{}", sign.reason),
-        engine: sign.engine,
+    let probably = if detection.is_guess { "probably: " } else { "" };
+    Some(DatabaseWorkload {
+        reason: format!("{probably}{}", detection.reason),
+        engine: detection.engine,
         doubt,
-        part: if both { Part::Member } else { said },
+        role: if also_holds_data {
+            WorkloadRole::Member
+        } else {
+            role
+        },
         size: set.size(world),
-        decides,
+        coordinates,
         set,
     })
 }
 
 /// Returns the engine that the user declared, and a message suffix for where it was declared.
-fn marked<'m>(set: &Set<'m>, world: &World<'m>) -> Option<(&'m str, &'static str)> {
-    if let Some(mark) = set.own_mark(OVERRIDE) {
+fn declared_engine<'m>(set: &PodSet<'m>, world: &World<'m>) -> Option<(&'m str, &'static str)> {
+    if let Some(mark) = set.annotation_or_label(OVERRIDE) {
         return Some((mark, ""));
     }
-    let serves = set.is_stateful() || set.keeps_data();
-    let mark = set.namespace_mark(world, OVERRIDE)?;
-    (serves && !is_beside(set)).then_some((mark, " on its namespace"))
+    let is_stateful = set.is_stateful() || set.has_persistent_volumes();
+    let mark = set.namespace_annotation_or_label(world, OVERRIDE)?;
+    (is_stateful && !is_auxiliary(set)).then_some((mark, " on its namespace"))
 }
 
 /// Whether a workload is a batch job, or supports a database instead of being one.
-fn is_beside(set: &Set<'_>) -> bool {
-    let names = NAMES.iter().map(|key| set.label(key));
-    let words: Vec<&str> = set.words().into_iter().chain(names).collect();
-    set.is_work() || part::is_beside(&words)
+fn is_auxiliary(set: &PodSet<'_>) -> bool {
+    let names = NAME_LABELS.iter().map(|key| set.label(key));
+    let components: Vec<&str> = set.components().into_iter().chain(names).collect();
+    set.is_batch() || workload_role::is_auxiliary(&components)
 }
 
 /// Detects the engine from a workload's labels, images and ports.
-fn told(set: &Set<'_>) -> Option<Sign> {
-    if is_beside(set) {
+fn detect(set: &PodSet<'_>) -> Option<Detection> {
+    if is_auxiliary(set) {
         return None;
     }
-    let words = set.words();
-    let named = named(set).map(|(engine, label)| (part::nested(engine, &words), label));
+    let components = set.components();
+    let named = engine_from_labels(set)
+        .map(|(engine, label)| (workload_role::component_engine(engine, &components), label));
     if sentinel::is_sentinel(set, named.as_ref().map(|it| it.0)) {
-        return Some(Sign::sure(SENTINEL, "pods that run a Sentinel".to_owned()));
+        return Some(Detection::certain(
+            SENTINEL,
+            "pods that run a Sentinel".to_owned(),
+        ));
     }
-    let part = named.as_ref().map(|it| part::part(it.0, &words));
-    if part == Some(Part::Beside) {
+    let part = named
+        .as_ref()
+        .map(|it| workload_role::classify(it.0, &components));
+    if part == Some(WorkloadRole::Auxiliary) {
         return None;
     }
-    let votes = set.is_stateful() && part == Some(Part::Voter);
-    if !votes && !set.keeps_data() {
+    let votes = set.is_stateful() && part == Some(WorkloadRole::Voter);
+    if !votes && !set.has_persistent_volumes() {
         return None;
     }
     let kind = &set.owner.kind;
     let article = if kind.starts_with(VOWELS) { "an" } else { "a" };
-    let with_volumes = |engine, rest: String, probable| Sign {
-        probable,
-        ..Sign::sure(engine, format!("{article} {kind} with volumes{rest}"))
+    let with_volumes = |engine, rest: String, probable| Detection {
+        is_guess: probable,
+        ..Detection::certain(engine, format!("{article} {kind} with volumes{rest}"))
     };
     if let Some((engine, label)) = named {
         let rest = format!(", labelled {label}");
         return Some(with_volumes(engine, rest, !set.is_stateful()));
     }
-    let (engine, does) = probable(set)?;
-    Some(with_volumes(engine, format!(" that {does}"), true))
+    let (engine, clue) = guess_engine(set)?;
+    Some(with_volumes(engine, format!(" that {clue}"), true))
 }
 
 /// Returns the engine that a label names, and that label.
-fn named(set: &Set<'_>) -> Option<(&'static str, String)> {
+fn engine_from_labels(set: &PodSet<'_>) -> Option<(&'static str, String)> {
     let found = |key: &&str, read: fn(&str) -> Option<&'static str>| {
         let value = set.label(key);
         Some((read(value)?, format!("{key}={value}")))
     };
-    let names = NAMES.iter().find_map(|key| found(key, engine::by_name));
+    let names = NAME_LABELS
+        .iter()
+        .find_map(|key| found(key, engine::by_name));
     names.or_else(|| CHARTS.iter().find_map(|key| found(key, engine::by_chart)))
 }
 
 /// Guesses the engine from an image, or failing that from a port.
-fn probable(set: &Set<'_>) -> Option<(&'static str, String)> {
-    let serves = |it: &&Program| !part::is_beside(&[engine::basename(&it.image)]);
-    let by_image = |program: &Program| {
-        let image = &program.image;
+fn guess_engine(set: &PodSet<'_>) -> Option<(&'static str, String)> {
+    let is_server =
+        |it: &&ContainerSummary| !workload_role::is_auxiliary(&[engine::basename(&it.image)]);
+    let by_image = |container: &ContainerSummary| {
+        let image = &container.image;
         Some((engine::by_image(image)?, format!("runs \"{image}\"")))
     };
-    let by_port = |program: &Program| {
-        let mut ports = program.ports.iter().map(|it| it.number);
+    let by_port = |container: &ContainerSummary| {
+        let mut ports = container.ports.iter().map(|it| it.number);
         ports.find_map(|port| Some((engine::by_port(port)?, format!("listens on port {port}"))))
     };
-    let programs = || set.programs().iter().filter(serves);
-    let found = programs().find_map(by_image);
-    found.or_else(|| programs().find_map(by_port))
+    let containers = || set.containers().iter().filter(is_server);
+    let found = containers().find_map(by_image);
+    found.or_else(|| containers().find_map(by_port))
 }
 
 /// Whether the pods only coordinate other members and hold no data.
-fn is_dedicated(set: &Set<'_>) -> bool {
-    let programs = set.programs().iter();
-    let dedicated = programs.clone().any(|it| it.dedicated);
+fn is_dedicated(set: &PodSet<'_>) -> bool {
+    let containers = set.containers().iter();
+    let dedicated = containers.clone().any(|it| it.dedicated);
     // A Kafka controller that is not also a broker only listens for other controllers.
-    let mut ports = programs.flat_map(|it| &it.ports).peekable();
+    let mut ports = containers.flat_map(|it| &it.ports).peekable();
     let listens = ports.peek().is_some();
-    let for_others = ["controller", "metrics"];
-    let controls = listens && ports.all(|it| for_others.contains(&it.name.as_str()));
-    dedicated || controls
+    let controller_ports = ["controller", "metrics"];
+    let controller_only = listens && ports.all(|it| controller_ports.contains(&it.name.as_str()));
+    dedicated || controller_only
 }

@@ -2,42 +2,42 @@
 
 use serde_json::Value;
 
-use super::assumed::{COMPONENT, INSTANCE, MANAGED_BY, NAME, PART_OF, Part};
-use super::backup::{Records, latest, newest};
-use super::{Evidence, Family, Known, Told, percona};
+use super::assumed::{COMPONENT, Component, INSTANCE, MANAGED_BY, NAME, PART_OF};
+use super::backup::{OperationSchema, latest, newest};
+use super::{Evidence, Family, SupportedVersions, VersionSource, percona};
 use crate::inventory::kinds::{PS, PS_BACKUP, PS_CLUSTER_SET, PS_RESTORE};
-use crate::inventory::lenient::{count, is_set, list, text, truth};
+use crate::inventory::lenient::{count, is_set, is_true, list, text};
 use crate::inventory::world::{World, namespace};
-use crate::inventory::{Backup, Database, Pod, PodId, Quorum, Writer};
+use crate::inventory::{Database, LastBackup, Pod, PodId, Quorum, Writer};
 use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
     resource: PS,
-    known: Known {
+    supported: SupportedVersions {
         api: &["v1", "v1alpha1"],
-        told: &[Told::Field("/spec/crVersion")],
+        version_sources: &[VersionSource::Field("/spec/crVersion")],
         newest: (1, 2),
     },
     member_of,
-    size: |resource| Some(count(resource, "/spec/mysql/size").unwrap_or(SIZE)),
+    size: |resource| Some(count(resource, "/spec/mysql/size").unwrap_or(DEFAULT_SIZE)),
     units: None,
     database,
     expand,
 };
 
 /// Default number of members.
-const SIZE: u32 = 3;
+const DEFAULT_SIZE: u32 = 3;
 
-const BACKUPS: Records = Records {
+const BACKUPS: OperationSchema = OperationSchema {
     kind: PS_BACKUP,
-    of: "/spec/clusterName",
+    database_name: "/spec/clusterName",
     state: "/status/state",
     succeeded: "Succeeded",
     failed: &["Failed", "Error"],
-    at: "/status/completed",
+    finished_at: "/status/completed",
 };
 
-const RESTORES: Records = Records {
+const RESTORES: OperationSchema = OperationSchema {
     kind: PS_RESTORE,
     ..BACKUPS
 };
@@ -46,12 +46,12 @@ const RESTORES: Records = Records {
 const PRIMARY: &str = "mysql.percona.com/primary";
 
 /// Name and component labels of members. Old operator versions used one name for all components.
-const MEMBERS: &[(&str, &str)] = &[("mysql", "database"), ("percona-server", "mysql")];
+const MEMBER_LABELS: &[(&str, &str)] = &[("mysql", "database"), ("percona-server", "mysql")];
 
 /// Returns the cluster of a member. Name and component labels exclude proxies, orchestrators and
 /// backups. Helm charts also name their pods `mysql`, but have no operator.
 fn member_of<'p>(_: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
-    let member = MEMBERS.contains(&(pod.label(NAME), pod.label(COMPONENT)));
+    let member = MEMBER_LABELS.contains(&(pod.label(NAME), pod.label(COMPONENT)));
     let ours = pod.label(PART_OF) == "percona-server" || pod.label(NAME) == "percona-server";
     let name = pod.label(INSTANCE);
     (member && ours && !name.is_empty()).then_some(name)
@@ -61,7 +61,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
     let resource = evidence.value();
     let (backups, restores) = (BACKUPS.successes(evidence), RESTORES.successes(evidence));
     let backup = newest(evidence, &backups, &restores);
-    let labelled = evidence.those(|pod| pod.label(PRIMARY) == "true");
+    let labelled = evidence.members_where(|pod| pod.label(PRIMARY) == "true");
     let busy = busy(evidence, &labelled);
     let role = match ClusterSet::of(evidence) {
         Some(set) if set.replicates => format!("; a replica in {}", set.name),
@@ -78,8 +78,10 @@ fn database(evidence: &Evidence<'_>) -> Database {
         } else {
             Quorum::Majority(evidence.votes())
         },
-        unhealthy: evidence.unknown().or_else(|| percona::unhealthy(evidence)),
-        mending: percona::mending(evidence, busy.as_deref(), &sets(evidence)),
+        unhealthy: evidence
+            .unknown_health()
+            .or_else(|| percona::unhealthy(evidence)),
+        mending: percona::is_recovering(evidence, busy.as_deref(), &stateful_sets(evidence)),
         busy,
         writer: writer(evidence, labelled),
         paused: percona::paused(resource),
@@ -88,7 +90,10 @@ fn database(evidence: &Evidence<'_>) -> Database {
         backup,
         restored: latest(&restores),
         backed_up_by: None,
-        backup_schedules: percona::schedules(percona::scheduled(resource, "/spec/backup/schedule")),
+        backup_schedules: percona::schedules(percona::scheduled_backups(
+            resource,
+            "/spec/backup/schedule",
+        )),
     }
 }
 
@@ -122,41 +127,41 @@ fn standbys(evidence: &Evidence<'_>, labelled: &[PodId]) -> Vec<PodId> {
 
 fn is_orchestrated(evidence: &Evidence<'_>) -> bool {
     let resource = evidence.value();
-    if !truth(resource, "/spec/orchestrator/enabled") {
+    if !is_true(resource, "/spec/orchestrator/enabled") {
         return false;
     }
-    let asked = count(resource, "/spec/orchestrator/size").unwrap_or(SIZE);
-    let assumed = (!evidence.is_recorded()).then_some(asked);
+    let desired = count(resource, "/spec/orchestrator/size").unwrap_or(DEFAULT_SIZE);
+    let assumed = (!evidence.is_recorded()).then_some(desired);
     let ready = count(resource, "/status/orchestrator/ready").or(assumed);
-    ready.unwrap_or(0) > asked / 2
+    ready.unwrap_or(0) > desired / 2
 }
 
-fn sets(evidence: &Evidence<'_>) -> [String; 1] {
+fn stateful_sets(evidence: &Evidence<'_>) -> [String; 1] {
     [format!("{}-mysql", evidence.name)]
 }
 
 fn busy(evidence: &Evidence<'_>, labelled: &[PodId]) -> Option<String> {
-    let busy = percona::busy(evidence, &[RESTORES, BACKUPS], &sets(evidence));
-    let moving = || match labelled {
+    let busy = percona::busy(evidence, &[RESTORES, BACKUPS], &stateful_sets(evidence));
+    let multiple_primaries = || match labelled {
         [] | [_] => None,
         [_, _, ..] => {
             Some("its primary is switching: more than one pod has the primary label".to_owned())
         }
     };
     let switching = || ClusterSet::of(evidence)?.switching;
-    busy.or_else(moving).or_else(switching)
+    busy.or_else(multiple_primaries).or_else(switching)
 }
 
 /// Whether point-in-time recovery is possible. Enabling it is not enough: it needs a binlog server
 /// and a backup to apply the logs to.
-fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
+fn point_in_time(evidence: &Evidence<'_>, backup: &LastBackup) -> bool {
     let resource = evidence.value();
     let pitr = |field: &str| format!("/spec/backup/pitr/{field}");
-    let wanted = truth(resource, "/spec/backup/enabled") && truth(resource, &pitr("enabled"));
-    let serves = text(resource, "/status/binlogServer/state") == "ready";
-    let serves = serves || !evidence.is_recorded();
-    let stored = is_set(resource, &pitr("binlogServer")) && serves;
-    wanted && stored && *backup != Backup::Never
+    let enabled = is_true(resource, "/spec/backup/enabled") && is_true(resource, &pitr("enabled"));
+    let server_ready = text(resource, "/status/binlogServer/state") == "ready";
+    let server_ready = server_ready || !evidence.is_recorded();
+    let stored = is_set(resource, &pitr("binlogServer")) && server_ready;
+    enabled && stored && *backup != LastBackup::Never
 }
 
 /// The cluster set that a cluster belongs to. One of its clusters takes writes, and the others
@@ -183,13 +188,13 @@ impl ClusterSet {
             namespace(set),
             set.reference().name
         );
-        let [wanted, leads] = ["/spec/primaryCluster", "/status/primaryCluster"]
+        let [desired, current] = ["/spec/primaryCluster", "/status/primaryCluster"]
             .map(|pointer| text(set.value(), pointer));
-        let moves = !leads.is_empty() && leads != wanted;
+        let is_switching = !current.is_empty() && current != desired;
         Some(Self {
-            replicates: own != if leads.is_empty() { wanted } else { leads },
-            switching: moves.then(|| {
-                format!("the primary of {name} is switching from \"{leads}\" to \"{wanted}\"")
+            replicates: own != if current.is_empty() { desired } else { current },
+            switching: is_switching.then(|| {
+                format!("the primary of {name} is switching from \"{current}\" to \"{desired}\"")
             }),
             name,
         })
@@ -202,7 +207,7 @@ struct Role {
     spec: &'static str,
     workload: &'static str,
     /// Suffix of its workload's name.
-    ending: &'static str,
+    suffix: &'static str,
     name: &'static str,
     component: &'static str,
     containers: &'static [&'static str],
@@ -211,7 +216,7 @@ struct Role {
 const MEMBER: Role = Role {
     spec: "/spec/mysql",
     workload: "StatefulSet",
-    ending: "mysql",
+    suffix: "mysql",
     name: "mysql",
     component: "database",
     containers: &["mysql", "xtrabackup"],
@@ -220,7 +225,7 @@ const MEMBER: Role = Role {
 const ORCHESTRATOR: Role = Role {
     spec: "/spec/orchestrator",
     workload: "StatefulSet",
-    ending: "orc",
+    suffix: "orc",
     name: "orchestrator",
     component: "orchestrator",
     containers: &["orchestrator", "mysql-monit"],
@@ -230,7 +235,7 @@ const PROXIES: [Role; 2] = [
     Role {
         spec: "/spec/proxy/haproxy",
         workload: "StatefulSet",
-        ending: "haproxy",
+        suffix: "haproxy",
         name: "haproxy",
         component: "proxy",
         containers: &["haproxy", "mysql-monit"],
@@ -238,7 +243,7 @@ const PROXIES: [Role; 2] = [
     Role {
         spec: "/spec/proxy/router",
         workload: "Deployment",
-        ending: "router",
+        suffix: "router",
         name: "router",
         component: "proxy",
         containers: &["router"],
@@ -247,24 +252,24 @@ const PROXIES: [Role; 2] = [
 
 fn expand(object: &Object) -> Vec<Pod> {
     let resource = object.value();
-    if truth(resource, "/spec/pause") {
+    if is_true(resource, "/spec/pause") {
         return Vec::new();
     }
     let orchestrator = is_asynchronous(resource).then_some(ORCHESTRATOR);
     let others = PROXIES.into_iter().chain(orchestrator);
-    let others = others.filter(|role| truth(resource, &format!("{}/enabled", role.spec)));
+    let others = others.filter(|role| is_true(resource, &format!("{}/enabled", role.spec)));
     let mut pods = members(object);
-    pods.extend(others.flat_map(|role| part(object, &role).pods(object)));
+    pods.extend(others.flat_map(|role| component_for(object, &role).pods(object)));
     pods
 }
 
 /// Returns the members. The first is assumed to be the primary.
 fn members(object: &Object) -> Vec<Pod> {
-    let mut part = part(object, &MEMBER);
-    if !truth(object.value(), "/spec/backup/enabled") {
-        part.containers.retain(|name| *name != "xtrabackup");
+    let mut component = component_for(object, &MEMBER);
+    if !is_true(object.value(), "/spec/backup/enabled") {
+        component.containers.retain(|name| *name != "xtrabackup");
     }
-    let mut pods = part.pods(object);
+    let mut pods = component.pods(object);
     if let Some(first) = pods.first_mut() {
         *first = first.clone().with_label(PRIMARY, "true");
     }
@@ -273,19 +278,19 @@ fn members(object: &Object) -> Vec<Pod> {
 
 /// Returns the component for `role`. Old operator versions used one name label for all roles, and
 /// the workload suffix as the component label.
-fn part<'p>(object: &'p Object, role: &Role) -> Part<'p> {
+fn component_for<'p>(object: &'p Object, role: &Role) -> Component<'p> {
     let instance = object.reference().name.as_str();
     let old = text(object.value(), "/spec/crVersion").starts_with("0.");
     let (name, component) = if old {
-        ("percona-server", role.ending)
+        ("percona-server", role.suffix)
     } else {
         (role.name, role.component)
     };
-    Part {
+    Component {
         workload: role.workload,
-        name: format!("{instance}-{}", role.ending),
+        name: format!("{instance}-{}", role.suffix),
         spec: role.spec.to_owned(),
-        size: SIZE,
+        size: DEFAULT_SIZE,
         labels: vec![
             (NAME, name),
             (INSTANCE, instance),

@@ -4,44 +4,48 @@
 use serde_json::Value;
 
 use super::assumed::{COMPONENT, INSTANCE, NAME};
-use super::backup::{Records, latest, newest};
+use super::backup::{OperationSchema, latest, newest};
 use super::family::Units;
 use super::replset::{
-    ARBITER, CONFIG, HIDDEN, NON_VOTING, REPLSET, ROLES, asked, expand, replsets, without_votes,
+    ARBITER, CONFIG, HIDDEN, NON_VOTING, REPLSET, ROLES, desired_units, expand, non_voting_unit,
+    replsets,
 };
-use super::{Evidence, Family, Known, Told, known, ordinal, percona};
+use super::{Evidence, Family, SupportedVersions, VersionSource, ordinal, percona, supported};
 use crate::inventory::kinds::{PSMDB, PSMDB_BACKUP, PSMDB_RESTORE};
-use crate::inventory::lenient::{text, truth};
+use crate::inventory::lenient::{is_true, text};
 use crate::inventory::world::World;
-use crate::inventory::{Backup, Database, Pod, PodId, Quorum, Writer};
+use crate::inventory::{Database, LastBackup, Pod, PodId, Quorum, Writer};
 
 pub(super) const FAMILY: Family = Family {
     resource: PSMDB,
-    known: Known {
+    supported: SupportedVersions {
         api: &[
             "v1", "v1-12-0", "v1-11-0", "v1-10-0", "v1-9-0", "v1-8-0", "v1-7-0", "v1-6-0",
             "v1-5-0", "v1-4-0", "v1-3-0", "v1-2-0",
         ],
-        told: &[Told::Field("/spec/crVersion")],
+        version_sources: &[VersionSource::Field("/spec/crVersion")],
         newest: (1, 23),
     },
     member_of,
     size: |_| None,
-    units: Some(Units { asked, of: unit }),
+    units: Some(Units {
+        desired: desired_units,
+        unit_of: unit,
+    }),
     database,
     expand,
 };
 
-const BACKUPS: Records = Records {
+const BACKUPS: OperationSchema = OperationSchema {
     kind: PSMDB_BACKUP,
-    of: "/spec/clusterName",
+    database_name: "/spec/clusterName",
     state: "/status/state",
     succeeded: "ready",
     failed: &["error"],
-    at: "/status/completed",
+    finished_at: "/status/completed",
 };
 
-const RESTORES: Records = Records {
+const RESTORES: OperationSchema = OperationSchema {
     kind: PSMDB_RESTORE,
     failed: &["error", "rejected"],
     ..BACKUPS
@@ -51,8 +55,9 @@ const RESTORES: Records = Records {
 /// have no replica set.
 fn member_of<'p>(_: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
     let component = pod.label(COMPONENT);
-    let known = component == CONFIG || ROLES.iter().any(|it| it.component == component);
-    let member = pod.label(NAME) == "percona-server-mongodb" && known;
+    let is_member_component =
+        component == CONFIG || ROLES.iter().any(|it| it.component == component);
+    let member = pod.label(NAME) == "percona-server-mongodb" && is_member_component;
     let name = pod.label(INSTANCE);
     (member && !pod.label(REPLSET).is_empty() && !name.is_empty()).then_some(name)
 }
@@ -61,7 +66,7 @@ fn member_of<'p>(_: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
 fn unit(pod: &Pod) -> String {
     let replset = pod.label(REPLSET);
     if pod.label(COMPONENT) == NON_VOTING.component {
-        return without_votes(replset);
+        return non_voting_unit(replset);
     }
     replset.to_owned()
 }
@@ -73,15 +78,15 @@ fn database(evidence: &Evidence<'_>) -> Database {
     let primaries = primaries(evidence);
     let busy = busy(evidence, &primaries);
     let recognised_by = "app.kubernetes.io/name, component and replset";
-    let facts = Database {
+    let base = Database {
         engine: "mongodb".to_owned(),
         recognised_by: evidence.recognised_by(recognised_by),
         doubt: None,
         writer: Writer::Known(Vec::new()),
         standbys: Vec::new(),
         quorum: Quorum::None,
-        unhealthy: evidence.unknown().or_else(|| unhealthy(evidence)),
-        mending: percona::mending(evidence, busy.as_deref(), &sets(evidence)),
+        unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
+        mending: percona::is_recovering(evidence, busy.as_deref(), &stateful_sets(evidence)),
         busy,
         paused: percona::paused(resource),
         lag: None,
@@ -90,25 +95,26 @@ fn database(evidence: &Evidence<'_>) -> Database {
         restored: latest(&restores),
         backed_up_by: None,
         backup_schedules: percona::schedules(
-            percona::scheduled(resource, "/spec/backup/tasks").filter(|it| truth(it, "/enabled")),
+            percona::scheduled_backups(resource, "/spec/backup/tasks")
+                .filter(|it| is_true(it, "/enabled")),
         ),
     };
     if evidence.replset() != evidence.unit {
-        return facts;
+        return base;
     }
     Database {
         standbys: standbys(evidence, &primaries),
         quorum: Quorum::Majority(votes(evidence)),
         writer: writer(evidence, primaries),
-        ..facts
+        ..base
     }
 }
 
 impl<'e> Evidence<'e> {
     /// Returns the replica set that the unit belongs to.
     fn replset(&self) -> &'e str {
-        let silent = self.unit.strip_suffix(NON_VOTING.component);
-        silent.map_or(self.unit, str::trim_end)
+        let non_voting = self.unit.strip_suffix(NON_VOTING.component);
+        non_voting.map_or(self.unit, str::trim_end)
     }
 
     /// Returns the status of the replica set.
@@ -131,7 +137,7 @@ fn primaries(evidence: &Evidence<'_>) -> Vec<PodId> {
             named && text(member, "/stateStr") == "PRIMARY"
         })
     };
-    evidence.those(primary)
+    evidence.members_where(primary)
 }
 
 /// Determines the primary. If none is reported, or the reported one is unhealthy, any data-bearing
@@ -142,25 +148,25 @@ fn writer(evidence: &Evidence<'_>, primaries: Vec<PodId>) -> Writer {
     if !primaries.is_empty() && !stale {
         return Writer::Known(primaries);
     }
-    let data = evidence.members().filter(|(_, pod)| leads(pod));
+    let data = evidence.members().filter(|(_, pod)| is_electable(pod));
     let first = data.min_by_key(|(_, pod)| ordinal(pod));
     let probable = primaries.first().copied().or(first.map(|(id, _)| id));
     Writer::Untold { probable }
 }
 
 /// Whether a member can be elected. Arbiters hold no data, and hidden members are not candidates.
-fn leads(pod: &Pod) -> bool {
+fn is_electable(pod: &Pod) -> bool {
     ![ARBITER.component, HIDDEN.component].contains(&pod.label(COMPONENT))
 }
 
 fn standbys(evidence: &Evidence<'_>, primaries: &[PodId]) -> Vec<PodId> {
-    let mut standbys = evidence.those(leads);
+    let mut standbys = evidence.members_where(is_electable);
     standbys.retain(|id| !primaries.contains(id));
     standbys
 }
 
 /// Maximum number of votes in a replica set.
-const MOST_VOTES: u32 = 7;
+const MAX_VOTES: u32 = 7;
 
 /// Returns a vote count whose majority equals the number of members that must remain. The operator
 /// removes votes until an odd number of at most seven is left. It is unknown whose, so the members
@@ -169,16 +175,16 @@ fn votes(evidence: &Evidence<'_>) -> u32 {
     let resource = evidence.value();
     let mut replsets = replsets(resource).into_iter();
     let replset = replsets.find(|it| it.name == evidence.unit);
-    let elsewhere = replset.map_or(0, |it| it.elsewhere(resource));
-    let voters = evidence.votes().saturating_add(elsewhere);
-    let most = voters.min(MOST_VOTES);
-    let odd = most.saturating_sub(u32::from(most % 2 == 0));
-    let without = voters.saturating_sub(odd);
-    odd.saturating_add(without.saturating_mul(2))
+    let external = replset.map_or(0, |it| it.external_votes(resource));
+    let voters = evidence.votes().saturating_add(external);
+    let capped = voters.min(MAX_VOTES);
+    let odd = capped.saturating_sub(u32::from(capped % 2 == 0));
+    let voteless = voters.saturating_sub(odd);
+    odd.saturating_add(voteless.saturating_mul(2))
 }
 
 /// States of healthy members.
-const SERVING: &[&str] = &["PRIMARY", "SECONDARY", "ARBITER"];
+const SERVING_STATES: &[&str] = &["PRIMARY", "SECONDARY", "ARBITER"];
 
 fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     if !evidence.has_status() {
@@ -187,48 +193,50 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     let replset = evidence.replset();
     let status = evidence.replset_status();
     let of_replset = || match status.map_or("", |it| text(it, "/status")) {
-        "ready" => unsettled(replset, status?),
+        "ready" => unhealthy_members(replset, status?),
         "" => Some(format!("its status has no entry for {replset}")),
-        word => Some(format!("{replset} is \"{word}\"")),
+        state => Some(format!("{replset} is \"{state}\"")),
     };
     percona::unhealthy(evidence).or_else(of_replset)
 }
 
 /// Returns why a replica set that is reported as ready may not be: it has no primary, or a member
 /// has no role yet. A pod is ready as soon as its port is open.
-fn unsettled(replset: &str, status: &Value) -> Option<String> {
+fn unhealthy_members(replset: &str, status: &Value) -> Option<String> {
     let members = status.get("members").and_then(Value::as_object);
     let members = members.into_iter().flatten();
     let mut states = members.map(|(name, member)| (name, text(member, "/stateStr")));
-    let strange = states.clone().find(|(_, state)| !SERVING.contains(state));
-    if let Some((name, state)) = strange {
+    let not_serving = states
+        .clone()
+        .find(|(_, state)| !SERVING_STATES.contains(state));
+    if let Some((name, state)) = not_serving {
         return Some(format!("{name} of {replset} is \"{state}\""));
     }
-    let led = states.any(|(_, state)| state == "PRIMARY");
-    (!led).then(|| format!("no member of {replset} is reported as primary"))
+    let has_primary = states.any(|(_, state)| state == "PRIMARY");
+    (!has_primary).then(|| format!("no member of {replset} is reported as primary"))
 }
 
 /// Returns the names of the replica set's StatefulSets.
-fn sets(evidence: &Evidence<'_>) -> Vec<String> {
+fn stateful_sets(evidence: &Evidence<'_>) -> Vec<String> {
     let stem = format!("{}-{}", evidence.name, evidence.replset());
     let roles = ROLES.iter();
-    roles.map(|role| format!("{stem}{}", role.ending)).collect()
+    roles.map(|role| format!("{stem}{}", role.suffix)).collect()
 }
 
 fn busy(evidence: &Evidence<'_>, primaries: &[PodId]) -> Option<String> {
-    let busy = percona::busy(evidence, &[RESTORES, BACKUPS], &sets(evidence));
-    let moving = || match primaries {
+    let busy = percona::busy(evidence, &[RESTORES, BACKUPS], &stateful_sets(evidence));
+    let multiple_primaries = || match primaries {
         [] | [_] => None,
         [_, _, ..] => {
             Some("its primary is switching: more than one member is reported as primary".to_owned())
         }
     };
-    busy.or_else(moving)
+    busy.or_else(multiple_primaries)
 }
 
 /// Whether point-in-time recovery is possible. It needs a full backup, and the oplog stored with
 /// it: in the only storage, or in the main one of several.
-fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
+fn point_in_time(evidence: &Evidence<'_>, backup: &LastBackup) -> bool {
     let resource = evidence.value();
     let on = ["/spec/backup/enabled", "/spec/backup/pitr/enabled"];
     let storages = resource
@@ -237,14 +245,16 @@ fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
     let storages = storages.into_iter().flatten();
     let main = storages
         .clone()
-        .filter(|(_, storage)| truth(storage, "/main"));
-    let stored = storages.clone().count() == 1 || (knows_main(resource) && main.count() == 1);
-    on.iter().all(|field| truth(resource, field)) && stored && *backup != Backup::Never
+        .filter(|(_, storage)| is_true(storage, "/main"));
+    let stored =
+        storages.clone().count() == 1 || (supports_main_storage(resource) && main.count() == 1);
+    on.iter().all(|field| is_true(resource, field)) && stored && *backup != LastBackup::Never
 }
 
 /// Whether the operator supports a main storage among several, which it does since 1.20. Earlier
 /// versions stored no oplog in that case.
-fn knows_main(resource: &Value) -> bool {
+fn supports_main_storage(resource: &Value) -> bool {
     let version = text(resource, "/spec/crVersion");
-    version.is_empty() || known::release(version).is_some_and(|release| release >= (1, 20))
+    version.is_empty()
+        || supported::parse_major_minor(version).is_some_and(|release| release >= (1, 20))
 }

@@ -1,43 +1,43 @@
 //! Percona XtraDB Cluster: Galera, in which every member can take writes and quorum is a majority.
 
-use super::assumed::{COMPONENT, INSTANCE, MANAGED_BY, NAME, PART_OF, Part};
-use super::backup::{Records, latest, newest};
-use super::{Evidence, Family, Known, Told, ordinal, percona};
+use super::assumed::{COMPONENT, Component, INSTANCE, MANAGED_BY, NAME, PART_OF};
+use super::backup::{OperationSchema, latest, newest};
+use super::{Evidence, Family, SupportedVersions, VersionSource, ordinal, percona};
 use crate::inventory::kinds::{PXC, PXC_BACKUP, PXC_RESTORE};
-use crate::inventory::lenient::{condition, count, instant, list, text, truth};
-use crate::inventory::{Backup, Database, Pod, PodId, Quorum, Writer};
+use crate::inventory::lenient::{condition, count, is_true, list, text, timestamp};
+use crate::inventory::{Database, LastBackup, Pod, PodId, Quorum, Writer};
 use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
     resource: PXC,
-    known: Known {
+    supported: SupportedVersions {
         api: &[
             "v1", "v1-11-0", "v1-10-0", "v1-9-0", "v1-8-0", "v1-7-0", "v1-6-0", "v1-5-0", "v1-4-0",
             "v1-3-0", "v1-2-0",
         ],
-        told: &[Told::Field("/spec/crVersion")],
+        version_sources: &[VersionSource::Field("/spec/crVersion")],
         newest: (1, 20),
     },
     member_of: |_, pod| member_of(pod),
-    size: |resource| Some(count(resource, "/spec/pxc/size").unwrap_or(SIZE)),
+    size: |resource| Some(count(resource, "/spec/pxc/size").unwrap_or(DEFAULT_SIZE)),
     units: None,
     database,
     expand,
 };
 
 /// Default number of members.
-const SIZE: u32 = 3;
+const DEFAULT_SIZE: u32 = 3;
 
-const BACKUPS: Records = Records {
+const BACKUPS: OperationSchema = OperationSchema {
     kind: PXC_BACKUP,
-    of: "/spec/pxcCluster",
+    database_name: "/spec/pxcCluster",
     state: "/status/state",
     succeeded: "Succeeded",
     failed: &["Failed"],
-    at: "/status/completed",
+    finished_at: "/status/completed",
 };
 
-const RESTORES: Records = Records {
+const RESTORES: OperationSchema = OperationSchema {
     kind: PXC_RESTORE,
     ..BACKUPS
 };
@@ -62,12 +62,14 @@ fn database(evidence: &Evidence<'_>) -> Database {
         recognised_by: evidence.recognised_by("app.kubernetes.io/name and component"),
         doubt: None,
         writer: Writer::Any {
-            probable: probable(evidence),
+            probable: probable_writer(evidence),
         },
         standbys: evidence.members.clone(),
         quorum: Quorum::Majority(evidence.votes()),
-        unhealthy: evidence.unknown().or_else(|| percona::unhealthy(evidence)),
-        mending: percona::mending(evidence, busy.as_deref(), &sets),
+        unhealthy: evidence
+            .unknown_health()
+            .or_else(|| percona::unhealthy(evidence)),
+        mending: percona::is_recovering(evidence, busy.as_deref(), &sets),
         busy,
         paused: percona::paused(resource),
         lag: None,
@@ -81,11 +83,11 @@ fn database(evidence: &Evidence<'_>) -> Database {
 
 /// Returns the member that the proxy most likely sends writes to: member 0 if it is healthy,
 /// otherwise the last healthy member with HAProxy and the first with ProxySQL.
-fn probable(evidence: &Evidence<'_>) -> Option<PodId> {
+fn probable_writer(evidence: &Evidence<'_>) -> Option<PodId> {
     let by_ordinal = |(_, pod): &(PodId, &Pod)| ordinal(pod);
     let serving = || evidence.members().filter(|(_, pod)| pod.healthy);
     let first = serving().min_by_key(by_ordinal);
-    let haproxy = truth(evidence.value(), "/spec/haproxy/enabled");
+    let haproxy = is_true(evidence.value(), "/spec/haproxy/enabled");
     let found = match first {
         Some((_, pod)) if ordinal(pod) > 0 && haproxy => serving().max_by_key(by_ordinal),
         Some(_) => first,
@@ -96,25 +98,27 @@ fn probable(evidence: &Evidence<'_>) -> Option<PodId> {
 
 /// Whether point-in-time recovery is possible: it is enabled, its storage supports binary logs, a
 /// backup exists, and the logs have no gap since the newest one.
-fn point_in_time(evidence: &Evidence<'_>, backup: &Backup) -> bool {
+fn point_in_time(evidence: &Evidence<'_>, backup: &LastBackup) -> bool {
     let resource = evidence.value();
     let name = text(resource, "/spec/backup/pitr/storageName");
     let storages = resource.pointer("/spec/backup/storages");
     let storage = storages.and_then(|it| it.get(name));
-    let takes = storage.is_some_and(|it| ["s3", "azure"].contains(&text(it, "/type")));
+    let supports_binlogs = storage.is_some_and(|it| ["s3", "azure"].contains(&text(it, "/type")));
     let of_newest = |object: &&Object| {
-        let at = instant(object.value(), BACKUPS.at);
-        at.is_some_and(|at| *backup == Backup::At(at))
+        let at = timestamp(object.value(), BACKUPS.finished_at);
+        at.is_some_and(|at| *backup == LastBackup::At(at))
     };
     let gap = |object: &Object| condition(object.value(), "PITRReady") == Some("False");
-    let mut newest = evidence.naming(BACKUPS.kind, BACKUPS.of).filter(of_newest);
-    let enabled = truth(resource, "/spec/backup/pitr/enabled");
-    enabled && takes && *backup != Backup::Never && !newest.any(gap)
+    let mut newest = evidence
+        .referencing(BACKUPS.kind, BACKUPS.database_name)
+        .filter(of_newest);
+    let enabled = is_true(resource, "/spec/backup/pitr/enabled");
+    enabled && supports_binlogs && *backup != LastBackup::Never && !newest.any(gap)
 }
 
 /// Components that are StatefulSets: the spec field, which is also the component label, and the
 /// containers.
-const PARTS: &[(&str, &[&str])] = &[
+const COMPONENTS: &[(&str, &[&str])] = &[
     ("pxc", &["pxc"]),
     ("haproxy", &["haproxy", "pxc-monit"]),
     ("proxysql", &["proxysql", "pxc-monit", "proxysql-monit"]),
@@ -122,27 +126,35 @@ const PARTS: &[(&str, &[&str])] = &[
 
 fn expand(object: &Object) -> Vec<Pod> {
     let resource = object.value();
-    if truth(resource, "/spec/pause") {
+    if is_true(resource, "/spec/pause") {
         return Vec::new();
     }
-    let wanted = |part: &str| part == "pxc" || truth(resource, &format!("/spec/{part}/enabled"));
-    let parts = PARTS.iter().filter(|(part, _)| wanted(part));
-    parts
-        .flat_map(|it| part(object, *it).pods(object))
+    let enabled = |component: &str| {
+        component == "pxc" || is_true(resource, &format!("/spec/{component}/enabled"))
+    };
+    let components = COMPONENTS
+        .iter()
+        .filter(|(component, _)| enabled(component));
+    components
+        .flat_map(|it| component_for(object, it.0, it.1).pods(object))
         .collect()
 }
 
-fn part<'p>(object: &'p Object, (part, containers): (&'p str, &[&'p str])) -> Part<'p> {
+fn component_for<'p>(
+    object: &'p Object,
+    component: &'p str,
+    containers: &[&'p str],
+) -> Component<'p> {
     let name = object.reference().name.as_str();
-    Part {
+    Component {
         workload: "StatefulSet",
-        name: format!("{name}-{part}"),
-        spec: format!("/spec/{part}"),
-        size: SIZE,
+        name: format!("{name}-{component}"),
+        spec: format!("/spec/{component}"),
+        size: DEFAULT_SIZE,
         labels: vec![
             (NAME, "percona-xtradb-cluster"),
             (INSTANCE, name),
-            (COMPONENT, part),
+            (COMPONENT, component),
             (MANAGED_BY, "percona-xtradb-cluster-operator"),
             (PART_OF, "percona-xtradb-cluster"),
         ],

@@ -2,13 +2,13 @@
 
 use serde_json::Value;
 
-use super::assumed::{COMPONENT, INSTANCE, MANAGED_BY, NAME, PART_OF, Part};
+use super::assumed::{COMPONENT, Component, INSTANCE, MANAGED_BY, NAME, PART_OF};
 use crate::inventory::Pod;
-use crate::inventory::lenient::{count, list, text, truth};
+use crate::inventory::lenient::{count, is_true, list, text};
 use crate::object::Object;
 
 /// Default number of members in a replica set.
-pub(super) const SIZE: u32 = 3;
+pub(super) const DEFAULT_SIZE: u32 = 3;
 
 /// Name of the config server replica set, which the operator fixes.
 pub(super) const CONFIG: &str = "cfg";
@@ -17,48 +17,48 @@ pub(super) const REPLSET: &str = "app.kubernetes.io/replset";
 
 /// A kind of pod in a replica set: its component label, spec field, StatefulSet name suffix and
 /// container.
-pub(super) struct Role {
+pub(super) struct ReplsetRole {
     pub(super) component: &'static str,
     pub(super) field: &'static str,
-    pub(super) ending: &'static str,
+    pub(super) suffix: &'static str,
     pub(super) container: &'static str,
     size: u32,
 }
 
-pub(super) const MONGOD: Role = Role {
+pub(super) const MONGOD: ReplsetRole = ReplsetRole {
     component: "mongod",
     field: "",
-    ending: "",
+    suffix: "",
     container: "mongod",
-    size: SIZE,
+    size: DEFAULT_SIZE,
 };
 
-pub(super) const ARBITER: Role = Role {
+pub(super) const ARBITER: ReplsetRole = ReplsetRole {
     component: "arbiter",
     field: "/arbiter",
-    ending: "-arbiter",
+    suffix: "-arbiter",
     container: "mongod-arbiter",
     size: 1,
 };
 
-pub(super) const HIDDEN: Role = Role {
+pub(super) const HIDDEN: ReplsetRole = ReplsetRole {
     component: "hidden",
     field: "/hidden",
-    ending: "-hidden",
+    suffix: "-hidden",
     container: "mongod-hidden",
     size: 1,
 };
 
 /// Holds data but has no vote, so it does not affect the quorum.
-pub(super) const NON_VOTING: Role = Role {
+pub(super) const NON_VOTING: ReplsetRole = ReplsetRole {
     component: "nonVoting",
     field: "/nonvoting",
-    ending: "-nv",
+    suffix: "-nv",
     container: "mongod-nv",
     size: 1,
 };
 
-pub(super) const ROLES: &[Role] = &[MONGOD, ARBITER, HIDDEN, NON_VOTING];
+pub(super) const ROLES: &[ReplsetRole] = &[MONGOD, ARBITER, HIDDEN, NON_VOTING];
 
 /// A replica set in the spec of a resource.
 pub(super) struct Replset {
@@ -69,7 +69,7 @@ pub(super) struct Replset {
 
 /// Returns the replica sets of a resource, including that of the config servers.
 pub(super) fn replsets(resource: &Value) -> Vec<Replset> {
-    let written = list(resource, "/spec/replsets").iter().enumerate();
+    let declared = list(resource, "/spec/replsets").iter().enumerate();
     let shard = |(index, replset): (usize, &Value)| Replset {
         name: match text(replset, "/name") {
             "" => format!("rs{index}"),
@@ -77,20 +77,20 @@ pub(super) fn replsets(resource: &Value) -> Vec<Replset> {
         },
         spec: format!("/spec/replsets/{index}"),
     };
-    let config = truth(resource, "/spec/sharding/enabled").then(|| Replset {
+    let config = is_true(resource, "/spec/sharding/enabled").then(|| Replset {
         name: CONFIG.to_owned(),
         spec: "/spec/sharding/configsvrReplSet".to_owned(),
     });
-    written.map(shard).chain(config).collect()
+    declared.map(shard).chain(config).collect()
 }
 
 impl Replset {
     /// Returns the desired number of pods with `role`.
-    pub(super) fn size(&self, resource: &Value, role: &Role) -> u32 {
+    pub(super) fn size(&self, resource: &Value, role: &ReplsetRole) -> u32 {
         let field = format!("{}{}", self.spec, role.field);
         let arbiter = role.component == ARBITER.component;
-        let wanted = role.field.is_empty() || truth(resource, &format!("{field}/enabled"));
-        if !wanted || (arbiter && self.name == CONFIG) {
+        let enabled = role.field.is_empty() || is_true(resource, &format!("{field}/enabled"));
+        if !enabled || (arbiter && self.name == CONFIG) {
             return 0;
         }
         count(resource, &format!("{field}/size")).unwrap_or(role.size)
@@ -105,7 +105,7 @@ impl Replset {
     }
 
     /// Returns the votes of external members, whose state is unknown.
-    pub(super) fn elsewhere(&self, resource: &Value) -> u32 {
+    pub(super) fn external_votes(&self, resource: &Value) -> u32 {
         let nodes = list(resource, &format!("{}/externalNodes", self.spec)).iter();
         let votes = nodes.map(|node| count(node, "/votes").unwrap_or(1));
         votes.fold(0, u32::saturating_add)
@@ -113,51 +113,58 @@ impl Replset {
 }
 
 /// Returns the name and desired size of each unit of a resource.
-pub(super) fn asked(resource: &Value) -> Vec<(String, u32)> {
+pub(super) fn desired_units(resource: &Value) -> Vec<(String, u32)> {
     let units = |replset: Replset| {
-        let silent = replset.size(resource, &NON_VOTING);
-        let silent = (silent > 0).then(|| (without_votes(&replset.name), silent));
+        let non_voting = replset.size(resource, &NON_VOTING);
+        let non_voting = (non_voting > 0).then(|| (non_voting_unit(&replset.name), non_voting));
         let voters = replset.voters(resource);
-        std::iter::once((replset.name, voters)).chain(silent)
+        std::iter::once((replset.name, voters)).chain(non_voting)
     };
     replsets(resource).into_iter().flat_map(units).collect()
 }
 
-pub(super) fn without_votes(replset: &str) -> String {
+pub(super) fn non_voting_unit(replset: &str) -> String {
     format!("{replset} {}", NON_VOTING.component)
 }
 
 /// Returns the pods of all replica sets and the mongos proxies.
 pub(super) fn expand(object: &Object) -> Vec<Pod> {
     let resource = object.value();
-    if truth(resource, "/spec/pause") {
+    if is_true(resource, "/spec/pause") {
         return Vec::new();
     }
     let replsets = replsets(resource);
-    let parts = replsets.iter().flat_map(|replset| {
+    let components = replsets.iter().flat_map(|replset| {
         let roles = ROLES.iter().filter(|role| replset.size(resource, role) > 0);
-        roles.map(|role| part(object, replset, role))
+        roles.map(|role| component_for(object, replset, role))
     });
-    let mongos = truth(resource, "/spec/sharding/enabled").then(|| mongos(object));
-    parts.chain(mongos).flat_map(|it| it.pods(object)).collect()
+    let mongos = is_true(resource, "/spec/sharding/enabled").then(|| mongos(object));
+    components
+        .chain(mongos)
+        .flat_map(|it| it.pods(object))
+        .collect()
 }
 
-fn part<'p>(object: &'p Object, replset: &'p Replset, role: &Role) -> Part<'p> {
+fn component_for<'p>(
+    object: &'p Object,
+    replset: &'p Replset,
+    role: &ReplsetRole,
+) -> Component<'p> {
     let config = replset.name == CONFIG && role.component == MONGOD.component;
     let mut labels = labels(object, if config { CONFIG } else { role.component });
     labels.push((REPLSET, &replset.name));
     let mut containers = vec![role.container];
-    let stores = role.component != ARBITER.component;
-    if stores && truth(object.value(), "/spec/backup/enabled") {
+    let holds_data = role.component != ARBITER.component;
+    if holds_data && is_true(object.value(), "/spec/backup/enabled") {
         containers.push("backup-agent");
     }
-    Part {
+    Component {
         workload: "StatefulSet",
         name: format!(
             "{}-{}{}",
             object.reference().name,
             replset.name,
-            role.ending
+            role.suffix
         ),
         spec: format!("{}{}", replset.spec, role.field),
         size: role.size,
@@ -166,12 +173,12 @@ fn part<'p>(object: &'p Object, replset: &'p Replset, role: &Role) -> Part<'p> {
     }
 }
 
-fn mongos(object: &Object) -> Part<'_> {
-    Part {
+fn mongos(object: &Object) -> Component<'_> {
+    Component {
         workload: "StatefulSet",
         name: format!("{}-mongos", object.reference().name),
         spec: "/spec/sharding/mongos".to_owned(),
-        size: SIZE,
+        size: DEFAULT_SIZE,
         labels: labels(object, "mongos"),
         containers: vec!["mongos"],
     }

@@ -1,9 +1,9 @@
 //! Jobs that restore a database. They can be identified only by a user's annotation.
 
-use super::backup::{Success, named};
-use super::cron_job::names;
+use super::backup::{CompletedOperation, kind_and_name};
+use super::cron_job::lists_database;
 use crate::inventory::kinds::JOB;
-use crate::inventory::lenient::{condition, instant, truth};
+use crate::inventory::lenient::{condition, is_true, timestamp};
 use crate::inventory::world::World;
 use crate::object::Object;
 
@@ -15,36 +15,37 @@ pub(super) struct RestoreJobs<'j>(Vec<&'j Object>);
 
 impl<'j> RestoreJobs<'j> {
     /// Returns the Jobs whose annotation lists a database with one of `database_names`.
-    pub(super) fn marked(world: &World<'j>, place: &str, all: &[&str]) -> Self {
-        let says = |it: &&Object| names(it.annotation(RESTORES), place, all);
-        Self(world.all(JOB).filter(says).collect())
+    pub(super) fn annotated(world: &World<'j>, ns: &str, database_names: &[&str]) -> Self {
+        let targets_database =
+            |it: &&Object| lists_database(it.annotation(RESTORES), ns, database_names);
+        Self(world.all(JOB).filter(targets_database).collect())
     }
 
     /// Returns the successful restores.
-    pub(super) fn successes(&self) -> Vec<Success> {
-        let complete = self.0.iter().filter(|it| is(it, "Complete"));
-        let success = |it: &&Object| Success {
-            what: named(it),
-            at: instant(it.value(), "/status/completionTime"),
+    pub(super) fn successes(&self) -> Vec<CompletedOperation> {
+        let complete = self.0.iter().filter(|it| has_condition(it, "Complete"));
+        let success = |it: &&Object| CompletedOperation {
+            description: kind_and_name(it),
+            finished_at: timestamp(it.value(), "/status/completionTime"),
         };
         complete.map(success).collect()
     }
 
     /// Describes a Job that is running or about to start.
     pub(super) fn running(&self) -> Option<String> {
-        let ended = |it: &Object| is(it, "Complete") || is(it, "Failed");
-        let stays = |it: &Object| !truth(it.value(), "/spec/suspend") && !it.is_leaving();
+        let ended = |it: &Object| has_condition(it, "Complete") || has_condition(it, "Failed");
+        let active = |it: &Object| !is_true(it.value(), "/spec/suspend") && !it.is_terminating();
         let mut jobs = self.0.iter();
-        let running = jobs.find(|it| !ended(it) && stays(it))?;
-        Some(format!("{} is restoring it", named(running)))
+        let running = jobs.find(|it| !ended(it) && active(it))?;
+        Some(format!("{} is restoring it", kind_and_name(running)))
     }
 }
 
 /// Whether a Job is annotated as restoring a database.
-pub(super) fn restores(object: &Object) -> bool {
+pub(super) fn is_restore_job(object: &Object) -> bool {
     object.annotation(RESTORES).is_some()
 }
 
-fn is(job: &Object, kind: &str) -> bool {
+fn has_condition(job: &Object, kind: &str) -> bool {
     condition(job.value(), kind) == Some("True")
 }

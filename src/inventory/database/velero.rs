@@ -2,14 +2,14 @@
 
 use serde_json::Value;
 
-use super::backup::{Success, named};
+use super::backup::{CompletedOperation, kind_and_name};
 use crate::inventory::kinds::{VELERO_BACKUP, VELERO_RESTORE};
-use crate::inventory::lenient::{instant, list, text, truth};
+use crate::inventory::lenient::{is_true, list, text, timestamp};
 use crate::inventory::world::World;
 use crate::object::Object;
 
 /// Terminal phases.
-const ENDED: &[&str] = &[
+const TERMINAL_PHASES: &[&str] = &[
     "Completed",
     "Deleting",
     "Failed",
@@ -17,7 +17,7 @@ const ENDED: &[&str] = &[
     "PartiallyFailed",
 ];
 /// Phases in which a restore has modified the cluster.
-const RESTORED: &[&str] = &["Completed", "PartiallyFailed"];
+const RESTORED_PHASES: &[&str] = &["Completed", "PartiallyFailed"];
 /// Pointers to the included and the excluded namespaces.
 const NAMESPACES: [&str; 2] = ["/spec/includedNamespaces", "/spec/excludedNamespaces"];
 /// Resources that must be included for data to be backed up.
@@ -49,69 +49,74 @@ const SELECTORS: &[&str] = &[
 
 /// Velero backups and restores that may affect a namespace. A pattern in a namespace list counts as
 /// a possible match.
-pub(super) struct Velero<'v> {
-    place: String,
+pub(super) struct VeleroOperations<'v> {
+    namespace: String,
     backups: Vec<&'v Object>,
     restores: Vec<&'v Object>,
 }
 
-impl<'v> Velero<'v> {
-    pub(super) fn of(world: &World<'v>, place: &str) -> Self {
+impl<'v> VeleroOperations<'v> {
+    pub(super) fn of(world: &World<'v>, ns: &str) -> Self {
         let touched =
-            |it: &&Object| may_be_in(it.value(), place) || is_mapped_to(it.value(), place);
+            |it: &&Object| may_include_namespace(it.value(), ns) || is_mapped_to(it.value(), ns);
         Self {
-            place: place.to_owned(),
+            namespace: ns.to_owned(),
             backups: world
                 .all(VELERO_BACKUP)
-                .filter(|it| may_be_in(it.value(), place))
+                .filter(|it| may_include_namespace(it.value(), ns))
                 .collect(),
             restores: world.all(VELERO_RESTORE).filter(touched).collect(),
         }
     }
 
     /// Returns the backups that are certain to include the namespace's volumes.
-    pub(super) fn successes(&self) -> Vec<Success> {
-        let certain = |it: &&&Object| !it.is_leaving() && is_in(it.value(), &self.place);
-        complete(self.backups.iter().filter(certain))
+    pub(super) fn successes(&self) -> Vec<CompletedOperation> {
+        let certain =
+            |it: &&&Object| !it.is_terminating() && includes_namespace(it.value(), &self.namespace);
+        completed_with_volumes(self.backups.iter().filter(certain))
     }
 
     /// Returns the restores that may have changed the namespace's data.
-    pub(super) fn restores(&self) -> Vec<Success> {
+    pub(super) fn restores(&self) -> Vec<CompletedOperation> {
         let done = self
             .restores
             .iter()
-            .filter(|it| RESTORED.contains(&phase(it)));
+            .filter(|it| RESTORED_PHASES.contains(&phase(it)));
         done.map(|it| success(it)).collect()
     }
 
     /// Returns the restores that are certain to have restored the namespace's volumes.
-    pub(super) fn proofs(&self) -> Vec<Success> {
-        let certain =
-            |it: &&&Object| is_in(it.value(), &self.place) || is_mapped_to(it.value(), &self.place);
-        complete(self.restores.iter().filter(certain))
+    pub(super) fn confirmed_restores(&self) -> Vec<CompletedOperation> {
+        let certain = |it: &&&Object| {
+            includes_namespace(it.value(), &self.namespace)
+                || is_mapped_to(it.value(), &self.namespace)
+        };
+        completed_with_volumes(self.restores.iter().filter(certain))
     }
 
     /// Describes a backup or restore that is in progress.
     pub(super) fn running(&self) -> Option<String> {
         let mut all = self.restores.iter().chain(&self.backups);
-        let running = all.find(|it| !ENDED.contains(&phase(it)))?;
+        let running = all.find(|it| !TERMINAL_PHASES.contains(&phase(it)))?;
         Some(match phase(running) {
-            "" => format!("Velero {} has not started", named(running)),
-            phase => format!("Velero {} is \"{phase}\"", named(running)),
+            "" => format!("Velero {} has not started", kind_and_name(running)),
+            phase => format!("Velero {} is \"{phase}\"", kind_and_name(running)),
         })
     }
 }
 
 /// Returns the operations that completed and include volumes.
-fn complete<'o>(objects: impl Iterator<Item = &'o &'o Object>) -> Vec<Success> {
-    let complete = objects.filter(|it| phase(it) == "Completed" && holds_volumes(it.value()));
+fn completed_with_volumes<'o>(
+    objects: impl Iterator<Item = &'o &'o Object>,
+) -> Vec<CompletedOperation> {
+    let complete = objects.filter(|it| phase(it) == "Completed" && includes_volumes(it.value()));
     complete.map(|it| success(it)).collect()
 }
 
-fn success(object: &Object) -> Success {
-    Success {
-        what: format!("Velero {}", named(object)),
-        at: instant(object.value(), "/status/completionTimestamp"),
+fn success(object: &Object) -> CompletedOperation {
+    CompletedOperation {
+        description: format!("Velero {}", kind_and_name(object)),
+        finished_at: timestamp(object.value(), "/status/completionTimestamp"),
     }
 }
 
@@ -120,7 +125,7 @@ fn phase(object: &Object) -> &str {
 }
 
 /// Returns the strings in the list at `pointer`.
-fn words<'v>(object: &'v Value, pointer: &str) -> Vec<&'v str> {
+fn strings<'v>(object: &'v Value, pointer: &str) -> Vec<&'v str> {
     list(object, pointer)
         .iter()
         .filter_map(Value::as_str)
@@ -128,52 +133,52 @@ fn words<'v>(object: &'v Value, pointer: &str) -> Vec<&'v str> {
 }
 
 /// Whether a backup or restore is certain to include a namespace.
-fn is_in(object: &Value, place: &str) -> bool {
-    let [included, excluded] = NAMESPACES.map(|pointer| words(object, pointer));
-    (included.is_empty() || names(&included, place)) && !may_name(&excluded, place)
+fn includes_namespace(object: &Value, ns: &str) -> bool {
+    let [included, excluded] = NAMESPACES.map(|pointer| strings(object, pointer));
+    (included.is_empty() || lists_namespace(&included, ns)) && !may_list_namespace(&excluded, ns)
 }
 
 /// Whether a backup or restore may include a namespace.
-fn may_be_in(object: &Value, place: &str) -> bool {
-    let [included, excluded] = NAMESPACES.map(|pointer| words(object, pointer));
-    (included.is_empty() || may_name(&included, place)) && !names(&excluded, place)
+fn may_include_namespace(object: &Value, ns: &str) -> bool {
+    let [included, excluded] = NAMESPACES.map(|pointer| strings(object, pointer));
+    (included.is_empty() || may_list_namespace(&included, ns)) && !lists_namespace(&excluded, ns)
 }
 
 /// Whether a list contains a namespace or `*`.
-fn names(list: &[&str], place: &str) -> bool {
-    list.iter().any(|it| *it == place || *it == "*")
+fn lists_namespace(list: &[&str], ns: &str) -> bool {
+    list.iter().any(|it| *it == ns || *it == "*")
 }
 
 /// Whether a list contains a namespace, or a pattern that may match it.
-fn may_name(list: &[&str], place: &str) -> bool {
-    list.iter().any(|it| *it == place || it.contains('*'))
+fn may_list_namespace(list: &[&str], ns: &str) -> bool {
+    list.iter().any(|it| *it == ns || it.contains('*'))
 }
 
 /// Whether a restore's `namespaceMapping` targets a namespace.
-fn is_mapped_to(restore: &Value, place: &str) -> bool {
+fn is_mapped_to(restore: &Value, ns: &str) -> bool {
     let mapping = restore.pointer("/spec/namespaceMapping");
     let mapping = mapping.and_then(Value::as_object).into_iter().flatten();
-    mapping
-        .into_iter()
-        .any(|(_, to)| to.as_str() == Some(place))
+    mapping.into_iter().any(|(_, to)| to.as_str() == Some(ns))
 }
 
 /// Whether the spec of a backup or restore includes volume data and not only API objects.
-fn holds_volumes(backup: &Value) -> bool {
-    let included = INCLUDED.iter().all(|(pointer, wanted)| {
-        let said = words(backup, pointer);
-        let all = said.is_empty() || said.contains(&"*");
-        all || wanted.iter().all(|it| said.contains(it))
+fn includes_volumes(backup: &Value) -> bool {
+    let included = INCLUDED.iter().all(|(pointer, required)| {
+        let listed = strings(backup, pointer);
+        let all = listed.is_empty() || listed.contains(&"*");
+        all || required.iter().all(|it| listed.contains(it))
     });
-    let excluded = EXCLUDED.iter().flat_map(|pointer| words(backup, pointer));
+    let excluded = EXCLUDED.iter().flat_map(|pointer| strings(backup, pointer));
     let mut excluded = excluded.filter(|it| *it == "*" || *it == "pods" || VOLUMES.contains(it));
-    let selected = SELECTORS.iter().any(|pointer| selects(backup, pointer));
-    let copied = truth(backup, "/spec/defaultVolumesToFsBackup");
+    let selected = SELECTORS
+        .iter()
+        .any(|pointer| has_selector(backup, pointer));
+    let copied = is_true(backup, "/spec/defaultVolumesToFsBackup");
     let snapshots = backup.pointer("/spec/snapshotVolumes") != Some(&Value::Bool(false));
     included && excluded.next().is_none() && !selected && (copied || snapshots)
 }
 
-fn selects(backup: &Value, pointer: &str) -> bool {
+fn has_selector(backup: &Value, pointer: &str) -> bool {
     match backup.pointer(pointer) {
         None | Some(Value::Null) => false,
         Some(Value::Object(selector)) => !selector.is_empty(),
@@ -190,7 +195,7 @@ mod tests {
     use crate::inventory::{Inventory, Origin};
 
     #[test]
-    fn only_a_restore_that_succeeded_proves_backups() {
+    fn only_completed_restore_counts_as_tested() {
         let set = json!({
             "apiVersion": "apps/v1", "kind": "StatefulSet",
             "metadata": {"name": "etcd", "namespace": "db"},
@@ -210,16 +215,16 @@ mod tests {
                 .filter_map(|(_, it)| it.database.as_ref());
             databases.filter_map(|it| it.restored).count() == 1
         };
-        let here = json!({"includedNamespaces": ["db"]});
-        assert!(proves(&here, "Completed"));
-        assert!(!proves(&here, "PartiallyFailed"));
+        let same_namespace = json!({"includedNamespaces": ["db"]});
+        assert!(proves(&same_namespace, "Completed"));
+        assert!(!proves(&same_namespace, "PartiallyFailed"));
         let secrets = json!({"includedNamespaces": ["db"], "includedResources": ["secrets"]});
         assert!(!proves(&secrets, "Completed"));
         assert!(!proves(&json!({"includedNamespaces": ["d*"]}), "Completed"));
     }
 
     #[test]
-    fn a_pattern_promises_nothing_and_may_mean_anything() {
+    fn namespace_pattern_is_a_possible_but_not_certain_match() {
         let rows = [
             (json!({}), true, true),
             (json!({"includedNamespaces": ["*"]}), true, true),
@@ -236,13 +241,16 @@ mod tests {
         ];
         for (spec, certain, possible) in rows {
             let object = json!({"spec": spec});
-            let found = (is_in(&object, "db"), may_be_in(&object, "db"));
+            let found = (
+                includes_namespace(&object, "db"),
+                may_include_namespace(&object, "db"),
+            );
             assert_eq!(found, (certain, possible), "{spec}");
         }
     }
 
     #[test]
-    fn volumes_are_held_unless_a_filter_may_leave_them_out() {
+    fn volumes_are_included_unless_a_filter_may_exclude_them() {
         let rows = [
             (json!({}), true),
             (json!({"includedResources": ["*"]}), true),
@@ -272,7 +280,7 @@ mod tests {
             ),
         ];
         for (spec, expected) in rows {
-            assert_eq!(holds_volumes(&json!({"spec": spec})), expected, "{spec}");
+            assert_eq!(includes_volumes(&json!({"spec": spec})), expected, "{spec}");
         }
     }
 }

@@ -3,27 +3,27 @@
 
 use serde_json::{Value, json};
 
-use super::attest::{LAST_BACKUP, by_resource};
-use super::backup::{Success, newest};
-use super::copy::latest;
-use super::cron_job::placed;
+use super::attest::{LAST_BACKUP, attested_by_resource};
+use super::backup::{CompletedOperation, newest};
+use super::cron_job::namespaced_name;
 use super::evidence::Evidence;
 use super::family::Family;
-use super::known::Known;
-use super::{asked, patroni};
-use crate::inventory::expand::{labelled, suffix};
+use super::restored_copy::latest_copy;
+use super::supported::SupportedVersions;
+use super::{desired_pods, patroni};
+use crate::inventory::expand::{suffix, with_stateful_set_labels};
 use crate::inventory::kinds::{CRON_JOB, POSTGRESQL, POSTGRESQL_CONFIGURATION};
-use crate::inventory::lenient::{count, instant, is_set, list, map, text, truth};
+use crate::inventory::lenient::{count, is_set, is_true, list, map, text, timestamp};
 use crate::inventory::world::{World, namespace};
-use crate::inventory::{Backup, Database, Owner, Pod};
+use crate::inventory::{Database, LastBackup, Owner, Pod};
 use crate::object::Object;
 use jiff::Timestamp;
 
 pub(super) const FAMILY: Family = Family {
     resource: POSTGRESQL,
-    known: Known {
+    supported: SupportedVersions {
         api: &["v1"],
-        told: &[],
+        version_sources: &[],
         newest: (2, 0),
     },
     member_of,
@@ -38,7 +38,7 @@ const STATE: &str = "/status/PostgresClusterStatus";
 
 /// Label and object names from the cluster's single OperatorConfiguration. Configuration stored
 /// elsewhere is not visible, so the defaults apply in that case.
-struct Names<'w> {
+struct NamingConfig<'w> {
     /// Map of the labels on every database pod.
     labels: Option<&'w Value>,
     /// Key of the label that names the resource.
@@ -46,10 +46,10 @@ struct Names<'w> {
     /// Key of the role label.
     role: &'w str,
     /// Name prefix of logical backup CronJobs.
-    dump: &'w str,
+    backup_job_prefix: &'w str,
 }
 
-impl<'w> Names<'w> {
+impl<'w> NamingConfig<'w> {
     fn of(world: &World<'w>) -> Self {
         let configured = world.all(POSTGRESQL_CONFIGURATION).next();
         let configured = configured.and_then(|it| it.value().get("configuration"));
@@ -61,14 +61,14 @@ impl<'w> Names<'w> {
             labels: configured.and_then(|it| it.pointer("/kubernetes/cluster_labels")),
             cluster: or("/kubernetes/cluster_name_label", "cluster-name"),
             role: or("/kubernetes/pod_role_label", "spilo-role"),
-            dump: or(
+            backup_job_prefix: or(
                 "/logical_backup/logical_backup_job_prefix",
                 "logical-backup-",
             ),
         }
     }
 
-    fn fit(&self, pod: &Pod) -> bool {
+    fn matches(&self, pod: &Pod) -> bool {
         let configured = self.labels.and_then(Value::as_object);
         match configured.filter(|labels| !labels.is_empty()) {
             Some(labels) => labels
@@ -88,15 +88,15 @@ fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
         resource.is_some()
     });
     by_set.or_else(|| {
-        let names = Names::of(world);
+        let names = NamingConfig::of(world);
         let name = pod.label(names.cluster);
-        (!name.is_empty() && names.fit(pod)).then_some(name)
+        (!name.is_empty() && names.matches(pod)).then_some(name)
     })
 }
 
 fn database(evidence: &Evidence<'_>) -> Database {
     let resource = evidence.value();
-    let names = Names::of(evidence.world);
+    let names = NamingConfig::of(evidence.world);
     Database {
         engine: "postgresql".to_owned(),
         recognised_by: evidence.recognised_by("application and cluster-name"),
@@ -104,7 +104,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         writer: patroni::writer(evidence, names.role),
         standbys: patroni::standbys(evidence, names.role),
         quorum: patroni::quorum(evidence, "/spec/patroni", &["/spec/postgresql/parameters"]),
-        unhealthy: evidence.unknown().or_else(|| unhealthy(evidence)),
+        unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
         busy: busy(evidence, &names),
         mending: false,
         paused: count(resource, INSTANCES) == Some(0),
@@ -112,7 +112,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         backup: backup(evidence, &names),
         restored: restored(evidence, &names),
         point_in_time: None,
-        backed_up_by: dumps(evidence, &names).map(placed),
+        backed_up_by: backup_cron_job(evidence, &names).map(namespaced_name),
         backup_schedules: schedules(evidence, &names),
     }
 }
@@ -128,31 +128,31 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     if state != "Running" {
         return Some(format!("its status is \"{state}\""));
     }
-    let ready = evidence.those(|pod| pod.healthy).len();
-    let ready = crate::inventory::narrow(ready);
+    let ready = evidence.members_where(|pod| pod.healthy).len();
+    let ready = crate::inventory::to_u32(ready);
     let size = evidence.size;
     (ready < size).then(|| {
         format!("{ready} of its {size} instances are ready, although its status is \"{state}\"")
     })
 }
 
-fn busy(evidence: &Evidence<'_>, names: &Names<'_>) -> Option<String> {
-    const CHANGING: &[&str] = &["Creating", "Updating"];
+fn busy(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> Option<String> {
+    const BUSY_STATES: &[&str] = &["Creating", "Updating"];
     let state = text(evidence.value(), STATE);
-    if CHANGING.contains(&state) {
+    if BUSY_STATES.contains(&state) {
         return Some(format!("its status is \"{state}\""));
     }
-    let dump = dumps(evidence, names)?;
+    let dump = backup_cron_job(evidence, names)?;
     let runs = !list(dump.value(), "/status/active").is_empty();
     runs.then(|| format!("CronJob {} is running", dump.reference().name))
 }
 
 /// Returns the logical backup CronJob.
-fn dumps<'e>(evidence: &Evidence<'e>, names: &Names<'_>) -> Option<&'e Object> {
+fn backup_cron_job<'e>(evidence: &Evidence<'e>, names: &NamingConfig<'_>) -> Option<&'e Object> {
     // The operator truncates names that Kubernetes would reject.
-    const LONGEST: usize = 52;
-    let name = format!("{}{}", names.dump, evidence.name);
-    let short: String = name.chars().take(LONGEST).collect();
+    const MAX_NAME_LENGTH: usize = 52;
+    let name = format!("{}{}", names.backup_job_prefix, evidence.name);
+    let short: String = name.chars().take(MAX_NAME_LENGTH).collect();
     let name = if short == name {
         name.as_str()
     } else {
@@ -162,61 +162,67 @@ fn dumps<'e>(evidence: &Evidence<'e>, names: &Names<'_>) -> Option<&'e Object> {
 }
 
 /// Returns the newest logical or user-attested backup. Physical backups are not visible.
-fn backup(evidence: &Evidence<'_>, names: &Names<'_>) -> Backup {
-    let dump = dumps(evidence, names).and_then(|dump| {
-        let at = instant(dump.value(), "/status/lastSuccessfulTime")?;
+fn backup(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> LastBackup {
+    let dump = backup_cron_job(evidence, names).and_then(|dump| {
+        let at = timestamp(dump.value(), "/status/lastSuccessfulTime")?;
         let what = format!("CronJob {}", dump.reference().name);
-        Some(Success { what, at: Some(at) })
+        Some(CompletedOperation {
+            description: what,
+            finished_at: Some(at),
+        })
     });
-    let backups: Vec<Success> = by_resource(evidence.resource)
+    let backups: Vec<CompletedOperation> = attested_by_resource(evidence.resource)
         .into_iter()
         .chain(dump)
         .collect();
     match newest(evidence, &backups, &[]) {
-        Backup::Never => Backup::Unknown(format!(
+        LastBackup::Never => LastBackup::Unknown(format!(
             "its operator does not report physical backups; have the backup tool annotate the \
              database with {LAST_BACKUP}"
         )),
-        known @ (Backup::At(_) | Backup::Unknown(_)) => known,
+        backup @ (LastBackup::At(_) | LastBackup::Unknown(_)) => backup,
     }
 }
 
 /// Returns when a backup of this database was last restored into another one that is running. A
 /// clone without a timestamp is copied from the running leader, so it proves nothing about backups.
-fn restored(evidence: &Evidence<'_>, names: &Names<'_>) -> Option<Timestamp> {
-    let own = text(evidence.value(), "/metadata/uid");
-    latest(evidence, FAMILY.resource, |it| {
+fn restored(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> Option<Timestamp> {
+    let uid = text(evidence.value(), "/metadata/uid");
+    latest_copy(evidence, FAMILY.resource, |it| {
         let value = it.value();
         let clone = |field: &str| text(value, &format!("/spec/clone/{field}"));
         // A custom WAL path may point to the backups of any database.
         let path = clone("s3_wal_path");
-        let of_this = clone("cluster") == evidence.name && clone("uid") == own && !own.is_empty();
-        let from_backup = !clone("timestamp").is_empty() && (path.is_empty() || path.contains(own));
-        of_this && from_backup && serves(evidence, names, it)
+        let of_this = clone("cluster") == evidence.name && clone("uid") == uid && !uid.is_empty();
+        let from_backup = !clone("timestamp").is_empty() && (path.is_empty() || path.contains(uid));
+        of_this && from_backup && is_running(evidence, names, it)
     })
 }
 
 /// Whether a database is up: its status is Running and it has a leader, which it lacks until the
 /// restore has finished.
-fn serves(evidence: &Evidence<'_>, names: &Names<'_>, other: &Object) -> bool {
-    let leads = |pod: &Pod| {
-        let of_it = pod.label(names.cluster) == other.reference().name;
-        let here = pod.namespace == namespace(other) && of_it && names.fit(pod);
-        here && pod.healthy && patroni::leads(pod, names.role)
+fn is_running(evidence: &Evidence<'_>, names: &NamingConfig<'_>, other: &Object) -> bool {
+    let is_leader = |pod: &Pod| {
+        let same_cluster = pod.label(names.cluster) == other.reference().name;
+        let is_member = pod.namespace == namespace(other) && same_cluster && names.matches(pod);
+        is_member && pod.healthy && patroni::is_leader(pod, names.role)
     };
-    text(other.value(), STATE) == "Running" && evidence.pods.iter().any(leads)
+    text(other.value(), STATE) == "Running" && evidence.pods.iter().any(is_leader)
 }
 
-fn schedules(evidence: &Evidence<'_>, names: &Names<'_>) -> Vec<(String, Option<String>)> {
+fn schedules(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> Vec<(String, Option<String>)> {
     let resource = evidence.value();
-    if !truth(resource, "/spec/enableLogicalBackup") {
+    if !is_true(resource, "/spec/enableLogicalBackup") {
         return Vec::new();
     }
-    let live = dumps(evidence, names).map_or("", |it| text(it.value(), "/spec/schedule"));
-    let asked = text(resource, "/spec/logicalBackupSchedule");
-    let known = [live, asked, "30 00 * * *"];
-    let known = known.into_iter().find(|it| !it.is_empty());
-    known.map(|it| (it.to_owned(), None)).into_iter().collect()
+    let live = backup_cron_job(evidence, names).map_or("", |it| text(it.value(), "/spec/schedule"));
+    let desired = text(resource, "/spec/logicalBackupSchedule");
+    let schedule = [live, desired, "30 00 * * *"];
+    let schedule = schedule.into_iter().find(|it| !it.is_empty());
+    schedule
+        .map(|it| (it.to_owned(), None))
+        .into_iter()
+        .collect()
 }
 
 fn expand(object: &Object) -> Vec<Pod> {
@@ -244,14 +250,14 @@ fn instances(object: &Object) -> Vec<Pod> {
             "spec": {"serviceAccountName": "postgres-pod", "containers": containers},
         });
         let owner = Owner::app("StatefulSet", name.clone());
-        labelled(Pod::assumed(
+        with_stateful_set_labels(Pod::assumed(
             &template,
             namespace(object),
             format!("{name}-{index}"),
             owner,
         ))
     };
-    (0..asked(resource, INSTANCES, 1)).map(pod).collect()
+    (0..desired_pods(resource, INSTANCES, 1)).map(pod).collect()
 }
 
 /// Connection poolers: the field that enables each, and the suffix of its Deployment.
@@ -264,12 +270,12 @@ fn poolers(object: &Object) -> Vec<Pod> {
     let resource = object.value();
     let cluster = &object.reference().name;
     let implied = is_set(resource, "/spec/connectionPooler");
-    let wanted = |(switch, part): &&(&str, &str)| match resource.pointer(switch) {
-        Some(Value::Bool(wanted)) => *wanted,
-        _ => implied && *part == "pooler",
+    let enabled = |(switch, pooler_suffix): &&(&str, &str)| match resource.pointer(switch) {
+        Some(Value::Bool(enabled)) => *enabled,
+        _ => implied && *pooler_suffix == "pooler",
     };
-    let pods = |(_, part): &(&str, &str)| {
-        let name = format!("{cluster}-{part}");
+    let pods = |(_, pooler_suffix): &(&str, &str)| {
+        let name = format!("{cluster}-{pooler_suffix}");
         let template = json!({
             "metadata": {"labels": {
                 "application": "db-connection-pooler", "cluster-name": cluster,
@@ -282,8 +288,8 @@ fn poolers(object: &Object) -> Vec<Pod> {
             let name = format!("{name}-{}", suffix(&name, index));
             Pod::assumed(&template, namespace(object), name, owner.clone())
         };
-        let number = asked(resource, "/spec/connectionPooler/numberOfInstances", 2);
+        let number = desired_pods(resource, "/spec/connectionPooler/numberOfInstances", 2);
         (0..number).map(pod).collect::<Vec<Pod>>()
     };
-    POOLERS.iter().filter(wanted).flat_map(pods).collect()
+    POOLERS.iter().filter(enabled).flat_map(pods).collect()
 }

@@ -7,28 +7,28 @@ use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
 /// Upper bound of the first delay.
-const SHORTEST: Duration = Duration::from_secs(1);
+const INITIAL_DELAY: Duration = Duration::from_secs(1);
 /// Upper bound of any delay.
-const LONGEST: Duration = Duration::from_secs(30);
+const MAX_DELAY: Duration = Duration::from_secs(30);
 
 /// Returns a random duration of at most `max`.
-pub(super) fn up_to(longest: Duration) -> Duration {
-    longest.mul_f64(fastrand::f64())
+pub(super) fn up_to(max: Duration) -> Duration {
+    max.mul_f64(fastrand::f64())
 }
 
 /// Returns a random duration between `min` and `max`.
-pub(super) fn between(shortest: Duration, longest: Duration) -> Duration {
-    shortest + up_to(longest.saturating_sub(shortest))
+pub(super) fn between(min: Duration, max: Duration) -> Duration {
+    min + up_to(max.saturating_sub(min))
 }
 
 /// Returns the delay after this many consecutive failures.
 pub(super) fn after(failures: u32) -> Duration {
-    up_to(bound(failures))
+    up_to(max_delay(failures))
 }
 
-fn bound(failures: u32) -> Duration {
+fn max_delay(failures: u32) -> Duration {
     let factor = 2_u32.saturating_pow(failures);
-    SHORTEST.saturating_mul(factor).min(LONGEST)
+    INITIAL_DELAY.saturating_mul(factor).min(MAX_DELAY)
 }
 
 /// Backoff of one watch. After an outage each watch may wait up to 30 seconds, and nothing can be
@@ -36,35 +36,35 @@ fn bound(failures: u32) -> Duration {
 /// others.
 pub(super) struct Backoff {
     failures: u32,
-    back: watch::Sender<()>,
-    told: watch::Receiver<()>,
+    recovered: watch::Sender<()>,
+    wakeup: watch::Receiver<()>,
     /// Whether a delay was cut short since the last success. This happens only once, or watches
     /// that keep failing would keep waking each other.
-    hurried: bool,
+    woken_early: bool,
 }
 
 impl Backoff {
     /// Creates a backoff that shares this wake-up channel with the other watches.
-    pub(super) fn new(back: &watch::Sender<()>) -> Self {
+    pub(super) fn new(recovered: &watch::Sender<()>) -> Self {
         Self {
             failures: 0,
-            back: back.clone(),
-            told: back.subscribe(),
-            hurried: false,
+            recovered: recovered.clone(),
+            wakeup: recovered.subscribe(),
+            woken_early: false,
         }
     }
 
     /// Records a response from the API server, and wakes the other watches if it follows a failure.
-    pub(super) fn answered(&self) {
+    pub(super) fn on_response(&self) {
         if self.failures > 0 {
-            self.back.send_replace(());
+            self.recovered.send_replace(());
         }
     }
 
     /// Resets the backoff and sleeps after a successful attempt.
     pub(super) async fn after_success(&mut self) {
-        (self.failures, self.hurried) = (0, false);
-        self.told.mark_unchanged();
+        (self.failures, self.woken_early) = (0, false);
+        self.wakeup.mark_unchanged();
         sleep(after(0)).await;
     }
 
@@ -72,10 +72,10 @@ impl Backoff {
     pub(super) async fn after_failure(&mut self) {
         self.failures = self.failures.saturating_add(1);
         let wait = after(self.failures);
-        if self.hurried {
+        if self.woken_early {
             sleep(wait).await;
-        } else if timeout(wait, self.told.changed()).await.is_ok() {
-            (self.failures, self.hurried) = (0, true);
+        } else if timeout(wait, self.wakeup.changed()).await.is_ok() {
+            (self.failures, self.woken_early) = (0, true);
             sleep(after(0)).await;
         }
     }
@@ -86,8 +86,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn waits_grow_to_a_bound() {
-        let seconds = |failures| bound(failures).as_secs();
+    fn delay_grows_up_to_the_maximum() {
+        let seconds = |failures| max_delay(failures).as_secs();
         assert_eq!(
             [0, 1, 4, 5, 40, u32::MAX].map(seconds),
             [1, 2, 16, 30, 30, 30]

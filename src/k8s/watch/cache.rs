@@ -10,56 +10,56 @@ use arc_swap::ArcSwap;
 use tokio::sync::{Notify, mpsc};
 use tokio::time::{Instant, timeout_at};
 
-use super::health::{Sign, Signs};
-use super::list_watch::{Change, empty};
-use super::served::Served;
+use super::health::{HealthRegistry, WatchHealth};
+use super::list_watch::{Change, empty_cluster};
+use super::served::ServedKind;
 use crate::fault::Accounts;
-use crate::inventory::Cluster;
-use crate::k8s::backup_cache::Beside;
+use crate::inventory::ClusterCache;
+use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::view::View;
 use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 
 /// Maximum number of changes received at once.
-const BATCH: usize = 256;
+const MAX_BATCH: usize = 256;
 /// After building a view, pause for this multiple of the build time. This limits building to a
 /// tenth of a core.
-const REST: u32 = 9;
+const PAUSE_FACTOR: u32 = 9;
 /// Maximum pause between two builds.
-const LONGEST_REST: Duration = Duration::from_secs(2);
+const MAX_PAUSE: Duration = Duration::from_secs(2);
 /// Interval of the cache writer's heartbeat.
-const BEAT: Duration = Duration::from_secs(5);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Owns the cluster state and the compiled policies.
-pub(super) struct Keeper {
-    cluster: Cluster,
+pub(super) struct CacheWriter {
+    cluster: ClusterCache,
     policies: Arc<PolicySet>,
     /// Whether there are changes that the published view lacks.
-    behind: bool,
-    amended: Amended,
+    dirty: bool,
+    dirty_parts: DirtyParts,
     ready: bool,
     changes: mpsc::Receiver<Change>,
-    desk: Desk,
+    context: WriterContext,
 }
 
 /// Parts of the view that must be rebuilt.
 #[derive(Default)]
-struct Amended {
+struct DirtyParts {
     policies: bool,
     /// Objects that backups depend on.
-    beside: bool,
+    backups: bool,
 }
 
 /// Shared state and settings of the cache writer.
-pub(super) struct Desk {
-    pub(super) signs: Arc<Signs>,
+pub(super) struct WriterContext {
+    pub(super) registry: Arc<HealthRegistry>,
     /// The published view.
     pub(super) view: Arc<ArcSwap<View>>,
     /// The published objects that backups depend on.
-    pub(super) beside: Arc<ArcSwap<Beside>>,
+    pub(super) backups: Arc<ArcSwap<BackupCache>>,
     /// The published objects that are cached in full.
-    pub(super) whole: Arc<ArcSwap<Vec<Arc<Object>>>>,
+    pub(super) full_objects: Arc<ArcSwap<Vec<Arc<Object>>>>,
     /// Triggers API discovery.
     pub(super) rediscover: Arc<Notify>,
     /// Configured ServiceAccounts of chaos tools and database operators.
@@ -68,40 +68,40 @@ pub(super) struct Desk {
     pub(super) recording: bool,
 }
 
-impl Keeper {
-    pub(super) fn new(changes: mpsc::Receiver<Change>, desk: Desk) -> Self {
+impl CacheWriter {
+    pub(super) fn new(changes: mpsc::Receiver<Change>, context: WriterContext) -> Self {
         Self {
-            cluster: empty(desk.recording),
+            cluster: empty_cluster(context.recording),
             policies: Arc::default(),
-            behind: true,
-            amended: Amended {
+            dirty: true,
+            dirty_parts: DirtyParts {
                 policies: true,
-                beside: true,
+                backups: true,
             },
             ready: false,
             changes,
-            desk,
+            context,
         }
     }
 
     /// Applies changes and publishes views until all senders are dropped.
     pub(super) async fn run(mut self) -> anyhow::Result<()> {
-        let mut batch = Vec::with_capacity(BATCH);
+        let mut batch = Vec::with_capacity(MAX_BATCH);
         let mut due = Instant::now();
         loop {
-            self.desk.signs.keeper.alive();
+            self.context.registry.writer.touch();
             let now = Instant::now();
-            let wanted = self.behind && self.is_ready();
+            let wanted = self.dirty && self.is_ready();
             if wanted && now >= due {
-                self.behind = false;
-                self.build().await?;
-                let rest = now.elapsed().saturating_mul(REST).min(LONGEST_REST);
-                due = Instant::now() + rest;
+                self.dirty = false;
+                self.publish().await?;
+                let pause = now.elapsed().saturating_mul(PAUSE_FACTOR).min(MAX_PAUSE);
+                due = Instant::now() + pause;
                 continue;
             }
-            let wake = now + BEAT;
+            let wake = now + HEARTBEAT_INTERVAL;
             let wake = if wanted { due.min(wake) } else { wake };
-            match timeout_at(wake, self.changes.recv_many(&mut batch, BATCH)).await {
+            match timeout_at(wake, self.changes.recv_many(&mut batch, MAX_BATCH)).await {
                 Ok(0) => return Ok(()),
                 Ok(_) => batch.drain(..).for_each(|change| self.apply(change)),
                 Err(_) => {}
@@ -113,98 +113,106 @@ impl Keeper {
     fn is_ready(&mut self) -> bool {
         self.ready = self.ready
             || self
-                .desk
-                .signs
-                .unsettled()
+                .context
+                .registry
+                .unsynced()
                 .is_some_and(|all| all.is_empty());
         self.ready
     }
 
     fn apply(&mut self, change: Change) {
-        let served = &change.sign().served;
+        let served = &change.health().served;
         if served.names_only {
-            self.definitions(&change);
+            self.on_crd_change(&change);
             return;
         }
-        self.behind = true;
-        self.amended.policies |= served.group == GROUP;
-        self.amended.beside |= Beside::depends_on(&served.group, &served.kind);
-        self.keep(change);
+        self.dirty = true;
+        self.dirty_parts.policies |= served.group == GROUP;
+        self.dirty_parts.backups |= BackupCache::depends_on(&served.group, &served.kind);
+        self.update_cluster(change);
     }
 
-    fn keep(&mut self, change: Change) {
+    fn update_cluster(&mut self, change: Change) {
         let cluster = &mut self.cluster;
         match change {
             Change::Put(_, object) => cluster.put(object),
             Change::Removed(_, reference) => cluster.remove(&reference),
-            Change::Listed(sign, list) => {
-                cluster.adopt(&sign.served.group, &sign.served.kind, list);
-                sign.settle();
+            Change::Listed(health, list) => {
+                cluster.replace_kind(&health.served.group, &health.served.kind, list);
+                health.mark_synced();
             }
-            Change::Marked(sign, why) => {
-                cluster.mark(&sign.served.group, &sign.served.kind, why);
-                sign.settle();
+            Change::Unlistable(health, reason) => {
+                cluster.set_list_error(&health.served.group, &health.served.kind, reason);
+                health.mark_synced();
             }
-            Change::Appeared(sign) => {
-                let why = Some(not_yet(&sign));
-                cluster.mark(&sign.served.group, &sign.served.kind, why);
+            Change::Appeared(health) => {
+                let reason = Some(not_listed_yet(&health));
+                cluster.set_list_error(&health.served.group, &health.served.kind, reason);
             }
-            Change::Gone(sign) => {
-                cluster.adopt(&sign.served.group, &sign.served.kind, Cluster::default());
+            Change::Gone(health) => {
+                cluster.replace_kind(
+                    &health.served.group,
+                    &health.served.kind,
+                    ClusterCache::default(),
+                );
             }
         }
     }
 
     /// Handles a change to CRDs, which may change the kinds that are served.
-    fn definitions(&mut self, change: &Change) {
+    fn on_crd_change(&mut self, change: &Change) {
         match change {
-            Change::Put(_, object) => self.defined(object.reference()),
-            Change::Removed(_, reference) => self.defined(reference),
-            Change::Listed(sign, _) => {
-                sign.settle();
-                self.desk.rediscover.notify_one();
+            Change::Put(_, object) => self.rediscover_if_watched(object.reference()),
+            Change::Removed(_, reference) => self.rediscover_if_watched(reference),
+            Change::Listed(health, _) => {
+                health.mark_synced();
+                self.context.rediscover.notify_one();
             }
-            Change::Marked(sign, _) => sign.settle(),
+            Change::Unlistable(health, _) => health.mark_synced(),
             Change::Appeared(_) | Change::Gone(_) => {}
         }
     }
 
-    fn defined(&self, definition: &ObjectRef) {
-        let group = definition.name.split_once('.').map(|(_, group)| group);
+    fn rediscover_if_watched(&self, crd: &ObjectRef) {
+        let group = crd.name.split_once('.').map(|(_, group)| group);
         if group.is_some_and(super::discover::is_watched) {
-            self.desk.rediscover.notify_one();
+            self.context.rediscover.notify_one();
         }
     }
 
     /// Builds a view and publishes it in place of the previous one.
-    async fn build(&mut self) -> anyhow::Result<()> {
+    async fn publish(&mut self) -> anyhow::Result<()> {
         let cluster = std::mem::take(&mut self.cluster);
-        let amended = std::mem::take(&mut self.amended);
-        let making = tokio::task::spawn_blocking(move || {
+        let dirty_parts = std::mem::take(&mut self.dirty_parts);
+        let task = tokio::task::spawn_blocking(move || {
             let inventory = cluster.inventory();
-            let policies = amended.policies.then(|| policies(&cluster));
-            let beside = amended.beside.then(|| Beside::of(&cluster));
-            (cluster, inventory, policies, beside)
+            let policies = dirty_parts.policies.then(|| policies(&cluster));
+            let backups = dirty_parts
+                .backups
+                .then(|| BackupCache::from_cluster(&cluster));
+            (cluster, inventory, policies, backups)
         });
-        let (cluster, inventory, policies, beside) =
-            making.await.context("failed to build the inventory")?;
+        let (cluster, inventory, policies, backups) =
+            task.await.context("failed to build the inventory")?;
         self.cluster = cluster;
-        if let Some(beside) = beside {
-            beside.told(&self.desk.beside.load());
-            self.desk.beside.store(Arc::new(beside));
+        if let Some(backups) = backups {
+            backups.log_new_problems(&self.context.backups.load());
+            self.context.backups.store(Arc::new(backups));
         }
         if let Some(policies) = policies {
-            told(&policies);
-            let accounts = self.desk.accounts.clone();
+            log_invalid_policies(&policies);
+            let accounts = self.context.accounts.clone();
             self.policies = Arc::new(policies.with_accounts(accounts));
         }
-        self.desk.whole.store(Arc::new(self.cluster.whole_shared()));
-        for sign in self.desk.signs.all().iter() {
-            let Served { group, kind, .. } = &sign.served;
+        self.context
+            .full_objects
+            .store(Arc::new(self.cluster.full_objects_shared()));
+        for health in self.context.registry.all().iter() {
+            let ServedKind { group, kind, .. } = &health.served;
             let count = self.cluster.count(group, kind);
-            sign.objects.store(count, Ordering::Relaxed);
+            health.objects.store(count, Ordering::Relaxed);
         }
-        self.desk.view.store(Arc::new(View {
+        self.context.view.store(Arc::new(View {
             inventory: Arc::new(inventory),
             policies: Arc::clone(&self.policies),
         }));
@@ -212,23 +220,23 @@ impl Keeper {
     }
 }
 
-fn not_yet(sign: &Sign) -> String {
-    format!("{} has not been listed yet", sign.served.resource())
+fn not_listed_yet(health: &WatchHealth) -> String {
+    format!("{} has not been listed yet", health.served.resource())
 }
 
 /// Compiles the policies and exemptions of a cluster. If policies cannot be listed, the result
 /// permits nothing.
 #[must_use]
-pub fn policies(cluster: &Cluster) -> PolicySet {
+pub fn policies(cluster: &ClusterCache) -> PolicySet {
     let kinds = [POLICY, EXEMPTION];
     let objects = kinds.into_iter().flat_map(|kind| cluster.all(GROUP, kind));
-    match cluster.unlisted(GROUP, POLICY) {
-        Some(why) => PolicySet::unknown(why),
+    match cluster.list_error(GROUP, POLICY) {
+        Some(reason) => PolicySet::unknown(reason),
         None => PolicySet::in_force(objects),
     }
 }
 
-fn told(policies: &PolicySet) {
+fn log_invalid_policies(policies: &PolicySet) {
     for problem in policies.broken() {
         tracing::error!(%problem, "failed to compile policy; chaos is denied until it is fixed");
     }

@@ -6,16 +6,16 @@ use serde::Deserialize;
 use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde_json::Value;
 
-use super::served::Served;
-use crate::k8s::strip_managed_fields::Cut;
+use super::served::ServedKind;
+use crate::k8s::strip_managed_fields::TruncatedObject;
 use crate::object::{Object, ObjectRef};
 
 /// A response that does not conform to the Kubernetes API.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("failed to decode the response: {0}")]
-pub(super) struct Malformed(String);
+pub(super) struct DecodeError(String);
 
-impl From<serde_json::Error> for Malformed {
+impl From<serde_json::Error> for DecodeError {
     fn from(error: serde_json::Error) -> Self {
         Self(error.to_string())
     }
@@ -30,13 +30,13 @@ pub(super) struct Status {
     /// Human-readable description.
     pub message: String,
     /// Additional details.
-    pub details: Option<Details>,
+    pub details: Option<StatusDetails>,
 }
 
 /// The `details` of a `Status`.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
-pub(super) struct Details {
+pub(super) struct StatusDetails {
     /// Seconds to wait before retrying.
     pub retry_after_seconds: u64,
 }
@@ -56,7 +56,7 @@ pub(super) enum Event {
 
 /// Metadata of a list page.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct Page {
+pub(super) struct ListMetadata {
     /// The `resourceVersion` from which to start a watch.
     pub version: String,
     /// The `continue` token. Empty on the last page.
@@ -64,101 +64,107 @@ pub(super) struct Page {
 }
 
 #[derive(Deserialize)]
-struct Line {
+struct RawEvent {
     #[serde(rename = "type")]
     kind: String,
-    object: Cut,
+    object: TruncatedObject,
 }
 
 /// Decodes one line of a watch response.
-pub(super) fn event(line: &[u8], served: &Served) -> Result<Event, Malformed> {
-    let Line { kind, object } = serde_json::from_slice(line)?;
-    let version = text(&object.0, "/metadata/resourceVersion");
+pub(super) fn event(line: &[u8], served: &ServedKind) -> Result<Event, DecodeError> {
+    let RawEvent { kind, object } = serde_json::from_slice(line)?;
+    let version = string_at(&object.0, "/metadata/resourceVersion");
     match kind.as_str() {
-        "ADDED" | "MODIFIED" => Ok(Event::Applied(named(object, served)?, version)),
+        "ADDED" | "MODIFIED" => Ok(Event::Applied(with_type_meta(object, served)?, version)),
         "DELETED" => {
-            let reference = named(object, served)?.reference().clone();
+            let reference = with_type_meta(object, served)?.reference().clone();
             Ok(Event::Deleted(reference, version))
         }
         "BOOKMARK" => {
             let end = "/metadata/annotations/k8s.io~1initial-events-end";
-            Ok(Event::Bookmark(version, text(&object.0, end) == "true"))
+            Ok(Event::Bookmark(
+                version,
+                string_at(&object.0, end) == "true",
+            ))
         }
         "ERROR" => Ok(Event::Error(serde_json::from_value(object.0)?)),
-        other => Err(Malformed(format!("unknown watch event type {other:?}"))),
+        other => Err(DecodeError(format!("unknown watch event type {other:?}"))),
     }
 }
 
-fn text(value: &Value, pointer: &str) -> String {
+fn string_at(value: &Value, pointer: &str) -> String {
     let found = value.pointer(pointer).and_then(Value::as_str);
     found.unwrap_or_default().to_owned()
 }
 
 /// Sets `apiVersion` and `kind` to those of the watched kind. List items omit them, and
 /// metadata-only responses have the kind `PartialObjectMetadata`.
-fn named(Cut(mut value): Cut, served: &Served) -> Result<Object, Malformed> {
+fn with_type_meta(
+    TruncatedObject(mut value): TruncatedObject,
+    served: &ServedKind,
+) -> Result<Object, DecodeError> {
     value["apiVersion"] = Value::String(served.api_version());
     value["kind"] = Value::String(served.kind.clone());
-    Object::new(value).map_err(|error| Malformed(error.to_string()))
+    Object::new(value).map_err(|error| DecodeError(error.to_string()))
 }
 
 /// Decodes a list page, passing each object to `each` as soon as it is parsed.
 pub(super) fn page(
     body: &[u8],
-    served: &Served,
+    served: &ServedKind,
     mut each: impl FnMut(Object),
-) -> Result<Page, Malformed> {
-    let mut wrong = None;
-    let mut give = |kept| match named(kept, served) {
+) -> Result<ListMetadata, DecodeError> {
+    let mut error = None;
+    let mut emit = |item| match with_type_meta(item, served) {
         Ok(object) => each(object),
-        Err(problem) => wrong = Some(problem),
+        Err(problem) => error = Some(problem),
     };
     let mut json = serde_json::Deserializer::from_slice(body);
-    let page = Reading(&mut give).deserialize(&mut json)?;
+    let page = ListVisitor(&mut emit).deserialize(&mut json)?;
     json.end()?;
-    wrong.map_or(Ok(page), Err)
+    error.map_or(Ok(page), Err)
 }
 
 /// Visits a list, passing its objects to a callback.
-struct Reading<'f, F>(&'f mut F);
+struct ListVisitor<'f, F>(&'f mut F);
 
-impl<'de, F: FnMut(Cut)> DeserializeSeed<'de> for Reading<'_, F> {
-    type Value = Page;
+impl<'de, F: FnMut(TruncatedObject)> DeserializeSeed<'de> for ListVisitor<'_, F> {
+    type Value = ListMetadata;
 
-    fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<Page, D::Error> {
-        from.deserialize_map(self)
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<ListMetadata, D::Error> {
+        deserializer.deserialize_map(self)
     }
 }
 
-impl<'de, F: FnMut(Cut)> Visitor<'de> for Reading<'_, F> {
-    type Value = Page;
+impl<'de, F: FnMut(TruncatedObject)> Visitor<'de> for ListVisitor<'_, F> {
+    type Value = ListMetadata;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a list")
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Page, A::Error> {
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<ListMetadata, A::Error> {
         let mut page = None;
-        let mut listed = false;
+        let mut has_items = false;
         while let Some(key) = map.next_key::<String>()? {
             match key.as_str() {
                 "metadata" => {
                     let metadata = map.next_value::<Value>()?;
                     let (version, next) = (
-                        text(&metadata, "/resourceVersion"),
-                        text(&metadata, "/continue"),
+                        string_at(&metadata, "/resourceVersion"),
+                        string_at(&metadata, "/continue"),
                     );
-                    page = Some(Page { version, next });
+                    page = Some(ListMetadata { version, next });
                 }
                 "items" => {
-                    listed = true;
-                    map.next_value_seed(Items(&mut *self.0))?;
+                    has_items = true;
+                    map.next_value_seed(ItemsVisitor(&mut *self.0))?;
                 }
                 _ => drop(map.next_value::<IgnoredAny>()?),
             }
         }
         let missing = serde::de::Error::missing_field;
-        if !listed {
+        if !has_items {
             return Err(missing("items"));
         }
         page.ok_or_else(|| missing("metadata"))
@@ -166,17 +172,17 @@ impl<'de, F: FnMut(Cut)> Visitor<'de> for Reading<'_, F> {
 }
 
 /// Visits the `items` of a list.
-struct Items<'f, F>(&'f mut F);
+struct ItemsVisitor<'f, F>(&'f mut F);
 
-impl<'de, F: FnMut(Cut)> DeserializeSeed<'de> for Items<'_, F> {
+impl<'de, F: FnMut(TruncatedObject)> DeserializeSeed<'de> for ItemsVisitor<'_, F> {
     type Value = ();
 
-    fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
-        from.deserialize_any(self)
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
+        deserializer.deserialize_any(self)
     }
 }
 
-impl<'de, F: FnMut(Cut)> Visitor<'de> for Items<'_, F> {
+impl<'de, F: FnMut(TruncatedObject)> Visitor<'de> for ItemsVisitor<'_, F> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -184,8 +190,8 @@ impl<'de, F: FnMut(Cut)> Visitor<'de> for Items<'_, F> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
-        while let Some(kept) = items.next_element::<Cut>()? {
-            (self.0)(kept);
+        while let Some(item) = items.next_element::<TruncatedObject>()? {
+            (self.0)(item);
         }
         Ok(())
     }
@@ -200,12 +206,12 @@ impl<'de, F: FnMut(Cut)> Visitor<'de> for Items<'_, F> {
 mod tests {
     use super::*;
 
-    fn pods() -> Served {
-        Served::named("", "v1", "Pod", "pods")
+    fn pods() -> ServedKind {
+        ServedKind::named("", "v1", "Pod", "pods")
     }
 
     #[test]
-    fn managed_fields_are_never_held_and_an_object_knows_what_it_is() {
+    fn list_items_lose_managed_fields_and_gain_type_meta() {
         let body = br#"{"kind":"PodList","apiVersion":"v1","metadata":{"resourceVersion":"7","continue":"c"},
             "items":[{"metadata":{"name":"a","namespace":"db","managedFields":[{"x":1}],"labels":{"a":"b"}},
             "spec":{"managedFields":1}}]}"#;
@@ -213,7 +219,7 @@ mod tests {
         let page = page(body, &pods(), |object| found.push(object)).unwrap();
         let next = "c".to_owned();
         let version = "7".to_owned();
-        assert_eq!(page, Page { version, next });
+        assert_eq!(page, ListMetadata { version, next });
         let expected = serde_json::json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": "a", "namespace": "db", "labels": {"a": "b"}},
             "spec": {"managedFields": 1}});
@@ -221,19 +227,19 @@ mod tests {
     }
 
     #[test]
-    fn half_a_list_is_no_list() {
-        let whole = br#"{"metadata":{"resourceVersion":"7"},"items":[{"metadata":{"name":"a"}}]}"#;
-        for end in 0..whole.len() {
-            assert!(page(&whole[..end], &pods(), drop).is_err());
+    fn truncated_list_is_an_error() {
+        let body = br#"{"metadata":{"resourceVersion":"7"},"items":[{"metadata":{"name":"a"}}]}"#;
+        for end in 0..body.len() {
+            assert!(page(&body[..end], &pods(), drop).is_err());
         }
-        assert!(page(whole, &pods(), drop).is_ok());
+        assert!(page(body, &pods(), drop).is_ok());
         assert!(page(br#"{"metadata":{}}"#, &pods(), drop).is_err());
         assert!(page(br#"{"items":[]}"#, &pods(), drop).is_err());
         assert!(page(br#"{"metadata":{},"items":null}"#, &pods(), drop).is_ok());
     }
 
     #[test]
-    fn a_line_says_what_happened() {
+    fn watch_events_are_decoded_by_type() {
         let read = |line: &str| event(line.as_bytes(), &pods());
         let metadata = r#"{"metadata":{"name":"a","resourceVersion":"9","annotations":{"k8s.io/initial-events-end":"true"}}}"#;
         let line = |kind: &str| format!(r#"{{"type":"{kind}","object":{metadata}}}"#);

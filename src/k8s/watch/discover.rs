@@ -7,10 +7,10 @@ use std::sync::LazyLock;
 use kube::Client;
 use serde::Deserialize;
 
-use super::decode::Malformed;
-use super::served::Served;
-use super::wire::{self, Trouble};
-use crate::inventory::watched;
+use super::decode::DecodeError;
+use super::requests::{self, WatchError};
+use super::served::ServedKind;
+use crate::inventory::watched_group_kinds;
 use crate::policy::spec::{GROUP, VERSION};
 
 /// API group and kind; the kind is `*` for every kind of the group.
@@ -20,22 +20,22 @@ type Kind = (&'static str, &'static str);
 const ANY_KIND: &str = "*";
 
 /// Kinds that verdicts depend on in addition to the inventory.
-const POLICIES: &[Kind] = &[
+const POLICY_KINDS: &[Kind] = &[
     (GROUP, "BackupDefaults"),
     (GROUP, "BlastRadiusPolicy"),
     (GROUP, "Exemption"),
 ];
 
 /// Secrets are never listed or watched, even if a reader asks for them.
-const NEVER: Kind = ("", "Secret");
+const NEVER_WATCHED: Kind = ("", "Secret");
 
 /// CRDs, of which only the names are needed.
-const DEFINITIONS: (&str, &str) = ("apiextensions.k8s.io", "CustomResourceDefinition");
+const CRDS: (&str, &str) = ("apiextensions.k8s.io", "CustomResourceDefinition");
 
 /// All kinds to discover.
 static KINDS: LazyLock<BTreeSet<Kind>> = LazyLock::new(|| {
-    let kinds = watched().chain(POLICIES.iter().copied());
-    kinds.filter(|kind| *kind != NEVER).collect()
+    let kinds = watched_group_kinds().chain(POLICY_KINDS.iter().copied());
+    kinds.filter(|kind| *kind != NEVER_WATCHED).collect()
 });
 
 /// Whether any kind of this group is watched.
@@ -44,34 +44,34 @@ pub(super) fn is_watched(group: &str) -> bool {
 }
 
 /// Returns the wanted kinds of a group whose discovery failed, marked as not watchable.
-pub(super) fn unseen(group: &str) -> impl Iterator<Item = Served> {
+pub(super) fn undiscovered_kinds(group: &str) -> impl Iterator<Item = ServedKind> {
     let kinds = KINDS.iter().filter(move |(wanted, _)| *wanted == group);
-    kinds.map(move |(_, kind)| Served {
+    kinds.map(move |(_, kind)| ServedKind {
         watchable: false,
-        ..Served::named(group, "", kind, kind)
+        ..ServedKind::named(group, "", kind, kind)
     })
 }
 
 /// Groups and versions that were served before.
-pub(super) type Known = BTreeSet<(String, String)>;
+pub(super) type GroupVersions = BTreeSet<(String, String)>;
 
 /// Result of API discovery.
 #[derive(Debug, Default)]
-pub(super) struct Found {
+pub(super) struct Discovery {
     /// The wanted kinds that are served.
-    pub(super) kinds: BTreeSet<Served>,
+    pub(super) kinds: BTreeSet<ServedKind>,
     /// Groups that are served, but whose resources could not all be discovered.
-    pub(super) silent: Vec<String>,
+    pub(super) failed_groups: Vec<String>,
 }
 
 #[derive(Deserialize)]
-struct Groups {
-    groups: Vec<Group>,
+struct ApiGroupList {
+    groups: Vec<ApiGroup>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Group {
+struct ApiGroup {
     name: String,
     versions: Vec<Version>,
     preferred_version: Option<Version>,
@@ -83,12 +83,12 @@ struct Version {
 }
 
 #[derive(Deserialize)]
-struct Resources {
-    resources: Vec<Resource>,
+struct ApiResourceList {
+    resources: Vec<ApiResource>,
 }
 
 #[derive(Deserialize)]
-struct Resource {
+struct ApiResource {
     name: String,
     kind: String,
     #[serde(default)]
@@ -98,16 +98,19 @@ struct Resource {
 /// Runs API discovery. A `known` group that is missing from `/apis` is requested directly: an API
 /// server that has just started omits the groups that it has not loaded yet, but returns an error
 /// for a direct request.
-pub(super) async fn discover(client: &Client, known: &Known) -> Result<Found, Trouble> {
-    let body = wire::get(client, "/apis").await?;
-    let groups: Groups = serde_json::from_slice(&body).map_err(Malformed::from)?;
-    let mut found = Found::default();
+pub(super) async fn discover(
+    client: &Client,
+    known: &GroupVersions,
+) -> Result<Discovery, WatchError> {
+    let body = requests::get(client, "/apis").await?;
+    let groups: ApiGroupList = serde_json::from_slice(&body).map_err(DecodeError::from)?;
+    let mut discovery = Discovery::default();
     let core = resources(client, "", "v1").await?;
-    found.add("", "v1", core);
+    discovery.add("", "v1", core);
     for group in groups.groups.iter().filter(|group| is_watched(&group.name)) {
-        if let Err(why) = look(client, group, &mut found).await {
+        if let Err(why) = discover_group(client, group, &mut discovery).await {
             tracing::debug!(group = group.name, %why, "API discovery failed for a group");
-            found.silent.push(group.name.clone());
+            discovery.failed_groups.push(group.name.clone());
         }
     }
     let listed = groups.groups.iter().map(|group| group.name.as_str());
@@ -116,25 +119,25 @@ pub(super) async fn discover(client: &Client, known: &Known) -> Result<Found, Tr
     let missing = missing.filter(|(group, _)| !listed.contains(group.as_str()));
     for (group, version) in missing.collect::<Vec<_>>() {
         match resources(client, group, version).await {
-            Ok(resources) => found.add(group, version, resources),
-            Err(Trouble::Refused(status)) if status.code == 404 => {}
-            Err(trouble) => return Err(trouble),
+            Ok(resources) => discovery.add(group, version, resources),
+            Err(WatchError::Rejected(status)) if status.code == 404 => {}
+            Err(error) => return Err(error),
         }
     }
-    let (group, kind) = DEFINITIONS;
-    found.kinds.insert(Served {
+    let (group, kind) = CRDS;
+    discovery.kinds.insert(ServedKind {
         names_only: true,
-        ..Served::named(group, "v1", kind, "customresourcedefinitions")
+        ..ServedKind::named(group, "v1", kind, "customresourcedefinitions")
     });
-    Ok(found)
+    Ok(discovery)
 }
 
-impl Group {
+impl ApiGroup {
     /// Returns the versions in the order in which they are tried. The API server's preferred
     /// version comes first, except in firebreak's own group, where the version that this binary
     /// reads does. A later release may have added a version while replicas of this one are still
     /// running.
-    fn ordered(&self) -> Vec<&str> {
+    fn ordered_versions(&self) -> Vec<&str> {
         let preferred = self.preferred_version.iter();
         let others = self.versions.iter();
         let others = others.filter(|version| self.preferred_version.as_ref() != Some(*version));
@@ -146,46 +149,54 @@ impl Group {
 }
 
 /// Discovers the kinds of a group, each in the first version that serves it.
-async fn look(client: &Client, group: &Group, found: &mut Found) -> Result<(), Trouble> {
-    for version in group.ordered() {
+async fn discover_group(
+    client: &Client,
+    group: &ApiGroup,
+    discovery: &mut Discovery,
+) -> Result<(), WatchError> {
+    for version in group.ordered_versions() {
         match resources(client, &group.name, version).await {
-            Ok(resources) => found.add(&group.name, version, resources),
+            Ok(resources) => discovery.add(&group.name, version, resources),
             // The version was removed in the meantime.
-            Err(Trouble::Refused(status)) if status.code == 404 => {}
-            Err(trouble) => return Err(trouble),
+            Err(WatchError::Rejected(status)) if status.code == 404 => {}
+            Err(error) => return Err(error),
         }
     }
     Ok(())
 }
 
-async fn resources(client: &Client, group: &str, version: &str) -> Result<Vec<Resource>, Trouble> {
+async fn resources(
+    client: &Client,
+    group: &str,
+    version: &str,
+) -> Result<Vec<ApiResource>, WatchError> {
     let path = match group {
         "" => format!("/api/{version}"),
         _ => format!("/apis/{group}/{version}"),
     };
-    let body = wire::get(client, &path).await?;
-    let all: Resources = serde_json::from_slice(&body).map_err(Malformed::from)?;
+    let body = requests::get(client, &path).await?;
+    let all: ApiResourceList = serde_json::from_slice(&body).map_err(DecodeError::from)?;
     Ok(all.resources)
 }
 
-impl Found {
+impl Discovery {
     /// Whether this kind was discovered, in any version.
-    pub(super) fn has(&self, kind: &Served) -> bool {
-        self.kinds.iter().any(|it| it.is_kind_of(kind))
+    pub(super) fn has(&self, kind: &ServedKind) -> bool {
+        self.kinds.iter().any(|it| it.is_same_kind(kind))
     }
 
-    fn add(&mut self, group: &str, version: &str, resources: Vec<Resource>) {
-        for Resource { name, kind, verbs } in resources {
+    fn add(&mut self, group: &str, version: &str, resources: Vec<ApiResource>) {
+        for ApiResource { name, kind, verbs } in resources {
             let wanted = |(of, one): &Kind| *of == group && (*one == kind || *one == ANY_KIND);
-            let known = |it: &Served| it.group == group && it.kind == kind;
-            let is_part = name.contains('/');
-            if is_part || !KINDS.iter().any(wanted) || self.kinds.iter().any(known) {
+            let is_same_kind = |it: &ServedKind| it.group == group && it.kind == kind;
+            let is_subresource = name.contains('/');
+            if is_subresource || !KINDS.iter().any(wanted) || self.kinds.iter().any(is_same_kind) {
                 continue;
             }
-            let able = |verb: &str| verbs.iter().any(|it| it == verb);
-            self.kinds.insert(Served {
-                watchable: able("list") && able("watch"),
-                ..Served::named(group, version, &kind, &name)
+            let supports = |verb: &str| verbs.iter().any(|it| it == verb);
+            self.kinds.insert(ServedKind {
+                watchable: supports("list") && supports("watch"),
+                ..ServedKind::named(group, version, &kind, &name)
             });
         }
     }
@@ -198,7 +209,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn our_own_kinds_are_read_in_our_version_whichever_is_preferred() {
+    fn own_api_version_is_tried_before_the_preferred_one() {
         let rows = [
             (GROUP, [VERSION, "v1beta1"]),
             ("example.com", ["v1beta1", VERSION]),
@@ -207,8 +218,8 @@ mod tests {
             let preferred = json!({"version": "v1beta1"});
             let group = json!({"name": name, "preferredVersion": preferred,
                 "versions": [preferred, {"version": VERSION}]});
-            let group: Group = serde_json::from_value(group).unwrap();
-            assert_eq!(group.ordered(), expected, "{name}");
+            let group: ApiGroup = serde_json::from_value(group).unwrap();
+            assert_eq!(group.ordered_versions(), expected, "{name}");
         }
     }
 }

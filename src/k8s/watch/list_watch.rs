@@ -9,145 +9,145 @@ use tokio::time::{Instant, sleep, timeout};
 
 use super::backoff::{self, Backoff};
 use super::decode::{self, Event, Status};
-use super::health::{Sign, Signs};
-use super::served::Served;
-use super::timing::{SILENCE, refresh_age, retry_after};
-use super::wire::{self, Lines, Start, Trouble};
-use crate::inventory::Cluster;
+use super::health::{HealthRegistry, WatchHealth};
+use super::requests::{self, Lines, WatchError, WatchStart};
+use super::served::ServedKind;
+use super::timing::{MAX_SILENCE, refresh_age, retry_after};
+use crate::inventory::ClusterCache;
 use crate::object::{Object, ObjectRef};
 
 /// A watch that lasted this long does not count as a failure.
-const STEADY: Duration = Duration::from_secs(15);
+const MIN_HEALTHY_DURATION: Duration = Duration::from_secs(15);
 /// Time for which a kind may be rejected before it is marked as unlistable.
-const PATIENCE: Duration = Duration::from_mins(1);
+const UNLISTABLE_AFTER: Duration = Duration::from_mins(1);
 /// Number of consecutive watches that may end early without an event before the kind is relisted.
 ///
 /// One may be cut off by chance. If the next one is too, a proxy is holding back events, or the API
 /// server has not reached this `resourceVersion`, as after an etcd restore. Each new watch would
 /// still look healthy.
-const CUTS: u32 = 2;
+const MAX_EARLY_ENDS: u32 = 2;
 
 /// A change that a watch sends to the cache writer.
 #[derive(Debug)]
 pub(super) enum Change {
     /// An object was added or modified.
-    Put(Arc<Sign>, Object),
+    Put(Arc<WatchHealth>, Object),
     /// An object was deleted.
-    Removed(Arc<Sign>, ObjectRef),
+    Removed(Arc<WatchHealth>, ObjectRef),
     /// A complete list of the kind.
-    Listed(Arc<Sign>, Cluster),
+    Listed(Arc<WatchHealth>, ClusterCache),
     /// The kind cannot be listed, with the reason. `None` clears the mark.
-    Marked(Arc<Sign>, Option<String>),
+    Unlistable(Arc<WatchHealth>, Option<String>),
     /// The kind is served, and will be listed.
-    Appeared(Arc<Sign>),
+    Appeared(Arc<WatchHealth>),
     /// The kind is no longer served.
-    Gone(Arc<Sign>),
+    Gone(Arc<WatchHealth>),
 }
 
 impl Change {
     /// Returns the health of the watch that sent the change.
-    pub(super) fn sign(&self) -> &Sign {
+    pub(super) fn health(&self) -> &WatchHealth {
         match self {
-            Self::Put(sign, _)
-            | Self::Removed(sign, _)
-            | Self::Listed(sign, _)
-            | Self::Marked(sign, _)
-            | Self::Appeared(sign)
-            | Self::Gone(sign) => sign,
+            Self::Put(health, _)
+            | Self::Removed(health, _)
+            | Self::Listed(health, _)
+            | Self::Unlistable(health, _)
+            | Self::Appeared(health)
+            | Self::Gone(health) => health,
         }
     }
 }
 
 /// State shared by all watches.
 #[derive(Clone)]
-pub(super) struct Shared {
+pub(super) struct WatchContext {
     pub(super) client: Client,
     /// Channel to the cache writer.
-    pub(super) keeper: mpsc::Sender<Change>,
+    pub(super) changes: mpsc::Sender<Change>,
     /// Limits concurrent lists.
-    pub(super) lists: Arc<Semaphore>,
+    pub(super) list_permits: Arc<Semaphore>,
     /// Limits how many watches are opened concurrently.
-    pub(super) openings: Arc<Semaphore>,
+    pub(super) open_permits: Arc<Semaphore>,
     /// Maximum age of the cache.
     pub(super) staleness: Duration,
     /// Range of `timeoutSeconds` for watch requests.
-    pub(super) lasting: (Duration, Duration),
+    pub(super) watch_timeout: (Duration, Duration),
     /// Triggers API discovery.
     pub(super) rediscover: Arc<Notify>,
     /// Notifies all watches that the API server responds again.
-    pub(super) back: watch::Sender<()>,
+    pub(super) recovered: watch::Sender<()>,
     /// Health of all watches.
-    pub(super) signs: Arc<Signs>,
+    pub(super) registry: Arc<HealthRegistry>,
     /// Whether to retain trimmed objects for recordings.
     pub(super) recording: bool,
 }
 
 /// Returns an empty cluster state.
-pub(super) fn empty(recording: bool) -> Cluster {
+pub(super) fn empty_cluster(recording: bool) -> ClusterCache {
     if recording {
-        Cluster::recording()
+        ClusterCache::recording()
     } else {
-        Cluster::default()
+        ClusterCache::default()
     }
 }
 
 /// List and watch loop of one kind.
-pub(super) struct Feed {
-    shared: Shared,
-    sign: Arc<Sign>,
+pub(super) struct ListWatch {
+    shared: WatchContext,
+    health: Arc<WatchHealth>,
     /// The `resourceVersion` up to which all changes were received.
-    position: Option<String>,
+    resource_version: Option<String>,
     /// Whether the API server is assumed to support streaming lists.
-    streams: bool,
+    supports_streaming: bool,
     /// Number of watches that ended early since the last event or full-length watch.
-    cuts: u32,
+    early_ends: u32,
     /// The age at which the kind is relisted.
     refresh_age: Duration,
     backoff: Backoff,
-    refused: Option<Instant>,
-    marked: bool,
+    rejected_since: Option<Instant>,
+    unlistable: bool,
 }
 
 /// Cause of the end of a step: a retryable error, or the cache writer has stopped.
-enum End {
-    Trouble(Trouble),
-    Deaf,
+enum StepError {
+    Watch(WatchError),
+    WriterStopped,
 }
 
-impl<T: Into<Trouble>> From<T> for End {
-    fn from(trouble: T) -> Self {
-        Self::Trouble(trouble.into())
+impl<T: Into<WatchError>> From<T> for StepError {
+    fn from(error: T) -> Self {
+        Self::Watch(error.into())
     }
 }
 
-impl Feed {
-    pub(super) fn new(shared: Shared, sign: Arc<Sign>) -> Self {
+impl ListWatch {
+    pub(super) fn new(shared: WatchContext, health: Arc<WatchHealth>) -> Self {
         Self {
-            backoff: Backoff::new(&shared.back),
+            backoff: Backoff::new(&shared.recovered),
             refresh_age: refresh_age(shared.staleness),
             shared,
-            sign,
-            position: None,
-            streams: true,
-            cuts: 0,
-            refused: None,
-            marked: false,
+            health,
+            resource_version: None,
+            supports_streaming: true,
+            early_ends: 0,
+            rejected_since: None,
+            unlistable: false,
         }
     }
 
     /// Watches until the cache writer stops.
     pub(super) async fn run(mut self) {
         loop {
-            let begun = Instant::now();
+            let started = Instant::now();
             let end = match self.step().await {
-                Err(End::Trouble(trouble)) => self.mourn(&trouble).await,
-                Ok(()) if self.is_due() => continue,
+                Err(StepError::Watch(error)) => self.on_error(&error).await,
+                Ok(()) if self.is_relist_due() => continue,
                 other => other,
             };
-            if matches!(end, Err(End::Deaf)) {
+            if matches!(end, Err(StepError::WriterStopped)) {
                 return;
             }
-            if begun.elapsed() >= STEADY.min(self.shared.lasting.0) {
+            if started.elapsed() >= MIN_HEALTHY_DURATION.min(self.shared.watch_timeout.0) {
                 self.backoff.after_success().await;
             } else {
                 self.backoff.after_failure().await;
@@ -156,102 +156,108 @@ impl Feed {
     }
 
     /// Lists if necessary, then watches until the API server ends the watch.
-    async fn step(&mut self) -> Result<(), End> {
-        let lines = match self.position.clone() {
-            Some(position) if self.cuts < CUTS && !self.is_due() => self.resume(&position).await?,
+    async fn step(&mut self) -> Result<(), StepError> {
+        let lines = match self.resource_version.clone() {
+            Some(resource_version) if self.early_ends < MAX_EARLY_ENDS && !self.is_relist_due() => {
+                self.resume(&resource_version).await?
+            }
             _ => self.list().await?,
         };
         let opened = Instant::now();
-        self.found().await?;
-        let end = self.follow(lines).await;
+        self.on_connected().await?;
+        let end = self.forward_events(lines).await;
         // Half, because the API server started its timer before the response arrived.
-        let lasted = end.is_ok() && opened.elapsed() >= self.shared.lasting.0 / 2;
-        self.cuts = if lasted { 0 } else { self.cuts + 1 };
+        let lasted = end.is_ok() && opened.elapsed() >= self.shared.watch_timeout.0 / 2;
+        self.early_ends = if lasted { 0 } else { self.early_ends + 1 };
         end
     }
 
-    fn served(&self) -> &Served {
-        &self.sign.served
+    fn served(&self) -> &ServedKind {
+        &self.health.served
     }
 
-    async fn open(&self, start: Start<'_>) -> Result<Lines, Trouble> {
-        let _turn = self.shared.openings.acquire().await;
-        let lasting = backoff::between(self.shared.lasting.0, self.shared.lasting.1);
-        wire::watch(&self.shared.client, self.served(), start, lasting).await
+    async fn open(&self, start: WatchStart<'_>) -> Result<Lines, WatchError> {
+        let _permit = self.shared.open_permits.acquire().await;
+        let watch_timeout =
+            backoff::between(self.shared.watch_timeout.0, self.shared.watch_timeout.1);
+        requests::watch(&self.shared.client, self.served(), start, watch_timeout).await
     }
 
     /// Resumes the watch at this `resourceVersion`. A stale cache is relisted instead: it would
     /// count as fresh at the first event, before the rest of what it missed has arrived.
-    async fn resume(&self, position: &str) -> Result<Lines, Trouble> {
-        let lines = self.open(Start::After(position)).await?;
-        if self.is_old() {
-            return Err(Trouble::Expired);
+    async fn resume(&self, resource_version: &str) -> Result<Lines, WatchError> {
+        let lines = self.open(WatchStart::After(resource_version)).await?;
+        if self.is_stale() {
+            return Err(WatchError::Expired);
         }
         Ok(lines)
     }
 
     /// Returns how long the watch may stay silent before the kind is relisted.
-    fn until_due(&self) -> Duration {
-        let age = self.sign.age().unwrap_or(Duration::MAX);
+    fn until_relist(&self) -> Duration {
+        let age = self.health.age().unwrap_or(Duration::MAX);
         self.refresh_age.saturating_sub(age)
     }
 
-    fn is_due(&self) -> bool {
-        self.until_due().is_zero()
+    fn is_relist_due(&self) -> bool {
+        self.until_relist().is_zero()
     }
 
-    fn is_old(&self) -> bool {
-        let age = self.sign.age();
+    fn is_stale(&self) -> bool {
+        let age = self.health.age();
         age.is_none_or(|age| age > self.shared.staleness)
     }
 
-    async fn tell(&self, change: Change) -> Result<(), End> {
-        let told = self.shared.keeper.send(change).await;
-        told.map_err(|_| End::Deaf)
+    async fn send(&self, change: Change) -> Result<(), StepError> {
+        let sent = self.shared.changes.send(change).await;
+        sent.map_err(|_| StepError::WriterStopped)
     }
 
     /// Lists the kind, and opens a watch at the `resourceVersion` of the list.
-    async fn list(&mut self) -> Result<Lines, End> {
-        let lists = Arc::clone(&self.shared.lists);
-        let permit = lists.acquire().await.map_err(|_| End::Deaf)?;
-        if self.streams {
+    async fn list(&mut self) -> Result<Lines, StepError> {
+        let lists = Arc::clone(&self.shared.list_permits);
+        let permit = lists
+            .acquire()
+            .await
+            .map_err(|_| StepError::WriterStopped)?;
+        if self.supports_streaming {
             match self.list_as_stream().await {
-                Err(End::Trouble(trouble)) => {
+                Err(StepError::Watch(cause)) => {
                     let resource = self.served().resource();
-                    tracing::debug!(resource, error = %trouble, "streaming list of resource failed, falling back to a paged list");
-                    self.streams = !is_refusal_of_streams(&trouble);
-                    if let Trouble::Refused(status) = &trouble {
+                    tracing::debug!(resource, error = %cause, "streaming list of resource failed, falling back to a paged list");
+                    self.supports_streaming = !is_streaming_unsupported(&cause);
+                    if let WatchError::Rejected(status) = &cause {
                         sleep(retry_after(status)).await;
                     }
                 }
                 other => return other,
             }
         }
-        let mut list = empty(self.shared.recording);
+        let mut list = empty_cluster(self.shared.recording);
         let (client, served) = (&self.shared.client, self.served());
-        let position = wire::list(client, served, |object| list.put(object)).await?;
+        let resource_version = requests::list(client, served, |object| list.put(object)).await?;
         drop(permit);
-        self.complete(list, position.clone()).await?;
-        Ok(self.open(Start::After(&position)).await?)
+        self.finish_list(list, resource_version.clone()).await?;
+        Ok(self.open(WatchStart::After(&resource_version)).await?)
     }
 
     /// Lists the kind through the initial events of a watch.
-    async fn list_as_stream(&mut self) -> Result<Lines, End> {
-        let mut lines = self.open(Start::Everything).await?;
-        let mut list = empty(self.shared.recording);
+    async fn list_as_stream(&mut self) -> Result<Lines, StepError> {
+        let mut lines = self.open(WatchStart::InitialEvents).await?;
+        let mut list = empty_cluster(self.shared.recording);
         loop {
-            let silence = backoff::between(SILENCE.0, SILENCE.1);
+            let silence = backoff::between(MAX_SILENCE.0, MAX_SILENCE.1);
             let next = timeout(silence, self.next(&mut lines)).await;
-            let Some(event) = next.unwrap_or(Err(Trouble::Silent(silence)))? else {
-                let why = "watch ended before the initial list was complete".to_owned();
-                return Err(Trouble::Broken(why).into());
+            let Some(event) = next.unwrap_or(Err(WatchError::Timeout(silence)))? else {
+                let reason = "watch ended before the initial list was complete".to_owned();
+                return Err(WatchError::Transport(reason).into());
             };
             match event {
                 Event::Applied(object, _) => list.put(object),
                 Event::Deleted(reference, _) => list.remove(&reference),
                 Event::Bookmark(_, false) => {}
-                Event::Bookmark(position, true) => {
-                    self.complete(list, position).await?;
+                Event::Bookmark(resource_version, true) => {
+                    self.finish_list(list, resource_version).await?;
                     return Ok(lines);
                 }
                 Event::Error(status) => return Err(status.into()),
@@ -259,73 +265,79 @@ impl Feed {
         }
     }
 
-    async fn complete(&mut self, list: Cluster, position: String) -> Result<(), End> {
-        self.tell(Change::Listed(Arc::clone(&self.sign), list))
+    async fn finish_list(
+        &mut self,
+        list: ClusterCache,
+        resource_version: String,
+    ) -> Result<(), StepError> {
+        self.send(Change::Listed(Arc::clone(&self.health), list))
             .await?;
-        self.position = Some(position);
-        self.marked = false;
-        self.sign.alive();
+        self.resource_version = Some(resource_version);
+        self.unlistable = false;
+        self.health.touch();
         Ok(())
     }
 
     /// Returns the next event, or `None` if the API server ended the watch.
-    async fn next(&self, lines: &mut Lines) -> Result<Option<Event>, Trouble> {
+    async fn next(&self, lines: &mut Lines) -> Result<Option<Event>, WatchError> {
         let line = lines.next().await?;
         let event = line.map(|line| decode::event(line, self.served()));
         Ok(event.transpose()?)
     }
 
-    async fn follow(&mut self, mut lines: Lines) -> Result<(), End> {
+    async fn forward_events(&mut self, mut lines: Lines) -> Result<(), StepError> {
         // Silence ends the watch without an error; the next step relists.
-        while let Ok(next) = timeout(self.until_due(), self.next(&mut lines)).await
+        while let Ok(next) = timeout(self.until_relist(), self.next(&mut lines)).await
             && let Some(event) = next?
         {
-            let sign = Arc::clone(&self.sign);
-            let position = match event {
-                Event::Applied(object, position) => {
-                    self.tell(Change::Put(sign, object)).await?;
-                    position
+            let health = Arc::clone(&self.health);
+            let resource_version = match event {
+                Event::Applied(object, resource_version) => {
+                    self.send(Change::Put(health, object)).await?;
+                    resource_version
                 }
-                Event::Deleted(reference, position) => {
-                    self.tell(Change::Removed(sign, reference)).await?;
-                    position
+                Event::Deleted(reference, resource_version) => {
+                    self.send(Change::Removed(health, reference)).await?;
+                    resource_version
                 }
-                Event::Bookmark(position, _) => position,
+                Event::Bookmark(resource_version, _) => resource_version,
                 Event::Error(status) => return Err(status.into()),
             };
-            self.position = Some(position);
-            self.cuts = 0;
-            self.sign.alive();
+            self.resource_version = Some(resource_version);
+            self.early_ends = 0;
+            self.health.touch();
         }
         Ok(())
     }
 
     /// Records that the watch is connected, and clears any unlistable mark.
-    async fn found(&mut self) -> Result<(), End> {
-        self.refused = None;
-        self.backoff.answered();
-        if std::mem::take(&mut self.marked) {
-            self.tell(Change::Marked(Arc::clone(&self.sign), None))
+    async fn on_connected(&mut self) -> Result<(), StepError> {
+        self.rejected_since = None;
+        self.backoff.on_response();
+        if std::mem::take(&mut self.unlistable) {
+            self.send(Change::Unlistable(Arc::clone(&self.health), None))
                 .await?;
         }
-        self.sign.watching();
+        self.health.mark_watching();
         Ok(())
     }
 
     /// Updates the state of the watch after an error.
-    async fn mourn(&mut self, trouble: &Trouble) -> Result<(), End> {
-        match trouble {
-            Trouble::Expired => {
-                self.position = None;
-                self.backoff.answered();
+    async fn on_error(&mut self, error: &WatchError) -> Result<(), StepError> {
+        match error {
+            WatchError::Expired => {
+                self.resource_version = None;
+                self.backoff.on_response();
             }
-            Trouble::Refused(status) => self.refuse(status).await?,
-            Trouble::Broken(_) | Trouble::Silent(_) => self.lose(&trouble.to_string()),
-            Trouble::Unread(why) => {
+            WatchError::Rejected(status) => self.on_rejection(status).await?,
+            WatchError::Transport(_) | WatchError::Timeout(_) => {
+                self.on_disconnect(&error.to_string())
+            }
+            WatchError::Decode(reason) => {
                 // Resuming at the same resourceVersion would return the same invalid event while
                 // the watch looks healthy, so relist.
-                self.position = None;
-                self.lose(why);
+                self.resource_version = None;
+                self.on_disconnect(reason);
             }
         }
         Ok(())
@@ -333,61 +345,61 @@ impl Feed {
 
     /// Records a disconnect. It is serious if there is no `resourceVersion` to resume from, or if
     /// the cache is stale.
-    fn lose(&self, why: &str) {
-        let grave = self.position.is_none() || self.is_old();
-        self.sign.lost(why, grave);
+    fn on_disconnect(&self, reason: &str) {
+        let serious = self.resource_version.is_none() || self.is_stale();
+        self.health.mark_lost(reason, serious);
     }
 
-    async fn refuse(&mut self, status: &Status) -> Result<(), End> {
+    async fn on_rejection(&mut self, status: &Status) -> Result<(), StepError> {
         let Status { code, message, .. } = status;
         let resource = self.served().resource();
         if (400..500).contains(code) && ![401, 403, 429].contains(code) {
-            self.position = None;
+            self.resource_version = None;
         }
         if *code == 404 {
             self.shared.rediscover.notify_one();
         }
-        let since = *self.refused.get_or_insert_with(Instant::now);
-        let long = since.elapsed() >= PATIENCE;
+        let since = *self.rejected_since.get_or_insert_with(Instant::now);
+        let is_persistent = since.elapsed() >= UNLISTABLE_AFTER;
         // An API server that has just started has not loaded RBAC yet, and forbids requests that it
         // allowed before.
-        if *code == 403 && (long || self.sign.age().is_none()) {
-            self.position = None;
-            let why = format!(
+        if *code == 403 && (is_persistent || self.health.age().is_none()) {
+            self.resource_version = None;
+            let reason = format!(
                 "firebreak is forbidden to list {resource}: grant the RBAC verbs list and watch"
             );
-            self.unlisted(why).await?;
-        } else if long && self.shared.signs.any_alive(SILENCE.1) {
+            self.mark_unlistable(reason).await?;
+        } else if is_persistent && self.shared.registry.any_active(MAX_SILENCE.1) {
             // Other watches work, so only this kind is failing. An API server outage would make all
             // of them stale.
-            self.unlisted(format!("{resource} cannot be listed: {code}: {message}"))
+            self.mark_unlistable(format!("{resource} cannot be listed: {code}: {message}"))
                 .await?;
         } else {
-            self.lose(&format!("{code}: {message}"));
+            self.on_disconnect(&format!("{code}: {message}"));
         }
         sleep(retry_after(status)).await;
         Ok(())
     }
 
-    async fn unlisted(&mut self, why: String) -> Result<(), End> {
-        self.sign.unlisted(&why);
-        if std::mem::replace(&mut self.marked, true) {
+    async fn mark_unlistable(&mut self, reason: String) -> Result<(), StepError> {
+        self.health.mark_unlistable(&reason);
+        if std::mem::replace(&mut self.unlistable, true) {
             return Ok(());
         }
-        self.tell(Change::Marked(Arc::clone(&self.sign), Some(why)))
+        self.send(Change::Unlistable(Arc::clone(&self.health), Some(reason)))
             .await
     }
 }
 
 /// Whether the error means that the API server does not support streaming lists.
-fn is_refusal_of_streams(trouble: &Trouble) -> bool {
-    match trouble {
-        Trouble::Refused(status) => {
+fn is_streaming_unsupported(error: &WatchError) -> bool {
+    match error {
+        WatchError::Rejected(status) => {
             (400..500).contains(&status.code) && ![401, 403, 404, 429].contains(&status.code)
         }
         // An API server that predates streaming lists ignores the parameter, and never ends the
         // initial events.
-        Trouble::Silent(_) => true,
-        Trouble::Expired | Trouble::Broken(_) | Trouble::Unread(_) => false,
+        WatchError::Timeout(_) => true,
+        WatchError::Expired | WatchError::Transport(_) | WatchError::Decode(_) => false,
     }
 }

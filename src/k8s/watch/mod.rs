@@ -9,8 +9,8 @@ mod backoff;
 mod decode;
 mod discover;
 mod served;
-mod wire;
-mod once;
+mod requests;
+mod list_once;
 mod health;
 mod timing;
 mod list_watch;
@@ -18,9 +18,9 @@ mod cache;
 mod kinds;
 
 pub use cache::policies;
-pub use health::{Health, State};
-pub use once::{Seen, read};
-pub use served::Served;
+pub use health::{WatchState, WatchStatus};
+pub use list_once::{ListedKind, read};
+pub use served::ServedKind;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -31,43 +31,43 @@ use jiff::Timestamp;
 use kube::Client;
 use tokio::sync::{Notify, Semaphore, mpsc, watch};
 
-use super::backup_cache::Beside;
-use super::view::{Outlook, View};
+use super::backup_cache::BackupCache;
+use super::view::{View, ViewSource};
 use crate::fault::Accounts;
 use crate::inventory::Inventory;
 use crate::object::Object;
 use crate::policy::PolicySet;
-use cache::{Desk, Keeper};
-use health::Signs;
-use kinds::Kinds;
-use list_watch::Shared;
+use cache::{CacheWriter, WriterContext};
+use health::HealthRegistry;
+use kinds::WatchManager;
+use list_watch::WatchContext;
 
 /// Default maximum age of the cache.
-pub const STALENESS: Duration = Duration::from_mins(2);
+pub const DEFAULT_STALENESS: Duration = Duration::from_mins(2);
 
 /// Maximum number of kinds that are listed concurrently.
-const LISTS: usize = 4;
+const MAX_CONCURRENT_LISTS: usize = 4;
 /// Maximum number of watches that are opened concurrently. The API server limits concurrent
 /// requests from ServiceAccounts, and just after its start it takes seconds to open each watch.
 /// Opening all at once would starve the requests for ledgers.
-const OPENINGS: usize = 4;
+const MAX_CONCURRENT_OPENS: usize = 4;
 /// Capacity of the channel to the cache writer.
-const WAITING: usize = 256;
+const CHANNEL_CAPACITY: usize = 256;
 
-const NOT_YET: &str = "the cluster has not been listed yet";
+const NOT_LISTED_YET: &str = "the cluster has not been listed yet";
 
 /// Cache of the cluster, updated by watches.
 pub struct Watch {
-    signs: Arc<Signs>,
+    registry: Arc<HealthRegistry>,
     view: Arc<ArcSwap<View>>,
-    beside: Arc<ArcSwap<Beside>>,
-    whole: Arc<ArcSwap<Vec<Arc<Object>>>>,
-    settings: Settings,
+    backups: Arc<ArcSwap<BackupCache>>,
+    full_objects: Arc<ArcSwap<Vec<Arc<Object>>>>,
+    settings: WatchSettings,
 }
 
 /// Settings of the watches.
 #[derive(Debug, Clone)]
-pub struct Settings {
+pub struct WatchSettings {
     /// Maximum age of the cache.
     pub staleness: Duration,
     /// Configured ServiceAccounts of chaos tools and database operators.
@@ -76,10 +76,10 @@ pub struct Settings {
     pub recording: bool,
 }
 
-impl Default for Settings {
+impl Default for WatchSettings {
     fn default() -> Self {
         Self {
-            staleness: STALENESS,
+            staleness: DEFAULT_STALENESS,
             accounts: Accounts::default(),
             recording: false,
         }
@@ -91,65 +91,68 @@ impl Watch {
     /// error, and never writes to the API server.
     pub fn new(
         client: Client,
-        settings: Settings,
+        settings: WatchSettings,
     ) -> (
         Arc<Self>,
         impl Future<Output = anyhow::Error> + Send + use<>,
     ) {
         let watch = Arc::new(Self {
-            signs: Arc::new(Signs::new()),
-            view: Arc::new(ArcSwap::from_pointee(unavailable(NOT_YET, &settings))),
-            beside: Arc::new(ArcSwap::from_pointee(Beside::unknown(NOT_YET))),
-            whole: Arc::default(),
+            registry: Arc::new(HealthRegistry::new()),
+            view: Arc::new(ArcSwap::from_pointee(unavailable(
+                NOT_LISTED_YET,
+                &settings,
+            ))),
+            backups: Arc::new(ArcSwap::from_pointee(BackupCache::unknown(NOT_LISTED_YET))),
+            full_objects: Arc::default(),
             settings,
         });
-        let working = Arc::clone(&watch);
-        (watch, async move { working.work(client).await })
+        let running = Arc::clone(&watch);
+        (watch, async move { running.run(client).await })
     }
 
-    async fn work(&self, client: Client) -> anyhow::Error {
-        let (sender, changes) = mpsc::channel(WAITING);
+    async fn run(&self, client: Client) -> anyhow::Error {
+        let (sender, changes) = mpsc::channel(CHANNEL_CAPACITY);
         let rediscover = Arc::new(Notify::new());
-        let shared = Shared {
+        let shared = WatchContext {
             client,
-            keeper: sender,
-            lists: Arc::new(Semaphore::new(LISTS)),
-            openings: Arc::new(Semaphore::new(OPENINGS)),
+            changes: sender,
+            list_permits: Arc::new(Semaphore::new(MAX_CONCURRENT_LISTS)),
+            open_permits: Arc::new(Semaphore::new(MAX_CONCURRENT_OPENS)),
             staleness: self.settings.staleness,
-            lasting: timing::lasting(self.settings.staleness),
+            watch_timeout: timing::watch_timeout(self.settings.staleness),
             rediscover: Arc::clone(&rediscover),
-            back: watch::Sender::new(()),
-            signs: Arc::clone(&self.signs),
+            recovered: watch::Sender::new(()),
+            registry: Arc::clone(&self.registry),
             recording: self.settings.recording,
         };
-        let desk = Desk {
-            signs: Arc::clone(&self.signs),
+        let context = WriterContext {
+            registry: Arc::clone(&self.registry),
             view: Arc::clone(&self.view),
-            beside: Arc::clone(&self.beside),
-            whole: Arc::clone(&self.whole),
+            backups: Arc::clone(&self.backups),
+            full_objects: Arc::clone(&self.full_objects),
             rediscover,
             accounts: self.settings.accounts.clone(),
             recording: self.settings.recording,
         };
-        let keeper = Keeper::new(changes, desk);
-        let kinds = Kinds::new(shared, Arc::clone(&self.signs));
+        let writer = CacheWriter::new(changes, context);
+        let kinds = WatchManager::new(shared, Arc::clone(&self.registry));
         let ended = tokio::select! {
-            ended = keeper.run() => ended,
+            ended = writer.run() => ended,
             ended = kinds.run() => ended,
         };
-        let unwatched = "the cluster watches have stopped";
-        let view = unavailable(unwatched, &self.settings);
+        let stopped = "the cluster watches have stopped";
+        let view = unavailable(stopped, &self.settings);
         self.view.store(Arc::new(view));
-        self.beside.store(Arc::new(Beside::unknown(unwatched)));
-        let why = ended.err();
-        why.unwrap_or_else(|| anyhow!("all watches have ended"))
+        self.backups.store(Arc::new(BackupCache::unknown(stopped)));
+        let error = ended.err();
+        error.unwrap_or_else(|| anyhow!("all watches have ended"))
     }
 
     /// Returns the reason why the cache is not ready for verdicts, if any.
     #[must_use]
-    pub fn unready(&self) -> Option<String> {
-        let Some(waiting) = self.signs.unsettled() else {
-            return Some(NOT_YET.to_owned());
+    pub fn not_ready_reason(&self) -> Option<String> {
+        let Some(waiting) = self.registry.unsynced() else {
+            return Some(NOT_LISTED_YET.to_owned());
         };
         if !waiting.is_empty() {
             return Some(format!(
@@ -157,7 +160,7 @@ impl Watch {
                 waiting.join(", ")
             ));
         }
-        let stale = self.signs.stale(self.settings.staleness);
+        let stale = self.registry.stale(self.settings.staleness);
         let unavailable = || {
             let view = self.view.load();
             view.inventory.unavailable().map(str::to_owned)
@@ -168,29 +171,29 @@ impl Watch {
     /// Returns the age of the stalest watch.
     #[must_use]
     pub fn staleness(&self) -> Option<Duration> {
-        self.signs.oldest(|_| ()).map(|(age, ())| age)
+        self.registry.oldest(|_| ()).map(|(age, ())| age)
     }
 
     /// Returns the status of each watch.
     #[must_use]
-    pub fn health(&self) -> Vec<Health> {
-        let signs = self.signs.all();
-        signs.iter().map(|sign| sign.health()).collect()
+    pub fn health(&self) -> Vec<WatchStatus> {
+        let watches = self.registry.all();
+        watches.iter().map(|health| health.status()).collect()
     }
 }
 
-impl Outlook for Watch {
+impl ViewSource for Watch {
     /// Ignores the timestamp, because staleness is measured with a monotonic clock.
     fn view(&self, _: Timestamp) -> View {
         let view = self.view.load();
-        let bound = self.settings.staleness;
-        let Some(why) = self.signs.stale(bound) else {
+        let limit = self.settings.staleness;
+        let Some(reason) = self.registry.stale(limit) else {
             return View::clone(&view);
         };
-        let excerpts = view.inventory.excerpts().cloned();
+        let trimmed = view.inventory.trimmed_objects().cloned();
         View {
-            inventory: Arc::new(Inventory::unlisted(why).made_of(excerpts)),
-            policies: if self.signs.may_hide_policies(bound) {
+            inventory: Arc::new(Inventory::new_unavailable(reason).with_trimmed_objects(trimmed)),
+            policies: if self.registry.policies_may_be_stale(limit) {
                 Arc::new(view.policies.outdated())
             } else {
                 Arc::clone(&view.policies)
@@ -198,23 +201,23 @@ impl Outlook for Watch {
         }
     }
 
-    fn beside(&self) -> Arc<Beside> {
-        match self.signs.stale(self.settings.staleness) {
-            None => self.beside.load_full(),
-            Some(why) => Arc::new(Beside::unknown(&why)),
+    fn beside(&self) -> Arc<BackupCache> {
+        match self.registry.stale(self.settings.staleness) {
+            None => self.backups.load_full(),
+            Some(reason) => Arc::new(BackupCache::unknown(&reason)),
         }
     }
 
     fn whole(&self) -> Arc<Vec<Arc<Object>>> {
-        self.whole.load_full()
+        self.full_objects.load_full()
     }
 }
 
 /// Returns a view in which both the inventory and the policies are unavailable.
-fn unavailable(why: &str, settings: &Settings) -> View {
-    let policies = PolicySet::unknown(why);
+fn unavailable(reason: &str, settings: &WatchSettings) -> View {
+    let policies = PolicySet::unknown(reason);
     View {
-        inventory: Arc::new(Inventory::unlisted(why)),
+        inventory: Arc::new(Inventory::new_unavailable(reason)),
         policies: Arc::new(policies.with_accounts(settings.accounts.clone())),
     }
 }

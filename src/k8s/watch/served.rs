@@ -4,7 +4,7 @@ use crate::object;
 
 /// A kind that the API server serves, in the version that firebreak requests.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Served {
+pub struct ServedKind {
     /// API group, empty for the core group.
     pub group: String,
     /// API version without the group.
@@ -19,7 +19,7 @@ pub struct Served {
     pub names_only: bool,
 }
 
-impl Served {
+impl ServedKind {
     /// Creates a kind that can be listed and watched.
     #[must_use]
     pub fn named(group: &str, version: &str, kind: &str, plural: &str) -> Self {
@@ -34,7 +34,7 @@ impl Served {
     }
 
     /// Returns the reason to report for a kind that is not watchable.
-    pub(super) fn out_of_reach(&self) -> String {
+    pub(super) fn unwatchable_reason(&self) -> String {
         let resource = self.resource();
         format!("{resource} is served, but cannot be listed or watched")
     }
@@ -46,7 +46,7 @@ impl Served {
     }
 
     /// Whether both have the same group and kind, in any version.
-    pub(super) fn is_kind_of(&self, other: &Self) -> bool {
+    pub(super) fn is_same_kind(&self, other: &Self) -> bool {
         (&self.group, &self.kind) == (&other.group, &other.kind)
     }
 

@@ -6,19 +6,20 @@ use super::backoff;
 use super::decode::Status;
 
 /// Range of `timeoutSeconds` when periodic bookmarks are frequent enough to keep the cache fresh.
-const LASTING: (Duration, Duration) = (Duration::from_mins(4), Duration::from_mins(5));
+const WATCH_TIMEOUT: (Duration, Duration) = (Duration::from_mins(4), Duration::from_mins(5));
 /// Range of the time for which a watch may be silent. Bookmarks arrive every minute.
-pub(super) const SILENCE: (Duration, Duration) = (Duration::from_secs(75), Duration::from_secs(90));
+pub(super) const MAX_SILENCE: (Duration, Duration) =
+    (Duration::from_secs(75), Duration::from_secs(90));
 
 /// Returns the range of `timeoutSeconds` that keeps every cache within `staleness`. If periodic
 /// bookmarks are too rare for that, watches are short, because the API server sends a bookmark
 /// before it ends a watch.
-pub(super) fn lasting(bound: Duration) -> (Duration, Duration) {
-    if bound > SILENCE.1 {
-        return LASTING;
+pub(super) fn watch_timeout(staleness: Duration) -> (Duration, Duration) {
+    if staleness > MAX_SILENCE.1 {
+        return WATCH_TIMEOUT;
     }
     // The API server takes whole seconds, and zero would let it choose the timeout.
-    let seconds = |part: u32| Duration::from_secs((bound / part).as_secs().max(1));
+    let seconds = |divisor: u32| Duration::from_secs((staleness / divisor).as_secs().max(1));
     (seconds(4), seconds(2))
 }
 
@@ -27,8 +28,8 @@ pub(super) fn lasting(bound: Duration) -> (Duration, Duration) {
 /// Only a list, an event or a bookmark shows that a cache is fresh. A watch that opens or ends cleanly does not: it does
 /// the same after etcd was restored, and behind a proxy that drops events.
 pub(super) fn refresh_age(staleness: Duration) -> Duration {
-    let latest = staleness.mul_f64(0.7).min(SILENCE.1);
-    backoff::between(staleness.mul_f64(0.6).min(SILENCE.0), latest)
+    let latest = staleness.mul_f64(0.7).min(MAX_SILENCE.1);
+    backoff::between(staleness.mul_f64(0.6).min(MAX_SILENCE.0), latest)
 }
 
 /// Returns how long the API server asks a client to wait, up to a minute.

@@ -5,44 +5,49 @@ use super::database::quorum_decides;
 use super::reach::has_opted_in;
 use crate::fault::Lifetime;
 use crate::inventory::{Group, GroupId, Labels};
-use crate::policy::context::{LimitContext, Seen, is_endless};
-use crate::policy::remedy::Culprit;
+use crate::policy::context::{ApplicableFault, LimitContext, is_endless};
+use crate::policy::remedy::LargestFault;
 use crate::policy::spec::limits::{OptIn, OptInScope, Primary};
 use crate::policy::{Reason, Violation};
 
 /// An experiment that matches nothing now stays armed until it ends. One that repeats on its own
 /// will also hit groups that have no pods now.
 pub(super) fn armed(context: &LimitContext<'_>) -> Vec<Violation> {
-    let acts = |seen: &&Seen<'_>| seen.fault.lifetime != Lifetime::Never;
-    let acting = context.faults.iter().filter(acts);
-    acting
-        .flat_map(|seen| {
-            let is_endless = seen.armed && is_endless(seen.fault);
-            let endless = is_endless.then(|| endless(context, *seen));
-            let known = context.addressable.iter();
-            let known = known.filter(|(fault, _)| *fault == seen.index);
-            let known = known.map(|(_, id)| (context.inventory().group(*id), Some(*id)));
-            let known = known.filter(|(group, _)| is_strict(context, *seen, (*group, None)));
+    let takes_effect =
+        |applicable: &&ApplicableFault<'_>| applicable.fault.lifetime != Lifetime::Never;
+    let effective = context.faults.iter().filter(takes_effect);
+    effective
+        .flat_map(|applicable| {
+            let is_endless = applicable.armed && is_endless(applicable.fault);
+            let endless = is_endless.then(|| endless_wait_violation(context, *applicable));
+            let addressable = context.addressable.iter();
+            let addressable = addressable.filter(|(fault, _)| *fault == applicable.index);
+            let addressable =
+                addressable.map(|(_, id)| (context.inventory().group(*id), Some(*id)));
+            let addressable =
+                addressable.filter(|(group, _)| is_strict(context, *applicable, *group, None));
             let empty = context.empty.iter();
-            let empty = empty.filter(|(fault, _)| *fault == seen.index);
-            let empty =
-                empty.filter(|(_, it)| is_strict(context, *seen, (&it.group, it.labels.as_ref())));
+            let empty = empty.filter(|(fault, _)| *fault == applicable.index);
+            let empty = empty
+                .filter(|(_, it)| is_strict(context, *applicable, &it.group, it.labels.as_ref()));
             let empty = empty.map(|(_, it)| (&it.group, None));
-            let all = known.chain(empty);
-            let later = all.map(|group| later(context, *seen, group));
+            let all = addressable.chain(empty);
+            let later =
+                all.map(|group| later_match_violation(context, *applicable, group.0, group.1));
             endless.into_iter().chain(later).collect::<Vec<_>>()
         })
         .collect()
 }
 
 /// Returns the violation for a protected group that could come into reach later.
-fn later(
+fn later_match_violation(
     context: &LimitContext<'_>,
-    seen: Seen<'_>,
-    (group, id): (&Group, Option<GroupId>),
+    applicable: ApplicableFault<'_>,
+    group: &Group,
+    id: Option<GroupId>,
 ) -> Violation {
-    let culprit = Culprit::of(context, &[seen.index]);
-    let (message, remedy) = if seen.armed {
+    let largest = LargestFault::of(context, &[applicable.index]);
+    let (message, remedy) = if applicable.armed {
         (
             format!("it matches no pods now, but could match pods of {group} while it waits"),
             "change the selector so that it matches existing pods",
@@ -57,10 +62,10 @@ fn later(
     };
     Violation {
         message,
-        field: culprit.map(|it| it.selector_field()).unwrap_or_default(),
+        field: largest.map(|it| it.selector_field()).unwrap_or_default(),
         remedy: remedy.to_owned(),
         group: id,
-        ..waits(context)
+        ..no_target_violation(context)
     }
 }
 
@@ -70,8 +75,9 @@ fn later(
 /// `labels` are those that they will have.
 fn is_strict(
     context: &LimitContext<'_>,
-    seen: Seen<'_>,
-    (group, labels): (&Group, Option<&Labels>),
+    applicable: ApplicableFault<'_>,
+    group: &Group,
+    labels: Option<&Labels>,
 ) -> bool {
     let limits = &context.policy.limits;
     let will_opt_in = |it: &OptIn| {
@@ -79,21 +85,21 @@ fn is_strict(
         let of_pods = it.scope != OptInScope::Namespace;
         of_pods && labels.is_some_and(|labels| labels.get(&it.label) == wanted)
     };
-    let closed = limits.opt_in.as_ref();
-    let closed = closed
+    let lacks_opt_in = limits.opt_in.as_ref();
+    let lacks_opt_in = lacks_opt_in
         .is_some_and(|it| !has_opted_in(context, group, &group.members, it) && !will_opt_in(it));
-    let spared = limits.database.as_ref().zip(group.database.as_ref());
-    let spared = spared.is_some_and(|(limits, database)| {
+    let protects_primary = limits.database.as_ref().zip(group.database.as_ref());
+    let protects_primary = protects_primary.is_some_and(|(limits, database)| {
         // A fault that waits for the primary's label hits the next primary, when no standby may be
         // left to take over.
-        let guarded = limits.primary == Primary::Never || seen.armed;
+        let guarded = limits.primary == Primary::Never || applicable.armed;
         guarded && !quorum_decides(limits, database)
     });
-    let none = limits.max_pods == Some(0) || limits.max_share_percent == Some(0);
-    limits.protected || none || closed || spared
+    let allows_no_pods = limits.max_pods == Some(0) || limits.max_share_percent == Some(0);
+    limits.protected || allows_no_pods || lacks_opt_in || protects_primary
 }
 
-fn waits(context: &LimitContext<'_>) -> Violation {
+fn no_target_violation(context: &LimitContext<'_>) -> Violation {
     Violation {
         measured: "no pod now".to_owned(),
         permitted: "at least one pod".to_owned(),
@@ -101,12 +107,15 @@ fn waits(context: &LimitContext<'_>) -> Violation {
     }
 }
 
-fn endless(context: &LimitContext<'_>, seen: Seen<'_>) -> Violation {
+fn endless_wait_violation(
+    context: &LimitContext<'_>,
+    applicable: ApplicableFault<'_>,
+) -> Violation {
     let message = "it matches no pods now and would wait for matching pods indefinitely";
-    let (field, remedy) = match seen.fault.lifetime {
-        Lifetime::Forever => (&seen.fault.duration_field, "set a duration"),
+    let (field, remedy) = match applicable.fault.lifetime {
+        Lifetime::Forever => (&applicable.fault.duration_field, "set a duration"),
         Lifetime::Instant | Lifetime::For(_) | Lifetime::Never => (
-            &seen.fault.field,
+            &applicable.fault.field,
             "change the selector so that it matches existing pods",
         ),
     };
@@ -114,7 +123,7 @@ fn endless(context: &LimitContext<'_>, seen: Seen<'_>) -> Violation {
         message: message.to_owned(),
         field: field.clone(),
         remedy: remedy.to_owned(),
-        ..waits(context)
+        ..no_target_violation(context)
     }
 }
 
@@ -138,44 +147,49 @@ mod tests {
     }
 
     #[test]
-    fn what_matches_nothing_must_end_and_must_not_wait_for_protected_pods() {
+    fn armed_fault_must_end_and_not_wait_for_protected_pods() {
         let minute = Lifetime::For(Duration::from_mins(1));
-        armed(minute, &[]).keeps(&json!({}));
-        armed(Lifetime::Never, &[GroupId(0)]).keeps(&json!({}));
-        armed(minute, &[GroupId(0)]).keeps(&json!({}));
-        armed(minute, &[GroupId(0)]).keeps(&json!({"optIn": {"label": "app", "value": "ledger"}}));
+        armed(minute, &[]).assert_satisfies(&json!({}));
+        armed(Lifetime::Never, &[GroupId(0)]).assert_satisfies(&json!({}));
+        armed(minute, &[GroupId(0)]).assert_satisfies(&json!({}));
+        armed(minute, &[GroupId(0)])
+            .assert_satisfies(&json!({"optIn": {"label": "app", "value": "ledger"}}));
         for strict in [
             json!({"protected": true}),
             json!({"maxPods": 0}),
             json!({"maxSharePercent": 0}),
             json!({"optIn": {"label": "a", "value": "b"}}),
         ] {
-            let found = armed(minute, &[GroupId(0)]).only(&strict);
+            let violation = armed(minute, &[GroupId(0)]).single_violation(&strict);
             assert_eq!(
-                (found.reason, found.group),
+                (violation.reason, violation.group),
                 (Reason::NoTarget, Some(GroupId(0)))
             );
         }
-        armed(minute, &[GroupId(0)]).only(&json!({"maxDuration": "59s"}));
-        let found = armed(Lifetime::Forever, &[]).only(&json!({}));
+        armed(minute, &[GroupId(0)]).single_violation(&json!({"maxDuration": "59s"}));
+        let violation = armed(Lifetime::Forever, &[]).single_violation(&json!({}));
         assert_eq!(
-            found.message,
+            violation.message,
             "it matches no pods now and would wait for matching pods indefinitely"
         );
-        assert_eq!(found.field, "spec.duration");
-        armed(Lifetime::Instant, &[]).only(&json!({}));
+        assert_eq!(violation.field, "spec.duration");
+        armed(Lifetime::Instant, &[]).single_violation(&json!({}));
     }
 
     #[test]
-    fn what_goes_on_by_itself_waits_for_those_that_have_no_pods_now() {
+    fn repeating_fault_can_reach_groups_without_pods() {
         let mut fixture = armed(Lifetime::Instant, &[GroupId(0)]);
         fixture.blast.faults[0].armed = false;
-        fixture.keeps(&json!({}));
-        let found = fixture.only(&json!({"protected": true}));
+        fixture.assert_satisfies(&json!({}));
+        let violation = fixture.single_violation(&json!({"protected": true}));
         assert_eq!(
-            (found.reason, found.group),
+            (violation.reason, violation.group),
             (Reason::NoTarget, Some(GroupId(0)))
         );
-        assert!(found.message.contains("keeps running"), "{}", found.message);
+        assert!(
+            violation.message.contains("keeps running"),
+            "{}",
+            violation.message
+        );
     }
 }

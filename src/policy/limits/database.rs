@@ -2,23 +2,23 @@
 
 use crate::calendar::format_duration;
 use crate::inventory::{Database, Pod, PodId, Quorum, ROLE_LABEL, Writer};
-use crate::policy::context::{LimitContext, Reached};
-use crate::policy::remedy::{Culprit, Remedy};
+use crate::policy::context::{LimitContext, ReachedGroup};
+use crate::policy::remedy::{LargestFault, Remedy};
 use crate::policy::spec::limits::{DatabaseLimits, DatabaseState, Primary, QuorumRule};
-use crate::policy::spec::values::Span;
+use crate::policy::spec::values::DurationString;
 use crate::policy::violation::quantity;
 use crate::policy::{Reason, Violation};
 
 /// A reachable database and the policy's database limits.
 #[derive(Clone, Copy)]
-pub(super) struct At<'a> {
+pub(super) struct DatabaseContext<'a> {
     pub(super) context: &'a LimitContext<'a>,
     pub(super) limits: &'a DatabaseLimits,
-    pub(super) reached: Reached<'a>,
+    pub(super) reached: ReachedGroup<'a>,
     pub(super) database: &'a Database,
 }
 
-impl At<'_> {
+impl DatabaseContext<'_> {
     pub(super) fn violation(&self, reason: Reason, limit: &str) -> Violation {
         Violation {
             group: Some(self.reached.impact.group),
@@ -27,25 +27,25 @@ impl At<'_> {
     }
 
     /// Returns a violation that can be resolved by changing the selector.
-    fn selected(&self, reason: Reason, limit: &str) -> Violation {
-        let culprit = Culprit::of(self.context, &self.reached.impact.faults);
+    fn selector_violation(&self, reason: Reason, limit: &str) -> Violation {
+        let largest = LargestFault::of(self.context, &self.reached.impact.faults);
         Violation {
-            field: culprit.map(|it| it.selector_field()).unwrap_or_default(),
+            field: largest.map(|it| it.selector_field()).unwrap_or_default(),
             ..self.violation(reason, limit)
         }
     }
 }
 
 /// Runs `check` on every reachable database.
-pub(super) fn each(
+pub(super) fn check_each_database(
     context: &LimitContext<'_>,
-    check: fn(At<'_>) -> Option<Violation>,
+    check: fn(DatabaseContext<'_>) -> Option<Violation>,
 ) -> Vec<Violation> {
     let Some(limits) = &context.policy.limits.database else {
         return Vec::new();
     };
     let databases = context.reached.iter().filter_map(|reached| {
-        check(At {
+        check(DatabaseContext {
             context,
             limits,
             reached: *reached,
@@ -56,21 +56,23 @@ pub(super) fn each(
 }
 
 pub(super) fn primary(context: &LimitContext<'_>) -> Vec<Violation> {
-    each(context, |at| match at.limits.primary {
-        Primary::Never => is_at_risk(at).then(|| never(at)),
+    check_each_database(context, |db| match db.limits.primary {
+        Primary::Never => is_primary_at_risk(db).then(|| primary_violation(db)),
         // A live experiment may hit the primary while this one hits the last standby.
         Primary::WithHealthyStandby => {
-            let together = at.reached.impact.standbys_left.is_some();
-            (together || is_at_risk(at)).then(|| standbys(at)).flatten()
+            let together = db.reached.impact.standbys_left.is_some();
+            (together || is_primary_at_risk(db))
+                .then(|| check_standbys(db))
+                .flatten()
         }
     })
 }
 
 /// Returns true if a member that may be the primary can be hit.
-fn is_at_risk(at: At<'_>) -> bool {
-    let known = matches!(at.database.writer, Writer::Known(_));
-    let undecided = !known && !quorum_decides(at.limits, at.database);
-    at.reached.impact.primary || (undecided && at.reached.impact.candidates > 0)
+fn is_primary_at_risk(db: DatabaseContext<'_>) -> bool {
+    let known = matches!(db.database.writer, Writer::Known(_));
+    let undecided = !known && !quorum_decides(db.limits, db.database);
+    db.reached.impact.primary || (undecided && db.reached.impact.candidates > 0)
 }
 
 /// Returns true if quorum is checked instead of the primary: every member may accept writes, and
@@ -84,62 +86,62 @@ pub(super) fn quorum_decides(limits: &DatabaseLimits, database: &Database) -> bo
     }
 }
 
-fn never(at: At<'_>) -> Violation {
-    let measured = match &at.database.writer {
-        Writer::Known(writers) => names(at, writers),
+fn primary_violation(db: DatabaseContext<'_>) -> Violation {
+    let measured = match &db.database.writer {
+        Writer::Known(writers) => pod_names(db, writers),
         Writer::Any { .. } | Writer::Untold { .. } => "any member".to_owned(),
     };
-    let message = match (&at.database.writer, &at.database.doubt) {
-        (Writer::Known(_), _) if at.database.standbys.is_empty() => format!(
+    let message = match (&db.database.writer, &db.database.doubt) {
+        (Writer::Known(_), _) if db.database.standbys.is_empty() => format!(
             "the experiment can hit {measured}, the primary of {}, and there is no standby to take over",
-            at.reached.group
+            db.reached.group
         ),
         (Writer::Known(_), _) => format!(
             "the experiment can hit {measured}, the primary of {}",
-            at.reached.group
+            db.reached.group
         ),
         (Writer::Any { .. } | Writer::Untold { .. }, None) => format!(
             "the primary of {} is unknown, so the experiment could hit it",
-            at.reached.group
+            db.reached.group
         ),
         (Writer::Any { .. } | Writer::Untold { .. }, Some(doubt)) => format!(
             "any member of {} may be the primary, so the experiment could hit it: {doubt}",
-            at.reached.group
+            db.reached.group
         ),
     };
     Violation {
         measured,
         permitted: "Never".to_owned(),
         message,
-        remedy: only_replicas(at),
-        ..at.selected(Reason::PrimaryAtRisk, "database.primary")
+        remedy: select_replicas_advice(db),
+        ..db.selector_violation(Reason::PrimaryAtRisk, "database.primary")
     }
 }
 
-fn names(at: At<'_>, pods: &[PodId]) -> String {
+fn pod_names(db: DatabaseContext<'_>, pods: &[PodId]) -> String {
     let names = pods
         .iter()
-        .map(|pod| at.context.inventory().pod(*pod).name.as_str());
+        .map(|pod| db.context.inventory().pod(*pod).name.as_str());
     names.collect::<Vec<_>>().join(" or ")
 }
 
 /// Returns advice on how to select only replicas, by a label value that only they have if possible.
-fn only_replicas(at: At<'_>) -> String {
-    let Writer::Known(writers) = &at.database.writer else {
-        return tell_primary(at);
+fn select_replicas_advice(db: DatabaseContext<'_>) -> String {
+    let Writer::Known(writers) = &db.database.writer else {
+        return identify_primary_advice(db);
     };
-    let culprit = Culprit::of(at.context, &at.reached.impact.faults);
-    if culprit.is_some_and(|it| it.is_felt_around(at.context)) {
+    let largest = LargestFault::of(db.context, &db.reached.impact.faults);
+    if largest.is_some_and(|it| it.is_node_wide(db.context)) {
         return format!(
             "this fault affects every pod on the selected nodes; target only nodes that do not run {}",
-            names(at, writers)
+            pod_names(db, writers)
         );
     }
-    let inventory = at.context.inventory();
+    let inventory = db.context.inventory();
     let pods = |ids: &[PodId]| ids.iter().map(|id| inventory.pod(*id)).collect::<Vec<_>>();
-    let members = at.reached.group.members.iter().copied();
+    let members = db.reached.group.members.iter().copied();
     let replicas: Vec<PodId> = members.filter(|id| !writers.contains(id)).collect();
-    match telling_label(&pods(writers), &pods(&replicas)) {
+    match replica_label(&pods(writers), &pods(&replicas)) {
         Some((key, value)) => {
             format!("select only replicas, for example with the label {key}: {value}")
         }
@@ -149,10 +151,10 @@ fn only_replicas(at: At<'_>) -> String {
 }
 
 /// Returns advice on how to identify the primary of a database that is not managed by an operator.
-fn tell_primary(at: At<'_>) -> String {
-    let plain = ["", "apps"].contains(&at.reached.group.api_group.as_str());
-    match at.database.writer {
-        Writer::Untold { .. } if plain => {
+fn identify_primary_advice(db: DatabaseContext<'_>) -> String {
+    let is_plain_workload = ["", "apps"].contains(&db.reached.group.api_group.as_str());
+    match db.database.writer {
+        Writer::Untold { .. } if is_plain_workload => {
             format!(
                 "set the annotation {ROLE_LABEL} on the workload to the label that identifies its primary"
             )
@@ -162,76 +164,76 @@ fn tell_primary(at: At<'_>) -> String {
 }
 
 /// Finds a role label whose value every replica has and no primary has.
-fn telling_label<'a>(writers: &[&'a Pod], replicas: &[&'a Pod]) -> Option<(&'a str, &'a str)> {
+fn replica_label<'a>(writers: &[&'a Pod], replicas: &[&'a Pod]) -> Option<(&'a str, &'a str)> {
     const ROLES: [&str; 4] = ["role", "component", "primary", "master"];
     let (first, others) = replicas.split_first()?;
-    let tells = |(key, value): &(&str, &str)| {
-        let word = key.to_lowercase();
-        ROLES.iter().any(|role| word.contains(role))
+    let identifies_replicas = |(key, value): &(&str, &str)| {
+        let lowercase_key = key.to_lowercase();
+        ROLES.iter().any(|role| lowercase_key.contains(role))
             && others.iter().all(|pod| pod.labels.get(key) == Some(*value))
             && writers
                 .iter()
                 .all(|pod| pod.labels.get(key) != Some(*value))
     };
-    let mut told: Vec<_> = first.labels.iter().filter(tells).collect();
+    let mut labels: Vec<_> = first.labels.iter().filter(identifies_replicas).collect();
     // Prefixed keys belong to the operator; unprefixed ones often exist only for backward
     // compatibility.
-    told.sort_by_key(|(key, _)| !key.contains('/'));
-    told.first().copied()
+    labels.sort_by_key(|(key, _)| !key.contains('/'));
+    labels.first().copied()
 }
 
-fn standbys(at: At<'_>) -> Option<Violation> {
-    let least = at.limits.min_standbys.unwrap_or(1);
-    let left = at.reached.impact.standbys_left.unwrap_or(0);
-    (left < least).then(|| Violation {
+fn check_standbys(db: DatabaseContext<'_>) -> Option<Violation> {
+    let minimum = db.limits.min_standbys.unwrap_or(1);
+    let left = db.reached.impact.standbys_left.unwrap_or(0);
+    (left < minimum).then(|| Violation {
         measured: left.to_string(),
-        permitted: least.to_string(),
+        permitted: minimum.to_string(),
         message: format!(
-            "the experiment can hit the primary of {} with {} left, below the minimum of {least}",
-            at.reached.group,
+            "the experiment can hit the primary of {} with {} left, below the minimum of {minimum}",
+            db.reached.group,
             quantity(left, "healthy standby")
         ),
-        ..beside_primary(at)
+        ..standbys_violation(db)
     })
 }
 
 /// Returns a `StandbysTooFew` violation with its remedy. If another experiment hits the primary,
 /// this one already selects only replicas, so the remedy is to wait.
-fn beside_primary(at: At<'_>) -> Violation {
+fn standbys_violation(db: DatabaseContext<'_>) -> Violation {
     let (reason, limit) = (Reason::StandbysTooFew, "database.minStandbys");
-    let other = at.context.once_another_ends(at.reached.impact.group);
-    match other.filter(|_| !is_at_risk(at)) {
+    let other = db.context.wait_for_other_remedy(db.reached.impact.group);
+    match other.filter(|_| !is_primary_at_risk(db)) {
         Some(remedy) => Violation {
             remedy,
-            ..at.violation(reason, limit)
+            ..db.violation(reason, limit)
         },
         None => Violation {
-            remedy: only_replicas(at),
-            ..at.selected(reason, limit)
+            remedy: select_replicas_advice(db),
+            ..db.selector_violation(reason, limit)
         },
     }
 }
 
 pub(super) fn quorum(context: &LimitContext<'_>) -> Vec<Violation> {
-    each(context, |at| {
-        let impact = at.reached.impact;
-        let lost = impact.quorum_kept == Some(false) && at.limits.quorum == QuorumRule::Keep;
-        lost.then(|| quorum_lost(at))
+    check_each_database(context, |db| {
+        let impact = db.reached.impact;
+        let lost = impact.quorum_kept == Some(false) && db.limits.quorum == QuorumRule::Keep;
+        lost.then(|| quorum_lost(db))
     })
 }
 
-fn quorum_lost(at: At<'_>) -> Violation {
-    let impact = at.reached.impact;
-    let needs = at.database.quorum.needs();
+fn quorum_lost(db: DatabaseContext<'_>) -> Violation {
+    let impact = db.reached.impact;
+    let needs = db.database.quorum.needs();
     let spare = impact.healthy.saturating_sub(needs);
     let fewer = || {
-        let culprit = Culprit::of(at.context, &impact.faults);
-        let remedy = culprit.map(|it| it.fewer(at.context, spare, impact.size));
+        let largest = LargestFault::of(db.context, &impact.faults);
+        let remedy = largest.map(|it| it.reduce_pods(db.context, spare, impact.size));
         remedy.unwrap_or_default()
     };
-    let other = at.context.once_another_ends(impact.group);
-    let remedy = other.map_or_else(fewer, |phrase| Remedy {
-        phrase,
+    let other = db.context.wait_for_other_remedy(impact.group);
+    let remedy = other.map_or_else(fewer, |advice| Remedy {
+        advice,
         ..Remedy::default()
     });
     Violation {
@@ -239,62 +241,62 @@ fn quorum_lost(at: At<'_>) -> Violation {
         permitted: needs.to_string(),
         message: format!(
             "{} of {} healthy members of {} would remain in the worst case, below its quorum of {needs}",
-            impact.remaining, impact.healthy, at.reached.group
+            impact.remaining, impact.healthy, db.reached.group
         ),
         field: remedy.field,
-        remedy: remedy.phrase,
-        ..at.violation(Reason::QuorumLost, "database.quorum")
+        remedy: remedy.advice,
+        ..db.violation(Reason::QuorumLost, "database.quorum")
     }
 }
 
 pub(super) fn state(context: &LimitContext<'_>) -> Vec<Violation> {
-    each(context, |at| {
-        if at.limits.state == DatabaseState::Any {
+    check_each_database(context, |db| {
+        if db.limits.state == DatabaseState::Any {
             return None;
         }
-        let paused = at.database.paused.then(|| "it is paused".to_owned());
-        let why = at
+        let paused = db.database.paused.then(|| "it is paused".to_owned());
+        let cause = db
             .database
             .unhealthy
             .clone()
-            .or_else(|| at.database.busy.clone())
+            .or_else(|| db.database.busy.clone())
             .or(paused)?;
         Some(Violation {
-            message: format!("{} is not healthy and idle: {why}", at.reached.group),
-            measured: why,
+            message: format!("{} is not healthy and idle: {cause}", db.reached.group),
+            measured: cause,
             permitted: "Healthy".to_owned(),
             remedy: "retry when the database is healthy and idle".to_owned(),
-            ..at.violation(Reason::DatabaseUnhealthy, "database.state")
+            ..db.violation(Reason::DatabaseUnhealthy, "database.state")
         })
     })
 }
 
 /// Remedy for replication lag that is too high.
-const CAUGHT_UP: &str = "retry when the replicas have caught up";
+const LAG_REMEDY: &str = "retry when the replicas have caught up";
 
 /// Remedy for unknown replication lag.
-const UNTOLD: &str = "create an Exemption that permits ReplicationLagExceeded";
+const UNKNOWN_LAG_REMEDY: &str = "create an Exemption that permits ReplicationLagExceeded";
 
 pub(super) fn lag(context: &LimitContext<'_>) -> Vec<Violation> {
-    each(context, |at| {
-        let Span(limit) = at.limits.max_replication_lag?;
+    check_each_database(context, |db| {
+        let DurationString(limit) = db.limits.max_replication_lag?;
         let permitted = format_duration(limit);
-        let (measured, message, remedy) = match at.database.lag {
+        let (measured, message, remedy) = match db.database.lag {
             Some(lag) if lag <= limit => return None,
             Some(lag) => {
                 let lag = format_duration(lag);
                 let message = format!(
                     "the replication lag of {} is {lag}, which exceeds the limit of {permitted}",
-                    at.reached.group
+                    db.reached.group
                 );
-                (lag, message, CAUGHT_UP)
+                (lag, message, LAG_REMEDY)
             }
             None => {
                 let message = format!(
                     "the replication lag of {} is unknown and may exceed the limit of {permitted}",
-                    at.reached.group
+                    db.reached.group
                 );
-                ("unknown".to_owned(), message, UNTOLD)
+                ("unknown".to_owned(), message, UNKNOWN_LAG_REMEDY)
             }
         };
         Some(Violation {
@@ -302,7 +304,7 @@ pub(super) fn lag(context: &LimitContext<'_>) -> Vec<Violation> {
             permitted,
             message,
             remedy: remedy.to_owned(),
-            ..at.violation(Reason::ReplicationLagExceeded, "database.maxReplicationLag")
+            ..db.violation(Reason::ReplicationLagExceeded, "database.maxReplicationLag")
         })
     })
 }
@@ -324,33 +326,33 @@ mod tests {
     }
 
     #[test]
-    fn the_primary_is_protected_as_soon_as_databases_are() {
-        Fixture::database(3, 1).keeps(&json!({"database": {}}));
-        let found = hits_primary(2).only(&json!({"database": {}}));
-        assert_eq!(found.reason, Reason::PrimaryAtRisk);
+    fn primary_is_protected_by_default() {
+        Fixture::database(3, 1).assert_satisfies(&json!({"database": {}}));
+        let violation = hits_primary(2).single_violation(&json!({"database": {}}));
+        assert_eq!(violation.reason, Reason::PrimaryAtRisk);
         assert_eq!(
-            found.message,
+            violation.message,
             "the experiment can hit ledger-0, the primary of StatefulSet shop/ledger"
         );
-        assert_eq!(found.field, "spec.selector");
+        assert_eq!(violation.field, "spec.selector");
         assert_eq!(
-            found.remedy,
+            violation.remedy,
             "select only replicas, for example with the label cnpg.io/instanceRole: replica"
         );
-        hits_primary(2).keeps(&json!({}));
+        hits_primary(2).assert_satisfies(&json!({}));
     }
 
     #[test]
-    fn replicas_beside_the_primary_are_no_remedy_for_what_their_node_feels() {
+    fn node_wide_fault_remedy_avoids_the_node_of_the_primary() {
         let mut fixture = hits_primary(2);
         fixture.blast.faults[0].nodes = vec![crate::inventory::NodeId(0)];
-        let found = fixture.only(&json!({"database": {}}));
+        let violation = fixture.single_violation(&json!({"database": {}}));
         assert!(
-            found
+            violation
                 .remedy
                 .ends_with("target only nodes that do not run ledger-0"),
             "{}",
-            found.remedy
+            violation.remedy
         );
     }
 
@@ -358,79 +360,86 @@ mod tests {
     fn a_workload_has_no_primary() {
         let mut fixture = Fixture::new(3, 1);
         fixture.impact().primary = true;
-        fixture.keeps(&json!({"database": {"state": "Healthy"}}));
+        fixture.assert_satisfies(&json!({"database": {"state": "Healthy"}}));
     }
 
     #[test]
     fn with_a_healthy_standby_the_primary_may_be_hit() {
         let limits = json!({"database": {"primary": "WithHealthyStandby"}});
-        hits_primary(1).keeps(&limits);
-        let found = hits_primary(0).only(&limits);
-        assert_eq!(found.reason, Reason::StandbysTooFew);
+        hits_primary(1).assert_satisfies(&limits);
+        let violation = hits_primary(0).single_violation(&limits);
+        assert_eq!(violation.reason, Reason::StandbysTooFew);
         let two = json!({"database": {"primary": "WithHealthyStandby", "minStandbys": 2}});
-        hits_primary(2).keeps(&two);
-        hits_primary(1).only(&two);
+        hits_primary(2).assert_satisfies(&two);
+        hits_primary(1).single_violation(&two);
         let mut fixture = hits_primary(0);
         fixture.impact().standbys_left = None;
-        fixture.only(&limits);
+        fixture.single_violation(&limits);
     }
 
     #[test]
-    fn the_last_standby_may_not_go_while_a_live_experiment_takes_the_primary() {
+    fn last_standby_is_protected_while_primary_is_hit() {
         let limits = json!({"database": {"primary": "WithHealthyStandby"}});
         let together = |standbys_left| {
             let mut fixture = hits_primary(standbys_left);
             fixture.impact().primary = false;
             fixture
         };
-        together(1).keeps(&limits);
-        let found = together(0).live(None).only(&limits);
-        assert_eq!(found.reason, Reason::StandbysTooFew);
+        together(1).assert_satisfies(&limits);
+        let violation = together(0)
+            .with_live_experiment(None)
+            .single_violation(&limits);
+        assert_eq!(violation.reason, Reason::StandbysTooFew);
         // The experiment already selects only replicas.
         assert_eq!(
-            found.remedy,
+            violation.remedy,
             "retry after PodChaos chaos-testing/other has ended"
         );
     }
 
     #[test]
-    fn where_nothing_tells_the_writer_quorum_decides() {
+    fn multi_primary_database_is_checked_by_quorum() {
         let mut fixture = Fixture::database(3, 1);
-        fixture.facts().writer = Writer::Any { probable: None };
-        fixture.facts().quorum = Quorum::Majority(3);
-        fixture.keeps(&json!({"database": {}}));
-        let found = fixture.only(&json!({"database": {"quorum": "Ignore"}}));
-        assert_eq!(found.reason, Reason::PrimaryAtRisk);
-        fixture.facts().quorum = Quorum::None;
-        fixture.only(&json!({"database": {}}));
+        fixture.database_mut().writer = Writer::Any { probable: None };
+        fixture.database_mut().quorum = Quorum::Majority(3);
+        fixture.assert_satisfies(&json!({"database": {}}));
+        let violation = fixture.single_violation(&json!({"database": {"quorum": "Ignore"}}));
+        assert_eq!(violation.reason, Reason::PrimaryAtRisk);
+        fixture.database_mut().quorum = Quorum::None;
+        fixture.single_violation(&json!({"database": {}}));
         // Only pods that are not members can be hit, and those take no writes.
         fixture.impact().candidates = 0;
-        fixture.keeps(&json!({"database": {}}));
+        fixture.assert_satisfies(&json!({"database": {}}));
     }
 
     #[test]
-    fn quorum_is_kept_in_the_worst_case() {
+    fn quorum_must_survive_the_worst_case() {
         let mut fixture = Fixture::database(3, 2);
-        fixture.facts().quorum = Quorum::Majority(3);
+        fixture.database_mut().quorum = Quorum::Majority(3);
         fixture.impact().quorum_kept = Some(false);
-        let found = fixture.only(&json!({"database": {}}));
-        assert_eq!(found.reason, Reason::QuorumLost);
+        let violation = fixture.single_violation(&json!({"database": {}}));
+        assert_eq!(violation.reason, Reason::QuorumLost);
         assert_eq!(
-            (found.measured.as_str(), found.permitted.as_str()),
+            (violation.measured.as_str(), violation.permitted.as_str()),
             ("1", "2")
         );
-        assert_eq!(found.remedy, "reduce the value to 33 or less");
+        assert_eq!(violation.remedy, "reduce the value to 33 or less");
         fixture.impact().quorum_kept = Some(true);
-        fixture.keeps(&json!({"database": {}}));
+        fixture.assert_satisfies(&json!({"database": {}}));
         fixture.impact().quorum_kept = Some(false);
-        let beside = fixture.live(None).only(&json!({"database": {}}));
-        assert!(beside.remedy.ends_with("other has ended"), "{beside:?}");
+        let concurrent = fixture
+            .with_live_experiment(None)
+            .single_violation(&json!({"database": {}}));
+        assert!(
+            concurrent.remedy.ends_with("other has ended"),
+            "{concurrent:?}"
+        );
     }
 
     #[test]
-    fn a_database_that_is_unwell_or_busy_is_left_alone() {
+    fn unhealthy_or_busy_database_is_protected() {
         let healthy = json!({"database": {"state": "Healthy"}});
-        Fixture::database(3, 1).keeps(&healthy);
+        Fixture::database(3, 1).assert_satisfies(&healthy);
         let changes: [fn(&mut Database); 3] = [
             |database| database.unhealthy = Some("1 of 3 members is ready".to_owned()),
             |database| database.busy = Some("a backup is running".to_owned()),
@@ -438,22 +447,25 @@ mod tests {
         ];
         for change in changes {
             let mut fixture = Fixture::database(3, 1);
-            change(fixture.facts());
-            assert_eq!(fixture.only(&healthy).reason, Reason::DatabaseUnhealthy);
-            fixture.keeps(&json!({"database": {"state": "Any"}}));
+            change(fixture.database_mut());
+            assert_eq!(
+                fixture.single_violation(&healthy).reason,
+                Reason::DatabaseUnhealthy
+            );
+            fixture.assert_satisfies(&json!({"database": {"state": "Any"}}));
         }
     }
 
     #[test]
-    fn lag_is_bounded_and_unknown_lag_is_too_much() {
+    fn lag_is_limited_and_unknown_lag_fails_closed() {
         let limits = json!({"database": {"maxReplicationLag": "30s"}});
         let mut fixture = Fixture::database(3, 1);
-        assert_eq!(fixture.only(&limits).measured, "unknown");
-        fixture.facts().lag = Some(Duration::from_secs(31));
-        let found = fixture.only(&limits);
-        assert_eq!(found.measured, "31s");
-        assert_eq!(found.remedy, CAUGHT_UP);
-        fixture.facts().lag = Some(Duration::from_secs(30));
-        fixture.keeps(&limits);
+        assert_eq!(fixture.single_violation(&limits).measured, "unknown");
+        fixture.database_mut().lag = Some(Duration::from_secs(31));
+        let violation = fixture.single_violation(&limits);
+        assert_eq!(violation.measured, "31s");
+        assert_eq!(violation.remedy, LAG_REMEDY);
+        fixture.database_mut().lag = Some(Duration::from_secs(30));
+        fixture.assert_satisfies(&limits);
     }
 }

@@ -13,20 +13,20 @@ use crate::policy::{Reason, Violation};
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum Amount {
     Percent(u32),
-    Length(Duration),
+    Duration(Duration),
 }
 
 impl fmt::Display for Amount {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Percent(value) => write!(f, "{value}%"),
-            Self::Length(value) => f.write_str(&format_duration(*value)),
+            Self::Duration(value) => f.write_str(&format_duration(*value)),
         }
     }
 }
 
 /// One dimension of intensity.
-struct Strength {
+struct Dimension {
     limit: &'static str,
     /// Actions that always have this dimension, so a missing value is a violation.
     actions: &'static [Action],
@@ -36,32 +36,32 @@ struct Strength {
     permitted: fn(&IntensityLimits) -> Option<Amount>,
 }
 
-const STRENGTHS: &[Strength] = &[
-    Strength {
+const DIMENSIONS: &[Dimension] = &[
+    Dimension {
         limit: "intensity.cpuPercent",
         actions: &[Action::CpuStress],
         measured: |it| it.cpu_percent.map(Amount::Percent),
         permitted: |it| it.cpu_percent.map(Amount::Percent),
     },
-    Strength {
+    Dimension {
         limit: "intensity.memoryPercent",
         actions: &[Action::MemoryStress],
         measured: |it| it.memory_percent.map(Amount::Percent),
         permitted: |it| it.memory_percent.map(Amount::Percent),
     },
-    Strength {
+    Dimension {
         limit: "intensity.diskFillPercent",
         actions: &[Action::DiskFill],
         measured: |it| it.disk_fill_percent.map(Amount::Percent),
         permitted: |it| it.disk_fill_percent.map(Amount::Percent),
     },
-    Strength {
+    Dimension {
         limit: "intensity.latency",
         actions: &[Action::NetworkDelay, Action::IoDelay, Action::BlockDelay],
-        measured: |it| it.latency.map(Amount::Length),
-        permitted: |it| it.latency.map(|span| Amount::Length(span.0)),
+        measured: |it| it.latency.map(Amount::Duration),
+        permitted: |it| it.latency.map(|span| Amount::Duration(span.0)),
     },
-    Strength {
+    Dimension {
         limit: "intensity.lossPercent",
         actions: &[Action::NetworkLoss, Action::NetworkCorrupt],
         measured: |it| it.loss_percent.map(Amount::Percent),
@@ -73,29 +73,30 @@ pub(super) fn intensity(context: &LimitContext<'_>) -> Vec<Violation> {
     let Some(limits) = &context.policy.limits.intensity else {
         return Vec::new();
     };
-    let seen = context.faults.iter().map(|seen| seen.fault);
-    seen.flat_map(|fault| {
-        let strengths = STRENGTHS.iter();
-        strengths.filter_map(|strength| too_strong(context, fault, strength, limits))
-    })
-    .collect()
+    let applicable = context.faults.iter().map(|applicable| applicable.fault);
+    applicable
+        .flat_map(|fault| {
+            let dimensions = DIMENSIONS.iter();
+            dimensions.filter_map(|dimension| check_dimension(context, fault, dimension, limits))
+        })
+        .collect()
 }
 
-fn too_strong(
+fn check_dimension(
     context: &LimitContext<'_>,
     fault: &Fault,
-    strength: &Strength,
+    dimension: &Dimension,
     limits: &IntensityLimits,
 ) -> Option<Violation> {
-    let permitted = (strength.permitted)(limits)?;
+    let permitted = (dimension.permitted)(limits)?;
     let action = fault.action.name();
-    let (measured, message) = match (strength.measured)(&fault.intensity) {
+    let (measured, message) = match (dimension.measured)(&fault.intensity) {
         Some(amount) if amount <= permitted => return None,
         Some(amount) => (
             amount.to_string(),
             format!("{action} of {amount} exceeds the limit of {permitted}"),
         ),
-        None if strength.actions.contains(&fault.action) => {
+        None if dimension.actions.contains(&fault.action) => {
             let message = format!(
                 "the intensity of {action} is unknown and may exceed the limit of {permitted}"
             );
@@ -109,7 +110,7 @@ fn too_strong(
         remedy: format!("set the intensity to {permitted} or less"),
         permitted: permitted.to_string(),
         field: fault.field.clone(),
-        ..context.violation(Reason::IntensityExceeded, strength.limit)
+        ..context.violation(Reason::IntensityExceeded, dimension.limit)
     })
 }
 
@@ -121,7 +122,7 @@ mod tests {
     use crate::policy::fixture::Fixture;
 
     #[test]
-    fn strength_is_bounded_in_each_of_its_ways() {
+    fn each_intensity_dimension_is_limited() {
         let mut fixture = Fixture::new(3, 1);
         fixture.fault().intensity = Intensity {
             cpu_percent: Some(95),
@@ -131,24 +132,24 @@ mod tests {
             loss_percent: Some(60),
             ..Intensity::default()
         };
-        let kept = json!({"cpuPercent": 95, "memoryPercent": 80, "diskFillPercent": 70,
+        let at_limit = json!({"cpuPercent": 95, "memoryPercent": 80, "diskFillPercent": 70,
             "latency": "2s", "lossPercent": 60});
-        fixture.keeps(&json!({"intensity": kept}));
-        let under = [
+        fixture.assert_satisfies(&json!({"intensity": at_limit}));
+        let too_low = [
             ("cpuPercent", json!(94)),
             ("memoryPercent", json!(79)),
             ("diskFillPercent", json!(69)),
             ("latency", json!("1999ms")),
             ("lossPercent", json!(59)),
         ];
-        for (name, bound) in under {
-            let found = fixture.only(&json!({"intensity": {name: bound}}));
-            assert_eq!(found.limit, format!("intensity.{name}"));
+        for (name, bound) in too_low {
+            let violation = fixture.single_violation(&json!({"intensity": {name: bound}}));
+            assert_eq!(violation.limit, format!("intensity.{name}"));
         }
     }
 
     #[test]
-    fn what_is_of_unknown_strength_is_over_every_bound_on_its_action() {
+    fn unknown_intensity_exceeds_any_limit_for_its_action() {
         let rows = [
             (Action::CpuStress, "cpuPercent", json!(100)),
             (Action::MemoryStress, "memoryPercent", json!(100)),
@@ -162,9 +163,13 @@ mod tests {
         for (action, name, bound) in rows {
             let limits = json!({"intensity": {name: bound}});
             let mut fixture = Fixture::new(3, 1);
-            fixture.keeps(&limits);
+            fixture.assert_satisfies(&limits);
             fixture.fault().action = action;
-            assert_eq!(fixture.only(&limits).measured, "unknown", "{action:?}");
+            assert_eq!(
+                fixture.single_violation(&limits).measured,
+                "unknown",
+                "{action:?}"
+            );
         }
     }
 }

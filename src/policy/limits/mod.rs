@@ -44,7 +44,7 @@ pub(super) fn set_by(policy: &Policy) -> Vec<&'static Limit> {
 }
 
 /// Returns true if a policy has database limits.
-fn databases(policy: &Policy) -> bool {
+fn has_database_limits(policy: &Policy) -> bool {
     policy.limits.database.is_some()
 }
 
@@ -72,14 +72,14 @@ limits! {
     "respectBudgets" => amount::budgets, |it| it.limits.respect_budgets;
     "maxConcurrent" => time::max_concurrent, |it| it.limits.max_concurrent.is_some();
     "minInterval" => time::min_interval, |it| it.limits.min_interval.is_some();
-    "maxDuration" => time::max_duration, time::bounds_durations;
+    "maxDuration" => time::max_duration, time::limits_duration;
     "intensity" => intensity::intensity, |it| it.limits.intensity.is_some();
-    "database.primary" => database::primary, databases;
-    "database.quorum" => database::quorum, databases;
-    "database.maxUnits" => units::max_units, databases;
-    "database.state" => database::state, databases;
-    "database.maxReplicationLag" => database::lag, databases;
-    "database.backup" => backup::backup, databases;
+    "database.primary" => database::primary, has_database_limits;
+    "database.quorum" => database::quorum, has_database_limits;
+    "database.maxUnits" => units::max_units, has_database_limits;
+    "database.state" => database::state, has_database_limits;
+    "database.maxReplicationLag" => database::lag, has_database_limits;
+    "database.backup" => backup::backup, has_database_limits;
     "windows" => windows::windows, |it| it.windows.is_some();
 }
 
@@ -91,9 +91,9 @@ mod tests {
     use crate::policy::fixture::policy;
 
     #[test]
-    fn a_policy_that_limits_nothing_asks_only_what_every_policy_asks() {
+    fn empty_policy_checks_only_the_unconditional_limits() {
         let set = PolicySet::compile(&[policy(&json!({}))]).unwrap();
-        let held = format!("{:?}", set.policies()[0].held);
-        assert_eq!(held, "[every limit, protects, effects]");
+        let active = format!("{:?}", set.policies()[0].active_limits);
+        assert_eq!(active, "[every limit, protects, effects]");
     }
 }

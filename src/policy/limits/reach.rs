@@ -2,27 +2,31 @@
 
 use crate::fault::{Action, Effect};
 use crate::inventory::{Group, PodId};
-use crate::policy::account::listed;
-use crate::policy::context::{LimitContext, Reached, Seen};
-use crate::policy::remedy::Culprit;
+use crate::policy::account::matches_user;
+use crate::policy::context::{ApplicableFault, LimitContext, ReachedGroup};
+use crate::policy::remedy::LargestFault;
 use crate::policy::spec::limits::{Actions, OptIn, OptInScope};
 use crate::policy::spec::values::{ActionName, EffectName};
 use crate::policy::{Reason, Violation};
 use crate::selector::Labelled;
 
 /// Remedy for arbitrary code whose effect is unknown.
-const UNDERSTOOD: &str =
+const ARBITRARY_CODE_REMEDY: &str =
     "use a chaos object that selects pods, so that its blast radius can be computed";
 
 /// An unresolvable target exceeds every limit of every policy, because it may hit any pod.
 pub(super) fn unresolvable(context: &LimitContext<'_>) -> Vec<Violation> {
     let unknown = context.case.blast.unknown.iter();
-    let violation = |it: &crate::blast::Unknown| {
+    let violation = |it: &crate::blast::UnresolvedItem| {
         let fault = it.fault;
         let fault = fault.and_then(|fault| context.case.experiment.faults.get(fault));
         // Custom code can usually be replaced by a chaos object that firebreak understands.
-        let is_program = fault.is_some_and(|fault| fault.action == Action::ArbitraryCode);
-        let remedy = if is_program { UNDERSTOOD } else { "" };
+        let is_arbitrary_code = fault.is_some_and(|fault| fault.action == Action::ArbitraryCode);
+        let remedy = if is_arbitrary_code {
+            ARBITRARY_CODE_REMEDY
+        } else {
+            ""
+        };
         Violation {
             message: format!("the blast radius is unknown: {}", it.what),
             measured: it.what.clone(),
@@ -36,10 +40,14 @@ pub(super) fn unresolvable(context: &LimitContext<'_>) -> Vec<Violation> {
 }
 
 /// Completes a violation that only a different selector can resolve.
-fn selected(context: &LimitContext<'_>, reached: Reached<'_>, violation: Violation) -> Violation {
-    let culprit = Culprit::of(context, &reached.impact.faults);
+fn with_selector_field(
+    context: &LimitContext<'_>,
+    reached: ReachedGroup<'_>,
+    violation: Violation,
+) -> Violation {
+    let largest = LargestFault::of(context, &reached.impact.faults);
     Violation {
-        field: culprit.map(|it| it.selector_field()).unwrap_or_default(),
+        field: largest.map(|it| it.selector_field()).unwrap_or_default(),
         group: Some(reached.impact.group),
         ..violation
     }
@@ -49,13 +57,13 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
     if !context.policy.limits.protected {
         return Vec::new();
     }
-    let violation = |reached: &Reached<'_>| {
-        let (place, hit) = (reached.group, reached.impact.candidates);
+    let violation = |reached: &ReachedGroup<'_>| {
+        let (group, hit) = (reached.group, reached.impact.candidates);
         let violation = Violation {
             measured: hit.to_string(),
             permitted: "0".to_owned(),
             message: format!(
-                "{place} is protected from all chaos, but the experiment can hit {hit} of its pods"
+                "{group} is protected from all chaos, but the experiment can hit {hit} of its pods"
             ),
             remedy: format!(
                 "change the target so that it excludes namespace {}",
@@ -63,7 +71,7 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
             ),
             ..context.violation(Reason::ProtectedTarget, "protected")
         };
-        selected(context, *reached, violation)
+        with_selector_field(context, *reached, violation)
     };
     context.reached.iter().map(violation).collect()
 }
@@ -73,13 +81,13 @@ pub(super) fn opt_in(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     };
     let label = format!("{}={}", opt_in.label, opt_in.value);
-    let refused = context.reached.iter();
-    let refused = refused.filter(|reached| {
+    let denied = context.reached.iter();
+    let denied = denied.filter(|reached| {
         let pods = context.hit(reached.impact.group);
         !has_opted_in(context, reached.group, pods, opt_in)
     });
-    let violation = |reached: &Reached<'_>| {
-        let bearer = match opt_in.scope {
+    let violation = |reached: &ReachedGroup<'_>| {
+        let labelled = match opt_in.scope {
             OptInScope::Namespace => format!("namespace {}", reached.group.namespace),
             OptInScope::Pod => "every pod that can be hit".to_owned(),
             OptInScope::Either => format!(
@@ -91,12 +99,12 @@ pub(super) fn opt_in(context: &LimitContext<'_>) -> Vec<Violation> {
             measured: format!("no label {label}"),
             permitted: label.clone(),
             message: format!("{} has not opted in to chaos", reached.group),
-            remedy: format!("add the label {label} to {bearer}"),
+            remedy: format!("add the label {label} to {labelled}"),
             ..context.violation(Reason::OptInMissing, "optIn")
         };
-        selected(context, *reached, violation)
+        with_selector_field(context, *reached, violation)
     };
-    refused.map(violation).collect()
+    denied.map(violation).collect()
 }
 
 /// Returns true if the namespace or all of these pods have the opt-in label, depending on the
@@ -125,21 +133,22 @@ pub(super) fn accounts(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     };
     let user = &context.case.request.user;
-    if listed(&accounts.allow, user) {
+    if matches_user(&accounts.allow, user) {
         return Vec::new();
     }
     let reason = Reason::AccountDenied;
-    let permitted = either(&accounts.allow.join(" or "), "send the request as ", reason);
+    let permitted =
+        permitted_or_exemption(&accounts.allow.join(" or "), "send the request as ", reason);
     // The author of the parent is no longer known, and may never have been checked against this
     // policy.
-    let maker = context.maker().filter(|_| !user.name.is_empty());
-    let listed = maker.map(|maker| {
+    let parent = context.parent().filter(|_| !user.name.is_empty());
+    let parent_hint = parent.map(|parent| {
         format!(
-            "this object is created for {maker} by {}; add that user to accounts.allow",
+            "this object is created for {parent} by {}; add that user to accounts.allow",
             user.name
         )
     });
-    let remedies: Vec<String> = [permitted].into_iter().chain(listed).collect();
+    let remedies: Vec<String> = [permitted].into_iter().chain(parent_hint).collect();
     vec![Violation {
         measured: user.name.clone(),
         permitted: accounts.allow.join(", "),
@@ -153,32 +162,32 @@ pub(super) fn accounts(context: &LimitContext<'_>) -> Vec<Violation> {
 }
 
 /// Returns advice to use one of the permitted values, or an Exemption if the policy permits none.
-fn either(permitted: &str, before: &str, reason: Reason) -> String {
+fn permitted_or_exemption(permitted: &str, prefix: &str, reason: Reason) -> String {
     if permitted.is_empty() {
         return format!("create an Exemption that permits {}", reason.name());
     }
-    format!("{before}{permitted}")
+    format!("{prefix}{permitted}")
 }
 
 pub(super) fn actions(context: &LimitContext<'_>) -> Vec<Violation> {
     let Some(actions) = &context.policy.limits.actions else {
         return Vec::new();
     };
-    let refused = context.faults.iter();
-    let refused = refused.filter(|seen| !permits(actions, ActionName(seen.fault.action)));
-    let violation = |seen: &Seen<'_>| Violation {
-        measured: seen.fault.action.name().to_owned(),
-        permitted: permitted(actions),
-        message: format!("action {} is not allowed", seen.fault.action.name()),
-        field: seen.fault.field.clone(),
-        remedy: either(
-            &permitted(actions),
+    let denied = context.faults.iter();
+    let denied = denied.filter(|applicable| !permits(actions, ActionName(applicable.fault.action)));
+    let violation = |applicable: &ApplicableFault<'_>| Violation {
+        measured: applicable.fault.action.name().to_owned(),
+        permitted: describe_permitted(actions),
+        message: format!("action {} is not allowed", applicable.fault.action.name()),
+        field: applicable.fault.field.clone(),
+        remedy: permitted_or_exemption(
+            &describe_permitted(actions),
             "use an allowed action: ",
             Reason::ActionDenied,
         ),
         ..context.violation(Reason::ActionDenied, "actions")
     };
-    refused.map(violation).collect()
+    denied.map(violation).collect()
 }
 
 fn permits(actions: &Actions, action: ActionName) -> bool {
@@ -186,33 +195,36 @@ fn permits(actions: &Actions, action: ActionName) -> bool {
     lists(&actions.allow) != Some(false) && lists(&actions.deny) != Some(true)
 }
 
-fn permitted(actions: &Actions) -> String {
+fn describe_permitted(actions: &Actions) -> String {
     match (&actions.allow, &actions.deny) {
         (Some(allow), _) => join(allow),
         (None, deny) => format!("any but {}", join(deny.as_deref().unwrap_or_default())),
     }
 }
 
-fn join<T: ToString>(words: &[T]) -> String {
-    let words: Vec<String> = words.iter().map(ToString::to_string).collect();
-    words.join(", ")
+fn join<T: ToString>(items: &[T]) -> String {
+    let items: Vec<String> = items.iter().map(ToString::to_string).collect();
+    items.join(", ")
 }
 
 pub(super) fn effects(context: &LimitContext<'_>) -> Vec<Violation> {
-    let standing = [Effect::Down, Effect::Isolated, Effect::Degraded].map(EffectName);
+    let default_effects = [Effect::Down, Effect::Isolated, Effect::Degraded].map(EffectName);
     let permitted = context.policy.limits.effects.as_deref();
-    let permitted = permitted.unwrap_or(&standing);
-    let violation = |seen: &Seen<'_>| {
-        if permitted.contains(&EffectName(seen.fault.effect)) {
-            return damage(context, seen);
+    let permitted = permitted.unwrap_or(&default_effects);
+    let violation = |applicable: &ApplicableFault<'_>| {
+        if permitted.contains(&EffectName(applicable.fault.effect)) {
+            return check_corruption(context, applicable);
         }
-        let (effect, action) = (seen.fault.effect.name(), seen.fault.action.name());
+        let (effect, action) = (
+            applicable.fault.effect.name(),
+            applicable.fault.action.name(),
+        );
         Some(Violation {
             measured: effect.to_owned(),
             permitted: join(permitted),
             message: format!("{action} has the effect {effect}, which is not allowed"),
-            field: seen.fault.field.clone(),
-            remedy: either(
+            field: applicable.fault.field.clone(),
+            remedy: permitted_or_exemption(
                 &join(permitted),
                 "use a fault with an allowed effect: ",
                 Reason::EffectDenied,
@@ -225,28 +237,34 @@ pub(super) fn effects(context: &LimitContext<'_>) -> Vec<Violation> {
 
 /// A fault that can corrupt a database always requires an Exemption, with its reason and expiry,
 /// even if the policy lists the effect.
-fn damage(context: &LimitContext<'_>, seen: &Seen<'_>) -> Option<Violation> {
-    if seen.fault.effect != Effect::Corrupting {
+fn check_corruption(
+    context: &LimitContext<'_>,
+    applicable: &ApplicableFault<'_>,
+) -> Option<Violation> {
+    if applicable.fault.effect != Effect::Corrupting {
         return None;
     }
     let now = context.reached.iter();
-    let now = now.filter(|it| it.impact.faults.contains(&seen.index));
+    let now = now.filter(|it| it.impact.faults.contains(&applicable.index));
     // `addressable` includes databases without pods. Other workloads without pods are not
     // databases.
     let later = context.addressable.iter();
-    let later = later.filter(|(fault, _)| *fault == seen.index);
+    let later = later.filter(|(fault, _)| *fault == applicable.index);
     let mut all = now
         .map(|it| it.group)
         .chain(later.map(|(_, id)| context.inventory().group(*id)));
     let database = all.find(|group| group.database.is_some())?;
-    let (effect, action) = (seen.fault.effect.name(), seen.fault.action.name());
+    let (effect, action) = (
+        applicable.fault.effect.name(),
+        applicable.fault.action.name(),
+    );
     Some(Violation {
         measured: effect.to_owned(),
         permitted: "an Exemption".to_owned(),
         message: format!(
             "{action} has the effect {effect}, which no policy can allow on a database such as {database}"
         ),
-        field: seen.fault.field.clone(),
+        field: applicable.fault.field.clone(),
         remedy: "create an Exemption that permits EffectDenied".to_owned(),
         ..context.violation(Reason::EffectDenied, "effects")
     })
@@ -257,33 +275,33 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::blast::{BlastRadius, FaultReach, Unknown};
-    use crate::fault::{Aim, Fault, Lifetime};
+    use crate::blast::{BlastRadius, FaultReach, UnresolvedItem};
+    use crate::fault::{Fault, FaultTarget, Lifetime};
     use crate::inventory::GroupId;
     use crate::policy::fixture::{Fixture, object, without_pods};
 
     #[test]
-    fn what_is_protected_may_not_be_reached_at_all() {
-        Fixture::new(3, 1).keeps(&json!({"protected": false}));
-        let found = Fixture::new(3, 1).only(&json!({"protected": true}));
-        assert_eq!(found.reason, Reason::ProtectedTarget);
+    fn protected_pods_may_not_be_reached() {
+        Fixture::new(3, 1).assert_satisfies(&json!({"protected": false}));
+        let violation = Fixture::new(3, 1).single_violation(&json!({"protected": true}));
+        assert_eq!(violation.reason, Reason::ProtectedTarget);
         assert_eq!(
-            found.remedy,
+            violation.remedy,
             "change the target so that it excludes namespace shop"
         );
     }
 
     #[test]
-    fn an_opt_in_is_borne_by_the_namespace_or_by_every_pod() {
+    fn opt_in_label_must_be_on_namespace_or_every_pod() {
         let limits = |label: &str, value: &str, scope: &str| json!({"optIn": {"label": label, "value": value, "scope": scope}});
         let fixture = Fixture::new(3, 1);
-        fixture.keeps(&limits("environment", "production", "Namespace"));
-        fixture.keeps(&limits("environment", "production", "Either"));
-        fixture.keeps(&limits("app", "ledger", "Pod"));
-        fixture.keeps(&limits("app", "ledger", "Either"));
-        fixture.only(&limits("environment", "production", "Pod"));
-        fixture.only(&limits("app", "ledger", "Namespace"));
-        let some_pods = fixture.only(&limits("role", "replica", "Either"));
+        fixture.assert_satisfies(&limits("environment", "production", "Namespace"));
+        fixture.assert_satisfies(&limits("environment", "production", "Either"));
+        fixture.assert_satisfies(&limits("app", "ledger", "Pod"));
+        fixture.assert_satisfies(&limits("app", "ledger", "Either"));
+        fixture.single_violation(&limits("environment", "production", "Pod"));
+        fixture.single_violation(&limits("app", "ledger", "Namespace"));
+        let some_pods = fixture.single_violation(&limits("role", "replica", "Either"));
         assert_eq!(some_pods.reason, Reason::OptInMissing);
         assert!(
             some_pods.remedy.ends_with(
@@ -300,15 +318,15 @@ mod tests {
         let limits = json!({"accounts": {"allow": ["group:sre", "eva"]}});
         fixture.request.user.name = "adam".to_owned();
         assert_eq!(
-            fixture.only(&limits).message,
+            fixture.single_violation(&limits).message,
             "user \"adam\" is not allowed to start chaos on these pods"
         );
         fixture.request.user.groups.push("sre".to_owned());
-        fixture.keeps(&limits);
+        fixture.assert_satisfies(&limits);
     }
 
     #[test]
-    fn runs_of_a_schedule_are_told_who_has_to_be_listed() {
+    fn remedy_for_scheduled_run_names_the_account_to_allow() {
         let mut fixture = Fixture::new(3, 1);
         let limits = json!({"accounts": {"allow": ["group:sre"]}});
         let owner = json!({"kind": "Schedule", "name": "nightly", "controller": true});
@@ -317,24 +335,28 @@ mod tests {
             "metadata": {"name": "nightly-x7f2p", "namespace": "db", "ownerReferences": [owner]},
         })));
         let tool = crate::fault::TOOLS[0].0;
-        for (user, told) in [(tool, true), ("adam", false)] {
+        for (user, names_parent) in [(tool, true), ("adam", false)] {
             fixture.request.user.name = user.to_owned();
-            let remedy = fixture.only(&limits).remedy;
+            let remedy = fixture.single_violation(&limits).remedy;
             assert!(remedy.starts_with("send the request as group:sre"));
-            assert_eq!(remedy.contains("Schedule db/nightly"), told, "{remedy}");
-            assert_eq!(remedy.contains(user), told, "{remedy}");
+            assert_eq!(
+                remedy.contains("Schedule db/nightly"),
+                names_parent,
+                "{remedy}"
+            );
+            assert_eq!(remedy.contains(user), names_parent, "{remedy}");
         }
     }
 
     #[test]
-    fn where_nothing_is_permitted_an_exemption_is() {
+    fn remedy_for_empty_allow_list_is_an_exemption() {
         let nothing = [
             (json!({"accounts": {"allow": []}}), "AccountDenied"),
             (json!({"actions": {"allow": []}}), "ActionDenied"),
             (json!({"effects": []}), "EffectDenied"),
         ];
         for (limits, reason) in nothing {
-            let remedy = Fixture::new(3, 1).only(&limits).remedy;
+            let remedy = Fixture::new(3, 1).single_violation(&limits).remedy;
             let expected = format!("create an Exemption that permits {reason}");
             assert_eq!(remedy, expected, "{limits}");
         }
@@ -343,46 +365,49 @@ mod tests {
     #[test]
     fn actions_are_allowed_or_denied_by_name() {
         let mut fixture = Fixture::new(3, 1);
-        fixture.keeps(&json!({"actions": {"allow": ["PodFailure"]}}));
-        fixture.keeps(&json!({"actions": {"deny": ["KernelFault"]}}));
+        fixture.assert_satisfies(&json!({"actions": {"allow": ["PodFailure"]}}));
+        fixture.assert_satisfies(&json!({"actions": {"deny": ["KernelFault"]}}));
         fixture.fault().action = Action::KernelFault;
-        let found = fixture.only(&json!({"actions": {"allow": ["PodFailure"]}}));
-        assert_eq!(found.remedy, "use an allowed action: PodFailure");
-        let found = fixture.only(&json!({"actions": {"deny": ["KernelFault"]}}));
-        assert_eq!(found.permitted, "any but KernelFault");
+        let violation = fixture.single_violation(&json!({"actions": {"allow": ["PodFailure"]}}));
+        assert_eq!(violation.remedy, "use an allowed action: PodFailure");
+        let violation = fixture.single_violation(&json!({"actions": {"deny": ["KernelFault"]}}));
+        assert_eq!(violation.permitted, "any but KernelFault");
     }
 
     #[test]
-    fn corruption_is_permitted_only_where_it_is_named() {
+    fn corrupting_effect_must_be_listed_explicitly() {
         let mut fixture = Fixture::new(3, 1);
-        fixture.keeps(&json!({}));
+        fixture.assert_satisfies(&json!({}));
         fixture.fault().effect = Effect::Corrupting;
-        assert_eq!(fixture.only(&json!({})).reason, Reason::EffectDenied);
-        fixture.keeps(&json!({"effects": ["Corrupting"]}));
+        assert_eq!(
+            fixture.single_violation(&json!({})).reason,
+            Reason::EffectDenied
+        );
+        fixture.assert_satisfies(&json!({"effects": ["Corrupting"]}));
         fixture.fault().effect = Effect::Down;
-        fixture.only(&json!({"effects": ["Degraded"]}));
+        fixture.single_violation(&json!({"effects": ["Degraded"]}));
     }
 
     #[test]
-    fn no_policy_permits_to_damage_the_data_of_a_database() {
+    fn no_policy_allows_corrupting_a_database() {
         let limits = json!({"effects": ["Down", "Corrupting"]});
         let mut fixture = Fixture::database(3, 1);
-        fixture.keeps(&limits);
+        fixture.assert_satisfies(&limits);
         fixture.fault().effect = Effect::Corrupting;
-        let found = fixture.only(&limits);
-        assert_eq!(found.reason, Reason::EffectDenied);
+        let violation = fixture.single_violation(&limits);
+        assert_eq!(violation.reason, Reason::EffectDenied);
         assert_eq!(
-            found.message,
+            violation.message,
             "PodFailure has the effect Corrupting, which no policy can allow on a database such \
              as StatefulSet shop/ledger"
         );
         // A different fault of the experiment hits the database.
         fixture.impact().faults.clear();
-        fixture.keeps(&limits);
+        fixture.assert_satisfies(&limits);
     }
 
     #[test]
-    fn nor_that_of_a_database_that_has_no_pods_yet() {
+    fn no_policy_allows_corrupting_a_database_without_pods() {
         let mut fixture = Fixture::new(3, 1);
         fixture.inventory = without_pods("postgresql");
         fixture.fault().effect = Effect::Corrupting;
@@ -395,53 +420,56 @@ mod tests {
             faults: vec![waits],
             ..BlastRadius::default()
         };
-        let found = fixture.only(&json!({"effects": ["Corrupting"]}));
-        assert_eq!(found.reason, Reason::EffectDenied);
-        assert_eq!(found.permitted, "an Exemption");
+        let violation = fixture.single_violation(&json!({"effects": ["Corrupting"]}));
+        assert_eq!(violation.reason, Reason::EffectDenied);
+        assert_eq!(violation.permitted, "an Exemption");
     }
 
     #[test]
-    fn what_cannot_be_resolved_is_over_every_limit() {
+    fn unresolvable_target_violates_every_policy() {
         let mut fixture = Fixture::new(3, 1);
-        fixture.blast.unknown.push(Unknown {
+        fixture.blast.unknown.push(UnresolvedItem {
             fault: Some(0),
             what: "a disk of the cloud is detached".to_owned(),
         });
-        let found = fixture.only(&json!({}));
-        assert_eq!(found.reason, Reason::Unresolvable);
+        let violation = fixture.single_violation(&json!({}));
+        assert_eq!(violation.reason, Reason::Unresolvable);
         assert_eq!(
-            found.message,
+            violation.message,
             "the blast radius is unknown: a disk of the cloud is detached"
         );
-        assert_eq!(found.remedy, "");
+        assert_eq!(violation.remedy, "");
     }
 
     #[test]
-    fn a_program_that_cannot_be_told_has_a_way_to_be_judged() {
+    fn arbitrary_code_has_a_remedy() {
         let mut fixture = Fixture::new(3, 1);
         fixture.fault().action = Action::ArbitraryCode;
-        fixture.blast.unknown.push(Unknown {
+        fixture.blast.unknown.push(UnresolvedItem {
             fault: Some(0),
             what: "a script".to_owned(),
         });
-        assert_eq!(fixture.only(&json!({})).remedy, UNDERSTOOD);
+        assert_eq!(
+            fixture.single_violation(&json!({})).remedy,
+            ARBITRARY_CODE_REMEDY
+        );
     }
 
     #[test]
     fn a_fault_that_reaches_only_others_is_not_judged() {
         let mut fixture = Fixture::new(3, 1);
         let endless = Fault {
-            aim: Aim::Pods(fixture.target().clone()),
+            aim: FaultTarget::Pods(fixture.target().clone()),
             lifetime: Lifetime::Forever,
             ..fixture.fault().clone()
         };
         fixture.experiment.faults.push(endless);
         fixture.blast.faults.push(FaultReach::default());
-        fixture.keeps(&json!({"maxDuration": "5m"}));
+        fixture.assert_satisfies(&json!({"maxDuration": "5m"}));
         fixture.blast.faults[1].candidates = vec![crate::inventory::PodId(2)];
-        fixture.only(&json!({"maxDuration": "5m"}));
+        fixture.single_violation(&json!({"maxDuration": "5m"}));
         fixture.blast.faults[1].candidates.clear();
         fixture.impact().faults.push(1);
-        fixture.only(&json!({"maxDuration": "5m"}));
+        fixture.single_violation(&json!({"maxDuration": "5m"}));
     }
 }

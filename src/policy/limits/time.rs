@@ -5,16 +5,16 @@ use std::time::Duration;
 use crate::blast;
 use crate::calendar::format_duration;
 use crate::fault::{Action, Lifetime};
-use crate::inventory::{Active, Past};
-use crate::policy::context::{LimitContext, Reached, Seen, begins_later};
-use crate::policy::spec::values::{ActionName, Span};
+use crate::inventory::{ActiveExperiment, PastExperiment};
+use crate::policy::context::{ApplicableFault, LimitContext, ReachedGroup, starts_later};
+use crate::policy::spec::values::{ActionName, DurationString};
 use crate::policy::{Policy, Reason, Violation};
 
 pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
     let Some(limit) = context.policy.limits.max_concurrent else {
         return Vec::new();
     };
-    let crowded = context.reached.iter().filter_map(|reached| {
+    let violations = context.reached.iter().filter_map(|reached| {
         let others: Vec<String> = context
             .others(reached.impact.group)
             .map(|other| other.experiment.object.to_string())
@@ -35,15 +35,15 @@ pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
             ..context.violation(Reason::ConcurrencyExceeded, "maxConcurrent")
         })
     });
-    crowded.collect()
+    violations.collect()
 }
 
 /// Tolerance on `minInterval` after an experiment that has ended: Kubernetes timestamps have a
 /// resolution of one second, and controllers do not create objects exactly on time.
-const SLACK: Duration = Duration::from_secs(5);
+const INTERVAL_TOLERANCE: Duration = Duration::from_secs(5);
 
 pub(super) fn min_interval(context: &LimitContext<'_>) -> Vec<Violation> {
-    let Some(Span(limit)) = context.policy.limits.min_interval else {
+    let Some(DurationString(limit)) = context.policy.limits.min_interval else {
         return Vec::new();
     };
     let schedule = context.case.experiment.schedule.as_ref();
@@ -59,17 +59,17 @@ pub(super) fn min_interval(context: &LimitContext<'_>) -> Vec<Violation> {
             "increase the interval to {} or more",
             format_duration(limit)
         ),
-        ..interval(context, &format_duration(schedule.shortest_gap), limit)
+        ..interval_violation(context, &format_duration(schedule.shortest_gap), limit)
     });
     let mut all: Vec<Violation> = own.into_iter().collect();
     for reached in &context.reached {
-        all.extend(follows(context, *reached, limit));
-        all.extend(comes_after(context, *reached, limit));
+        all.extend(check_interval_after_live(context, *reached, limit));
+        all.extend(check_interval_after_finished(context, *reached, limit));
     }
     all
 }
 
-fn interval(context: &LimitContext<'_>, measured: &str, limit: Duration) -> Violation {
+fn interval_violation(context: &LimitContext<'_>, measured: &str, limit: Duration) -> Violation {
     Violation {
         measured: measured.to_owned(),
         permitted: format_duration(limit),
@@ -78,7 +78,11 @@ fn interval(context: &LimitContext<'_>, measured: &str, limit: Duration) -> Viol
 }
 
 /// Returns a violation for each live experiment on the group that started too recently.
-fn follows(context: &LimitContext<'_>, reached: Reached<'_>, limit: Duration) -> Vec<Violation> {
+fn check_interval_after_live(
+    context: &LimitContext<'_>,
+    reached: ReachedGroup<'_>,
+    limit: Duration,
+) -> Vec<Violation> {
     let others = context.others(reached.impact.group);
     let recent = others.filter_map(|other| {
         let since = other
@@ -89,7 +93,7 @@ fn follows(context: &LimitContext<'_>, reached: Reached<'_>, limit: Duration) ->
         if since.is_some_and(|since| since >= limit) {
             return None;
         }
-        Some(too_soon(context, (reached, other), since, limit))
+        Some(too_soon_violation(context, reached, other, since, limit))
     });
     recent.collect()
 }
@@ -97,49 +101,52 @@ fn follows(context: &LimitContext<'_>, reached: Reached<'_>, limit: Duration) ->
 /// Returns a violation if the last finished experiment on the group hit it too recently. Schedules
 /// are skipped, because each run is judged when it is created. Undeclared requests such as pod
 /// deletions are skipped too, because they may be repairing the damage.
-fn comes_after(
+fn check_interval_after_finished(
     context: &LimitContext<'_>,
-    reached: Reached<'_>,
+    reached: ReachedGroup<'_>,
     limit: Duration,
 ) -> Option<Violation> {
     let (case, inventory) = (context.case, context.inventory());
-    let strikes_now = !begins_later(case.experiment) && !case.experiment.dormant;
-    if !strikes_now || !case.experiment.declared {
+    let starts_now = !starts_later(case.experiment) && !case.experiment.dormant;
+    if !starts_now || !case.experiment.declared {
         return None;
     }
-    let since = |past: &Past| {
+    let since = |past: &PastExperiment| {
         let since = case.now.duration_since(past.struck);
         Duration::try_from(since).unwrap_or_default()
     };
-    let is_recent = |past: &&Past| since(past).saturating_add(SLACK) < limit;
+    let is_recent = |past: &&PastExperiment| since(past).saturating_add(INTERVAL_TOLERANCE) < limit;
     let recent = inventory.past().iter().take_while(is_recent);
-    let mut here = recent.filter(|it| blast::reaches(it, reached.impact.group, inventory));
+    let mut on_group = recent.filter(|it| blast::reaches(it, reached.impact.group, inventory));
     // An experiment whose reservation lasts until its pods have recovered still counts as live.
-    let last =
-        here.find(|it| !is_kin(context, it) && !inventory.is_live(&it.was.experiment.object))?;
+    let last = on_group
+        .find(|it| !is_related(context, it) && !inventory.is_live(&it.was.experiment.object))?;
     let since = Some(since(last));
-    Some(too_soon(context, (reached, &last.was), since, limit))
+    Some(too_soon_violation(
+        context, reached, &last.was, since, limit,
+    ))
 }
 
 /// Returns true if a finished experiment is this same one being continued, or has the same parent
 /// schedule or workflow, whose intervals were judged with the parent. An object that does not exist
 /// yet has no children, even if other objects name it as their parent.
-fn is_kin(context: &LimitContext<'_>, past: &Past) -> bool {
+fn is_related(context: &LimitContext<'_>, past: &PastExperiment) -> bool {
     let own = &context.case.experiment.object;
     let inventory = context.inventory();
-    let outermost = |maker| inventory.outermost(maker);
-    let maker = context.maker().map(outermost);
+    let outermost = |parent| inventory.root_parent(parent);
+    let parent = context.parent().map(outermost);
     let other = past.maker.as_ref().map(outermost);
-    let made_alike = maker.is_some() && other == maker;
-    let made_by_own = other == Some(own) && inventory.has_seen(own);
+    let is_sibling = parent.is_some() && other == parent;
+    let is_child = other == Some(own) && inventory.has_chaos_object(own);
     // A restarted Litmus ChaosEngine runs all of its experiments again.
-    let anew = own.kind == "ChaosEngine" && context.case.request.old_object.is_some();
-    past.was.experiment.object == *own && !anew || made_by_own || made_alike
+    let is_restart = own.kind == "ChaosEngine" && context.case.request.old_object.is_some();
+    past.was.experiment.object == *own && !is_restart || is_child || is_sibling
 }
 
-fn too_soon(
+fn too_soon_violation(
     context: &LimitContext<'_>,
-    (reached, other): (Reached<'_>, &Active),
+    reached: ReachedGroup<'_>,
+    other: &ActiveExperiment,
     since: Option<Duration>,
     limit: Duration,
 ) -> Violation {
@@ -155,49 +162,52 @@ fn too_soon(
         ),
         remedy: remedy.unwrap_or_default(),
         group: Some(reached.impact.group),
-        ..interval(context, &measured, limit)
+        ..interval_violation(context, &measured, limit)
     }
 }
 
 /// Returns true if a policy limits the duration of any action.
-pub(super) fn bounds_durations(policy: &Policy) -> bool {
+pub(super) fn limits_duration(policy: &Policy) -> bool {
     policy.limits.max_duration.is_some() || !policy.limits.max_durations.is_empty()
 }
 
 pub(super) fn max_duration(context: &LimitContext<'_>) -> Vec<Violation> {
-    let over = context.faults.iter().filter_map(|seen| {
-        let (limit, bound) = bound(context, seen.fault.action)?;
-        too_long(context, *seen, (limit, bound))
+    let violations = context.faults.iter().filter_map(|applicable| {
+        let (limit, bound) = duration_limit(context, applicable.fault.action)?;
+        check_duration(context, *applicable, limit, bound)
     });
-    over.collect()
+    violations.collect()
 }
 
 /// The limit that a maximum duration comes from.
 #[derive(Clone, Copy)]
-enum Bound {
+enum DurationLimit {
     General,
-    Own,
+    PerAction,
 }
 
 /// Returns the smaller of the duration limits for an action, and its source.
-fn bound(context: &LimitContext<'_>, action: Action) -> Option<(Bound, Duration)> {
+fn duration_limit(context: &LimitContext<'_>, action: Action) -> Option<(DurationLimit, Duration)> {
     let limits = &context.policy.limits;
-    let general = limits.max_duration.map(|span| (Bound::General, span.0));
+    let general = limits
+        .max_duration
+        .map(|span| (DurationLimit::General, span.0));
     let own = limits.max_durations.get(&ActionName(action));
-    let own = own.map(|span| (Bound::Own, span.0));
+    let own = own.map(|span| (DurationLimit::PerAction, span.0));
     match (general, own) {
         (Some(general), Some(own)) if general.1 < own.1 => Some(general),
         (general, own) => own.or(general),
     }
 }
 
-fn too_long(
+fn check_duration(
     context: &LimitContext<'_>,
-    seen: Seen<'_>,
-    (limit, bound): (Bound, Duration),
+    applicable: ApplicableFault<'_>,
+    limit: DurationLimit,
+    bound: Duration,
 ) -> Option<Violation> {
-    let action = seen.fault.action.name();
-    let (reason, measured) = match seen.fault.lifetime {
+    let action = applicable.fault.action.name();
+    let (reason, measured) = match applicable.fault.lifetime {
         Lifetime::Instant | Lifetime::Never => return None,
         Lifetime::For(lasts) if lasts <= bound => return None,
         Lifetime::For(lasts) => (Reason::DurationExceeded, Some(format_duration(lasts))),
@@ -209,16 +219,16 @@ fn too_long(
         None => format!("{action} never ends, but the maximum duration is {permitted}"),
     };
     let limit = match limit {
-        Bound::General => "maxDuration".to_owned(),
-        Bound::Own => format!("maxDurations.{action}"),
+        DurationLimit::General => "maxDuration".to_owned(),
+        DurationLimit::PerAction => format!("maxDurations.{action}"),
     };
     Some(Violation {
         measured: measured.unwrap_or_else(|| "no end".to_owned()),
         message,
         remedy: format!("set the duration to {permitted} or less"),
         permitted,
-        field: match seen.fault.duration_field.as_str() {
-            "" => seen.fault.field.clone(),
+        field: match applicable.fault.duration_field.as_str() {
+            "" => applicable.fault.field.clone(),
             field => field.to_owned(),
         },
         ..context.violation(reason, &limit)
@@ -230,59 +240,59 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::inventory::live;
+    use crate::inventory::find_live;
     use crate::policy::fixture::{Fixture, every_ten_minutes, object};
 
     #[test]
-    fn the_smaller_bound_on_the_duration_counts() {
+    fn smaller_duration_limit_applies() {
         let mut fixture = Fixture::new(3, 1);
         let limits = json!({"maxDuration": "10m", "maxDurations": {"PodFailure": "5m"}});
-        fixture.keeps(&limits);
+        fixture.assert_satisfies(&limits);
         fixture.fault().lifetime = Lifetime::For(Duration::from_secs(301));
-        let found = fixture.only(&limits);
+        let violation = fixture.single_violation(&limits);
         assert_eq!(
-            found.message,
+            violation.message,
             "PodFailure lasts 5m1s, which exceeds the limit of 5m"
         );
-        assert_eq!(found.limit, "maxDurations.PodFailure");
+        assert_eq!(violation.limit, "maxDurations.PodFailure");
         assert_eq!(
-            (found.field.as_str(), found.remedy.as_str()),
+            (violation.field.as_str(), violation.remedy.as_str()),
             ("spec.duration", "set the duration to 5m or less")
         );
-        fixture.keeps(&json!({"maxDurations": {"NetworkPartition": "1m"}}));
-        let found =
-            fixture.only(&json!({"maxDuration": "1m", "maxDurations": {"PodFailure": "5m"}}));
-        assert_eq!(found.limit, "maxDuration");
+        fixture.assert_satisfies(&json!({"maxDurations": {"NetworkPartition": "1m"}}));
+        let violation = fixture
+            .single_violation(&json!({"maxDuration": "1m", "maxDurations": {"PodFailure": "5m"}}));
+        assert_eq!(violation.limit, "maxDuration");
         // If both limits are equal, the one for the action is reported.
-        let found =
-            fixture.only(&json!({"maxDuration": "5m", "maxDurations": {"PodFailure": "5m"}}));
-        assert_eq!(found.limit, "maxDurations.PodFailure");
+        let violation = fixture
+            .single_violation(&json!({"maxDuration": "5m", "maxDurations": {"PodFailure": "5m"}}));
+        assert_eq!(violation.limit, "maxDurations.PodFailure");
     }
 
     #[test]
-    fn what_nothing_ends_is_over_every_bound_and_an_instant_is_under_all() {
+    fn endless_fault_exceeds_any_duration_and_instant_fault_none() {
         let mut fixture = Fixture::new(3, 1);
         fixture.fault().lifetime = Lifetime::Forever;
-        let found = fixture.only(&json!({"maxDuration": "24h"}));
-        assert_eq!(found.reason, Reason::DurationMissing);
+        let violation = fixture.single_violation(&json!({"maxDuration": "24h"}));
+        assert_eq!(violation.reason, Reason::DurationMissing);
         for lifetime in [Lifetime::Instant, Lifetime::Never] {
             fixture.fault().lifetime = lifetime;
-            fixture.keeps(&json!({"maxDuration": "1s"}));
+            fixture.assert_satisfies(&json!({"maxDuration": "1s"}));
         }
     }
 
     #[test]
-    fn experiments_on_one_group_are_counted_with_the_new_one() {
-        let fixture = Fixture::new(3, 1).live(None);
-        fixture.keeps(&json!({"maxConcurrent": 2}));
-        let found = fixture.only(&json!({"maxConcurrent": 1}));
-        assert_eq!(found.reason, Reason::ConcurrencyExceeded);
+    fn concurrency_includes_the_new_experiment() {
+        let fixture = Fixture::new(3, 1).with_live_experiment(None);
+        fixture.assert_satisfies(&json!({"maxConcurrent": 2}));
+        let violation = fixture.single_violation(&json!({"maxConcurrent": 1}));
+        assert_eq!(violation.reason, Reason::ConcurrencyExceeded);
         assert!(
-            found.message.contains("PodChaos chaos-testing/other"),
+            violation.message.contains("PodChaos chaos-testing/other"),
             "{}",
-            found.message
+            violation.message
         );
-        Fixture::new(3, 1).keeps(&json!({"maxConcurrent": 1}));
+        Fixture::new(3, 1).assert_satisfies(&json!({"maxConcurrent": 1}));
     }
 
     #[test]
@@ -290,49 +300,54 @@ mod tests {
         let limits = json!({"minInterval": "10m"});
         let at = |text: &str| Some(text.parse().unwrap());
         Fixture::new(3, 1)
-            .live(at("2026-11-21T09:50:00Z"))
-            .keeps(&limits);
-        let found = Fixture::new(3, 1)
-            .live(at("2026-11-21T09:51:00Z"))
-            .only(&limits);
-        assert_eq!(found.remedy, "retry in 1m");
+            .with_live_experiment(at("2026-11-21T09:50:00Z"))
+            .assert_satisfies(&limits);
+        let violation = Fixture::new(3, 1)
+            .with_live_experiment(at("2026-11-21T09:51:00Z"))
+            .single_violation(&limits);
+        assert_eq!(violation.remedy, "retry in 1m");
         Fixture::new(3, 1)
-            .live(at("2026-11-21T10:01:00Z"))
-            .only(&limits);
+            .with_live_experiment(at("2026-11-21T10:01:00Z"))
+            .single_violation(&limits);
         assert_eq!(
-            Fixture::new(3, 1).live(None).only(&limits).measured,
+            Fixture::new(3, 1)
+                .with_live_experiment(None)
+                .single_violation(&limits)
+                .measured,
             "an unknown time"
         );
     }
 
     #[test]
-    fn an_experiment_that_is_changed_does_not_follow_itself() {
+    fn updated_experiment_does_not_follow_itself() {
         let event = json!({"operation": "Apply", "type": "Succeeded",
             "timestamp": "2026-11-21T09:55:00Z"});
         let record = json!({"id": "shop/ledger-0", "phase": "Injected", "events": [event]});
-        let over = object(json!({
+        let finished = object(json!({
             "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "metadata": {"name": "kill-half", "namespace": "chaos-testing"},
             "spec": {"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["shop"]}},
             "status": {"experiment": {"containerRecords": [record], "desiredPhase": "Run"}},
         }));
         let mut fixture = Fixture::new(3, 1);
-        let live = live(std::slice::from_ref(&over), &fixture.inventory);
+        let live = find_live(std::slice::from_ref(&finished), &fixture.inventory);
         fixture.inventory = fixture.inventory.with_live(live);
-        fixture.request.old_object = Some(over);
+        fixture.request.old_object = Some(finished);
         let limits = json!({"minInterval": "10m"});
-        fixture.keeps(&limits);
+        fixture.assert_satisfies(&limits);
         fixture.experiment.object.name = "another".to_owned();
-        assert_eq!(fixture.only(&limits).measured, "5m");
+        assert_eq!(fixture.single_violation(&limits).measured, "5m");
     }
 
     #[test]
-    fn runs_of_a_schedule_keep_their_distance() {
+    fn schedule_must_respect_min_interval() {
         let mut fixture = Fixture::new(3, 1);
         fixture.experiment.schedule = Some(every_ten_minutes());
-        fixture.keeps(&json!({"minInterval": "10m"}));
+        fixture.assert_satisfies(&json!({"minInterval": "10m"}));
         assert_eq!(
-            fixture.only(&json!({"minInterval": "11m"})).field,
+            fixture
+                .single_violation(&json!({"minInterval": "11m"}))
+                .field,
             "spec.schedule"
         );
     }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::inventory::Quorum;
-use crate::policy::context::{LimitContext, Reached};
-use crate::policy::remedy::Culprit;
+use crate::policy::context::{LimitContext, ReachedGroup};
+use crate::policy::remedy::LargestFault;
 use crate::policy::{Reason, Violation};
 
 pub(super) fn max_units(context: &LimitContext<'_>) -> Vec<Violation> {
@@ -12,19 +12,20 @@ pub(super) fn max_units(context: &LimitContext<'_>) -> Vec<Violation> {
     let Some(limit) = limits.and_then(|it| it.max_units) else {
         return Vec::new();
     };
-    let mut resources = BTreeMap::<[&str; 4], Vec<Reached<'_>>>::new();
+    let mut resources = BTreeMap::<[&str; 4], Vec<ReachedGroup<'_>>>::new();
     for reached in context.reached.iter().filter(|it| is_unit(it)) {
         let key = reached.group.resource();
         resources.entry(key).or_default().push(*reached);
     }
-    let over = |units: &Vec<Reached<'_>>| at_once(context, units) > limit;
-    let over = resources.into_values().filter(over);
-    over.map(|units| violation(context, &units, limit))
+    let exceeding = |units: &Vec<ReachedGroup<'_>>| max_units_hit(context, units) > limit;
+    let exceeding = resources.into_values().filter(exceeding);
+    exceeding
+        .map(|units| violation(context, &units, limit))
         .collect()
 }
 
 /// Members that no quorum needs, such as non-voting ones, do not count as a unit.
-fn is_unit(reached: &Reached<'_>) -> bool {
+fn is_unit(reached: &ReachedGroup<'_>) -> bool {
     let group = reached.group;
     let needed = |quorum| quorum != Quorum::None;
     let database = group.database.as_ref();
@@ -34,13 +35,13 @@ fn is_unit(reached: &Reached<'_>) -> bool {
 
 /// Returns the maximum number of units that are hit at once, which cannot exceed the number of pods
 /// hit.
-fn at_once(context: &LimitContext<'_>, units: &[Reached<'_>]) -> u32 {
+fn max_units_hit(context: &LimitContext<'_>, units: &[ReachedGroup<'_>]) -> u32 {
     let units = u32::try_from(units.len()).unwrap_or(u32::MAX);
     units.min(context.case.blast.pods)
 }
 
-fn violation(context: &LimitContext<'_>, units: &[Reached<'_>], limit: u32) -> Violation {
-    let measured = at_once(context, units);
+fn violation(context: &LimitContext<'_>, units: &[ReachedGroup<'_>], limit: u32) -> Violation {
+    let measured = max_units_hit(context, units);
     let names = units.iter().map(|reached| reached.group.unit.as_str());
     let names = names.collect::<Vec<_>>().join(", ");
     let first = units.first().map(|reached| reached.group);
@@ -49,7 +50,7 @@ fn violation(context: &LimitContext<'_>, units: &[Reached<'_>], limit: u32) -> V
         .iter()
         .flat_map(|reached| reached.impact.faults.clone())
         .collect();
-    let culprit = Culprit::of(context, &faults);
+    let largest = LargestFault::of(context, &faults);
     Violation {
         measured: measured.to_string(),
         permitted: limit.to_string(),
@@ -57,7 +58,7 @@ fn violation(context: &LimitContext<'_>, units: &[Reached<'_>], limit: u32) -> V
             "hitting {measured} units of {} at once ({names}) exceeds the limit of {limit}",
             resource.unwrap_or_default()
         ),
-        field: culprit.map(|it| it.selector_field()).unwrap_or_default(),
+        field: largest.map(|it| it.selector_field()).unwrap_or_default(),
         remedy: format!("select members of at most {limit} of these units"),
         group: units.first().map(|reached| reached.impact.group),
         ..context.violation(Reason::MaxUnitsExceeded, "database.maxUnits")
@@ -73,23 +74,26 @@ mod tests {
     use crate::policy::fixture::Fixture;
 
     #[test]
-    fn a_resource_that_is_one_database_has_no_units() {
+    fn unsharded_database_has_no_units() {
         let limits = json!({"database": {"maxUnits": 1}});
         let mut fixture = Fixture::database(3, 2);
-        fixture.facts().quorum = Quorum::Majority(3);
-        fixture.keeps(&limits);
+        fixture.database_mut().quorum = Quorum::Majority(3);
+        fixture.assert_satisfies(&limits);
     }
 
     #[test]
-    fn a_unit_of_which_no_member_is_hit_does_not_count() {
+    fn unit_without_hits_does_not_count() {
         let limits = json!({"database": {"maxUnits": 1}});
         let mut fixture = Fixture::database(3, 2);
-        fixture.facts().quorum = Quorum::Majority(3);
+        fixture.database_mut().quorum = Quorum::Majority(3);
         fixture.group.unit = "shard-0".into();
         let second = fixture.impact().clone();
         fixture.blast.impacts.push(second);
-        assert_eq!(fixture.only(&limits).reason, Reason::MaxUnitsExceeded);
+        assert_eq!(
+            fixture.single_violation(&limits).reason,
+            Reason::MaxUnitsExceeded
+        );
         fixture.impact().hits = 0;
-        fixture.keeps(&limits);
+        fixture.assert_satisfies(&limits);
     }
 }

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::calendar::{Closure, Windows};
+use crate::calendar::{ClosedReason, Windows};
 use crate::fault::{Fault, Lifetime};
-use crate::policy::context::{LimitContext, Reached, begins_later};
+use crate::policy::context::{LimitContext, ReachedGroup, starts_later};
 use crate::policy::windows::{PolicyWindows, describe_start, reason};
 use crate::policy::{Reason, Violation};
 
@@ -19,33 +19,37 @@ pub(super) fn windows(context: &LimitContext<'_>) -> Vec<Violation> {
     };
     let experiment = context.case.experiment;
     // A ChaosSchedule that starts a single engine has no recurrence.
-    let starts = begins_later(experiment) || experiment.object.kind == "ChaosSchedule";
+    let starts = starts_later(experiment) || experiment.object.kind == "ChaosSchedule";
     let later = starts && experiment.tool.runs_are_objects();
     if later || context.faults.is_empty() {
         return Vec::new();
     }
     let parts = hours.parts().into_iter();
-    let mut all: Vec<Violation> = parts.filter_map(|part| closed(context, part)).collect();
+    let mut all: Vec<Violation> = parts
+        .filter_map(|part| check_closed(context, part))
+        .collect();
     if !hours.backups.is_empty() {
         let databases = context.reached.iter();
-        all.extend(databases.filter_map(|reached| backing_up(context, hours, *reached)));
+        all.extend(
+            databases.filter_map(|reached| check_backup_blackouts(context, hours, *reached)),
+        );
     }
     all
 }
 
-fn backing_up(
+fn check_backup_blackouts(
     context: &LimitContext<'_>,
     hours: &PolicyWindows,
-    reached: Reached<'_>,
+    reached: ReachedGroup<'_>,
 ) -> Option<Violation> {
-    let place = reached.group;
-    let violation = match hours.of_database(reached.group) {
-        Ok(windows) => closed(context, &windows).map(|violation| Violation {
-            message: format!("{} (scheduled backup of {place})", violation.message),
+    let group = reached.group;
+    let violation = match hours.backup_blackouts(reached.group) {
+        Ok(windows) => check_closed(context, &windows).map(|violation| Violation {
+            message: format!("{} (scheduled backup of {group})", violation.message),
             ..violation
         }),
         Err(error) => Some(Violation {
-            message: format!("cannot determine the backup schedule of {place}: {error}"),
+            message: format!("cannot determine the backup schedule of {group}: {error}"),
             ..context.violation(Reason::Blackout, "windows.blackouts")
         }),
     }?;
@@ -55,68 +59,75 @@ fn backing_up(
     })
 }
 
-fn closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violation> {
+fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violation> {
     let now = context.case.now;
-    let write = |instant: Timestamp| {
-        let local = instant.to_zoned(windows.zone.clone());
+    let format_time = |time: Timestamp| {
+        let local = time.to_zoned(windows.zone.clone());
         local.strftime("%a %Y-%m-%d %H:%M %Z").to_string()
     };
     if let Some(closed) = windows.closed(now) {
-        let again = closed.until.map(write);
-        let remedy = again.as_ref().map(|again| format!("retry at {again}"));
-        let opens = again.map_or_else(String::new, |again| format!(", which ends at {again}"));
+        let reopens = closed.until.map(format_time);
+        let remedy = reopens
+            .as_ref()
+            .map(|reopens| format!("retry at {reopens}"));
+        let opens =
+            reopens.map_or_else(String::new, |reopens| format!(", which ends at {reopens}"));
         return Some(Violation {
-            measured: write(now),
+            measured: format_time(now),
             message: match &closed.by {
-                Closure::OutsideHours => format!("{} is outside the allowed hours", write(now)),
-                Closure::Blackout(_) => format!("{} is in {}{opens}", write(now), closed.by),
+                ClosedReason::OutsideHours => {
+                    format!("{} is outside the allowed hours", format_time(now))
+                }
+                ClosedReason::Blackout(_) => {
+                    format!("{} is in {}{opens}", format_time(now), closed.by)
+                }
             },
             remedy: remedy.unwrap_or_default(),
-            ..closure(context, &closed.by)
+            ..closure_violation(context, &closed.by)
         });
     }
-    let last = context
+    let longest = context
         .faults
         .iter()
-        .map(|seen| seen.fault)
+        .map(|applicable| applicable.fault)
         .max_by_key(|fault| fault.lifetime)?;
-    let lasts = if context.case.experiment.goes_on() {
+    let duration = if context.case.experiment.repeats_unchecked() {
         Duration::MAX
     } else {
-        lasts(last)
+        duration_of(longest)
     };
-    let closing = windows.closes_within(now, lasts)?;
+    let closing = windows.closes_within(now, duration)?;
     Some(Violation {
-        measured: write(closing.at),
+        measured: format_time(closing.at),
         message: format!(
             "the experiment may still be running at {}, {}",
-            write(closing.at),
+            format_time(closing.at),
             describe_start(&closing.by)
         ),
-        field: last.duration_field.clone(),
+        field: longest.duration_field.clone(),
         remedy: format!(
             "shorten the duration so that the experiment ends by {}",
-            write(closing.at)
+            format_time(closing.at)
         ),
-        ..closure(context, &closing.by)
+        ..closure_violation(context, &closing.by)
     })
 }
 
-fn closure(context: &LimitContext<'_>, by: &Closure) -> Violation {
+fn closure_violation(context: &LimitContext<'_>, by: &ClosedReason) -> Violation {
     let limit = match by {
-        Closure::OutsideHours => "windows.allow",
-        Closure::Blackout(_) => "windows.blackouts",
+        ClosedReason::OutsideHours => "windows.allow",
+        ClosedReason::Blackout(_) => "windows.blackouts",
     };
     Violation {
         permitted: match by {
-            Closure::OutsideHours => "the hours allowed".to_owned(),
-            Closure::Blackout(_) => format!("not in {by}"),
+            ClosedReason::OutsideHours => "the hours allowed".to_owned(),
+            ClosedReason::Blackout(_) => format!("not in {by}"),
         },
         ..context.violation(reason(by), limit)
     }
 }
 
-fn lasts(fault: &Fault) -> Duration {
+fn duration_of(fault: &Fault) -> Duration {
     match fault.lifetime {
         Lifetime::For(duration) => duration,
         Lifetime::Forever => Duration::MAX,
@@ -132,35 +143,35 @@ mod tests {
     use crate::policy::fixture::Fixture;
 
     /// Returns the violation for a five-minute fault at this time on Saturday 2026-11-21.
-    fn at(hour: &str, windows: &Value) -> Option<Violation> {
+    fn violation_at(hour: &str, windows: &Value) -> Option<Violation> {
         let mut fixture = Fixture::database(3, 1);
         fixture
-            .facts()
+            .database_mut()
             .backup_schedules
             .push(("0 2 * * *".to_owned(), None));
         fixture.now = format!("2026-11-21T{hour}:00Z").parse().unwrap();
-        let found = fixture.under(&json!({"windows": windows}));
-        assert!(found.len() < 2, "{found:#?}");
-        found.into_iter().next()
+        let violations = fixture.violations(&json!({"windows": windows}));
+        assert!(violations.len() < 2, "{violations:#?}");
+        violations.into_iter().next()
     }
 
     #[test]
     fn an_experiment_starts_and_ends_within_the_hours() {
         let hours = json!({"timeZone": "Europe/Prague",
             "allow": [{"days": ["Sat"], "from": "09:00", "to": "16:00"}]});
-        assert_eq!(at("08:00", &hours), None);
+        assert_eq!(violation_at("08:00", &hours), None);
         assert_eq!(
-            at("14:55", &hours),
+            violation_at("14:55", &hours),
             None,
             "the fault ends exactly when the allowed hours do"
         );
-        let early = at("07:59", &hours).unwrap();
+        let early = violation_at("07:59", &hours).unwrap();
         assert_eq!(
             early.message,
             "Sat 2026-11-21 08:59 CET is outside the allowed hours"
         );
         assert_eq!(early.remedy, "retry at Sat 2026-11-21 09:00 CET");
-        let late = at("14:56", &hours).unwrap();
+        let late = violation_at("14:56", &hours).unwrap();
         assert_eq!(
             late.message,
             "the experiment may still be running at Sat 2026-11-21 16:00 CET, when the allowed hours end"
@@ -172,13 +183,16 @@ mod tests {
     }
 
     #[test]
-    fn a_blackout_that_recurs_closes_what_reaches_into_it() {
+    fn recurring_blackout_blocks_overlapping_faults() {
         let windows = json!({"blackouts": [
             {"name": "month-end", "schedule": "0 12 21 * *", "duration": "2h"}]});
-        assert_eq!(at("11:55", &windows), None);
-        assert_eq!(at("14:00", &windows), None);
-        assert_eq!(at("11:56", &windows).unwrap().reason, Reason::Blackout);
-        let inside = at("13:59", &windows).unwrap();
+        assert_eq!(violation_at("11:55", &windows), None);
+        assert_eq!(violation_at("14:00", &windows), None);
+        assert_eq!(
+            violation_at("11:56", &windows).unwrap().reason,
+            Reason::Blackout
+        );
+        let inside = violation_at("13:59", &windows).unwrap();
         assert_eq!(
             inside.message,
             "Sat 2026-11-21 13:59 UTC is in blackout month-end, which ends at Sat 2026-11-21 14:00 UTC"
@@ -186,67 +200,67 @@ mod tests {
     }
 
     #[test]
-    fn what_is_outside_the_hours_and_in_a_blackout_is_both() {
+    fn hours_and_blackout_are_reported_separately() {
         let mut fixture = Fixture::new(3, 1);
         fixture.now = "2026-11-21T12:30:00Z".parse().unwrap();
         let windows = json!({"allow": [{"from": "13:00", "to": "14:00"}], "blackouts": [
             {"name": "freeze", "from": "2026-11-21T12:00:00Z", "to": "2026-11-21T13:00:00Z"}]});
-        let found = fixture.under(&json!({"windows": windows}));
-        let reasons: Vec<Reason> = found.iter().map(|it| it.reason).collect();
+        let violations = fixture.violations(&json!({"windows": windows}));
+        let reasons: Vec<Reason> = violations.iter().map(|it| it.reason).collect();
         assert_eq!(reasons, [Reason::OutsideWindow, Reason::Blackout]);
     }
 
     #[test]
-    fn a_blackout_that_happens_once_has_both_ends() {
+    fn one_time_blackout_has_start_and_end() {
         let windows = json!({"blackouts": [
             {"name": "freeze", "from": "2026-11-21T12:00:00Z", "to": "2026-11-21T13:00:00Z"}]});
-        assert_eq!(at("11:00", &windows), None);
-        assert!(at("12:30", &windows).is_some());
-        assert_eq!(at("13:00", &windows), None);
+        assert_eq!(violation_at("11:00", &windows), None);
+        assert!(violation_at("12:30", &windows).is_some());
+        assert_eq!(violation_at("13:00", &windows), None);
     }
 
     #[test]
-    fn a_database_is_left_alone_while_it_backs_itself_up() {
-        let windows = |more: &str| {
+    fn database_is_protected_during_scheduled_backup() {
+        let windows = |duration: &str| {
             let mut blackout = json!({"name": "backups", "fromDatabaseBackups": true});
-            if !more.is_empty() {
-                blackout["duration"] = json!(more);
+            if !duration.is_empty() {
+                blackout["duration"] = json!(duration);
             }
             json!({"blackouts": [blackout]})
         };
-        assert_eq!(at("01:00", &windows("")), None);
+        assert_eq!(violation_at("01:00", &windows("")), None);
         assert_eq!(
-            at("03:00", &windows("")),
+            violation_at("03:00", &windows("")),
             None,
             "the default backup duration of one hour has passed"
         );
-        let found = at("02:59", &windows("")).unwrap();
+        let violation = violation_at("02:59", &windows("")).unwrap();
         assert!(
-            found
+            violation
                 .message
                 .contains("scheduled backup of StatefulSet shop/ledger")
         );
-        assert!(at("03:00", &windows("90m")).is_some());
+        assert!(violation_at("03:00", &windows("90m")).is_some());
         assert!(
-            at("01:56", &windows("")).is_some(),
+            violation_at("01:56", &windows("")).is_some(),
             "the fault would overlap the backup"
         );
     }
 
     #[test]
-    fn a_schedule_of_backups_that_cannot_be_read_closes() {
+    fn invalid_backup_schedule_fails_closed() {
         let mut fixture = Fixture::database(3, 1);
         fixture
-            .facts()
+            .database_mut()
             .backup_schedules
             .push(("often".to_owned(), None));
         let blackout = json!({"name": "backups", "fromDatabaseBackups": true});
-        let found = fixture.under(&json!({"windows": {"blackouts": [blackout]}}));
-        assert_eq!(found[0].reason, Reason::Blackout);
+        let violations = fixture.violations(&json!({"windows": {"blackouts": [blackout]}}));
+        assert_eq!(violations[0].reason, Reason::Blackout);
     }
 
     #[test]
-    fn a_schedule_is_not_held_against_windows() {
+    fn schedule_is_not_checked_against_windows() {
         let mut fixture = Fixture::new(3, 1);
         fixture.experiment.schedule = Some(crate::fault::Recurrence {
             schedules: vec!["0 3 * * *".to_owned()],
@@ -255,36 +269,36 @@ mod tests {
             shortest_gap: Duration::from_hours(24),
         });
         let windows = json!({"allow": [{"days": ["Mon"], "from": "09:00", "to": "16:00"}]});
-        assert_eq!(fixture.under(&json!({"windows": windows})), Vec::new());
+        assert_eq!(fixture.violations(&json!({"windows": windows})), Vec::new());
     }
 
     #[test]
-    fn nor_is_a_schedule_that_starts_a_single_run() {
+    fn single_run_schedule_is_not_checked_against_windows() {
         let mut fixture = Fixture::new(3, 1);
         let windows = json!({"allow": [{"days": ["Mon"], "from": "09:00", "to": "16:00"}]});
-        assert_eq!(fixture.under(&json!({"windows": windows})).len(), 1);
+        assert_eq!(fixture.violations(&json!({"windows": windows})).len(), 1);
         fixture.experiment.tool = crate::fault::Tool::Litmus;
         fixture.experiment.object.kind = "ChaosSchedule".to_owned();
-        assert_eq!(fixture.under(&json!({"windows": windows})), Vec::new());
+        assert_eq!(fixture.violations(&json!({"windows": windows})), Vec::new());
     }
 
     #[test]
-    fn what_a_workload_starts_anew_strikes_at_any_time() {
+    fn fault_restarted_by_a_workload_can_run_at_any_time() {
         let windows = json!({"allow": [{"from": "09:00", "to": "16:00"}]});
         let mut fixture = Fixture::new(3, 1);
         fixture.fault().lifetime = Lifetime::Instant;
-        assert_eq!(fixture.under(&json!({"windows": windows})), Vec::new());
+        assert_eq!(fixture.violations(&json!({"windows": windows})), Vec::new());
         for (group, kind) in [("apps", "Deployment"), ("", "ReplicationController")] {
             fixture.experiment.object.group = group.to_owned();
             fixture.experiment.object.kind = kind.to_owned();
-            let found = fixture.under(&json!({"windows": windows}));
-            let reasons: Vec<Reason> = found.iter().map(|it| it.reason).collect();
+            let violations = fixture.violations(&json!({"windows": windows}));
+            let reasons: Vec<Reason> = violations.iter().map(|it| it.reason).collect();
             assert_eq!(reasons, [Reason::OutsideWindow], "{kind}");
         }
     }
 
     #[test]
-    fn of_several_faults_the_longest_is_held_against_a_blackout() {
+    fn longest_fault_is_checked_against_blackouts() {
         let mut fixture = Fixture::new(3, 1);
         let short = fixture.fault().clone();
         let long = Fault {
@@ -297,17 +311,17 @@ mod tests {
         fixture.impact().faults = vec![0, 1, 2];
         let windows = json!({"blackouts": [
             {"name": "freeze", "from": "2026-11-21T12:00:00Z", "to": "2026-11-21T13:00:00Z"}]});
-        let found = fixture.under(&json!({"windows": windows}));
-        let fields: Vec<&str> = found.iter().map(|it| it.field.as_str()).collect();
+        let violations = fixture.violations(&json!({"windows": windows}));
+        let fields: Vec<&str> = violations.iter().map(|it| it.field.as_str()).collect();
         assert_eq!(fields, ["spec.longest"]);
     }
 
     #[test]
-    fn what_never_ends_reaches_into_every_blackout() {
+    fn endless_fault_overlaps_every_future_blackout() {
         let mut fixture = Fixture::new(3, 1);
         fixture.fault().lifetime = Lifetime::Forever;
         let windows = json!({"blackouts": [
             {"name": "freeze", "from": "2027-11-21T12:00:00Z", "to": "2027-11-21T13:00:00Z"}]});
-        assert_eq!(fixture.under(&json!({"windows": windows})).len(), 1);
+        assert_eq!(fixture.violations(&json!({"windows": windows})).len(), 1);
     }
 }

@@ -1,75 +1,75 @@
 //! Compiles the expressions of a policy into programs that can be evaluated against a case.
 
+use super::names::{IDENTIFIER, NAME, NameFormat, REASON};
 use super::shapes::environment;
-use super::words::{IDENTIFIER, NAME, REASON, Spelling};
 use crate::cel::{Environment, Program, Type};
 use crate::object::Unreadable;
 use crate::policy::spec::{BlastRadiusPolicySpec, ConditionSpec, RuleSpec, VariableSpec};
 
 /// Maximum number of variables, of rules, and of conditions in a policy.
-const MOST: usize = 64;
+const MAX_ENTRIES: usize = 64;
 
 /// Maximum length of a message, in bytes.
-const LONGEST_MESSAGE: usize = 1024;
+const MAX_MESSAGE_BYTES: usize = 1024;
 
 /// Field that Kubernetes exposes to expressions but firebreak does not. Treating it as absent would
 /// give a different result, so expressions that mention it are rejected.
-const UNREAD: &str = "managedFields";
+const UNSUPPORTED_FIELD: &str = "managedFields";
 
 /// The compiled expressions of one policy.
 #[derive(Debug, Default)]
-pub(in crate::policy) struct Rules {
+pub(in crate::policy) struct CompiledRules {
     /// Match conditions. The policy applies only if all are true.
-    pub(super) conditions: Vec<Named>,
+    pub(super) conditions: Vec<NamedProgram>,
     /// The policy's own variables. Each may read the preceding ones.
-    pub(super) variables: Vec<Named>,
+    pub(super) variables: Vec<NamedProgram>,
     /// Rules that must evaluate to true.
-    pub(super) musts: Vec<Rule>,
+    pub(super) rules: Vec<Rule>,
 }
 
 /// A named program.
 #[derive(Debug)]
-pub(super) struct Named {
+pub(super) struct NamedProgram {
     pub(super) name: String,
-    pub(super) program: Program,
+    pub(super) compile_expression: Program,
 }
 
 /// A compiled rule.
 #[derive(Debug)]
 pub(super) struct Rule {
     pub(super) name: String,
-    pub(super) program: Program,
+    pub(super) compile_expression: Program,
     pub(super) message: Option<String>,
     /// Compiled `messageExpression`.
-    pub(super) teller: Option<Program>,
+    pub(super) message_program: Option<Program>,
     /// Custom reason that the policy specifies for a violation.
     pub(super) reason: Option<String>,
 }
 
-impl Rules {
+impl CompiledRules {
     /// Compiles the expressions of a policy.
     ///
     /// # Errors
     ///
     /// Returns every validation and compile error.
     pub(in crate::policy) fn compile(
-        written: &BlastRadiusPolicySpec,
+        spec: &BlastRadiusPolicySpec,
     ) -> Result<Self, Vec<Unreadable>> {
         let mut compiler = Compiler {
             environment: environment(),
-            problems: Vec::new(),
+            errors: Vec::new(),
         };
         // Conditions are compiled first because, as in Kubernetes, they cannot read the policy's
         // variables.
         let rules = Self {
-            conditions: compiler.conditions(&written.match_conditions),
-            variables: compiler.variables(&written.variables),
-            musts: compiler.rules(&written.rules),
+            conditions: compiler.conditions(&spec.match_conditions),
+            variables: compiler.variables(&spec.variables),
+            rules: compiler.rules(&spec.rules),
         };
-        if compiler.problems.is_empty() {
+        if compiler.errors.is_empty() {
             Ok(rules)
         } else {
-            Err(compiler.problems)
+            Err(compiler.errors)
         }
     }
 }
@@ -77,27 +77,27 @@ impl Rules {
 /// Compiles expressions one by one and collects their errors.
 struct Compiler {
     environment: Environment,
-    problems: Vec<Unreadable>,
+    errors: Vec<Unreadable>,
 }
 
 /// Location of an expression: its field path, and the kind and name of its list entry.
-struct Place<'a> {
+struct ExpressionLocation<'a> {
     field: String,
-    what: &'static str,
+    kind: &'static str,
     name: &'a str,
 }
 
 impl Compiler {
-    fn refuse(&mut self, field: String, found: impl Into<String>, expected: &str) {
-        let problem = Unreadable::new(field, found, expected);
-        self.problems.push(problem);
+    fn reject(&mut self, field: String, found: impl Into<String>, expected: &str) {
+        let error = Unreadable::new(field, found, expected);
+        self.errors.push(error);
     }
 
     /// Rejects a list that is too long, and names that are invalid or duplicated.
-    fn names(&mut self, list: &str, names: &[&String], spelling: &Spelling) {
-        if names.len() > MOST {
-            let expected = format!("at most {MOST}");
-            self.refuse(
+    fn validate_names(&mut self, list: &str, names: &[&String], format: &NameFormat) {
+        if names.len() > MAX_ENTRIES {
+            let expected = format!("at most {MAX_ENTRIES}");
+            self.reject(
                 list.to_owned(),
                 format!("{} entries", names.len()),
                 &expected,
@@ -105,39 +105,47 @@ impl Compiler {
         }
         for (index, name) in names.iter().enumerate() {
             let field = || format!("{list}[{index}].name");
-            if !(spelling.fits)(name) {
-                self.refuse(field(), format!("{name:?}"), spelling.expected);
+            if !(format.is_valid)(name) {
+                self.reject(field(), format!("{name:?}"), format.expected);
             } else if names.iter().take(index).any(|other| other == name) {
-                self.refuse(field(), format!("duplicate name {name:?}"), "a unique name");
+                self.reject(field(), format!("duplicate name {name:?}"), "a unique name");
             }
         }
     }
 
-    fn program(&mut self, place: &Place<'_>, source: &str) -> Option<Program> {
-        if source.contains(UNREAD) {
-            let found = format!("{} {:?} reads {UNREAD}", place.what, place.name);
+    fn compile_expression(
+        &mut self,
+        location: &ExpressionLocation<'_>,
+        source: &str,
+    ) -> Option<Program> {
+        if source.contains(UNSUPPORTED_FIELD) {
+            let found = format!(
+                "{} {:?} reads {UNSUPPORTED_FIELD}",
+                location.kind, location.name
+            );
             let expected = "an expression that does not use this field, which is dropped when objects are parsed";
-            self.refuse(place.field.clone(), found, expected);
+            self.reject(location.field.clone(), found, expected);
             return None;
         }
         match self.environment.compile(source) {
             Ok(program) => Some(program),
-            Err(refusal) => {
-                let found = format!("{} {:?}, {refusal}", place.what, place.name);
-                self.refuse(place.field.clone(), found, "");
+            Err(error) => {
+                let found = format!("{} {:?}, {error}", location.kind, location.name);
+                self.reject(location.field.clone(), found, "");
                 None
             }
         }
     }
 
     /// Compiles an expression that must return exactly this type, as Kubernetes requires.
-    fn typed(
+    fn compile_typed(
         &mut self,
-        place: &Place<'_>,
+        location: &ExpressionLocation<'_>,
         source: &str,
-        (kind, expected): (&Type, &str),
+        kind: &Type,
+        expected: &str,
     ) -> Option<Program> {
-        let program = self.program(place, source)?;
+        let program = self.compile_expression(location, source)?;
         if program.output() == kind {
             return Some(program);
         }
@@ -160,113 +168,133 @@ impl Compiler {
             | Type::Record(_)
             | Type::Param(_) => format!("returns `{}`", program.output()),
         };
-        let found = format!("{} {:?} {found}", place.what, place.name);
-        self.refuse(place.field.clone(), found, expected);
+        let found = format!("{} {:?} {found}", location.kind, location.name);
+        self.reject(location.field.clone(), found, expected);
         None
     }
 
-    fn conditions(&mut self, written: &[ConditionSpec]) -> Vec<Named> {
+    fn conditions(&mut self, specs: &[ConditionSpec]) -> Vec<NamedProgram> {
         const LIST: &str = "spec.matchConditions";
-        let names: Vec<&String> = written.iter().map(|it| &it.name).collect();
-        self.names(LIST, &names, &NAME);
+        let names: Vec<&String> = specs.iter().map(|it| &it.name).collect();
+        self.validate_names(LIST, &names, &NAME);
         let mut conditions = Vec::new();
-        for (index, it) in written.iter().enumerate() {
-            let place = Place {
+        for (index, it) in specs.iter().enumerate() {
+            let location = ExpressionLocation {
                 field: format!("{LIST}[{index}].expression"),
-                what: "condition",
+                kind: "condition",
                 name: &it.name,
             };
-            let program = self.typed(&place, &it.expression, TRUTH);
-            conditions.extend(program.map(|program| Named {
+            let program =
+                self.compile_typed(&location, &it.expression, BOOL_RESULT.0, BOOL_RESULT.1);
+            conditions.extend(program.map(|program| NamedProgram {
                 name: it.name.clone(),
-                program,
+                compile_expression: program,
             }));
         }
         conditions
     }
 
-    fn variables(&mut self, written: &[VariableSpec]) -> Vec<Named> {
+    fn variables(&mut self, specs: &[VariableSpec]) -> Vec<NamedProgram> {
         const LIST: &str = "spec.variables";
-        let names: Vec<&String> = written.iter().map(|it| &it.name).collect();
-        self.names(LIST, &names, &IDENTIFIER);
+        let names: Vec<&String> = specs.iter().map(|it| &it.name).collect();
+        self.validate_names(LIST, &names, &IDENTIFIER);
         let mut variables = Vec::new();
-        for (index, it) in written.iter().enumerate() {
-            let place = Place {
+        for (index, it) in specs.iter().enumerate() {
+            let location = ExpressionLocation {
                 field: format!("{LIST}[{index}].expression"),
-                what: "variable",
+                kind: "variable",
                 name: &it.name,
             };
             // Declare a placeholder for a variable that does not compile, to avoid follow-on
             // errors.
-            let program = self.program(&place, &it.expression);
-            let stand_in = || self.environment.compile("dyn(null)").ok();
-            let Some(program) = program.or_else(stand_in) else {
+            let program = self.compile_expression(&location, &it.expression);
+            let placeholder = || self.environment.compile("dyn(null)").ok();
+            let Some(program) = program.or_else(placeholder) else {
                 continue;
             };
             let name = it.name.clone();
             self.environment
                 .declare(&format!("variables.{name}"), &program);
-            variables.push(Named { name, program });
+            variables.push(NamedProgram {
+                name,
+                compile_expression: program,
+            });
         }
         variables
     }
 
-    fn rules(&mut self, written: &[RuleSpec]) -> Vec<Rule> {
+    fn rules(&mut self, specs: &[RuleSpec]) -> Vec<Rule> {
         const LIST: &str = "spec.rules";
-        let names: Vec<&String> = written.iter().map(|it| &it.name).collect();
-        self.names(LIST, &names, &NAME);
-        let rules = written.iter().enumerate();
+        let names: Vec<&String> = specs.iter().map(|it| &it.name).collect();
+        self.validate_names(LIST, &names, &NAME);
+        let rules = specs.iter().enumerate();
         let rules = rules.filter_map(|(index, it)| self.rule(&format!("{LIST}[{index}]"), it));
         rules.collect()
     }
 
-    fn rule(&mut self, field: &str, written: &RuleSpec) -> Option<Rule> {
-        let place = |part: &str| Place {
+    fn rule(&mut self, field: &str, spec: &RuleSpec) -> Option<Rule> {
+        let location = |part: &str| ExpressionLocation {
             field: format!("{field}.{part}"),
-            what: "rule",
-            name: &written.name,
+            kind: "rule",
+            name: &spec.name,
         };
-        self.words(&place, written);
-        let expression = written.expression.as_str();
-        let program = self.typed(&place("expression"), expression, TRUTH);
-        let told = written.message_expression.as_deref();
-        let teller = told.and_then(|it| self.typed(&place("messageExpression"), it, TEXT));
+        self.validate_reason_and_message(&location, spec);
+        let expression = spec.expression.as_str();
+        let program = self.compile_typed(
+            &location("expression"),
+            expression,
+            BOOL_RESULT.0,
+            BOOL_RESULT.1,
+        );
+        let message_source = spec.message_expression.as_deref();
+        let message_program = message_source.and_then(|it| {
+            self.compile_typed(
+                &location("messageExpression"),
+                it,
+                STRING_RESULT.0,
+                STRING_RESULT.1,
+            )
+        });
         Some(Rule {
-            name: written.name.clone(),
-            program: program?,
-            message: written.message.clone(),
-            teller,
-            reason: written.reason.clone(),
+            name: spec.name.clone(),
+            compile_expression: program?,
+            message: spec.message.clone(),
+            message_program,
+            reason: spec.reason.clone(),
         })
     }
 
     /// Rejects an invalid reason or message.
-    fn words<'a>(&mut self, place: &impl Fn(&str) -> Place<'a>, written: &RuleSpec) {
-        let reason = written.reason.as_deref();
-        if let Some(reason) = reason.filter(|it| !(REASON.fits)(it)) {
-            self.refuse(
-                place("reason").field,
+    fn validate_reason_and_message<'a>(
+        &mut self,
+        location: &impl Fn(&str) -> ExpressionLocation<'a>,
+        spec: &RuleSpec,
+    ) {
+        let reason = spec.reason.as_deref();
+        if let Some(reason) = reason.filter(|it| !(REASON.is_valid)(it)) {
+            self.reject(
+                location("reason").field,
                 format!("{reason:?}"),
                 REASON.expected,
             );
         }
-        let message = written.message.as_deref();
-        if let Some(message) = message.filter(|it| !is_message(it)) {
-            let expected = format!("a single line of at most {LONGEST_MESSAGE} bytes");
-            self.refuse(place("message").field, format!("{message:?}"), &expected);
+        let message = spec.message.as_deref();
+        if let Some(message) = message.filter(|it| !is_valid_message(it)) {
+            let expected = format!("a single line of at most {MAX_MESSAGE_BYTES} bytes");
+            self.reject(location("message").field, format!("{message:?}"), &expected);
         }
     }
 }
 
-const TRUTH: (&Type, &str) = (&Type::Bool, "a bool expression, such as `value == true`");
+const BOOL_RESULT: (&Type, &str) = (&Type::Bool, "a bool expression, such as `value == true`");
 
-const TEXT: (&Type, &str) = (
+const STRING_RESULT: (&Type, &str) = (
     &Type::String,
     "a string expression, such as `string(value)`",
 );
 
-fn is_message(text: &str) -> bool {
-    !text.trim().is_empty() && !text.contains(['\n', '\r']) && text.len() <= LONGEST_MESSAGE
+fn is_valid_message(text: &str) -> bool {
+    !text.trim().is_empty() && !text.contains(['\n', '\r']) && text.len() <= MAX_MESSAGE_BYTES
 }
 
 #[cfg(test)]
@@ -278,20 +306,20 @@ mod tests {
     use crate::policy::fixture::policy;
 
     #[test]
-    fn as_many_rules_as_are_permitted_compile_and_one_more_does_not() {
+    fn number_of_rules_is_limited() {
         let compiles = |count: usize| {
             let rule =
                 |at: usize| json!({"name": format!("few-{at}"), "expression": "blast.hits > 5"});
             let rules: Vec<Value> = (0..count).map(rule).collect();
             PolicySet::compile(&[policy(&json!({"rules": rules}))]).is_ok()
         };
-        assert!(compiles(MOST));
-        assert!(!compiles(MOST + 1));
+        assert!(compiles(MAX_ENTRIES));
+        assert!(!compiles(MAX_ENTRIES + 1));
     }
 
     #[test]
-    fn a_message_may_be_as_long_as_is_said() {
-        assert!(is_message(&"a".repeat(LONGEST_MESSAGE)));
-        assert!(!is_message(&"a".repeat(LONGEST_MESSAGE + 1)));
+    fn message_length_is_limited() {
+        assert!(is_valid_message(&"a".repeat(MAX_MESSAGE_BYTES)));
+        assert!(!is_valid_message(&"a".repeat(MAX_MESSAGE_BYTES + 1)));
     }
 }

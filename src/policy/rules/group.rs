@@ -5,65 +5,68 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::reach::{Victim, victims};
-use super::record::{instant, int, items, maybe, record, span, text, texts, truth, view};
+use super::blast::{PodView, pod_views};
+use super::record::{
+    boolean, int, items, nullable_duration, nullable_record, nullable_timestamp, record,
+    string_list, text, view,
+};
 use crate::blast::Impact;
-use crate::inventory::{Backup, Database, Group, Inventory, PodId, Quorum, Writer};
+use crate::inventory::{Database, Group, Inventory, LastBackup, PodId, Quorum, Writer};
 use crate::policy::limits::age_of;
 
 /// Worst case for one database or workload.
 #[derive(Debug)]
-pub(super) struct Hurt<'c> {
+pub(super) struct GroupImpact<'c> {
     impact: &'c Impact,
     group: &'c Group,
     inventory: &'c Inventory,
-    quorum: Option<Majority>,
-    database: Option<Engine<'c>>,
-    members: OnceLock<Vec<Victim<'c>>>,
+    quorum: Option<QuorumView>,
+    database: Option<DatabaseView<'c>>,
+    members: OnceLock<Vec<PodView<'c>>>,
 }
 
 /// Quorum size, and whether it survives the worst case.
 #[derive(Debug)]
-struct Majority {
+struct QuorumView {
     needs: u32,
     kept: bool,
 }
 
 /// State of a database.
 #[derive(Debug)]
-struct Engine<'c> {
+struct DatabaseView<'c> {
     database: &'c Database,
     group: &'c Group,
     inventory: &'c Inventory,
-    backup: Saved<'c>,
+    backup: BackupView<'c>,
 }
 
 /// Newest backup of a database.
 #[derive(Debug)]
-struct Saved<'c> {
-    backup: &'c Backup,
+struct BackupView<'c> {
+    backup: &'c LastBackup,
     restored: Option<Timestamp>,
     now: Timestamp,
 }
 
-impl<'c> Hurt<'c> {
+impl<'c> GroupImpact<'c> {
     pub(super) fn new(impact: &'c Impact, inventory: &'c Inventory, now: Timestamp) -> Self {
         let group = inventory.group(impact.group);
         let database = group.database.as_ref();
-        let ruled = database.filter(|database| database.quorum != Quorum::None);
+        let with_quorum = database.filter(|database| database.quorum != Quorum::None);
         Self {
             impact,
             group,
             inventory,
-            quorum: ruled.map(|database| Majority {
+            quorum: with_quorum.map(|database| QuorumView {
                 needs: database.quorum.needs(),
                 kept: impact.quorum_kept.unwrap_or(true),
             }),
-            database: database.map(|database| Engine {
+            database: database.map(|database| DatabaseView {
                 database,
                 group,
                 inventory,
-                backup: Saved {
+                backup: BackupView {
                     backup: &database.backup,
                     restored: database.restored,
                     now,
@@ -73,34 +76,34 @@ impl<'c> Hurt<'c> {
         }
     }
 
-    fn share(&self) -> i64 {
+    fn hit_percent(&self) -> i64 {
         let (hits, size) = (self.impact.hits, self.impact.size.max(1));
         (i64::from(hits) * 100 + i64::from(size) - 1) / i64::from(size)
     }
 }
 
-impl Saved<'_> {
+impl BackupView<'_> {
     /// Returns the time since the backup finished, or `None` if there is none or it is unknown.
     fn age(&self) -> Option<Duration> {
         match self.backup {
-            Backup::At(finished) => age_of(*finished, self.now),
-            Backup::Never | Backup::Unknown(_) => None,
+            LastBackup::At(finished) => age_of(*finished, self.now),
+            LastBackup::Never | LastBackup::Unknown(_) => None,
         }
     }
 
     fn known(&self) -> bool {
-        *self.backup == Backup::Never || self.age().is_some()
+        *self.backup == LastBackup::Never || self.age().is_some()
     }
 
     fn finished(&self) -> Option<Timestamp> {
         match self.backup {
-            Backup::At(finished) if self.known() => Some(*finished),
-            Backup::At(_) | Backup::Never | Backup::Unknown(_) => None,
+            LastBackup::At(finished) if self.known() => Some(*finished),
+            LastBackup::At(_) | LastBackup::Never | LastBackup::Unknown(_) => None,
         }
     }
 }
 
-impl<'c> Engine<'c> {
+impl<'c> DatabaseView<'c> {
     /// Returns the names of the members that may be the primary.
     fn writers(&self) -> impl Iterator<Item = &'c str> {
         let (group, inventory) = (self.group, self.inventory);
@@ -114,11 +117,11 @@ impl<'c> Engine<'c> {
 
 record! {
     /// The quorum that a database needs to serve.
-    QUORUM = "Quorum" of Majority {
+    QUORUM = "Quorum" of QuorumView {
         "needs": "int", |it| int(it.needs),
             "Minimum number of healthy members that the database needs to serve.",
             "blast.groups.all(group, group.quorum == null || group.healthy > group.quorum.needs)";
-        "kept": "bool", |it| truth(it.kept),
+        "kept": "bool", |it| boolean(it.kept),
             "True if the quorum survives the worst case.",
             "blast.groups.all(group, group.quorum == null || group.quorum.kept)";
     }
@@ -126,17 +129,17 @@ record! {
 
 record! {
     /// The newest backup of a database.
-    BACKUP = "Backup" of Saved<'_> {
-        "known": "bool", |it| truth(it.known()),
+    BACKUP = "Backup" of BackupView<'_> {
+        "known": "bool", |it| boolean(it.known()),
             "True if the backup state is known. False for a backup whose finish time is in the future.",
             "blast.groups.all(group, group.database == null || group.database.backup.known)";
-        "finished": "timestamp", |it| instant(it.finished()),
+        "finished": "timestamp", |it| nullable_timestamp(it.finished()),
             "Time at which the backup finished; `null` if there is no backup or the time is unknown.",
             "blast.groups.all(group, group.database == null || group.database.backup.finished != null)";
-        "age": "duration", |it| span(it.age()),
+        "age": "duration", |it| nullable_duration(it.age()),
             "Time since the backup finished; `null` if there is no backup or the time is unknown.",
             "blast.groups.all(group, group.database == null || group.database.backup.age <= duration('26h'))";
-        "restored": "timestamp", |it| instant(it.restored),
+        "restored": "timestamp", |it| nullable_timestamp(it.restored),
             "Time of the last restore of the database's backups, in place or into a new database (then that database's creation time); `null` if no restore is known. A successful backup is not a tested restore.",
             "blast.groups.all(group, group.database == null || group.database.backup.restored != null)";
     }
@@ -144,20 +147,20 @@ record! {
 
 record! {
     /// The state of a database, other than its pods.
-    DATABASE = "Database" of Engine<'_> {
+    DATABASE = "Database" of DatabaseView<'_> {
         "engine": "string", |it| text(&it.database.engine),
             "Database engine, such as `mysql`.",
             "blast.groups.all(group, group.database == null || group.database.engine != 'mysql')";
         "recognisedBy": "string", |it| text(&it.database.recognised_by),
             "Explanation of why it was recognized as a database.",
             "blast.groups.all(group, group.database == null || group.database.recognisedBy != '')";
-        "writers": "list(string)", |it| texts(it.writers()),
+        "writers": "list(string)", |it| string_list(it.writers()),
             "Names of the members that may be the primary; all members if the primary is unknown.",
             "blast.groups.all(group, group.database == null || group.database.writers.size() == 1)";
-        "writerKnown": "bool", |it| truth(matches!(it.database.writer, Writer::Known(_))),
+        "writerKnown": "bool", |it| boolean(matches!(it.database.writer, Writer::Known(_))),
             "True if the primary is known.",
             "blast.groups.all(group, group.database == null || group.database.writerKnown)";
-        "healthy": "bool", |it| truth(it.database.unhealthy.is_none()),
+        "healthy": "bool", |it| boolean(it.database.unhealthy.is_none()),
             "True if the database reports itself as healthy.",
             "blast.groups.all(group, group.database == null || group.database.healthy)";
         "unhealthy": "string", |it| text(it.database.unhealthy.as_deref().unwrap_or_default()),
@@ -166,16 +169,16 @@ record! {
         "busy": "string", |it| text(it.database.busy.as_deref().unwrap_or_default()),
             "Operation in progress, such as a backup; empty if there is none.",
             "blast.groups.all(group, group.database == null || group.database.busy == '')";
-        "paused": "bool", |it| truth(it.database.paused),
+        "paused": "bool", |it| boolean(it.database.paused),
             "True if the database is paused, hibernated or suspended.",
             "!blast.groups.exists(group, group.database != null && group.database.paused)";
-        "lag": "duration", |it| span(it.database.lag),
+        "lag": "duration", |it| nullable_duration(it.database.lag),
             "Replication lag; `null` if it is not reported.",
             "blast.groups.all(group, group.database == null || group.database.lag <= duration('30s'))";
         "backup": "Backup", |it| view(&it.backup),
             "Newest backup.",
             "blast.groups.all(group, group.database == null || group.database.backup.known)";
-        "pointInTime": "bool", |it| truth(it.database.point_in_time == Some(true)),
+        "pointInTime": "bool", |it| boolean(it.database.point_in_time == Some(true)),
             "True if point-in-time recovery is known to be possible.",
             "blast.groups.all(group, group.database == null || group.database.pointInTime)";
     }
@@ -183,7 +186,7 @@ record! {
 
 record! {
     /// The worst case for one database or workload.
-    GROUP = "Group" of Hurt<'_> {
+    GROUP = "Group" of GroupImpact<'_> {
         "kind": "string", |it| text(&it.group.kind),
             "Kind, such as `PerconaXtraDBCluster` or `StatefulSet`; `Pod` for a bare pod.",
             "blast.groups.all(group, group.kind != 'Pod')";
@@ -213,7 +216,7 @@ record! {
         "hits": "int", |it| int(it.impact.hits),
             "Maximum number of its pods that are hit at once, with any effect.",
             "blast.groups.all(group, group.hits <= 1)";
-        "share": "int", |it| int(it.share()),
+        "share": "int", |it| int(it.hit_percent()),
             "`hits` as a percentage of `size`, rounded up.",
             "blast.groups.all(group, group.share <= 34)";
         "lost": "int", |it| int(it.impact.lost),
@@ -221,33 +224,33 @@ record! {
             "blast.groups.all(group, group.lost <= 1)";
         "remaining": "int", |it| int(it.impact.remaining),
             "Number of healthy pods that remain in the worst case.", "blast.groups.all(group, group.remaining >= 2)";
-        "primary": "bool", |it| truth(it.impact.primary),
+        "primary": "bool", |it| boolean(it.impact.primary),
             "True if a member that may be the primary can be hit.",
             "!blast.groups.exists(group, group.primary)";
         "standbysLeft": "int", |it| it.impact.standbys_left.and_then(int),
             "Minimum number of healthy standbys that remain when the primary is lost; absent if no draw takes it down.",
             "blast.groups.all(group, group.?standbysLeft.orValue(1) >= 1)";
-        "quorum": "Quorum", |it| maybe(it.quorum.as_ref()),
+        "quorum": "Quorum", |it| nullable_record(it.quorum.as_ref()),
             "Quorum of the database; `null` if there is no quorum requirement.",
             "blast.groups.all(group, group.quorum == null || group.quorum.kept)";
         "effect": "string", |it| text(it.impact.effect.name()),
             "Worst effect on any of its pods: `Degraded`, `Isolated`, `Down` or `Corrupting`.",
             "blast.groups.all(group, group.effect != 'Corrupting')";
-        "effects": "list(string)", |it| texts(it.impact.effects.iter().map(|it| it.name())),
+        "effects": "list(string)", |it| string_list(it.impact.effects.iter().map(|it| it.name())),
             "All effects on its pods.",
             "blast.groups.all(group, !('Isolated' in group.effects))";
         "witness": "list(string)", |it| {
                 let names = it.impact.witness.iter();
-                texts(names.map(|id| it.inventory.pod(*id).name.as_str()))
+                string_list(names.map(|id| it.inventory.pod(*id).name.as_str()))
             },
             "Names of the pods in one worst-case draw.",
             "blast.groups.all(group, group.witness.size() <= 1)";
         "pods": "list(Pod)", |it| {
-                items(it.members.get_or_init(|| victims(&it.group.members, it.inventory)))
+                items(it.members.get_or_init(|| pod_views(&it.group.members, it.inventory)))
             },
             "All of its pods, whether or not they can be hit.",
             "blast.groups.all(group, group.pods.all(pod, pod.healthy))";
-        "database": "Database", |it| maybe(it.database.as_ref()),
+        "database": "Database", |it| nullable_record(it.database.as_ref()),
             "Database state; `null` if the group is not a database.",
             "blast.groups.all(group, group.database == null)";
     }
@@ -259,42 +262,43 @@ mod tests {
     use crate::policy::fixture::{Fixture, without_pods};
 
     #[test]
-    fn only_a_database_that_needs_so_many_members_has_a_quorum() {
+    fn quorum_is_set_only_for_databases_that_require_one() {
         let fixture = Fixture::new(3, 1);
         let needs = |inventory: &Inventory| {
-            let hurt = Hurt::new(&fixture.blast.impacts[0], inventory, fixture.now);
-            hurt.quorum.map(|it| it.needs)
+            let group_impact = GroupImpact::new(&fixture.blast.impacts[0], inventory, fixture.now);
+            group_impact.quorum.map(|it| it.needs)
         };
         assert_eq!(needs(&without_pods("etcd")), Some(2));
         assert_eq!(needs(&fixture.inventory), None);
     }
 
     #[test]
-    fn a_share_without_a_remainder_is_not_rounded() {
+    fn exact_percentage_is_not_rounded_up() {
         let fixture = Fixture::new(4, 1);
-        let hurt = Hurt::new(&fixture.blast.impacts[0], &fixture.inventory, fixture.now);
-        assert_eq!(hurt.share(), 25);
+        let group_impact =
+            GroupImpact::new(&fixture.blast.impacts[0], &fixture.inventory, fixture.now);
+        assert_eq!(group_impact.hit_percent(), 25);
     }
 
     #[test]
-    fn a_backup_is_known_unless_nothing_tells_it_or_it_finished_in_the_future() {
+    fn backup_is_known_unless_unreported_or_in_the_future() {
         let at = |text: &str| text.parse::<Timestamp>().unwrap();
         let now = at("2026-11-21T10:00:00Z");
         let (earlier, later) = (at("2026-11-21T09:00:00Z"), at("2026-11-22T10:00:00Z"));
         let cases = [
-            (Backup::At(earlier), true, Some(earlier)),
-            (Backup::At(later), false, None),
-            (Backup::Never, true, None),
-            (Backup::Unknown("not reported".to_owned()), false, None),
+            (LastBackup::At(earlier), true, Some(earlier)),
+            (LastBackup::At(later), false, None),
+            (LastBackup::Never, true, None),
+            (LastBackup::Unknown("not reported".to_owned()), false, None),
         ];
         for (backup, known, finished) in cases {
-            let saved = Saved {
+            let backup_view = BackupView {
                 backup: &backup,
                 restored: None,
                 now,
             };
-            assert_eq!(saved.known(), known, "{backup:?}");
-            assert_eq!(saved.finished(), finished, "{backup:?}");
+            assert_eq!(backup_view.known(), known, "{backup:?}");
+            assert_eq!(backup_view.finished(), finished, "{backup:?}");
         }
     }
 }

@@ -1,24 +1,24 @@
 //! CEL rules: the variables available to expressions, their compilation, and their evaluation
 //! against a case.
 
-mod ask;
-mod asked;
+mod adhoc;
+mod request;
 mod compile;
-mod facts;
+mod inputs;
 mod group;
-mod place;
-mod plan;
-mod reach;
+mod namespace_object;
+mod experiment;
+mod blast;
 mod record;
-mod run;
+mod evaluate;
 mod shapes;
-mod words;
+mod names;
 
-pub use ask::{Question, ask};
-pub use facts::{Facts, Known, VARIABLES};
-pub use run::{STEPS_OF_A_POLICY, STEPS_OF_A_RULE};
+pub use adhoc::{CompiledExpression, evaluate_expression};
+pub use evaluate::{MAX_STEPS_PER_POLICY, MAX_STEPS_PER_RULE};
+pub use inputs::{MaybeKnown, RuleInputs, VARIABLES};
 pub use shapes::{SHAPES, environment};
 
-pub(super) use compile::Rules;
-pub(super) use run::Trial;
-pub(super) use words::is_reason;
+pub(super) use compile::CompiledRules;
+pub(super) use evaluate::RuleEvaluator;
+pub(super) use names::is_reason;

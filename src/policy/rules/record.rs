@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::cel::{Fields, Instant, Items, List, Map, Value};
-use crate::inventory::{Labels, Text};
+use crate::cel::{Instant, List, ListView, Map, RecordView, Value};
+use crate::inventory::{Labels, SharedStr};
 
 /// Declares a record and the getter of each field. A field whose getter returns `None` is absent.
 macro_rules! record {
@@ -17,10 +17,10 @@ macro_rules! record {
         $($field:literal: $kind:literal, $get:expr, $meaning:literal, $example:literal;)+
     }) => {
         $(#[doc = $says])+
-        pub(super) const $shape: $crate::cel::Shape = $crate::cel::Shape {
+        pub(super) const $shape: $crate::cel::RecordDecl = $crate::cel::RecordDecl {
             name: $name,
             says: concat!($($says),+).trim_ascii(),
-            fields: &[$($crate::cel::Declared {
+            fields: &[$($crate::cel::Declaration {
                 name: $field,
                 kind: $kind,
                 says: $meaning,
@@ -28,7 +28,7 @@ macro_rules! record {
             }),+],
         };
 
-        impl $crate::cel::Fields for $type {
+        impl $crate::cel::RecordView for $type {
             fn names(&self) -> Vec<&str> {
                 let names = [$($field),+];
                 names.into_iter().filter(|name| self.get(name).is_some()).collect()
@@ -52,7 +52,7 @@ pub(super) fn text(text: &str) -> Option<Value<'_>> {
 }
 
 /// Converts a string; the field is absent if it is empty.
-pub(super) fn some_text(text: &str) -> Option<Value<'_>> {
+pub(super) fn non_empty_string(text: &str) -> Option<Value<'_>> {
     (!text.is_empty()).then(|| Value::text(text))
 }
 
@@ -62,56 +62,56 @@ pub(super) fn int<'v>(number: impl Into<i64>) -> Option<Value<'v>> {
 }
 
 /// Converts a bool.
-pub(super) fn truth<'v>(truth: bool) -> Option<Value<'v>> {
-    Some(Value::Bool(truth))
+pub(super) fn boolean<'v>(value: bool) -> Option<Value<'v>> {
+    Some(Value::Bool(value))
 }
 
 /// Converts a duration; `None` becomes `null`.
-pub(super) fn span<'v>(duration: Option<Duration>) -> Option<Value<'v>> {
+pub(super) fn nullable_duration<'v>(duration: Option<Duration>) -> Option<Value<'v>> {
     let nanoseconds = |it: Duration| i64::try_from(it.as_nanos()).unwrap_or(i64::MAX);
     Some(duration.map_or(Value::Null, |it| Value::Duration(nanoseconds(it))))
 }
 
 /// Converts a timestamp; `None` becomes `null`.
-pub(super) fn instant<'v>(instant: Option<Timestamp>) -> Option<Value<'v>> {
-    Some(instant.and_then(moment).unwrap_or(Value::Null))
+pub(super) fn nullable_timestamp<'v>(time: Option<Timestamp>) -> Option<Value<'v>> {
+    Some(time.and_then(timestamp).unwrap_or(Value::Null))
 }
 
 /// Converts a timestamp to a CEL value. Returns `None` before the year 1.
-pub(super) fn moment<'v>(instant: Timestamp) -> Option<Value<'v>> {
+pub(super) fn timestamp<'v>(time: Timestamp) -> Option<Value<'v>> {
     // Before 1970, the subsecond nanoseconds are negative.
-    let nanos = instant.subsec_nanosecond();
-    let back = i64::from(nanos < 0);
+    let nanos = time.subsec_nanosecond();
+    let borrow = i64::from(nanos < 0);
     let nanos = nanos.rem_euclid(1_000_000_000);
-    Instant::of(instant.as_second() - back, nanos).map(Value::Timestamp)
+    Instant::from_unix(time.as_second() - borrow, nanos).map(Value::Timestamp)
 }
 
 /// Exposes a record or map as a field.
-pub(super) fn view(fields: &dyn Fields) -> Option<Value<'_>> {
-    Some(seen(fields))
+pub(super) fn view(fields: &dyn RecordView) -> Option<Value<'_>> {
+    Some(map_value(fields))
 }
 
 /// Wraps a record or map in a CEL value.
-pub(super) fn seen(fields: &dyn Fields) -> Value<'_> {
+pub(super) fn map_value(fields: &dyn RecordView) -> Value<'_> {
     Value::Map(Map::View(fields))
 }
 
 /// Exposes a record; `None` becomes `null`.
-pub(super) fn maybe<'v, F: Fields + 'v>(fields: Option<&'v F>) -> Option<Value<'v>> {
+pub(super) fn nullable_record<'v, F: RecordView + 'v>(fields: Option<&'v F>) -> Option<Value<'v>> {
     fields.map_or(Some(Value::Null), |fields| view(fields))
 }
 
 /// Exposes a list without copying it.
-pub(super) fn items(items: &dyn Items) -> Option<Value<'_>> {
+pub(super) fn items(items: &dyn ListView) -> Option<Value<'_>> {
     Some(Value::List(List::View(items)))
 }
 
 /// Builds a list of strings when the field is read.
-pub(super) fn texts<'v>(texts: impl IntoIterator<Item = &'v str>) -> Option<Value<'v>> {
+pub(super) fn string_list<'v>(texts: impl IntoIterator<Item = &'v str>) -> Option<Value<'v>> {
     Some(Value::list(texts.into_iter().map(Value::text).collect()))
 }
 
-impl Items for Vec<String> {
+impl ListView for Vec<String> {
     fn len(&self) -> usize {
         self.as_slice().len()
     }
@@ -121,7 +121,7 @@ impl Items for Vec<String> {
     }
 }
 
-impl Items for Vec<Text> {
+impl ListView for Vec<SharedStr> {
     fn len(&self) -> usize {
         self.as_slice().len()
     }
@@ -131,7 +131,7 @@ impl Items for Vec<Text> {
     }
 }
 
-impl<F: Fields> Items for Vec<F> {
+impl<F: RecordView> ListView for Vec<F> {
     fn len(&self) -> usize {
         self.as_slice().len()
     }
@@ -141,7 +141,7 @@ impl<F: Fields> Items for Vec<F> {
     }
 }
 
-impl Fields for Labels {
+impl RecordView for Labels {
     fn names(&self) -> Vec<&str> {
         self.iter().map(|(key, _)| key).collect()
     }
@@ -151,7 +151,7 @@ impl Fields for Labels {
     }
 }
 
-impl Fields for BTreeMap<String, String> {
+impl RecordView for BTreeMap<String, String> {
     fn names(&self) -> Vec<&str> {
         self.keys().map(String::as_str).collect()
     }
@@ -161,7 +161,7 @@ impl Fields for BTreeMap<String, String> {
     }
 }
 
-impl Fields for BTreeMap<String, Vec<String>> {
+impl RecordView for BTreeMap<String, Vec<String>> {
     fn names(&self) -> Vec<&str> {
         self.keys().map(String::as_str).collect()
     }
@@ -178,10 +178,10 @@ mod tests {
     use crate::policy::fixture::Fixture;
 
     #[test]
-    fn a_list_of_texts_has_each_of_them() {
+    fn string_list_exposes_all_items() {
         let strings: Vec<String> = ["a", "b"].into_iter().map(str::to_owned).collect();
-        let shared: Vec<Text> = ["a", "b"].into_iter().map(Text::from).collect();
-        let lists: [&dyn Items; 2] = [&strings, &shared];
+        let shared: Vec<SharedStr> = ["a", "b"].into_iter().map(SharedStr::from).collect();
+        let lists: [&dyn ListView; 2] = [&strings, &shared];
         for list in lists {
             assert_eq!(list.len(), 2);
             assert_eq!(format!("{:?}", list.get(1)), r#"Some(String("b"))"#);
@@ -190,10 +190,10 @@ mod tests {
     }
 
     #[test]
-    fn a_map_names_its_keys_and_has_what_is_there() {
+    fn map_exposes_its_keys_and_values() {
         let texts = BTreeMap::from([("a".to_owned(), "b".to_owned())]);
         let lists = BTreeMap::from([("a".to_owned(), vec!["b".to_owned()])]);
-        let maps: [(&dyn Fields, &str); 2] = [
+        let maps: [(&dyn RecordView, &str); 2] = [
             (&texts, r#"Some(String("b"))"#),
             (&lists, r#"Some(List([String("b")]))"#),
         ];
@@ -205,18 +205,18 @@ mod tests {
     }
 
     #[test]
-    fn labels_are_named_by_their_keys() {
+    fn labels_expose_their_keys() {
         let fixture = Fixture::new(1, 1);
         let labels = &fixture.inventory.pod(PodId(0)).labels;
         let names = ["app", "cnpg.io/instanceRole", "role"];
-        assert_eq!(Fields::names(labels), names);
+        assert_eq!(RecordView::names(labels), names);
     }
 
     #[test]
-    fn a_part_of_a_second_counts_forward_also_before_1970() {
+    fn subseconds_are_positive_before_1970() {
         for text in ["1969-12-31T23:59:58.5Z", "2026-11-21T10:00:00.5Z"] {
             let expected = Instant::parse(text).map(Value::Timestamp);
-            let found = moment(text.parse().unwrap());
+            let found = timestamp(text.parse().unwrap());
             assert_eq!(format!("{found:?}"), format!("{expected:?}"));
         }
     }

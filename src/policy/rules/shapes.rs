@@ -2,35 +2,35 @@
 
 use std::sync::LazyLock;
 
-use super::facts::VARIABLES;
-use super::{asked, group, place, plan, reach};
-use crate::cel::{Environment, Shape};
+use super::inputs::VARIABLES;
+use super::{blast, experiment, group, namespace_object, request};
+use crate::cel::{Environment, RecordDecl};
 
 /// All record types, each listed after the types of its fields.
-pub const SHAPES: &[Shape] = &[
-    asked::KIND,
-    asked::RESOURCE,
-    asked::USER,
-    asked::REQUEST,
-    place::METADATA,
-    place::SPEC,
-    place::CONDITION,
-    place::STATUS,
-    place::NAMESPACE,
-    plan::INTENSITY,
-    plan::FAULT,
-    plan::TARGET,
-    plan::SCHEDULE,
-    plan::EXPERIMENT,
-    reach::POD,
-    reach::NODE,
-    reach::BUDGET,
-    reach::CONCURRENT,
+pub const SHAPES: &[RecordDecl] = &[
+    request::KIND,
+    request::RESOURCE,
+    request::USER,
+    request::REQUEST,
+    namespace_object::METADATA,
+    namespace_object::SPEC,
+    namespace_object::CONDITION,
+    namespace_object::STATUS,
+    namespace_object::NAMESPACE,
+    experiment::INTENSITY,
+    experiment::FAULT,
+    experiment::TARGET,
+    experiment::SCHEDULE,
+    experiment::EXPERIMENT,
+    blast::POD,
+    blast::NODE,
+    blast::BUDGET,
+    blast::CONCURRENT,
     group::QUORUM,
     group::BACKUP,
     group::DATABASE,
     group::GROUP,
-    reach::BLAST,
+    blast::BLAST,
 ];
 
 static ENVIRONMENT: LazyLock<Environment> = LazyLock::new(|| Environment::new(SHAPES, VARIABLES));

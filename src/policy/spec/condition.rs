@@ -4,7 +4,7 @@ use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::values::Moment;
+use super::values::Rfc3339Time;
 
 /// One aspect of the current state of a resource.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -23,34 +23,36 @@ pub struct Condition {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub observed_generation: Option<i64>,
     /// Time at which the status last changed.
-    pub last_transition_time: Moment,
+    pub last_transition_time: Rfc3339Time,
 }
 
 impl Condition {
     /// Creates a condition whose last transition time is `now`.
     #[must_use]
-    pub fn new(
+    pub fn with_status(
         type_: &str,
-        holds: bool,
-        (reason, message): (&str, &str),
-        (generation, now): (Option<i64>, Timestamp),
+        is_true: bool,
+        reason: &str,
+        message: &str,
+        generation: Option<i64>,
+        now: Timestamp,
     ) -> Self {
         // Kubernetes timestamps have a resolution of one second.
         let seconds = TimestampRound::new().smallest(Unit::Second);
         let now = now.round(seconds.mode(RoundMode::Trunc)).unwrap_or(now);
         Self {
             type_: type_.to_owned(),
-            status: if holds { "True" } else { "False" }.to_owned(),
+            status: if is_true { "True" } else { "False" }.to_owned(),
             reason: reason.to_owned(),
             message: message.to_owned(),
             observed_generation: generation,
-            last_transition_time: Moment(now),
+            last_transition_time: Rfc3339Time(now),
         }
     }
 
     /// Keeps the transition time of a previous condition that has the same type and status.
     #[must_use]
-    pub fn as_before(mut self, before: &[Self]) -> Self {
+    pub fn preserve_transition_time(mut self, before: &[Self]) -> Self {
         let same = |old: &&Self| old.type_ == self.type_ && old.status == self.status;
         if let Some(old) = before.iter().find(same) {
             self.last_transition_time = old.last_transition_time;
@@ -64,13 +66,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_condition_holds_since_it_was_first_said() {
-        let said = |holds: bool, second: i64| {
+    fn transition_time_changes_only_with_the_status() {
+        let condition = |is_true: bool, second: i64| {
             let now = Timestamp::from_second(second).unwrap();
-            Condition::new("Ready", holds, ("Said", "so"), (None, now))
+            Condition::with_status("Ready", is_true, "Said", "so", None, now)
         };
-        let before = [said(true, 1)];
-        assert_eq!(said(true, 9).as_before(&before), said(true, 1));
-        assert_eq!(said(false, 9).as_before(&before), said(false, 9));
+        let before = [condition(true, 1)];
+        assert_eq!(
+            condition(true, 9).preserve_transition_time(&before),
+            condition(true, 1)
+        );
+        assert_eq!(
+            condition(false, 9).preserve_transition_time(&before),
+            condition(false, 9)
+        );
     }
 }

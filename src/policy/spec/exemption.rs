@@ -5,7 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::limits::Accounts;
-use super::values::{Moment, Permit};
+use super::values::{Permit, Rfc3339Time};
 
 /// A time-limited permission, with a stated reason, to exceed specific limits of specific policies.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema, CustomResource)]
@@ -53,22 +53,22 @@ pub struct ExemptionSpec {
     /// Confirms that the primary of a database may be hit. Must be set if and only if `permits`
     /// includes `PrimaryAtRisk`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub primary: Option<PrimaryWord>,
+    pub primary: Option<PrimaryConfirmation>,
     /// Selects the chaos objects that the exemption applies to. At least one field must be set.
-    pub objects: Objects,
+    pub objects: ExemptionObjects,
     /// Users whose requests the exemption applies to. Defaults to all users.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accounts: Option<Accounts>,
     /// Time at which the exemption takes effect.
-    pub from: Moment,
+    pub from: Rfc3339Time,
     /// Time at which the exemption expires, at most 30 days after `from`.
-    pub until: Moment,
+    pub until: Rfc3339Time,
 }
 
 /// Confirms that the primary of a database may be hit. The redundancy is deliberate: neither this
 /// nor `permits: [PrimaryAtRisk]` is accepted without the other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum PrimaryWord {
+pub enum PrimaryConfirmation {
     /// The primary may be hit.
     Allowed,
 }
@@ -80,7 +80,7 @@ pub enum PrimaryWord {
     "rule": "has(self.kinds) || has(self.namespaces) || has(self.names)",
     "message": "at least one of kinds, namespaces and names must be set",
 }]))]
-pub struct Objects {
+pub struct ExemptionObjects {
     /// Kinds of the objects. Defaults to all kinds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
@@ -108,7 +108,7 @@ pub struct ExemptionStatus {
     pub uses: Option<u32>,
     /// Time of the last such request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_used: Option<Moment>,
+    pub last_used: Option<Rfc3339Time>,
 }
 
 /// Lifecycle state of an exemption.

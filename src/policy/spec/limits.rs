@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
 
-use super::values::{ActionName, Count, EffectName, Span};
+use super::values::{ActionName, Count, DurationString, EffectName};
 use crate::fault::Action;
 
 /// Limits on chaos. An unset field imposes no limit, except for `effects`.
@@ -43,16 +43,16 @@ pub struct Limits {
     /// Minimum time between two runs of a schedule, and between the start of one experiment and the
     /// next on the same workload or database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub min_interval: Option<Span>,
+    pub min_interval: Option<DurationString>,
     /// Maximum duration of a fault. A fault that never ends exceeds any limit, and an instantaneous
     /// fault satisfies any limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_duration: Option<Span>,
+    pub max_duration: Option<DurationString>,
     /// Maximum duration of a fault, by action. If `maxDuration` is also set, the smaller limit
     /// applies.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schemars(schema_with = "durations_by_action")]
-    pub max_durations: BTreeMap<ActionName, Span>,
+    pub max_durations: BTreeMap<ActionName, DurationString>,
     /// Maximum intensity of a fault. A fault that does not specify its intensity exceeds the limit
     /// for its action.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -88,13 +88,13 @@ fn is_false(value: &bool) -> bool {
 
 fn durations_by_action(generator: &mut SchemaGenerator) -> Schema {
     let actions: Vec<&str> = Action::ALL.iter().map(|action| action.name()).collect();
-    let known = format!("self.all(action, action in ['{}'])", actions.join("', '"));
+    let rule = format!("self.all(action, action in ['{}'])", actions.join("', '"));
     json_schema!({
         "type": "object",
-        "additionalProperties": generator.subschema_for::<Span>(),
+        "additionalProperties": generator.subschema_for::<DurationString>(),
         "maxProperties": Action::ALL.len(),
         "x-kubernetes-validations": [{
-            "rule": known,
+            "rule": rule,
             "message": "each key must be the name of an action, such as NetworkPartition",
         }],
     })
@@ -143,7 +143,7 @@ pub struct IntensityLimits {
     pub disk_fill_percent: Option<u32>,
     /// Maximum delay added to each packet, call or file operation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub latency: Option<Span>,
+    pub latency: Option<DurationString>,
     /// Maximum percentage of packets that are lost or corrupted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub loss_percent: Option<u32>,
@@ -207,7 +207,7 @@ pub struct DatabaseLimits {
     pub state: DatabaseState,
     /// Maximum replication lag. Unknown lag exceeds the limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_replication_lag: Option<Span>,
+    pub max_replication_lag: Option<DurationString>,
     /// Requirements on the backups of the database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupRule>,
@@ -250,7 +250,7 @@ pub enum DatabaseState {
 pub struct BackupRule {
     /// Maximum age of the latest completed backup.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_age: Option<Span>,
+    pub max_age: Option<DurationString>,
     /// If true, the database must support point-in-time recovery.
     #[serde(default, skip_serializing_if = "is_false")]
     pub require_point_in_time: bool,
@@ -276,12 +276,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_true_is_written() {
+    fn true_flags_are_serialized() {
         let limits = Limits {
             respect_budgets: true,
             ..Limits::default()
         };
-        let written = serde_json::to_value(limits).unwrap();
-        assert_eq!(written["respectBudgets"], true);
+        let serialized = serde_json::to_value(limits).unwrap();
+        assert_eq!(serialized["respectBudgets"], true);
     }
 }

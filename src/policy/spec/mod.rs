@@ -55,12 +55,12 @@ pub struct BlastRadiusPolicySpec {
     /// Action to take on a violation: `Deny` rejects the request, `Warn` returns a warning, and
     /// `Audit` only records it. Defaults to `Deny`.
     #[serde(default)]
-    pub enforcement: EnforcementWord,
+    pub enforcement: EnforcementAction,
     /// Enforcement for objects that are not declared as chaos and whose effect cannot be
     /// determined, such as a script with run-time values and broad RBAC permissions. Never stricter
     /// than `enforcement`. Defaults to `Audit`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub suspected_chaos: Option<EnforcementWord>,
+    pub suspected_chaos: Option<EnforcementAction>,
     /// Selects the pods that the policy protects. Matching uses the affected pods, never the
     /// namespace of the chaos object. Defaults to all pods.
     #[serde(default)]
@@ -94,7 +94,7 @@ pub struct BlastRadiusPolicySpec {
 
 /// Action to take on a violation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum EnforcementWord {
+pub enum EnforcementAction {
     /// Deny the request.
     #[default]
     Deny,
@@ -104,12 +104,12 @@ pub enum EnforcementWord {
     Audit,
 }
 
-impl From<EnforcementWord> for Enforcement {
-    fn from(word: EnforcementWord) -> Self {
-        match word {
-            EnforcementWord::Deny => Self::Deny,
-            EnforcementWord::Warn => Self::Warn,
-            EnforcementWord::Audit => Self::Audit,
+impl From<EnforcementAction> for Enforcement {
+    fn from(action: EnforcementAction) -> Self {
+        match action {
+            EnforcementAction::Deny => Self::Deny,
+            EnforcementAction::Warn => Self::Warn,
+            EnforcementAction::Audit => Self::Audit,
         }
     }
 }
@@ -145,18 +145,18 @@ pub struct Selector {
     /// Label selector requirements.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
-    pub match_expressions: Vec<Expression>,
+    pub match_expressions: Vec<SelectorRequirement>,
 }
 
 /// A requirement on one label.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Expression {
+pub struct SelectorRequirement {
     /// Key of the label.
     #[schemars(length(min = 1, max = 317))]
     pub key: String,
     /// Relationship between the label and `values`.
-    pub operator: OperatorWord,
+    pub operator: SelectorOperator,
     /// Values to compare the label with. Only for `In` and `NotIn`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
@@ -165,7 +165,7 @@ pub struct Expression {
 
 /// Operator of a label selector requirement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum OperatorWord {
+pub enum SelectorOperator {
     /// The label has one of the values.
     In,
     /// The label is absent or has none of the values.

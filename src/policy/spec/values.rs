@@ -15,30 +15,30 @@ use crate::policy::Reason;
 use crate::policy::rules::is_reason;
 
 /// A value that is serialized as a string.
-trait Word: Sized {
+trait StringValue: Sized {
     /// Description of the accepted values, for error messages.
     const EXPECTED: &'static str;
 
     fn parse(text: &str) -> Option<Self>;
 
-    fn word(&self) -> Cow<'static, str>;
+    fn to_text(&self) -> Cow<'static, str>;
 }
 
-fn read<'de, W: Word, D: Deserializer<'de>>(deserializer: D) -> Result<W, D::Error> {
-    let refused =
+fn read<'de, W: StringValue, D: Deserializer<'de>>(deserializer: D) -> Result<W, D::Error> {
+    let invalid_value =
         |found: &Value| serde::de::Error::custom(format_args!("{found}, expected {}", W::EXPECTED));
     let value = Value::deserialize(deserializer)?;
     value
         .as_str()
         .and_then(W::parse)
-        .ok_or_else(|| refused(&value))
+        .ok_or_else(|| invalid_value(&value))
 }
 
 macro_rules! words {
     ($($name:ident)+) => {$(
         impl Serialize for $name {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-                serializer.serialize_str(&self.word())
+                serializer.serialize_str(&self.to_text())
             }
         }
 
@@ -50,13 +50,13 @@ macro_rules! words {
 
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str(&self.word())
+                f.write_str(&self.to_text())
             }
         }
     )+};
 }
 
-words! { Span Moment ActionName EffectName Permit }
+words! { DurationString Rfc3339Time ActionName EffectName Permit }
 
 macro_rules! schemas {
     ($($name:ident: $schema:expr;)+) => {$(
@@ -73,12 +73,12 @@ macro_rules! schemas {
 }
 
 schemas! {
-    Span: json_schema!({
+    DurationString: json_schema!({
         "type": "string",
         "maxLength": 32,
         "pattern": "^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$",
     });
-    Moment: json_schema!({"type": "string", "format": "date-time", "maxLength": 40});
+    Rfc3339Time: json_schema!({"type": "string", "format": "date-time", "maxLength": 40});
     ActionName: json_schema!({"type": "string", "enum": names(Action::ALL, Action::name)});
     EffectName: json_schema!({"type": "string", "enum": names(&EffectName::ALL, Effect::name)});
     Permit: json_schema!({"type": "string", "maxLength": 63, "pattern": "^[A-Z][A-Za-z0-9]*$"});
@@ -96,32 +96,32 @@ fn names<T: Copy>(all: &[T], name: fn(T) -> &'static str) -> Vec<&'static str> {
 
 /// A duration, such as `90s`, `10m` or `1h30m`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Span(pub Duration);
+pub struct DurationString(pub Duration);
 
-impl Word for Span {
+impl StringValue for DurationString {
     const EXPECTED: &'static str = "a duration such as \"90s\", \"10m\" or \"1h30m\"";
 
     fn parse(text: &str) -> Option<Self> {
         parse_duration(text).ok().map(Self)
     }
 
-    fn word(&self) -> Cow<'static, str> {
+    fn to_text(&self) -> Cow<'static, str> {
         format_duration(self.0).into()
     }
 }
 
 /// An RFC 3339 timestamp.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Moment(pub jiff::Timestamp);
+pub struct Rfc3339Time(pub jiff::Timestamp);
 
-impl Word for Moment {
+impl StringValue for Rfc3339Time {
     const EXPECTED: &'static str = "a time such as \"2026-12-18T00:00:00Z\"";
 
     fn parse(text: &str) -> Option<Self> {
         text.parse().ok().map(Self)
     }
 
-    fn word(&self) -> Cow<'static, str> {
+    fn to_text(&self) -> Cow<'static, str> {
         self.0.to_string().into()
     }
 }
@@ -130,16 +130,16 @@ impl Word for Moment {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ActionName(pub Action);
 
-impl Word for ActionName {
+impl StringValue for ActionName {
     const EXPECTED: &'static str =
         "an action such as \"PodKill\" (see `docs/policies.md` for the list)";
 
     fn parse(text: &str) -> Option<Self> {
-        let known = Action::ALL.iter().find(|action| action.name() == text);
-        known.copied().map(Self)
+        let matching = Action::ALL.iter().find(|action| action.name() == text);
+        matching.copied().map(Self)
     }
 
-    fn word(&self) -> Cow<'static, str> {
+    fn to_text(&self) -> Cow<'static, str> {
         self.0.name().into()
     }
 }
@@ -157,15 +157,15 @@ impl EffectName {
     ];
 }
 
-impl Word for EffectName {
+impl StringValue for EffectName {
     const EXPECTED: &'static str = "one of \"Degraded\", \"Isolated\", \"Down\", \"Corrupting\"";
 
     fn parse(text: &str) -> Option<Self> {
-        let known = Self::ALL.iter().find(|effect| effect.name() == text);
-        known.copied().map(Self)
+        let matching = Self::ALL.iter().find(|effect| effect.name() == text);
+        matching.copied().map(Self)
     }
 
-    fn word(&self) -> Cow<'static, str> {
+    fn to_text(&self) -> Cow<'static, str> {
         self.0.name().into()
     }
 }
@@ -174,18 +174,18 @@ impl Word for EffectName {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Permit(pub String);
 
-impl Word for Permit {
+impl StringValue for Permit {
     const EXPECTED: &'static str =
         "a single violation reason such as \"PrimaryAtRisk\", or the reason of a rule";
 
     fn parse(text: &str) -> Option<Self> {
-        let mut known = Reason::ALL.iter();
-        let known = known.find(|reason| reason.name() == text);
-        let permitted = known.is_none_or(|reason| !reason.needs_no_policy());
+        let mut matching = Reason::ALL.iter();
+        let matching = matching.find(|reason| reason.name() == text);
+        let permitted = matching.is_none_or(|reason| !reason.needs_no_policy());
         (permitted && is_reason(text)).then(|| Self(text.to_owned()))
     }
 
-    fn word(&self) -> Cow<'static, str> {
+    fn to_text(&self) -> Cow<'static, str> {
         self.0.clone().into()
     }
 }
@@ -219,9 +219,9 @@ impl Count {
             return u32::try_from(pods).ok().map(Self::Pods);
         }
         let digits = value.as_str()?.strip_suffix('%')?;
-        let whole = digits.bytes().all(|byte| byte.is_ascii_digit());
+        let is_integer = digits.bytes().all(|byte| byte.is_ascii_digit());
         let percent = digits.parse().ok().filter(|percent| *percent <= 100)?;
-        whole.then_some(Self::Percent(percent))
+        is_integer.then_some(Self::Percent(percent))
     }
 }
 
@@ -266,21 +266,21 @@ mod tests {
     }
 
     #[test]
-    fn a_count_is_whole_and_a_percentage_at_most_a_hundred() {
-        for wrong in [
+    fn count_must_be_an_integer_or_at_most_100_percent() {
+        for invalid in [
             json!(-1),
             json!(1.5),
             json!("2"),
             json!("101%"),
             json!("+5%"),
         ] {
-            from_value::<Count>(wrong).unwrap_err();
+            from_value::<Count>(invalid).unwrap_err();
         }
     }
 
     #[test]
-    fn a_duration_without_a_unit_is_refused_with_what_would_be_accepted() {
-        let error = from_value::<Span>(json!("10")).unwrap_err();
+    fn duration_without_unit_is_rejected_with_examples() {
+        let error = from_value::<DurationString>(json!("10")).unwrap_err();
         assert_eq!(
             error.to_string(),
             "\"10\", expected a duration such as \"90s\", \"10m\" or \"1h30m\""
@@ -288,27 +288,27 @@ mod tests {
     }
 
     #[test]
-    fn no_exemption_lifts_what_needs_no_policy() {
-        for right in ["PrimaryAtRisk", "RuleFailed", "OwnerMissing"] {
-            let permit: Permit = from_value(json!(right)).unwrap();
-            assert_eq!(to_value(permit).unwrap(), right);
+    fn unconditional_reasons_cannot_be_permitted() {
+        for valid in ["PrimaryAtRisk", "RuleFailed", "OwnerMissing"] {
+            let permit: Permit = from_value(json!(valid)).unwrap();
+            assert_eq!(to_value(permit).unwrap(), valid);
         }
-        for wrong in [
+        for invalid in [
             "*",
             "InventoryUnavailable",
             "ForgedStatus",
             "ownerMissing",
             "",
         ] {
-            from_value::<Permit>(json!(wrong)).unwrap_err();
+            from_value::<Permit>(json!(invalid)).unwrap_err();
         }
     }
 
     #[test]
-    fn a_count_is_written_as_it_was_read() {
-        for written in [json!(2), json!("60%")] {
-            let count: Count = from_value(written.clone()).unwrap();
-            assert_eq!(to_value(count).unwrap(), written);
+    fn count_round_trips() {
+        for original in [json!(2), json!("60%")] {
+            let count: Count = from_value(original.clone()).unwrap();
+            assert_eq!(to_value(count).unwrap(), original);
         }
     }
 }

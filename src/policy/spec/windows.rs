@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::values::{Moment, Span};
+use super::values::{DurationString, Rfc3339Time};
 
 /// Times at which chaos is allowed. A schedule is not checked when it is created; each of its runs
 /// is checked when it starts.
@@ -88,13 +88,13 @@ pub struct BlackoutSpec {
     /// Duration of a recurring blackout. With `fromDatabaseBackups`, the assumed duration of a
     /// backup, which defaults to 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub duration: Option<Span>,
+    pub duration: Option<DurationString>,
     /// Start of a one-time blackout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub from: Option<Moment>,
+    pub from: Option<Rfc3339Time>,
     /// End of a one-time blackout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub to: Option<Moment>,
+    pub to: Option<Rfc3339Time>,
     /// If true, the blackout is in effect while a backup is due to be running according to the
     /// database's own backup schedules.
     #[serde(default)]

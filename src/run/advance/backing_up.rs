@@ -2,32 +2,32 @@
 
 use std::time::Duration;
 
-use super::turn::Turn;
-use crate::policy::spec::values::Moment;
-use crate::run::effect::Effect;
-use crate::run::observed::Backup;
-use crate::run::spec::status::PhaseWord;
+use super::transition::Transition;
+use crate::policy::spec::values::Rfc3339Time;
+use crate::run::effect::RunEffect;
+use crate::run::observed::BackupState;
+use crate::run::spec::status::RunPhase;
 
-const LOOK: Duration = Duration::from_secs(5);
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
-pub(super) fn step(turn: &mut Turn<'_>) {
-    let late = turn.elapsed() > turn.plan.backup_within;
-    match &turn.seen.backup {
-        Backup::At {
+pub(super) fn step(transition: &mut Transition<'_>) {
+    let late = transition.elapsed() > transition.plan.backup_within;
+    match &transition.observed.backup {
+        BackupState::At {
             finished,
             own: true,
         } => {
-            if let Some(taken) = &mut turn.next.backup {
-                taken.finished_at = Some(Moment(*finished));
+            if let Some(backup) = &mut transition.next.backup {
+                backup.finished_at = Some(Rfc3339Time(*finished));
             }
-            turn.enter(PhaseWord::Reserving, "backup completed");
+            transition.enter(RunPhase::Reserving, "backup completed");
         }
-        Backup::Failed(why) => turn.skip("BackupFailed", why),
-        _ if late => turn.skip("BackupFailed", "timed out waiting for the backup"),
-        Backup::Running => turn.wait(LOOK),
-        Backup::At { own: false, .. } | Backup::Never | Backup::Unknown(_) => {
-            turn.ask(Effect::BackUp(turn.run.backup_name()));
-            turn.wait(LOOK);
+        BackupState::Failed(error) => transition.skip("BackupFailed", error),
+        _ if late => transition.skip("BackupFailed", "timed out waiting for the backup"),
+        BackupState::Running => transition.wait(POLL_INTERVAL),
+        BackupState::At { own: false, .. } | BackupState::Never | BackupState::Unknown(_) => {
+            transition.request(RunEffect::BackUp(transition.run.backup_name()));
+            transition.wait(POLL_INTERVAL);
         }
     }
 }
@@ -36,23 +36,23 @@ pub(super) fn step(turn: &mut Turn<'_>) {
 mod tests {
     use jiff::Timestamp;
 
-    use super::super::fixture::{run, seen};
+    use super::super::fixture::{observed, run};
     use super::*;
-    use crate::run::observed::Sight;
+    use crate::run::observed::Observation;
 
     #[test]
-    fn a_run_is_skipped_whose_backup_takes_longer_than_it_may() {
+    fn backup_timeout_skips_run() {
         let now = Timestamp::UNIX_EPOCH;
         let mut run = run(false, now);
-        run.status.phase = PhaseWord::BackingUp;
-        let mut seen = seen(Sight::Seen(false));
-        seen.backup = Backup::Running;
-        let most = run.plan.backup_within;
-        let reasons = [most, most + Duration::from_secs(1)].map(|ago| {
-            run.status.since = Some(Moment(now - ago));
-            let mut turn = Turn::new(&run, &seen, now);
-            step(&mut turn);
-            turn.next.reason
+        run.status.phase = RunPhase::BackingUp;
+        let mut observed = observed(Observation::Seen(false));
+        observed.backup = BackupState::Running;
+        let timeout = run.plan.backup_within;
+        let reasons = [timeout, timeout + Duration::from_secs(1)].map(|ago| {
+            run.status.since = Some(Rfc3339Time(now - ago));
+            let mut transition = Transition::new(&run, &observed, now);
+            step(&mut transition);
+            transition.next.reason
         });
         assert_eq!(reasons, [None, Some("BackupFailed".to_owned())]);
     }

@@ -4,40 +4,44 @@
 use std::time::Duration;
 
 use super::reverting::CLEANUP_STUCK;
-use super::turn::Turn;
-use crate::run::effect::Effect;
-use crate::run::observed::{Promise, Sight};
-use crate::run::spec::status::{ChaosObject, PhaseWord};
+use super::transition::Transition;
+use crate::run::effect::RunEffect;
+use crate::run::observed::{Observation, RunReservation};
+use crate::run::spec::status::{ChaosObject, RunPhase};
 
 /// Polling interval at the start of the phase, since most cleanup finishes quickly.
-const SOON: Duration = Duration::from_secs(1);
-const LOOK: Duration = Duration::from_secs(5);
+const FAST_POLL_INTERVAL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// Time for which `FAST_POLL_INTERVAL` applies.
-const MOMENT: Duration = Duration::from_secs(10);
+const FAST_POLL_PERIOD: Duration = Duration::from_secs(10);
 
-pub(super) fn step(turn: &mut Turn<'_>) {
-    turn.halt_where_grave(turn.run.status.reason.as_deref());
-    let removed = remove(turn);
-    let given_back = give_back(turn);
-    if removed && given_back {
-        turn.enter(PhaseWord::Closed, "closed");
+pub(super) fn step(transition: &mut Transition<'_>) {
+    transition.halt_if_data_at_risk(transition.run.status.reason.as_deref());
+    let removed = delete_chaos_object(transition);
+    let released = release(transition);
+    if removed && released {
+        transition.enter(RunPhase::Closed, "closed");
     } else {
-        let moment = turn.elapsed() < MOMENT;
-        turn.wait(if moment { SOON } else { LOOK });
+        let just_started = transition.elapsed() < FAST_POLL_PERIOD;
+        transition.wait(if just_started {
+            FAST_POLL_INTERVAL
+        } else {
+            POLL_INTERVAL
+        });
     }
 }
 
 /// Releases the reservations once the subject has its minimum of ready members again. Returns
 /// whether none are left.
-fn give_back(turn: &mut Turn<'_>) -> bool {
-    match &turn.seen.promise {
-        Promise::None | Promise::Refused(_) => true,
-        Promise::Unknown(_) => false,
-        Promise::Held => {
-            let subject = turn.subject();
+fn release(transition: &mut Transition<'_>) -> bool {
+    match &transition.observed.promise {
+        RunReservation::None | RunReservation::Refused(_) => true,
+        RunReservation::Unknown(_) => false,
+        RunReservation::Held => {
+            let subject = transition.subject();
             let recovered = subject.is_some_and(|it| it.ready() >= it.minimum);
-            if recovered || turn.run.status.injected_at.is_none() {
-                turn.ask(Effect::Release);
+            if recovered || transition.run.status.injected_at.is_none() {
+                transition.request(RunEffect::Release);
             }
             false
         }
@@ -46,33 +50,33 @@ fn give_back(turn: &mut Turn<'_>) -> bool {
 
 /// Deletes the chaos object and returns whether it is gone. It is kept until this phase so that its
 /// name stays taken.
-fn remove(turn: &mut Turn<'_>) -> bool {
-    let Some(object) = turn.run.status.chaos_object.clone() else {
+fn delete_chaos_object(transition: &mut Transition<'_>) -> bool {
+    let Some(object) = transition.run.status.chaos_object.clone() else {
         return true;
     };
-    match &turn.seen.object {
-        Sight::Seen(None) => true,
-        Sight::Seen(Some(it)) if turn.is_of_another(it) => true,
-        Sight::Blind(_) => false,
-        Sight::Seen(Some(it)) => {
+    match &transition.observed.object {
+        Observation::Seen(None) => true,
+        Observation::Seen(Some(it)) if transition.is_foreign(it) => true,
+        Observation::Blind(_) => false,
+        Observation::Seen(Some(it)) => {
             let uid = Some(it.uid.clone());
-            turn.ask(Effect::Delete(Box::new(ChaosObject { uid, ..object })));
-            if turn.elapsed() > turn.plan.stuck_after {
-                let held = "the fault has ended, but its chaos object is stuck in deletion; the run stays open until it is gone";
-                turn.tell_people(CLEANUP_STUCK, held);
+            transition.request(RunEffect::Delete(Box::new(ChaosObject { uid, ..object })));
+            if transition.elapsed() > transition.plan.stuck_after {
+                let message = "the fault has ended, but its chaos object is stuck in deletion; the run stays open until it is gone";
+                transition.emit_event(CLEANUP_STUCK, message);
             }
             false
         }
     }
 }
 
-pub(super) fn closed(turn: &mut Turn<'_>) {
-    if turn.run.held {
+pub(super) fn closed(transition: &mut Transition<'_>) {
+    if transition.run.held {
         // The leader that stored `Closed` may have died before it halted experiments on the
         // database.
-        turn.halt_where_grave(turn.run.status.reason.as_deref());
-        turn.ask(Effect::LetGo);
-        turn.wait(LOOK);
+        transition.halt_if_data_at_risk(transition.run.status.reason.as_deref());
+        transition.request(RunEffect::LetGo);
+        transition.wait(POLL_INTERVAL);
     }
 }
 
@@ -80,39 +84,39 @@ pub(super) fn closed(turn: &mut Turn<'_>) {
 mod tests {
     use jiff::Timestamp;
 
-    use super::super::fixture::{made, run, seen, sighting};
+    use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
-    use crate::policy::spec::values::Moment;
+    use crate::policy::spec::values::Rfc3339Time;
     use crate::run::observed::ToolState;
 
     #[test]
-    fn a_chaos_object_of_somebody_else_is_not_deleted() {
+    fn foreign_chaos_object_is_not_deleted() {
         let now = Timestamp::UNIX_EPOCH;
         let mut run = run(false, now);
-        run.status.chaos_object = Some(made());
-        let mut seen = seen(Sight::Seen(true));
-        seen.object = Sight::Seen(Some(sighting("another", ToolState::InEffect)));
-        let mut turn = Turn::new(&run, &seen, now);
-        assert!(remove(&mut turn));
-        assert!(turn.finish().effects.is_empty());
+        run.status.chaos_object = Some(created_object());
+        let mut observed = observed(Observation::Seen(true));
+        observed.object = Observation::Seen(Some(object_state("another", ToolState::InEffect)));
+        let mut transition = Transition::new(&run, &observed, now);
+        assert!(delete_chaos_object(&mut transition));
+        assert!(transition.finish().effects.is_empty());
     }
 
     #[test]
-    fn people_are_told_of_a_chaos_object_that_does_not_go_for_too_long() {
+    fn stuck_deletion_emits_event() {
         let now = Timestamp::UNIX_EPOCH;
         let mut run = run(false, now);
-        run.status.chaos_object = Some(made());
-        let mut seen = seen(Sight::Seen(true));
-        seen.object = Sight::Seen(Some(sighting("it", ToolState::Over)));
-        let most = run.plan.stuck_after;
-        let told = [most, most + Duration::from_secs(1)].map(|ago| {
-            run.status.since = Some(Moment(now - ago));
-            let mut turn = Turn::new(&run, &seen, now);
-            assert!(!remove(&mut turn));
-            let effects = turn.finish().effects;
-            assert_eq!(effects[0], Effect::Delete(Box::new(made())));
+        run.status.chaos_object = Some(created_object());
+        let mut observed = observed(Observation::Seen(true));
+        observed.object = Observation::Seen(Some(object_state("it", ToolState::Over)));
+        let timeout = run.plan.stuck_after;
+        let emitted = [timeout, timeout + Duration::from_secs(1)].map(|ago| {
+            run.status.since = Some(Rfc3339Time(now - ago));
+            let mut transition = Transition::new(&run, &observed, now);
+            assert!(!delete_chaos_object(&mut transition));
+            let effects = transition.finish().effects;
+            assert_eq!(effects[0], RunEffect::Delete(Box::new(created_object())));
             effects.len() > 1
         });
-        assert_eq!(told, [false, true]);
+        assert_eq!(emitted, [false, true]);
     }
 }

@@ -3,16 +3,17 @@
 use jiff::Timestamp;
 use serde_json::json;
 
-use crate::fault::Surroundings;
+use crate::fault::ReferencedObjects;
 use crate::object::Object;
-use crate::policy::spec::values::Moment;
+use crate::policy::spec::values::Rfc3339Time;
 use crate::run::observed::{
-    Backup, Member, Observed, Promise, Sight, Sighting, Subject, ToolState,
+    BackupState, ChaosObjectState, Member, Observation, Observed, RunReservation, RunSubject,
+    ToolState,
 };
-use crate::run::sanctioned::Sanctioned;
+use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::status::{
-    ChaosObject, ExperimentRunStatus, MemberStatus, PhaseWord, PinnedPod, UndoStatus, UndoWord,
+    ChaosObject, ExperimentRunStatus, MemberStatus, PinnedPod, RunPhase, UndoAction, UndoStatus,
 };
 use crate::run::state::Run;
 
@@ -23,9 +24,9 @@ pub(super) fn run(evict: bool, now: Timestamp) -> Run {
         "spec": {"hypothesis": "it holds", "workload": {"kind": "StatefulSet", "name": "pg"},
             "native": {"drain": {"duration": "60s", "evict": evict}}}});
     let object = Object::new(object).unwrap();
-    let sanctioned = Sanctioned::compile(&object, Surroundings::NONE).unwrap();
+    let sanctioned = CompiledExperiment::compile(&object, ReferencedObjects::NONE).unwrap();
     let undo = UndoStatus {
-        what: UndoWord::Uncordon,
+        what: UndoAction::Uncordon,
         api_version: "v1".to_owned(),
         kind: "Node".to_owned(),
         namespace: String::new(),
@@ -61,20 +62,20 @@ pub(super) fn run(evict: bool, now: Timestamp) -> Run {
         unapproved: false,
         unreadable: None,
         status: ExperimentRunStatus {
-            phase: PhaseWord::Injecting,
-            since: Some(Moment(now)),
+            phase: RunPhase::Injecting,
+            since: Some(Rfc3339Time(now)),
             pinned: Some(vec![pinned]),
             before: vec![before],
             undo: vec![undo],
-            inject_by: Some(Moment(now)),
-            asked_at: Some(Moment(now)),
+            inject_by: Some(Rfc3339Time(now)),
+            asked_at: Some(Rfc3339Time(now)),
             ..ExperimentRunStatus::default()
         },
     }
 }
 
 /// Returns an observation in which the pod is unchanged.
-pub(super) fn seen(put_back: Sight<bool>) -> Observed {
+pub(super) fn observed(reverted: Observation<bool>) -> Observed {
     let member = Member {
         namespace: "db".to_owned(),
         name: "pg-1".to_owned(),
@@ -86,25 +87,25 @@ pub(super) fn seen(put_back: Sight<bool>) -> Observed {
         stopped: None,
         closed: None,
         forbidden: None,
-        subject: Sight::Seen(Subject {
+        subject: Observation::Seen(RunSubject {
             size: 1,
             members: vec![member],
-            ..Subject::default()
+            ..RunSubject::default()
         }),
         checks: Vec::new(),
         probes: Vec::new(),
-        backup: Backup::Never,
-        promise: Promise::Held,
-        object: Sight::Seen(None),
-        put_back: vec![put_back],
-        leftovers: Sight::Seen(false),
+        backup: BackupState::Never,
+        promise: RunReservation::Held,
+        object: Observation::Seen(None),
+        put_back: vec![reverted],
+        leftovers: Observation::Seen(false),
         last_failure: None,
         chosen: None,
     }
 }
 
 /// Returns the run's chaos object after it was created.
-pub(super) fn made() -> ChaosObject {
+pub(super) fn created_object() -> ChaosObject {
     ChaosObject {
         api_version: "chaos-mesh.org/v1alpha1".to_owned(),
         kind: "NetworkChaos".to_owned(),
@@ -116,8 +117,8 @@ pub(super) fn made() -> ChaosObject {
 }
 
 /// Returns the state of an object with the chaos object's name. The UID `it` marks the run's own.
-pub(super) fn sighting(uid: &str, state: ToolState) -> Sighting {
-    Sighting {
+pub(super) fn object_state(uid: &str, state: ToolState) -> ChaosObjectState {
+    ChaosObjectState {
         uid: uid.to_owned(),
         own: uid == "it",
         deleting: false,

@@ -3,79 +3,83 @@
 
 use std::time::Duration;
 
-use super::active::{AGAIN, is_put_back};
-use super::members::{drift, hit, risen, targets};
-use super::reserving::{unfit, with_last_try};
-use super::turn::Turn;
-use crate::policy::spec::values::Moment;
-use crate::run::effect::Effect;
-use crate::run::observed::{Member, Sight, Sighting, ToolState};
-use crate::run::plan::Evidence;
-use crate::run::spec::status::{ChaosObject, OutcomeWord, PhaseWord, WatchStatus};
+use super::active::{RESTARTED, is_any_change_reverted};
+use super::members::{drift, hit_targets, promoted_target, targets};
+use super::reserving::{health_problem, with_last_failure};
+use super::transition::Transition;
+use crate::policy::spec::values::Rfc3339Time;
+use crate::run::effect::RunEffect;
+use crate::run::observed::{ChaosObjectState, Member, Observation, ToolState};
+use crate::run::plan::InjectionEvidence;
+use crate::run::spec::status::{ChaosObject, RunOutcome, RunPhase, WatchStatus};
 
 /// Reason and message used when another object has replaced the one that the run created.
 const REPLACED: (&str, &str) = ("ObjectReplaced", "the chaos object was replaced externally");
 
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(super) fn step(turn: &mut Turn<'_>) {
-    match &turn.run.status.chaos_object {
-        None => act(turn),
-        Some(object) => by_object(turn, object),
+pub(super) fn step(transition: &mut Transition<'_>) {
+    match &transition.run.status.chaos_object {
+        None => inject_directly(transition),
+        Some(object) => inject_with_object(transition, object),
     }
 }
 
 /// Injects a native fault that has no chaos object. Retries are safe because pods are addressed by
 /// UID and replica counts are absolute.
-fn act(turn: &mut Turn<'_>) {
-    let asked = turn.run.status.asked_at;
-    let hit = hit(turn);
-    let shows = match turn.plan.evidence {
+fn inject_directly(transition: &mut Transition<'_>) {
+    let requested = transition.run.status.asked_at;
+    let hit = hit_targets(transition);
+    let has_effect = match transition.plan.evidence {
         // Wait for every target: a PodDisruptionBudget may allow one eviction but not yet the next.
-        Evidence::Pods => hit.len() == targets(turn).count(),
-        Evidence::ToolAlone => !turn.run.status.undo.is_empty(),
+        InjectionEvidence::Pods => hit.len() == targets(transition).count(),
+        InjectionEvidence::ToolAlone => !transition.run.status.undo.is_empty(),
     };
     // A pod may also have died on its own.
-    let mut put_back = turn.seen.put_back.iter();
-    let is_changed = put_back.all(|it| *it == Sight::Seen(false));
-    if asked.is_some() && shows && is_changed {
-        confirmed(turn);
-    } else if expired(turn) {
-        let late = with_last_try(turn, "timed out before the fault took full effect");
-        turn.revert("InjectionUnconfirmed", &late);
-    } else if asked.is_none() && !hit.is_empty() {
+    let mut reverted = transition.observed.put_back.iter();
+    let is_changed = reverted.all(|it| *it == Observation::Seen(false));
+    if requested.is_some() && has_effect && is_changed {
+        enter_active(transition);
+    } else if timed_out(transition) {
+        let message = with_last_failure(transition, "timed out before the fault took full effect");
+        transition.revert("InjectionUnconfirmed", &message);
+    } else if requested.is_none() && !hit.is_empty() {
         let changed = format!("{} changed before injection", hit.join(", "));
-        turn.skip("TargetDrift", &changed);
-    } else if asked.is_some() && !hit.is_empty() && is_put_back(turn) {
+        transition.skip("TargetDrift", &changed);
+    } else if requested.is_some() && !hit.is_empty() && is_any_change_reverted(transition) {
         // An operator or autoscaler restores the original state. Applying the change again would
         // hit again.
-        turn.revert(
+        transition.revert(
             "InjectionUnconfirmed",
             "the injected change was reverted externally",
         );
-    } else if asked.is_some() && !hit.is_empty() && !is_changed {
+    } else if requested.is_some() && !hit.is_empty() && !is_changed {
         // It is unknown whether the change was reverted.
-        turn.wait(LOOK);
-    } else if asked.is_some() || may_begin(turn) {
-        go_on(turn);
+        transition.wait(POLL_INTERVAL);
+    } else if requested.is_some() || may_inject(transition) {
+        apply_remaining(transition);
     }
 }
 
 /// Applies the outstanding part of the fault, provided that enough members stay ready.
-fn go_on(turn: &mut Turn<'_>) {
-    let Some(subject) = turn.subject() else {
-        return turn.wait(LOOK);
+fn apply_remaining(transition: &mut Transition<'_>) {
+    let Some(subject) = transition.subject() else {
+        return transition.wait(POLL_INTERVAL);
     };
-    let is_target = |it: &Member| targets(turn).any(|pod| pod.name == it.name);
+    let is_target = |it: &Member| targets(transition).any(|pod| pod.name == it.name);
     let too_few = subject.too_few_without(is_target);
-    if let Some(name) = risen(turn, subject) {
-        turn.revert("TargetDrift", &format!("{name} became the primary"));
-    } else if let Some(seen) = too_few {
-        turn.revert("InsufficientHealthyReplicas", &seen);
+    if let Some(name) = promoted_target(transition, subject) {
+        transition.revert("TargetDrift", &format!("{name} became the primary"));
+    } else if let Some(message) = too_few {
+        transition.revert("InsufficientHealthyReplicas", &message);
     } else {
-        turn.next.asked_at = turn.run.status.asked_at.or(Some(Moment(turn.now)));
-        turn.ask(Effect::Apply);
-        turn.wait(LOOK);
+        transition.next.asked_at = transition
+            .run
+            .status
+            .asked_at
+            .or(Some(Rfc3339Time(transition.now)));
+        transition.request(RunEffect::Apply);
+        transition.wait(POLL_INTERVAL);
     }
 }
 
@@ -84,292 +88,310 @@ fn go_on(turn: &mut Turn<'_>) {
 ///
 /// Otherwise waits until the deadline, or ends the run. The run counts as never injected unless
 /// injection was already requested.
-fn may_begin(turn: &mut Turn<'_>) -> bool {
-    let asked = turn.run.status.asked_at.is_some();
-    let by = turn.run.status.inject_by.map(|by| by.0);
-    let unfit = unfit(turn);
-    if by.is_none_or(|by| turn.now >= by) {
-        let late = "timed out before the fault could be injected; create a new run";
-        let late = with_last_try(turn, late);
-        match unfit.filter(|_| !asked) {
-            Some(why) => turn.skip("NotHealthy", &why),
+fn may_inject(transition: &mut Transition<'_>) -> bool {
+    let requested = transition.run.status.asked_at.is_some();
+    let deadline = transition.run.status.inject_by.map(|deadline| deadline.0);
+    let unhealthy = health_problem(transition);
+    if deadline.is_none_or(|deadline| transition.now >= deadline) {
+        let message = "timed out before the fault could be injected; create a new run";
+        let message = with_last_failure(transition, message);
+        match unhealthy.filter(|_| !requested) {
+            Some(detail) => transition.skip("NotHealthy", &detail),
             // The last request may still be in flight. Once this status is stored, the fence
             // rejects it.
-            None => turn.close(OutcomeWord::Error, "NotInjected", &late),
+            None => transition.close(RunOutcome::Error, "NotInjected", &message),
         }
         return false;
     }
-    let drift = turn.subject().and_then(|subject| drift(turn, subject));
-    match (drift, asked) {
-        (Some(drift), false) => turn.skip("TargetDrift", &drift),
+    let drift = transition
+        .subject()
+        .and_then(|subject| drift(transition, subject));
+    match (drift, requested) {
+        (Some(drift), false) => transition.skip("TargetDrift", &drift),
         // The requested fault may have caused the drift.
-        (Some(drift), true) => turn.revert("TargetDrift", &drift),
-        (None, _) if turn.subject().is_some() && unfit.is_none() => return true,
-        (None, _) => turn.wait(LOOK),
+        (Some(drift), true) => transition.revert("TargetDrift", &drift),
+        (None, _) if transition.subject().is_some() && unhealthy.is_none() => return true,
+        (None, _) => transition.wait(POLL_INTERVAL),
     }
     false
 }
 
-fn by_object(turn: &mut Turn<'_>, object: &ChaosObject) {
-    match (&turn.seen.object, &object.uid) {
-        (Sight::Blind(_), _) => waiting(turn),
-        (Sight::Seen(None), None) => create(turn, object),
-        (Sight::Seen(None), Some(_)) => {
-            turn.revert("ObjectGone", "the chaos object was deleted externally");
+fn inject_with_object(transition: &mut Transition<'_>, object: &ChaosObject) {
+    match (&transition.observed.object, &object.uid) {
+        (Observation::Blind(_), _) => await_effect(transition),
+        (Observation::Seen(None), None) => create(transition, object),
+        (Observation::Seen(None), Some(_)) => {
+            transition.revert("ObjectGone", "the chaos object was deleted externally");
         }
-        (Sight::Seen(Some(it)), None) if !it.own && turn.run.status.asked_at.is_none() => {
-            let taken = "an object with the same name exists and does not belong to this run";
-            turn.close(OutcomeWord::Error, "NameTaken", taken);
+        (Observation::Seen(Some(it)), None)
+            if !it.own && transition.run.status.asked_at.is_none() =>
+        {
+            let message = "an object with the same name exists and does not belong to this run";
+            transition.close(RunOutcome::Error, "NameTaken", message);
         }
         // The run's own object may have existed briefly and had an effect.
-        (Sight::Seen(Some(it)), None) if !it.own => turn.revert(REPLACED.0, REPLACED.1),
-        (Sight::Seen(Some(it)), None) => {
-            if let Some(object) = &mut turn.next.chaos_object {
+        (Observation::Seen(Some(it)), None) if !it.own => transition.revert(REPLACED.0, REPLACED.1),
+        (Observation::Seen(Some(it)), None) => {
+            if let Some(object) = &mut transition.next.chaos_object {
                 object.uid = Some(it.uid.clone());
             }
-            turn.tell("created the chaos object");
-            turn.wait(Duration::ZERO);
+            transition.record("created the chaos object");
+            transition.wait(Duration::ZERO);
         }
-        (Sight::Seen(Some(it)), Some(uid)) if it.uid != *uid || !it.own => {
-            turn.revert(REPLACED.0, REPLACED.1);
+        (Observation::Seen(Some(it)), Some(uid)) if it.uid != *uid || !it.own => {
+            transition.revert(REPLACED.0, REPLACED.1);
         }
-        (Sight::Seen(Some(it)), Some(_)) => confirm(turn, it),
+        (Observation::Seen(Some(it)), Some(_)) => confirm(transition, it),
     }
 }
 
-fn create(turn: &mut Turn<'_>, object: &ChaosObject) {
-    if !may_begin(turn) {
+fn create(transition: &mut Transition<'_>, object: &ChaosObject) {
+    if !may_inject(transition) {
         return;
     }
-    turn.next.asked_at = turn.run.status.asked_at.or(Some(Moment(turn.now)));
-    turn.ask(Effect::Create(Box::new(object.clone())));
-    turn.wait(LOOK);
+    transition.next.asked_at = transition
+        .run
+        .status
+        .asked_at
+        .or(Some(Rfc3339Time(transition.now)));
+    transition.request(RunEffect::Create(Box::new(object.clone())));
+    transition.wait(POLL_INTERVAL);
 }
 
-fn confirm(turn: &mut Turn<'_>, it: &Sighting) {
-    if it.again {
-        return turn.revert(AGAIN.0, AGAIN.1);
+fn confirm(transition: &mut Transition<'_>, object: &ChaosObjectState) {
+    if object.again {
+        return transition.revert(RESTARTED.0, RESTARTED.1);
     }
-    let seen = match turn.plan.evidence {
-        Evidence::ToolAlone => true,
-        Evidence::Pods => !hit(turn).is_empty(),
+    let has_effect = match transition.plan.evidence {
+        InjectionEvidence::ToolAlone => true,
+        InjectionEvidence::Pods => !hit_targets(transition).is_empty(),
     };
-    match &it.state {
-        ToolState::Failed(why) => turn.revert("InjectionFailed", why),
+    match &object.state {
+        ToolState::Failed(detail) => transition.revert("InjectionFailed", detail),
         // The tool's report is the only evidence here. Where pods show the effect, they take
         // precedence.
-        ToolState::Void if turn.plan.evidence == Evidence::ToolAlone => {
-            turn.revert(
+        ToolState::Void if transition.plan.evidence == InjectionEvidence::ToolAlone => {
+            transition.revert(
                 "InjectionUnconfirmed",
                 "the chaos object finished without injecting the fault",
             );
         }
-        ToolState::InEffect | ToolState::Over | ToolState::Stopped | ToolState::Void if seen => {
-            confirmed(turn);
+        ToolState::InEffect | ToolState::Over | ToolState::Stopped | ToolState::Void
+            if has_effect =>
+        {
+            enter_active(transition);
         }
         ToolState::Beginning
         | ToolState::InEffect
         | ToolState::Over
         | ToolState::Stopped
-        | ToolState::Void => waiting(turn),
+        | ToolState::Void => await_effect(transition),
     }
 }
 
-fn waiting(turn: &mut Turn<'_>) {
-    if expired(turn) {
-        turn.revert(
+fn await_effect(transition: &mut Transition<'_>) {
+    if timed_out(transition) {
+        transition.revert(
             "InjectionUnconfirmed",
             "timed out waiting for the fault to take effect",
         );
     } else {
-        turn.wait(LOOK);
+        transition.wait(POLL_INTERVAL);
     }
 }
 
-fn expired(turn: &Turn<'_>) -> bool {
-    let within = turn
+fn timed_out(transition: &Transition<'_>) -> bool {
+    let timeout = transition
         .plan
         .create_within
-        .saturating_add(turn.plan.confirm_within);
-    turn.elapsed() > within
+        .saturating_add(transition.plan.confirm_within);
+    transition.elapsed() > timeout
 }
 
-fn confirmed(turn: &mut Turn<'_>) {
-    let hit = hit(turn);
-    let ends = turn.now.saturating_add(turn.plan.in_effect());
-    turn.next.injected_at = Some(Moment(turn.now));
-    turn.next.fault_ends_at = ends.ok().map(Moment);
-    turn.next.watch = Some(WatchStatus {
-        last_sample: Some(Moment(turn.now)),
+fn enter_active(transition: &mut Transition<'_>) {
+    let hit = hit_targets(transition);
+    let ends = transition
+        .now
+        .saturating_add(transition.plan.active_duration());
+    transition.next.injected_at = Some(Rfc3339Time(transition.now));
+    transition.next.fault_ends_at = ends.ok().map(Rfc3339Time);
+    transition.next.watch = Some(WatchStatus {
+        last_sample: Some(Rfc3339Time(transition.now)),
         hit: hit.clone(),
         ..WatchStatus::default()
     });
-    let what = match turn.plan.evidence {
-        Evidence::Pods => format!("injected; observed on {}", hit.join(", ")),
-        Evidence::ToolAlone => {
+    let message = match transition.plan.evidence {
+        InjectionEvidence::Pods => format!("injected; observed on {}", hit.join(", ")),
+        InjectionEvidence::ToolAlone => {
             "injected, as reported by the tool (not verified on the pods)".to_owned()
         }
     };
-    turn.enter(PhaseWord::Active, &what);
+    transition.enter(RunPhase::Active, &message);
 }
 
 #[cfg(test)]
 mod tests {
     use jiff::Timestamp;
 
-    use super::super::fixture::{made, run, seen, sighting};
+    use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
-    use crate::run::observed::{Observed, Subject};
+    use crate::run::observed::{Observed, RunSubject};
 
     /// Returns an observation in which the database's operator is busy.
     fn busy() -> Observed {
-        let mut seen = seen(Sight::Seen(true));
-        if let Sight::Seen(subject) = &mut seen.subject {
+        let mut observed = observed(Observation::Seen(true));
+        if let Observation::Seen(subject) = &mut observed.subject {
             subject.busy = Some("an upgrade is in progress".to_owned());
         }
-        seen
+        observed
     }
 
     /// The tool reached the object only after its duration had elapsed.
     #[test]
-    fn what_was_over_before_it_had_begun_is_not_taken_for_injected() {
+    fn void_chaos_object_does_not_confirm_injection() {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
         // In the second row the pods are the evidence, and one of them was replaced.
         let rows = [
-            (false, ToolState::Void, PhaseWord::Reverting),
-            (true, ToolState::Void, PhaseWord::Active),
-            (false, ToolState::Over, PhaseWord::Active),
+            (false, ToolState::Void, RunPhase::Reverting),
+            (true, ToolState::Void, RunPhase::Active),
+            (false, ToolState::Over, RunPhase::Active),
         ];
         for (by_pods, state, phase) in rows {
             let mut run = run(by_pods, now);
             run.status.undo.clear();
-            run.status.chaos_object = Some(made());
-            let mut seen = seen(Sight::Seen(true));
-            if let (true, Sight::Seen(subject)) = (by_pods, &mut seen.subject) {
+            run.status.chaos_object = Some(created_object());
+            let mut observed = observed(Observation::Seen(true));
+            if let (true, Observation::Seen(subject)) = (by_pods, &mut observed.subject) {
                 subject.members[0].uid = "uid-2".to_owned();
             }
-            seen.object = Sight::Seen(Some(sighting("it", state)));
-            let step = crate::run::advance(&run, &seen, now);
+            observed.object = Observation::Seen(Some(object_state("it", state)));
+            let step = crate::run::advance(&run, &observed, now);
             assert_eq!(step.status.phase, phase);
             let reason = step.status.revert.map(|it| it.reason);
-            let unconfirmed = (phase == PhaseWord::Reverting).then_some("InjectionUnconfirmed");
+            let unconfirmed = (phase == RunPhase::Reverting).then_some("InjectionUnconfirmed");
             assert_eq!(reason.as_deref(), unconfirmed);
-            if let Sight::Seen(Some(it)) = &mut seen.object {
+            if let Observation::Seen(Some(it)) = &mut observed.object {
                 it.uid = "another".to_owned();
             }
-            let step = crate::run::advance(&run, &seen, now);
+            let step = crate::run::advance(&run, &observed, now);
             assert_eq!(step.status.revert.unwrap().reason, REPLACED.0);
         }
     }
 
     /// One of the pods was replaced.
     #[test]
-    fn what_cannot_be_seen_is_neither_taken_for_put_back_nor_changed_again() {
+    fn unobserved_change_is_neither_aborted_nor_reapplied() {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
         let rows = [
-            (Sight::Seen(true), PhaseWord::Reverting),
-            (Sight::Blind("no answer".to_owned()), PhaseWord::Injecting),
+            (Observation::Seen(true), RunPhase::Reverting),
+            (
+                Observation::Blind("no answer".to_owned()),
+                RunPhase::Injecting,
+            ),
         ];
-        for (put_back, phase) in rows {
-            let mut seen = seen(put_back);
-            if let Sight::Seen(subject) = &mut seen.subject {
+        for (reverted, phase) in rows {
+            let mut observed = observed(reverted);
+            if let Observation::Seen(subject) = &mut observed.subject {
                 subject.members[0].uid = "uid-2".to_owned();
             }
-            let step = crate::run::advance(&run(true, now), &seen, now);
+            let step = crate::run::advance(&run(true, now), &observed, now);
             assert_eq!(step.status.phase, phase);
-            assert!(!step.effects.contains(&Effect::Apply), "{phase:?}");
+            assert!(!step.effects.contains(&RunEffect::Apply), "{phase:?}");
         }
     }
 
     #[test]
-    fn a_node_that_is_only_cordoned_shows_by_that_and_one_that_is_drained_by_its_pods() {
+    fn cordon_is_confirmed_by_node_and_drain_by_pods() {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
         let rows = [
-            (false, Sight::Seen(false), PhaseWord::Active),
-            (false, Sight::Seen(true), PhaseWord::Injecting),
+            (false, Observation::Seen(false), RunPhase::Active),
+            (false, Observation::Seen(true), RunPhase::Injecting),
             (
                 false,
-                Sight::Blind("no answer".to_owned()),
-                PhaseWord::Injecting,
+                Observation::Blind("no answer".to_owned()),
+                RunPhase::Injecting,
             ),
-            (true, Sight::Seen(false), PhaseWord::Injecting),
+            (true, Observation::Seen(false), RunPhase::Injecting),
         ];
-        for (evict, put_back, phase) in rows {
-            let name = format!("{evict} {put_back:?}");
-            let step = crate::run::advance(&run(evict, now), &seen(put_back), now);
+        for (evict, reverted, phase) in rows {
+            let name = format!("{evict} {reverted:?}");
+            let step = crate::run::advance(&run(evict, now), &observed(reverted), now);
             assert_eq!(step.status.phase, phase, "{name}");
         }
     }
 
     #[test]
-    fn what_was_asked_for_and_shows_nowhere_is_asked_for_again() {
+    fn request_without_visible_effect_is_retried() {
         let now = Timestamp::UNIX_EPOCH;
-        let step = crate::run::advance(&run(false, now), &seen(Sight::Seen(true)), now);
-        assert_eq!(step.effects, [Effect::Apply]);
+        let step = crate::run::advance(&run(false, now), &observed(Observation::Seen(true)), now);
+        assert_eq!(step.effects, [RunEffect::Apply]);
     }
 
     #[test]
-    fn nothing_is_begun_unless_all_that_must_hold_is_seen_to_hold() {
+    fn injection_requires_observed_healthy_subject() {
         let now = Timestamp::UNIX_EPOCH;
         let mut run = run(false, now);
-        run.status.inject_by = Some(Moment(now + Duration::from_secs(1)));
-        let good = seen(Sight::Seen(true));
-        let mut blind = good.clone();
-        blind.subject = Sight::Blind("no answer".to_owned());
-        let begun = [good, busy(), blind].map(|seen| {
-            let mut turn = Turn::new(&run, &seen, now);
-            may_begin(&mut turn)
+        run.status.inject_by = Some(Rfc3339Time(now + Duration::from_secs(1)));
+        let good = observed(Observation::Seen(true));
+        let mut unobserved = good.clone();
+        unobserved.subject = Observation::Blind("no answer".to_owned());
+        let allowed = [good, busy(), unobserved].map(|observed| {
+            let mut transition = Transition::new(&run, &observed, now);
+            may_inject(&mut transition)
         });
-        assert_eq!(begun, [true, false, false]);
+        assert_eq!(allowed, [true, false, false]);
     }
 
     #[test]
-    fn a_run_is_skipped_for_its_database_only_where_nothing_was_asked_for() {
+    fn unhealthy_subject_skips_run_only_before_first_request() {
         let now = Timestamp::UNIX_EPOCH;
         let mut run = run(false, now);
-        let seen = busy();
-        let reasons = [None, Some(Moment(now))].map(|asked| {
-            run.status.asked_at = asked;
-            let mut turn = Turn::new(&run, &seen, now);
-            assert!(!may_begin(&mut turn));
-            turn.next.reason
+        let observed = busy();
+        let reasons = [None, Some(Rfc3339Time(now))].map(|requested| {
+            run.status.asked_at = requested;
+            let mut transition = Transition::new(&run, &observed, now);
+            assert!(!may_inject(&mut transition));
+            transition.next.reason
         });
         let expected = ["NotHealthy", "NotInjected"].map(|it| Some(it.to_owned()));
         assert_eq!(reasons, expected);
     }
 
     #[test]
-    fn what_was_begun_goes_on_only_while_the_database_is_seen_to_bear_it() {
+    fn partial_injection_continues_only_while_safe() {
         let now = Timestamp::UNIX_EPOCH;
-        let mut seen = seen(Sight::Seen(true));
-        let mut promoted = seen.subject.seen().unwrap().clone();
+        let mut observed = observed(Observation::Seen(true));
+        let mut promoted = observed.subject.value().unwrap().clone();
         let mut needed = promoted.clone();
         promoted.has_primary = true;
         promoted.members[0].primary = true;
         needed.minimum = 1;
         for (subject, expected) in [
-            (Sight::Blind("no answer".to_owned()), None),
-            (Sight::Seen(promoted), Some("TargetDrift")),
-            (Sight::Seen(needed), Some("InsufficientHealthyReplicas")),
+            (Observation::Blind("no answer".to_owned()), None),
+            (Observation::Seen(promoted), Some("TargetDrift")),
+            (
+                Observation::Seen(needed),
+                Some("InsufficientHealthyReplicas"),
+            ),
         ] {
-            seen.subject = subject;
-            let step = crate::run::advance(&run(true, now), &seen, now);
-            assert!(!step.effects.contains(&Effect::Apply), "{expected:?}");
+            observed.subject = subject;
+            let step = crate::run::advance(&run(true, now), &observed, now);
+            assert!(!step.effects.contains(&RunEffect::Apply), "{expected:?}");
             let reason = step.status.revert.map(|it| it.reason);
             assert_eq!(reason.as_deref(), expected);
         }
     }
 
     #[test]
-    fn what_was_asked_for_is_reverted_where_its_target_is_gone() {
+    fn requested_fault_is_reverted_if_target_is_gone() {
         let now = Timestamp::UNIX_EPOCH;
         let mut run = run(false, now);
-        run.status.inject_by = Some(Moment(now + Duration::from_secs(1)));
-        let mut seen = seen(Sight::Seen(true));
-        seen.subject = Sight::Seen(Subject::default());
-        let mut turn = Turn::new(&run, &seen, now);
-        assert!(!may_begin(&mut turn));
-        assert_eq!(turn.next.phase, PhaseWord::Reverting);
-        assert_eq!(turn.next.message.as_deref(), Some("pg-1 is gone"));
+        run.status.inject_by = Some(Rfc3339Time(now + Duration::from_secs(1)));
+        let mut observed = observed(Observation::Seen(true));
+        observed.subject = Observation::Seen(RunSubject::default());
+        let mut transition = Transition::new(&run, &observed, now);
+        assert!(!may_inject(&mut transition));
+        assert_eq!(transition.next.phase, RunPhase::Reverting);
+        assert_eq!(transition.next.message.as_deref(), Some("pg-1 is gone"));
     }
 }

@@ -17,19 +17,19 @@ mod closing;
 
 mod members;
 mod tampered;
-mod turn;
+mod transition;
 
 #[cfg(test)]
 mod fixture;
 
 use jiff::Timestamp;
 
-use super::effect::Effect;
+use super::effect::RunEffect;
 use super::observed::Observed;
-use super::spec::status::{ExperimentRunStatus, PhaseWord};
+use super::spec::status::{ExperimentRunStatus, RunPhase};
 use super::state::Run;
-pub(crate) use turn::OVER;
-use turn::Turn;
+pub(crate) use transition::DURATION_OVER;
+use transition::Transition;
 
 /// The result of advancing a run once.
 #[derive(Debug, Clone, PartialEq)]
@@ -37,28 +37,28 @@ pub struct Step {
     /// Status to store, if it differs from the current one.
     pub status: ExperimentRunStatus,
     /// Effects to execute, in order, after the status is stored.
-    pub effects: Vec<Effect>,
+    pub effects: Vec<RunEffect>,
     /// Latest time for the next reconcile; `None` if the run is finished.
     pub wake: Option<Timestamp>,
 }
 
 /// Computes the next step of a run. Deterministic: the same arguments always give the same step.
 #[must_use]
-pub fn advance(run: &Run, seen: &Observed, now: Timestamp) -> Step {
-    let mut turn = Turn::new(run, seen, now);
-    if !tampered::mend(&mut turn) && !turn.end_where_told() {
+pub fn advance(run: &Run, observed: &Observed, now: Timestamp) -> Step {
+    let mut transition = Transition::new(run, observed, now);
+    if !tampered::repair(&mut transition) && !transition.abort_if_required() {
         match run.status.phase {
-            PhaseWord::Pending => pending::step(&mut turn),
-            PhaseWord::Preflight => preflight::step(&mut turn),
-            PhaseWord::BackingUp => backing_up::step(&mut turn),
-            PhaseWord::Reserving => reserving::step(&mut turn),
-            PhaseWord::Injecting => injecting::step(&mut turn),
-            PhaseWord::Active => active::step(&mut turn),
-            PhaseWord::Reverting => reverting::step(&mut turn),
-            PhaseWord::Verifying => verifying::step(&mut turn),
-            PhaseWord::Closing => closing::step(&mut turn),
-            PhaseWord::Closed => closing::closed(&mut turn),
+            RunPhase::Pending => pending::step(&mut transition),
+            RunPhase::Preflight => preflight::step(&mut transition),
+            RunPhase::BackingUp => backing_up::step(&mut transition),
+            RunPhase::Reserving => reserving::step(&mut transition),
+            RunPhase::Injecting => injecting::step(&mut transition),
+            RunPhase::Active => active::step(&mut transition),
+            RunPhase::Reverting => reverting::step(&mut transition),
+            RunPhase::Verifying => verifying::step(&mut transition),
+            RunPhase::Closing => closing::step(&mut transition),
+            RunPhase::Closed => closing::closed(&mut transition),
         }
     }
-    turn.finish()
+    transition.finish()
 }

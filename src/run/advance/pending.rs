@@ -3,29 +3,29 @@
 
 use std::time::Duration;
 
-use super::turn::Turn;
-use crate::run::effect::Effect;
-use crate::run::spec::status::PhaseWord;
+use super::transition::Transition;
+use crate::run::effect::RunEffect;
+use crate::run::spec::status::RunPhase;
 use crate::run::state::due;
 
 /// Polling interval while waiting for the finalizer or for approval.
-const AGAIN: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(super) fn step(turn: &mut Turn<'_>) {
-    let due = due(&turn.run.spec, turn.run.created);
-    let late = turn.since(Some(due)) > turn.plan.starting_deadline;
+pub(super) fn step(transition: &mut Transition<'_>) {
+    let due = due(&transition.run.spec, transition.run.created);
+    let late = transition.since(Some(due)) > transition.plan.starting_deadline;
     // A dry run needs no approval: the approver may want to see what would be hit.
-    let unapproved = turn.run.unapproved && !turn.run.spec.dry_run;
+    let unapproved = transition.run.unapproved && !transition.run.spec.dry_run;
     if late && unapproved {
-        turn.skip("NotApproved", "not approved before the starting deadline");
+        transition.skip("NotApproved", "not approved before the starting deadline");
     } else if late {
-        turn.skip("TooLate", "missed the starting deadline");
-    } else if !turn.run.held {
-        turn.ask(Effect::Hold);
-        turn.wait(AGAIN);
+        transition.skip("TooLate", "missed the starting deadline");
+    } else if !transition.run.held {
+        transition.request(RunEffect::Hold);
+        transition.wait(POLL_INTERVAL);
     } else if unapproved {
-        turn.wait(AGAIN);
+        transition.wait(POLL_INTERVAL);
     } else {
-        turn.enter(PhaseWord::Preflight, "started");
+        transition.enter(RunPhase::Preflight, "started");
     }
 }

@@ -2,72 +2,80 @@
 
 use std::time::Duration;
 
-use super::turn::Turn;
+use super::transition::Transition;
 use crate::policy::age_of;
-use crate::policy::spec::values::Moment;
-use crate::run::observed::{Answers, Backup, Check, Sight, Subject};
+use crate::policy::spec::values::Rfc3339Time;
+use crate::run::observed::{BackupState, Check, Observation, ProbeResult, RunSubject};
 use crate::run::plan::Plan;
-use crate::run::spec::sanctioned::BackupWord;
-use crate::run::spec::status::{BackupTaken, CheckStatus, PhaseWord, ResultWord};
+use crate::run::spec::sanctioned::PreRunBackup;
+use crate::run::spec::status::{CheckOutcome, CheckStatus, RunBackupStatus, RunPhase};
 
 /// Reason used when more than one member accepts writes.
 pub(super) const SPLIT_BRAIN: &str = "SplitBrain";
 
 /// Reason used when a dependency of the database fails that no experiment has touched.
-pub(super) const UNRELATED: &str = "UnrelatedFailure";
+pub(super) const UNRELATED_FAILURE: &str = "UnrelatedFailure";
 
 /// Reason used when the database's operator has an operation in progress.
 pub(super) const BUSY: &str = "Busy";
 
 /// Minimum number of passing samples in the stability period.
-const LOOKS: u32 = 3;
+const MIN_SAMPLES: u32 = 3;
 
-pub(super) fn step(turn: &mut Turn<'_>) {
-    let checks = checks(turn);
-    let bad = checks.iter().find(|it| it.result == ResultWord::Bad);
+pub(super) fn step(transition: &mut Transition<'_>) {
+    let checks = checks(transition);
+    let bad = checks.iter().find(|it| it.result == CheckOutcome::Bad);
     let bad = bad.map(|it| (it.name.clone(), it.seen.clone()));
-    let open = checks.iter().find(|it| it.result != ResultWord::Good);
-    let open = open.map(|it| (it.name.clone(), it.seen.clone()));
-    let at = Moment(turn.now);
-    turn.next.checks = checks.into_iter().map(|it| noted(turn, it, at)).collect();
-    if let Some((name, seen)) = bad {
-        return turn.skip(&name, &seen);
+    let pending = checks.iter().find(|it| it.result != CheckOutcome::Good);
+    let pending = pending.map(|it| (it.name.clone(), it.seen.clone()));
+    let at = Rfc3339Time(transition.now);
+    transition.next.checks = checks
+        .into_iter()
+        .map(|it| check_status(transition, it, at))
+        .collect();
+    if let Some((name, detail)) = bad {
+        return transition.skip(&name, &detail);
     }
-    turn.next.good_since = match &open {
+    transition.next.good_since = match &pending {
         Some(_) => None,
-        None => Some(turn.next.good_since.unwrap_or(at)),
+        None => Some(transition.next.good_since.unwrap_or(at)),
     };
-    let before = turn.next.good_looks.unwrap_or(0);
-    let looks = open.is_none().then(|| before.saturating_add(1));
-    turn.next.good_looks = looks;
+    let before = transition.next.good_looks.unwrap_or(0);
+    let samples = pending.is_none().then(|| before.saturating_add(1));
+    transition.next.good_looks = samples;
     // Elapsed time without observations proves nothing.
-    let needed = if turn.plan.stable_before.is_zero() {
+    let needed = if transition.plan.stable_before.is_zero() {
         1
     } else {
-        LOOKS
+        MIN_SAMPLES
     };
-    let enough_samples = looks.unwrap_or(0) >= needed;
-    let good = turn.next.good_since.map(|since| turn.since(Some(since.0)));
-    let late = turn.elapsed() > turn.plan.preflight;
-    match (good, open) {
-        (Some(good), _) if good >= turn.plan.stable_before && enough_samples => ready(turn),
-        (_, Some((name, seen))) if late => turn.skip(&name, &seen),
-        (_, None) if late => turn.skip(
+    let enough_samples = samples.unwrap_or(0) >= needed;
+    let good = transition
+        .next
+        .good_since
+        .map(|since| transition.since(Some(since.0)));
+    let late = transition.elapsed() > transition.plan.preflight;
+    match (good, pending) {
+        (Some(good), _) if good >= transition.plan.stable_before && enough_samples => {
+            finish_preflight(transition)
+        }
+        (_, Some((name, detail))) if late => transition.skip(&name, &detail),
+        (_, None) if late => transition.skip(
             "Unstable",
             "the target did not stay healthy for preflight.stableFor",
         ),
-        _ => turn.wait(look(turn.plan.stable_before)),
+        _ => transition.wait(poll_interval(transition.plan.stable_before)),
     }
 }
 
 /// Returns a polling interval that samples the stability period several times.
-fn look(stable: Duration) -> Duration {
-    (stable / LOOKS).max(Duration::from_secs(1))
+fn poll_interval(stable: Duration) -> Duration {
+    (stable / MIN_SAMPLES).max(Duration::from_secs(1))
 }
 
 /// Converts a check to its status entry. The timestamp is kept while the result is unchanged.
-fn noted(turn: &Turn<'_>, check: Check, now: Moment) -> CheckStatus {
-    let before = turn.run.status.checks.iter();
+fn check_status(transition: &Transition<'_>, check: Check, now: Rfc3339Time) -> CheckStatus {
+    let before = transition.run.status.checks.iter();
     let same = before
         .filter(|it| it.name == check.name && it.result == check.result && it.seen == check.seen)
         .map(|it| it.at);
@@ -80,41 +88,48 @@ fn noted(turn: &Turn<'_>, check: Check, now: Moment) -> CheckStatus {
 }
 
 /// Moves on to `BackingUp` or `Reserving` after all checks have passed.
-fn ready(turn: &mut Turn<'_>) {
-    let plan = turn.plan;
-    let fresh = match &turn.seen.backup {
-        Backup::At { finished, .. } => {
-            let age = age_of(*finished, turn.now);
-            let young = |max: Duration| age.is_some_and(|age| age <= max);
-            plan.max_age.is_some_and(young).then_some(*finished)
+fn finish_preflight(transition: &mut Transition<'_>) {
+    let plan = transition.plan;
+    let fresh = match &transition.observed.backup {
+        BackupState::At { finished, .. } => {
+            let age = age_of(*finished, transition.now);
+            let is_fresh = |max: Duration| age.is_some_and(|age| age <= max);
+            plan.max_age.is_some_and(is_fresh).then_some(*finished)
         }
-        Backup::Running | Backup::Failed(_) | Backup::Never | Backup::Unknown(_) => None,
+        BackupState::Running
+        | BackupState::Failed(_)
+        | BackupState::Never
+        | BackupState::Unknown(_) => None,
     };
     match (plan.backup, fresh) {
-        (BackupWord::Never, _) => turn.enter(PhaseWord::Reserving, "all pre-flight checks passed"),
-        (BackupWord::IfStale, Some(finished)) => {
-            turn.next.backup = Some(BackupTaken {
+        (PreRunBackup::Never, _) => {
+            transition.enter(RunPhase::Reserving, "all pre-flight checks passed")
+        }
+        (PreRunBackup::IfStale, Some(finished)) => {
+            transition.next.backup = Some(RunBackupStatus {
                 name: None,
-                finished_at: Some(Moment(finished)),
+                finished_at: Some(Rfc3339Time(finished)),
             });
-            turn.enter(
-                PhaseWord::Reserving,
+            transition.enter(
+                RunPhase::Reserving,
                 "all pre-flight checks passed; the latest backup is recent enough",
             );
         }
-        (BackupWord::IfStale, None) | (BackupWord::Always, _) if turn.run.spec.dry_run => {
-            turn.enter(
-                PhaseWord::Reserving,
+        (PreRunBackup::IfStale, None) | (PreRunBackup::Always, _)
+            if transition.run.spec.dry_run =>
+        {
+            transition.enter(
+                RunPhase::Reserving,
                 "all pre-flight checks passed; a backup would be taken (dry run)",
             );
         }
-        (BackupWord::IfStale, None) | (BackupWord::Always, _) => {
-            turn.next.backup = Some(BackupTaken {
-                name: Some(turn.run.backup_name()),
+        (PreRunBackup::IfStale, None) | (PreRunBackup::Always, _) => {
+            transition.next.backup = Some(RunBackupStatus {
+                name: Some(transition.run.backup_name()),
                 finished_at: None,
             });
-            turn.enter(
-                PhaseWord::BackingUp,
+            transition.enter(
+                RunPhase::BackingUp,
                 "all pre-flight checks passed; taking a backup",
             );
         }
@@ -122,43 +137,49 @@ fn ready(turn: &mut Turn<'_>) {
 }
 
 /// Evaluates all checks. A `Bad` result skips the run; any other that is not `Good` is awaited.
-fn checks(turn: &Turn<'_>) -> Vec<Check> {
-    let mut all = match &turn.seen.subject {
-        Sight::Blind(why) => vec![check("Unseen", ResultWord::Unknown, why)],
-        Sight::Seen(subject) => of_subject(subject, turn),
+fn checks(transition: &Transition<'_>) -> Vec<Check> {
+    let mut all = match &transition.observed.subject {
+        Observation::Blind(error) => vec![check("Unseen", CheckOutcome::Unknown, error)],
+        Observation::Seen(subject) => subject_checks(subject, transition),
     };
-    if turn.plan.backup == BackupWord::Never
-        && let Some(max) = turn.plan.max_age
+    if transition.plan.backup == PreRunBackup::Never
+        && let Some(max) = transition.plan.max_age
     {
-        all.push(backup(turn, max));
+        all.push(backup_check(transition, max));
     }
-    all.extend(of_others(turn));
+    all.extend(other_checks(transition));
     all
 }
 
 /// Returns the checks and probes, other than those of the subject, that must pass until injection.
-pub(super) fn of_others(turn: &Turn<'_>) -> Vec<Check> {
-    let probes = turn.seen.probes.iter().map(probe);
-    turn.seen.checks.iter().cloned().chain(probes).collect()
+pub(super) fn other_checks(transition: &Transition<'_>) -> Vec<Check> {
+    let probes = transition.observed.probes.iter().map(probe_check);
+    transition
+        .observed
+        .checks
+        .iter()
+        .cloned()
+        .chain(probes)
+        .collect()
 }
 
 /// Returns the health checks of the subject, which must pass before injection and again for
 /// recovery.
-pub(super) fn of_subject(subject: &Subject, turn: &Turn<'_>) -> Vec<Check> {
+pub(super) fn subject_checks(subject: &RunSubject, transition: &Transition<'_>) -> Vec<Check> {
     let (ready, size) = (subject.ready(), subject.size);
-    let writers = turn.writers(subject);
+    let writers = transition.writers(subject);
     let primary = writers != Some(0);
-    let awaited = |name: &str, good: bool, seen: String| {
+    let awaited = |name: &str, good: bool, detail: String| {
         let result = if good {
-            ResultWord::Good
+            CheckOutcome::Good
         } else {
-            ResultWord::Waiting
+            CheckOutcome::Waiting
         };
-        check(name, result, &seen)
+        check(name, result, &detail)
     };
-    let unless = |name: &str, told: Option<&String>, otherwise: &str| {
-        let seen = told.map_or(otherwise, String::as_str);
-        awaited(name, told.is_none(), seen.to_owned())
+    let unless = |name: &str, problem: Option<&String>, otherwise: &str| {
+        let detail = problem.map_or(otherwise, String::as_str);
+        awaited(name, problem.is_none(), detail.to_owned())
     };
     vec![
         awaited(
@@ -189,77 +210,80 @@ pub(super) fn of_subject(subject: &Subject, turn: &Turn<'_>) -> Vec<Check> {
             }),
         ),
         unless(
-            UNRELATED,
+            UNRELATED_FAILURE,
             subject.failing.as_ref(),
             "no dependency is failing",
         ),
         unless(BUSY, subject.busy.as_ref(), "no operation is in progress"),
-        lagging(subject.lag, turn.plan),
+        lag_check(subject.lag, transition.plan),
     ]
 }
 
 /// Checks replication lag. An unreported lag passes unless the spec sets `maxLag` explicitly.
-fn lagging(lag: Option<Duration>, plan: &Plan) -> Check {
-    let (result, seen) = match lag {
-        Some(lag) if lag > plan.max_lag => {
-            (ResultWord::Waiting, format!("a replica is {lag:?} behind"))
-        }
+fn lag_check(lag: Option<Duration>, plan: &Plan) -> Check {
+    let (result, detail) = match lag {
+        Some(lag) if lag > plan.max_lag => (
+            CheckOutcome::Waiting,
+            format!("a replica is {lag:?} behind"),
+        ),
         Some(_) => (
-            ResultWord::Good,
+            CheckOutcome::Good,
             "replication lag is within the limit".to_owned(),
         ),
         None if plan.lag_matters => (
-            ResultWord::Unknown,
+            CheckOutcome::Unknown,
             "replication lag is not reported, but preflight.maxLag is set".to_owned(),
         ),
         None => (
-            ResultWord::Good,
+            CheckOutcome::Good,
             "replication lag is not reported".to_owned(),
         ),
     };
-    check("Lagging", result, &seen)
+    check("Lagging", result, &detail)
 }
 
-fn backup(turn: &Turn<'_>, max: Duration) -> Check {
-    let (result, seen) = match &turn.seen.backup {
-        Backup::At { finished, .. } => match age_of(*finished, turn.now) {
+fn backup_check(transition: &Transition<'_>, max: Duration) -> Check {
+    let (result, detail) = match &transition.observed.backup {
+        BackupState::At { finished, .. } => match age_of(*finished, transition.now) {
             Some(age) if age <= max => (
-                ResultWord::Good,
+                CheckOutcome::Good,
                 format!("the latest backup finished at {finished}"),
             ),
             Some(_) => (
-                ResultWord::Bad,
+                CheckOutcome::Bad,
                 format!(
                     "the latest backup finished at {finished}, which exceeds the maximum age of {max:?}"
                 ),
             ),
             None => (
-                ResultWord::Unknown,
+                CheckOutcome::Unknown,
                 format!("the latest backup reports a completion time in the future: {finished}"),
             ),
         },
-        Backup::Running => (ResultWord::Waiting, "a backup is in progress".to_owned()),
-        Backup::Failed(why) | Backup::Unknown(why) => (ResultWord::Unknown, why.clone()),
-        Backup::Never => (ResultWord::Bad, "no backup exists".to_owned()),
+        BackupState::Running => (CheckOutcome::Waiting, "a backup is in progress".to_owned()),
+        BackupState::Failed(error) | BackupState::Unknown(error) => {
+            (CheckOutcome::Unknown, error.clone())
+        }
+        BackupState::Never => (CheckOutcome::Bad, "no backup exists".to_owned()),
     };
-    check("BackupStale", result, &seen)
+    check("BackupStale", result, &detail)
 }
 
 /// Converts a probe result to a check. A breach is awaited, since a failing probe or an
 /// out-of-bounds metric may recover.
-fn probe(answers: &Answers) -> Check {
-    let result = match answers.result {
-        ResultWord::Bad => ResultWord::Waiting,
-        other @ (ResultWord::Good | ResultWord::Waiting | ResultWord::Unknown) => other,
+fn probe_check(probe: &ProbeResult) -> Check {
+    let result = match probe.result {
+        CheckOutcome::Bad => CheckOutcome::Waiting,
+        other @ (CheckOutcome::Good | CheckOutcome::Waiting | CheckOutcome::Unknown) => other,
     };
-    check(&format!("Probe:{}", answers.name), result, &answers.seen)
+    check(&format!("Probe:{}", probe.name), result, &probe.seen)
 }
 
-fn check(name: &str, result: ResultWord, seen: &str) -> Check {
+fn check(name: &str, result: CheckOutcome, detail: &str) -> Check {
     Check {
         name: name.to_owned(),
         result,
-        seen: seen.to_owned(),
+        seen: detail.to_owned(),
     }
 }
 
@@ -267,114 +291,125 @@ fn check(name: &str, result: ResultWord, seen: &str) -> Check {
 mod tests {
     use jiff::Timestamp;
 
-    use super::super::fixture::{run, seen};
+    use super::super::fixture::{observed, run};
     use super::*;
 
     #[test]
-    fn a_backup_is_new_enough_up_to_its_greatest_age() {
+    fn backup_is_fresh_up_to_max_age() {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
         let mut run = run(false, now);
-        run.plan.backup = BackupWord::IfStale;
+        run.plan.backup = PreRunBackup::IfStale;
         run.plan.max_age = Some(Duration::from_hours(1));
-        let mut seen = seen(Sight::Seen(false));
-        seen.backup = Backup::At {
+        let mut observed = observed(Observation::Seen(false));
+        observed.backup = BackupState::At {
             finished: "2026-10-01T09:00:00Z".parse().unwrap(),
             own: false,
         };
-        let mut turn = Turn::new(&run, &seen, now);
-        let results = [60, 59].map(|most| backup(&turn, Duration::from_mins(most)).result);
-        assert_eq!(results, [ResultWord::Good, ResultWord::Bad]);
-        ready(&mut turn);
-        assert_eq!(turn.next.phase, PhaseWord::Reserving);
+        let mut transition = Transition::new(&run, &observed, now);
+        let results =
+            [60, 59].map(|limit| backup_check(&transition, Duration::from_mins(limit)).result);
+        assert_eq!(results, [CheckOutcome::Good, CheckOutcome::Bad]);
+        finish_preflight(&mut transition);
+        assert_eq!(transition.next.phase, RunPhase::Reserving);
     }
 
     #[test]
-    fn a_check_keeps_its_instant_only_while_it_shows_the_same() {
+    fn check_keeps_timestamp_only_while_unchanged() {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
-        let before = Moment(Timestamp::UNIX_EPOCH);
+        let before = Rfc3339Time(Timestamp::UNIX_EPOCH);
         let mut run = run(false, now);
         run.status.checks = vec![CheckStatus {
             name: "NotReady".to_owned(),
-            result: ResultWord::Waiting,
+            result: CheckOutcome::Waiting,
             seen: "1 of 3".to_owned(),
             at: before,
         }];
-        let seen = seen(Sight::Seen(false));
-        let turn = Turn::new(&run, &seen, now);
+        let observed = observed(Observation::Seen(false));
+        let transition = Transition::new(&run, &observed, now);
         let rows = [
-            ("NotReady", ResultWord::Waiting, "1 of 3", before),
-            ("NotReady", ResultWord::Waiting, "2 of 3", Moment(now)),
-            ("NotReady", ResultWord::Good, "1 of 3", Moment(now)),
-            ("Unhealthy", ResultWord::Waiting, "1 of 3", Moment(now)),
+            ("NotReady", CheckOutcome::Waiting, "1 of 3", before),
+            (
+                "NotReady",
+                CheckOutcome::Waiting,
+                "2 of 3",
+                Rfc3339Time(now),
+            ),
+            ("NotReady", CheckOutcome::Good, "1 of 3", Rfc3339Time(now)),
+            (
+                "Unhealthy",
+                CheckOutcome::Waiting,
+                "1 of 3",
+                Rfc3339Time(now),
+            ),
         ];
-        for (name, result, shown, at) in rows {
-            let noted = noted(&turn, check(name, result, shown), Moment(now));
-            assert_eq!(noted.at, at, "{name} {result:?} {shown}");
+        for (name, result, detail, at) in rows {
+            let status = check_status(&transition, check(name, result, detail), Rfc3339Time(now));
+            assert_eq!(status.at, at, "{name} {result:?} {detail}");
         }
     }
 
     #[test]
-    fn a_replica_may_lag_behind_as_far_as_is_said_and_no_further() {
+    fn lag_passes_up_to_max_lag() {
         let plan = run(false, Timestamp::UNIX_EPOCH).plan;
-        let most = plan.max_lag;
-        let lags = [most, most + Duration::from_secs(1)];
-        let results = lags.map(|lag| lagging(Some(lag), &plan).result);
-        assert_eq!(results, [ResultWord::Good, ResultWord::Waiting]);
+        let limit = plan.max_lag;
+        let lags = [limit, limit + Duration::from_secs(1)];
+        let results = lags.map(|lag| lag_check(Some(lag), &plan).result);
+        assert_eq!(results, [CheckOutcome::Good, CheckOutcome::Waiting]);
     }
 
     #[test]
-    fn a_database_that_is_not_healthy_for_long_enough_in_time_is_unstable() {
+    fn preflight_timeout_skips_run_as_unstable() {
         let now = Timestamp::UNIX_EPOCH;
         let mut run = run(false, now);
-        let seen = seen(Sight::Seen(false));
-        let most = run.plan.preflight;
-        let reasons = [most, most + Duration::from_secs(1)].map(|ago| {
-            run.status.since = Some(Moment(now - ago));
-            let mut turn = Turn::new(&run, &seen, now);
-            step(&mut turn);
-            turn.next.reason
+        let observed = observed(Observation::Seen(false));
+        let limit = run.plan.preflight;
+        let reasons = [limit, limit + Duration::from_secs(1)].map(|ago| {
+            run.status.since = Some(Rfc3339Time(now - ago));
+            let mut transition = Transition::new(&run, &observed, now);
+            step(&mut transition);
+            transition.next.reason
         });
         assert_eq!(reasons, [None, Some("Unstable".to_owned())]);
     }
 
     #[test]
-    fn no_backup_is_good_that_is_not_known_to_be_finished() {
+    fn backup_check_requires_a_finished_backup() {
         let (now, hour) = (Timestamp::UNIX_EPOCH, Duration::from_hours(1));
         let run = run(false, now);
-        let mut seen = seen(Sight::Seen(false));
-        let to_come = Backup::At {
+        let mut observed = observed(Observation::Seen(false));
+        let in_future = BackupState::At {
             finished: now + Duration::from_hours(24),
             own: false,
         };
         for (newest, expected) in [
-            (to_come, ResultWord::Unknown),
-            (Backup::Running, ResultWord::Waiting),
+            (in_future, CheckOutcome::Unknown),
+            (BackupState::Running, CheckOutcome::Waiting),
             (
-                Backup::Failed("no space left".to_owned()),
-                ResultWord::Unknown,
+                BackupState::Failed("no space left".to_owned()),
+                CheckOutcome::Unknown,
             ),
             (
-                Backup::Unknown("request timed out".to_owned()),
-                ResultWord::Unknown,
+                BackupState::Unknown("request timed out".to_owned()),
+                CheckOutcome::Unknown,
             ),
-            (Backup::Never, ResultWord::Bad),
+            (BackupState::Never, CheckOutcome::Bad),
         ] {
-            seen.backup = newest;
-            let found = backup(&Turn::new(&run, &seen, now), hour);
-            assert_eq!(found.result, expected, "{}", found.seen);
+            observed.backup = newest;
+            let check = backup_check(&Transition::new(&run, &observed, now), hour);
+            assert_eq!(check.result, expected, "{}", check.seen);
         }
     }
 
     #[test]
-    fn one_good_look_is_enough_where_no_while_is_asked_for() {
+    fn one_sample_suffices_without_stability_period() {
         let now = Timestamp::UNIX_EPOCH;
         let mut run = run(false, now);
-        run.status.phase = PhaseWord::Preflight;
-        run.plan.backup = BackupWord::Never;
+        run.status.phase = RunPhase::Preflight;
+        run.plan.backup = PreRunBackup::Never;
         run.plan.stable_before = Duration::ZERO;
-        let seen = seen(Sight::Seen(false));
-        let mut turn = Turn::new(&run, &seen, now);
-        step(&mut turn);
-        assert_eq!(turn.next.phase, PhaseWord::Reserving);
+        let observed = observed(Observation::Seen(false));
+        let mut transition = Transition::new(&run, &observed, now);
+        step(&mut transition);
+        assert_eq!(transition.next.phase, RunPhase::Reserving);
     }
 }

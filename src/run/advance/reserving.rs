@@ -5,85 +5,91 @@ use std::time::Duration;
 
 use super::members::{drift, targets};
 use super::preflight::BUSY;
-use super::turn::Turn;
-use crate::policy::spec::values::Moment;
-use crate::run::effect::Effect;
-use crate::run::observed::{Check, Chosen, Promise, Refusal};
-use crate::run::spec::status::{MemberStatus, PhaseWord, PinnedPod, ResultWord};
+use super::transition::Transition;
+use crate::policy::spec::values::Rfc3339Time;
+use crate::run::effect::RunEffect;
+use crate::run::observed::{Check, RunReservation, SelectedTargets, TargetingErrorReason};
+use crate::run::spec::status::{CheckOutcome, MemberStatus, PinnedPod, RunPhase};
 
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(super) fn step(turn: &mut Turn<'_>) {
-    let late = turn.elapsed() > turn.plan.reserve_within;
+pub(super) fn step(transition: &mut Transition<'_>) {
+    let late = transition.elapsed() > transition.plan.reserve_within;
     // A new leader has no results until it has run the probes itself.
-    let beside = super::preflight::of_others(turn).into_iter();
-    let open = beside.into_iter().find(|it| it.result != ResultWord::Good);
-    if let Some(open) = open {
-        return if late || open.result == ResultWord::Bad {
-            turn.skip(&open.name, &open.seen);
+    let checks = super::preflight::other_checks(transition).into_iter();
+    let pending = checks
+        .into_iter()
+        .find(|it| it.result != CheckOutcome::Good);
+    if let Some(pending) = pending {
+        return if late || pending.result == CheckOutcome::Bad {
+            transition.skip(&pending.name, &pending.seen);
         } else {
-            turn.wait(LOOK);
+            transition.wait(POLL_INTERVAL);
         };
     }
-    if let Some(amiss) = amiss(turn) {
+    if let Some(failing) = first_failing_check(transition) {
         // The run's own backup finishes shortly before the database's status reflects that.
-        return if amiss.name == BUSY && !late {
-            turn.wait(LOOK);
+        return if failing.name == BUSY && !late {
+            transition.wait(POLL_INTERVAL);
         } else {
-            turn.skip("NotHealthy", &phrase(&amiss));
+            transition.skip("NotHealthy", &describe(&failing));
         };
     }
-    let is_open = turn.run.status.pinned.is_none();
-    let refused = is_open && matches!(turn.seen.chosen, Some(Err(_)));
-    if late && !refused {
-        let why = with_last_try(turn, "timed out reserving the targets");
-        return turn.skip("NotReserved", &why);
+    let unpinned = transition.run.status.pinned.is_none();
+    let selection_failed = unpinned && matches!(transition.observed.chosen, Some(Err(_)));
+    if late && !selection_failed {
+        let message = with_last_failure(transition, "timed out reserving the targets");
+        return transition.skip("NotReserved", &message);
     }
-    if is_open {
-        choose(turn, late);
+    if unpinned {
+        select_targets(transition, late);
     } else {
-        promise(turn);
+        reserve(transition);
     }
 }
 
 /// Appends the error of the last attempt to a message. The validating webhook may deny a request
 /// that it allowed as a dry run.
-pub(super) fn with_last_try(turn: &Turn<'_>, what: &str) -> String {
-    match &turn.seen.last_failure {
-        Some(why) => format!("{what}; last attempt failed: {why}"),
-        None => what.to_owned(),
+pub(super) fn with_last_failure(transition: &Transition<'_>, message: &str) -> String {
+    match &transition.observed.last_failure {
+        Some(error) => format!("{message}; last attempt failed: {error}"),
+        None => message.to_owned(),
     }
 }
 
 /// Describes the first failing health check. Checked again right before injection, because the
 /// backup may have taken a long time.
-pub(super) fn unfit(turn: &Turn<'_>) -> Option<String> {
-    amiss(turn).as_ref().map(phrase)
+pub(super) fn health_problem(transition: &Transition<'_>) -> Option<String> {
+    first_failing_check(transition).as_ref().map(describe)
 }
 
 /// Returns the first health check of the subject that does not pass.
-fn amiss(turn: &Turn<'_>) -> Option<Check> {
-    let subject = turn.subject()?;
-    let checks = super::preflight::of_subject(subject, turn);
-    checks.into_iter().find(|it| it.result != ResultWord::Good)
+fn first_failing_check(transition: &Transition<'_>) -> Option<Check> {
+    let subject = transition.subject()?;
+    let checks = super::preflight::subject_checks(subject, transition);
+    checks
+        .into_iter()
+        .find(|it| it.result != CheckOutcome::Good)
 }
 
-fn phrase(check: &Check) -> String {
+fn describe(check: &Check) -> String {
     format!("{}: {}", check.name, check.seen)
 }
 
-fn choose(turn: &mut Turn<'_>, late: bool) {
-    match &turn.seen.chosen {
-        None => turn.wait(LOOK),
+fn select_targets(transition: &mut Transition<'_>, late: bool) {
+    match &transition.observed.chosen {
+        None => transition.wait(POLL_INTERVAL),
         // One lost response is no reason to skip the whole run.
-        Some(Err(it)) if it.reason == Refusal::GuardUnavailable && !late => turn.wait(LOOK),
-        Some(Err(refused)) => turn.skip(refused.reason.name(), &refused.message),
-        Some(Ok(chosen)) => pin(turn, chosen),
+        Some(Err(it)) if it.reason == TargetingErrorReason::GuardUnavailable && !late => {
+            transition.wait(POLL_INTERVAL)
+        }
+        Some(Err(error)) => transition.skip(error.reason.name(), &error.message),
+        Some(Ok(selected)) => pin(transition, selected),
     }
 }
 
-fn pin(turn: &mut Turn<'_>, chosen: &Chosen) {
-    let pinned = chosen.members.iter().map(|it| PinnedPod {
+fn pin(transition: &mut Transition<'_>, selected: &SelectedTargets) {
+    let pinned = selected.members.iter().map(|it| PinnedPod {
         namespace: it.namespace.clone(),
         name: it.name.clone(),
         uid: it.uid.clone(),
@@ -93,9 +99,9 @@ fn pin(turn: &mut Turn<'_>, chosen: &Chosen) {
     let pinned: Vec<PinnedPod> = pinned.collect();
     let names: Vec<&str> = pinned.iter().map(|it| it.name.as_str()).collect();
     let message = format!("selected targets: {}", names.join(", "));
-    turn.next.pinned = Some(pinned);
-    let members = turn.subject().map(|it| it.members.iter());
-    turn.next.before = members
+    transition.next.pinned = Some(pinned);
+    let members = transition.subject().map(|it| it.members.iter());
+    transition.next.before = members
         .into_iter()
         .flatten()
         .map(|it| MemberStatus {
@@ -107,41 +113,41 @@ fn pin(turn: &mut Turn<'_>, chosen: &Chosen) {
             primary: it.primary,
         })
         .collect();
-    turn.next.primary_told = turn.subject().is_some_and(|it| it.has_primary);
-    turn.next.generation = turn.subject().and_then(|it| it.generation);
-    turn.next.undo.clone_from(&chosen.undo);
-    turn.next.chaos_object.clone_from(&chosen.object);
-    turn.next.fence = Some(chosen.fence.clone());
-    turn.next.policies = Some(chosen.policies.clone());
-    if turn.run.spec.dry_run {
-        return turn.skip("DryRun", &message);
+    transition.next.primary_told = transition.subject().is_some_and(|it| it.has_primary);
+    transition.next.generation = transition.subject().and_then(|it| it.generation);
+    transition.next.undo.clone_from(&selected.undo);
+    transition.next.chaos_object.clone_from(&selected.object);
+    transition.next.fence = Some(selected.fence.clone());
+    transition.next.policies = Some(selected.policies.clone());
+    if transition.run.spec.dry_run {
+        return transition.skip("DryRun", &message);
     }
-    turn.tell(&message);
-    turn.wait(Duration::ZERO);
+    transition.record(&message);
+    transition.wait(Duration::ZERO);
 }
 
-fn promise(turn: &mut Turn<'_>) {
-    let Some(subject) = turn.subject() else {
+fn reserve(transition: &mut Transition<'_>) {
+    let Some(subject) = transition.subject() else {
         // A new leader cannot see the members yet, which says nothing about their state.
-        return turn.wait(LOOK);
+        return transition.wait(POLL_INTERVAL);
     };
-    if let Some(drift) = drift(turn, subject) {
-        return turn.skip("TargetDrift", &drift);
+    if let Some(drift) = drift(transition, subject) {
+        return transition.skip("TargetDrift", &drift);
     }
-    match &turn.seen.promise {
-        Promise::Held => {
-            let by = turn.now.saturating_add(turn.plan.create_within);
-            turn.next.inject_by = by.ok().map(Moment);
-            let names: Vec<&str> = targets(turn).map(|it| it.name.as_str()).collect();
+    match &transition.observed.promise {
+        RunReservation::Held => {
+            let deadline = transition.now.saturating_add(transition.plan.create_within);
+            transition.next.inject_by = deadline.ok().map(Rfc3339Time);
+            let names: Vec<&str> = targets(transition).map(|it| it.name.as_str()).collect();
             let message = format!("reserved {}", names.join(", "));
-            turn.enter(PhaseWord::Injecting, &message);
+            transition.enter(RunPhase::Injecting, &message);
         }
-        Promise::Refused(why) => turn.skip("WouldBreach", why),
-        Promise::None => {
-            turn.ask(Effect::Reserve);
-            turn.wait(LOOK);
+        RunReservation::Refused(error) => transition.skip("WouldBreach", error),
+        RunReservation::None => {
+            transition.request(RunEffect::Reserve);
+            transition.wait(POLL_INTERVAL);
         }
-        Promise::Unknown(_) => turn.wait(LOOK),
+        RunReservation::Unknown(_) => transition.wait(POLL_INTERVAL),
     }
 }
 
@@ -149,19 +155,19 @@ fn promise(turn: &mut Turn<'_>) {
 mod tests {
     use jiff::Timestamp;
 
-    use super::super::fixture::{run, seen};
+    use super::super::fixture::{observed, run};
     use super::*;
-    use crate::run::observed::Sight;
+    use crate::run::observed::Observation;
 
     #[test]
-    fn a_run_for_which_no_victims_are_chosen_in_time_is_skipped() {
+    fn target_selection_timeout_skips_run() {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
         let mut run = run(false, now);
-        run.status.since = Some(Moment(Timestamp::UNIX_EPOCH));
+        run.status.since = Some(Rfc3339Time(Timestamp::UNIX_EPOCH));
         run.status.pinned = None;
-        let seen = seen(Sight::Seen(false));
-        let mut turn = Turn::new(&run, &seen, now);
-        step(&mut turn);
-        assert_eq!(turn.next.reason.as_deref(), Some("NotReserved"));
+        let observed = observed(Observation::Seen(false));
+        let mut transition = Transition::new(&run, &observed, now);
+        step(&mut transition);
+        assert_eq!(transition.next.reason.as_deref(), Some("NotReserved"));
     }
 }

@@ -3,20 +3,20 @@
 
 use std::time::Duration;
 
-use super::members::are_gone;
-use super::turn::{OVER, Turn};
-use crate::policy::spec::values::Moment;
-use crate::run::effect::Effect;
-use crate::run::observed::{Sight, Sighting};
-use crate::run::plan::Evidence;
+use super::members::targets_are_gone;
+use super::transition::{DURATION_OVER, Transition};
+use crate::policy::spec::values::Rfc3339Time;
+use crate::run::effect::RunEffect;
+use crate::run::observed::{ChaosObjectState, Observation};
+use crate::run::plan::InjectionEvidence;
 use crate::run::spec::recovery::RecoveryStatus;
-use crate::run::spec::sanctioned::ClockWord;
-use crate::run::spec::status::{ChaosObject, PhaseWord, RevertStatus};
+use crate::run::spec::sanctioned::RecoveryStart;
+use crate::run::spec::status::{ChaosObject, RevertStatus, RunPhase};
 
-const LOOK: Duration = Duration::from_secs(2);
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Time that a chaos object is given to stop before it is deleted.
-const STOPPING: Duration = Duration::from_secs(30);
+const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Reason used when something that a run created cannot be removed.
 pub(super) const CLEANUP_STUCK: &str = "CleanupStuck";
@@ -27,140 +27,145 @@ const STUCK: (&str, &str) = (
     "failed to end the fault; the run keeps its reservations",
 );
 
-pub(super) fn step(turn: &mut Turn<'_>) {
-    let Some(revert) = turn.run.status.revert.clone() else {
+pub(super) fn step(transition: &mut Transition<'_>) {
+    let Some(revert) = transition.run.status.revert.clone() else {
         return;
     };
     // Effects run in order, so ending the fault comes first and does not wait for Events.
-    let ended = is_ended(turn, &revert);
-    turn.halt_where_grave(Some(&revert.reason));
-    tell_again(turn, &revert);
+    let ended = end_fault(transition, &revert);
+    transition.halt_if_data_at_risk(Some(&revert.reason));
+    reemit_events(transition, &revert);
     if ended {
-        reverted(turn);
+        enter_verifying(transition);
     }
 }
 
 /// Requests the outstanding cleanup, and returns whether nothing of the fault remains.
-pub(super) fn is_ended(turn: &mut Turn<'_>, revert: &RevertStatus) -> bool {
-    let stopped = stop(turn, revert);
-    let undone = put_back(turn);
-    let swept = sweep(turn);
+pub(super) fn end_fault(transition: &mut Transition<'_>, revert: &RevertStatus) -> bool {
+    let stopped = stop(transition, revert);
+    let undone = undo_changes(transition);
+    let swept = sweep(transition);
     let ended = stopped && undone && swept;
     if !ended {
-        report_stuck(turn, revert);
-        turn.wait(LOOK);
+        report_stuck(transition, revert);
+        transition.wait(POLL_INTERVAL);
     }
     ended
 }
 
 /// Emits the Events again, because the leader that stored the revert reason may have died before it
 /// emitted them.
-fn tell_again(turn: &mut Turn<'_>, revert: &RevertStatus) {
-    if revert.reason != OVER {
-        let message = turn.run.status.message.clone().unwrap_or_default();
-        turn.tell_people(&revert.reason, &message);
+fn reemit_events(transition: &mut Transition<'_>, revert: &RevertStatus) {
+    if revert.reason != DURATION_OVER {
+        let message = transition.run.status.message.clone().unwrap_or_default();
+        transition.emit_event(&revert.reason, &message);
     }
     if revert.stuck_since.is_some() {
-        turn.tell_people(STUCK.0, STUCK.1);
+        transition.emit_event(STUCK.0, STUCK.1);
     }
 }
 
 /// Stops the chaos object if necessary, and returns whether it is no longer in effect.
-pub(super) fn stop(turn: &mut Turn<'_>, revert: &RevertStatus) -> bool {
-    let Some(object) = turn.run.status.chaos_object.clone() else {
+pub(super) fn stop(transition: &mut Transition<'_>, revert: &RevertStatus) -> bool {
+    let Some(object) = transition.run.status.chaos_object.clone() else {
         return true;
     };
-    match &turn.seen.object {
-        Sight::Blind(_) => false,
-        Sight::Seen(None) => true,
+    match &transition.observed.object {
+        Observation::Blind(_) => false,
+        Observation::Seen(None) => true,
         // An object created by someone else is judged and watched like any other chaos object.
-        Sight::Seen(Some(it)) if turn.is_of_another(it) => true,
-        Sight::Seen(Some(it)) if it.state.is_over() => true,
-        Sight::Seen(Some(it)) => {
-            end(turn, revert, object, it);
+        Observation::Seen(Some(it)) if transition.is_foreign(it) => true,
+        Observation::Seen(Some(it)) if it.state.is_over() => true,
+        Observation::Seen(Some(it)) => {
+            stop_or_delete(transition, revert, object, it);
             false
         }
     }
 }
 
-fn end(turn: &mut Turn<'_>, revert: &RevertStatus, object: ChaosObject, it: &Sighting) {
+fn stop_or_delete(
+    transition: &mut Transition<'_>,
+    revert: &RevertStatus,
+    object: ChaosObject,
+    it: &ChaosObjectState,
+) {
     let object = Box::new(ChaosObject {
         uid: Some(it.uid.clone()),
         ..object
     });
-    let tried = turn.since(Some(revert.requested_at.0));
-    if tried < STOPPING && !it.deleting {
-        return turn.ask(Effect::Stop(object));
+    let elapsed = transition.since(Some(revert.requested_at.0));
+    if elapsed < STOP_TIMEOUT && !it.deleting {
+        return transition.request(RunEffect::Stop(object));
     }
-    if let Some(next) = turn.next.revert.as_mut()
+    if let Some(next) = transition.next.revert.as_mut()
         && next.deleted_at.is_none()
     {
-        next.deleted_at = Some(Moment(turn.now));
+        next.deleted_at = Some(Rfc3339Time(transition.now));
     }
     // A tool that is down never removes its finalizer. A pod-level fault is gone once its victims
     // are.
-    let gone = turn.plan.evidence == Evidence::Pods && are_gone(turn);
+    let gone = transition.plan.evidence == InjectionEvidence::Pods && targets_are_gone(transition);
     let forced = it.deleting && revert.stuck_since.is_some() && gone;
-    turn.ask(if forced {
-        Effect::Force(object)
+    transition.request(if forced {
+        RunEffect::Force(object)
     } else {
-        Effect::Delete(object)
+        RunEffect::Delete(object)
     });
 }
 
 /// Requests the outstanding reverts of `status.undo`, and returns whether all are done.
-fn put_back(turn: &mut Turn<'_>) -> bool {
-    let mut all = true;
-    for (at, undo) in turn.run.status.undo.iter().enumerate() {
-        let seen = turn.seen.put_back.get(at);
-        if undo.done || seen == Some(&Sight::Seen(true)) {
-            if let Some(next) = turn.next.undo.get_mut(at) {
+fn undo_changes(transition: &mut Transition<'_>) -> bool {
+    let mut all_done = true;
+    for (index, undo) in transition.run.status.undo.iter().enumerate() {
+        let observed = transition.observed.put_back.get(index);
+        if undo.done || observed == Some(&Observation::Seen(true)) {
+            if let Some(next) = transition.next.undo.get_mut(index) {
                 next.done = true;
             }
         } else {
-            all = false;
-            turn.ask(Effect::PutBack(undo.clone()));
+            all_done = false;
+            transition.request(RunEffect::PutBack(undo.clone()));
         }
     }
-    all
+    all_done
 }
 
-fn sweep(turn: &mut Turn<'_>) -> bool {
-    match &turn.seen.leftovers {
-        Sight::Seen(false) => true,
-        Sight::Seen(true) => {
-            turn.ask(Effect::Sweep);
+fn sweep(transition: &mut Transition<'_>) -> bool {
+    match &transition.observed.leftovers {
+        Observation::Seen(false) => true,
+        Observation::Seen(true) => {
+            transition.request(RunEffect::Sweep);
             false
         }
-        Sight::Blind(_) => false,
+        Observation::Blind(_) => false,
     }
 }
 
-fn report_stuck(turn: &mut Turn<'_>, revert: &RevertStatus) {
-    let tried = turn.since(Some(revert.requested_at.0));
-    if tried < turn.plan.stuck_after || revert.stuck_since.is_some() {
+fn report_stuck(transition: &mut Transition<'_>, revert: &RevertStatus) {
+    let elapsed = transition.since(Some(revert.requested_at.0));
+    if elapsed < transition.plan.stuck_after || revert.stuck_since.is_some() {
         return;
     }
-    if let Some(next) = turn.next.revert.as_mut() {
-        next.stuck_since = Some(Moment(turn.now));
+    if let Some(next) = transition.next.revert.as_mut() {
+        next.stuck_since = Some(Rfc3339Time(transition.now));
     }
-    turn.tell(STUCK.1);
-    turn.tell_people(STUCK.0, STUCK.1);
+    transition.record(STUCK.1);
+    transition.emit_event(STUCK.0, STUCK.1);
 }
 
 /// Enters `Verifying` once nothing of the fault remains.
-pub(super) fn reverted(turn: &mut Turn<'_>) {
-    if let Some(next) = turn.next.revert.as_mut() {
-        next.reverted_at = Some(Moment(turn.now));
+pub(super) fn enter_verifying(transition: &mut Transition<'_>) {
+    if let Some(next) = transition.next.revert.as_mut() {
+        next.reverted_at = Some(Rfc3339Time(transition.now));
     }
-    let start = match (turn.plan.clock, turn.run.status.injected_at) {
-        (ClockWord::Injection, Some(injected)) => injected.0,
-        (ClockWord::Injection, None) | (ClockWord::Revert, _) => turn.now,
+    let start = match (transition.plan.clock, transition.run.status.injected_at) {
+        (RecoveryStart::Injection, Some(injected)) => injected.0,
+        (RecoveryStart::Injection, None) | (RecoveryStart::Revert, _) => transition.now,
     };
-    let deadline = start.saturating_add(turn.plan.recovery);
-    turn.next.recovery = Some(RecoveryStatus {
-        clock_start: Moment(start),
-        deadline: Moment(deadline.unwrap_or(turn.now)),
+    let deadline = start.saturating_add(transition.plan.recovery);
+    transition.next.recovery = Some(RecoveryStatus {
+        clock_start: Rfc3339Time(start),
+        deadline: Rfc3339Time(deadline.unwrap_or(transition.now)),
         last_bad: None,
         first_good: None,
         last_sample: None,
@@ -169,24 +174,24 @@ pub(super) fn reverted(turn: &mut Turn<'_>) {
         took: None,
         missing: Vec::new(),
     });
-    turn.enter(PhaseWord::Verifying, "fault reverted; waiting for recovery");
+    transition.enter(RunPhase::Verifying, "fault reverted; waiting for recovery");
 }
 
 #[cfg(test)]
 mod tests {
     use jiff::Timestamp;
 
-    use super::super::fixture::{made, run, seen, sighting};
+    use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
     use crate::run::observed::ToolState;
 
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;
 
     /// Returns the revert status of a run that a user aborted `ago` seconds ago.
-    fn asked(ago: u64) -> RevertStatus {
+    fn aborted(ago: u64) -> RevertStatus {
         RevertStatus {
             reason: "UserAbort".to_owned(),
-            requested_at: Moment(NOW - Duration::from_secs(ago)),
+            requested_at: Rfc3339Time(NOW - Duration::from_secs(ago)),
             deleted_at: None,
             stuck_since: None,
             reverted_at: None,
@@ -194,96 +199,109 @@ mod tests {
     }
 
     /// Returns the effects on the chaos object of a fault whose victims are gone.
-    fn done(ago: u64, deleting: bool, stuck: bool) -> Vec<Effect> {
+    fn effects_after(ago: u64, deleting: bool, stuck: bool) -> Vec<RunEffect> {
         let run = run(true, NOW);
-        let mut seen = seen(Sight::Seen(true));
-        if let Sight::Seen(subject) = &mut seen.subject {
+        let mut observed = observed(Observation::Seen(true));
+        if let Observation::Seen(subject) = &mut observed.subject {
             subject.members[0].uid = "uid-2".to_owned();
         }
         let revert = RevertStatus {
-            stuck_since: stuck.then_some(Moment(NOW)),
-            ..asked(ago)
+            stuck_since: stuck.then_some(Rfc3339Time(NOW)),
+            ..aborted(ago)
         };
-        let it = Sighting {
+        let it = ChaosObjectState {
             deleting,
-            ..sighting("it", ToolState::InEffect)
+            ..object_state("it", ToolState::InEffect)
         };
-        let mut turn = Turn::new(&run, &seen, NOW);
-        end(&mut turn, &revert, made(), &it);
-        turn.finish().effects
+        let mut transition = Transition::new(&run, &observed, NOW);
+        stop_or_delete(&mut transition, &revert, created_object(), &it);
+        transition.finish().effects
     }
 
     #[test]
-    fn a_chaos_object_is_stopped_then_deleted_and_let_go_only_where_that_is_stuck() {
-        let object = || Box::new(made());
-        assert_eq!(done(29, false, false), [Effect::Stop(object())]);
-        assert_eq!(done(30, false, false), [Effect::Delete(object())]);
-        assert_eq!(done(30, true, false), [Effect::Delete(object())]);
-        assert_eq!(done(30, false, true), [Effect::Delete(object())]);
-        assert_eq!(done(30, true, true), [Effect::Force(object())]);
+    fn chaos_object_is_stopped_then_deleted_then_forced() {
+        let object = || Box::new(created_object());
+        assert_eq!(effects_after(29, false, false), [RunEffect::Stop(object())]);
+        assert_eq!(
+            effects_after(30, false, false),
+            [RunEffect::Delete(object())]
+        );
+        assert_eq!(
+            effects_after(30, true, false),
+            [RunEffect::Delete(object())]
+        );
+        assert_eq!(
+            effects_after(30, false, true),
+            [RunEffect::Delete(object())]
+        );
+        assert_eq!(effects_after(30, true, true), [RunEffect::Force(object())]);
     }
 
     #[test]
-    fn a_chaos_object_of_somebody_else_is_not_stopped() {
+    fn foreign_chaos_object_is_not_stopped() {
         let mut run = run(false, NOW);
-        run.status.chaos_object = Some(made());
-        let mut seen = seen(Sight::Seen(true));
-        seen.object = Sight::Seen(Some(sighting("another", ToolState::InEffect)));
-        let mut turn = Turn::new(&run, &seen, NOW);
-        assert!(stop(&mut turn, &asked(0)));
-        assert!(turn.finish().effects.is_empty());
+        run.status.chaos_object = Some(created_object());
+        let mut observed = observed(Observation::Seen(true));
+        observed.object = Observation::Seen(Some(object_state("another", ToolState::InEffect)));
+        let mut transition = Transition::new(&run, &observed, NOW);
+        assert!(stop(&mut transition, &aborted(0)));
+        assert!(transition.finish().effects.is_empty());
     }
 
     #[test]
-    fn a_fault_is_not_over_until_nothing_that_it_left_behind_is_seen() {
+    fn sweep_is_done_only_when_no_leftovers_are_observed() {
         let run = run(false, NOW);
         let rows = [
-            (Sight::Seen(false), true, vec![]),
-            (Sight::Seen(true), false, vec![Effect::Sweep]),
-            (Sight::Blind("request timed out".to_owned()), false, vec![]),
+            (Observation::Seen(false), true, vec![]),
+            (Observation::Seen(true), false, vec![RunEffect::Sweep]),
+            (
+                Observation::Blind("request timed out".to_owned()),
+                false,
+                vec![],
+            ),
         ];
         for (leftovers, over, effects) in rows {
-            let mut seen = seen(Sight::Seen(true));
-            seen.leftovers = leftovers;
-            let mut turn = Turn::new(&run, &seen, NOW);
-            assert_eq!(sweep(&mut turn), over);
-            assert_eq!(turn.finish().effects, effects);
+            let mut observed = observed(Observation::Seen(true));
+            observed.leftovers = leftovers;
+            let mut transition = Transition::new(&run, &observed, NOW);
+            assert_eq!(sweep(&mut transition), over);
+            assert_eq!(transition.finish().effects, effects);
         }
     }
 
     #[test]
-    fn a_fault_that_does_not_end_in_time_is_stuck() {
+    fn slow_revert_is_marked_stuck() {
         let mut run = run(false, NOW);
-        let seen = seen(Sight::Seen(true));
+        let observed = observed(Observation::Seen(true));
         let stuck = [119, 120].map(|ago| {
-            run.status.revert = Some(asked(ago));
-            let mut turn = Turn::new(&run, &seen, NOW);
-            report_stuck(&mut turn, &asked(ago));
-            turn.next.revert.and_then(|it| it.stuck_since)
+            run.status.revert = Some(aborted(ago));
+            let mut transition = Transition::new(&run, &observed, NOW);
+            report_stuck(&mut transition, &aborted(ago));
+            transition.next.revert.and_then(|it| it.stuck_since)
         });
-        assert_eq!(stuck, [None, Some(Moment(NOW))]);
+        assert_eq!(stuck, [None, Some(Rfc3339Time(NOW))]);
     }
 
     #[test]
-    fn people_are_told_at_each_look_why_a_fault_is_ended_and_that_it_is_stuck() {
+    fn abort_and_stuck_events_are_emitted_on_every_step() {
         let mut run = run(false, NOW);
         run.status.message = Some("aborted by a user".to_owned());
-        let seen = seen(Sight::Seen(true));
-        let told = |revert: &RevertStatus| {
-            let mut turn = Turn::new(&run, &seen, NOW);
-            tell_again(&mut turn, revert);
-            turn.finish().effects
+        let observed = observed(Observation::Seen(true));
+        let emitted = |revert: &RevertStatus| {
+            let mut transition = Transition::new(&run, &observed, NOW);
+            reemit_events(&mut transition, revert);
+            transition.finish().effects
         };
-        let tell = |(reason, message): (&str, &str)| Effect::Tell {
+        let event = |(reason, message): (&str, &str)| RunEffect::Tell {
             reason: reason.to_owned(),
             message: message.to_owned(),
         };
-        let mut revert = asked(0);
-        let why = tell(("UserAbort", "aborted by a user"));
-        assert_eq!(told(&revert), std::slice::from_ref(&why));
-        revert.stuck_since = Some(Moment(NOW));
-        assert_eq!(told(&revert), [why, tell(STUCK)]);
-        revert.reason = OVER.to_owned();
-        assert_eq!(told(&revert), [tell(STUCK)]);
+        let mut revert = aborted(0);
+        let abort_event = event(("UserAbort", "aborted by a user"));
+        assert_eq!(emitted(&revert), std::slice::from_ref(&abort_event));
+        revert.stuck_since = Some(Rfc3339Time(NOW));
+        assert_eq!(emitted(&revert), [abort_event, event(STUCK)]);
+        revert.reason = DURATION_OVER.to_owned();
+        assert_eq!(emitted(&revert), [event(STUCK)]);
     }
 }

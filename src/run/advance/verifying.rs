@@ -5,109 +5,117 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::active::EXCESS;
-use super::preflight::{BUSY, SPLIT_BRAIN, of_subject};
+use super::active::EXCESS_KILLS;
+use super::preflight::{BUSY, SPLIT_BRAIN, subject_checks};
 use super::reverting;
-use super::turn::{OVER, Turn};
-use crate::policy::spec::values::Moment;
+use super::transition::{DURATION_OVER, Transition};
+use crate::policy::spec::values::Rfc3339Time;
 use crate::run::spec::recovery::{BoundsStatus, RecoveryStatus};
-use crate::run::spec::status::{OutcomeWord, ResultWord};
+use crate::run::spec::status::{CheckOutcome, RunOutcome};
 
-pub(super) fn step(turn: &mut Turn<'_>) {
-    let Some(before) = turn.run.status.recovery.clone() else {
+pub(super) fn step(transition: &mut Transition<'_>) {
+    let Some(before) = transition.run.status.recovery.clone() else {
         return;
     };
-    let mut missing = missing(turn);
-    if goes_on(turn) {
+    let mut missing = failing_checks(transition);
+    if stop_if_resumed(transition) {
         let again = "the fault is in effect again".to_owned();
         missing.get_or_insert_default().push(again);
     }
-    turn.hit_again();
+    transition.track_replacements();
     // Two consecutive samples rule out a failover that was observed halfway.
     let split = |list: &[String]| list.iter().any(|it| it.starts_with(SPLIT_BRAIN));
     let again = split(&before.missing) && missing.as_deref().is_some_and(split);
-    turn.note_worst(again && !was_split(turn));
+    transition.record_worst(again && !had_split_brain(transition));
     let recovery = match missing {
         None => before.clone(),
-        Some(missing) => looked(turn, &before, missing),
+        Some(missing) => with_sample(transition, &before, missing),
     };
     let stable = recovery
         .first_good
-        .is_some_and(|good| turn.since(Some(good.0)) >= turn.plan.stable_after);
-    let good_by = recovery.first_good.map_or(turn.now, |good| good.0);
+        .is_some_and(|good| transition.since(Some(good.0)) >= transition.plan.stable_after);
+    let good_by = recovery.first_good.map_or(transition.now, |good| good.0);
     let late = good_by > recovery.deadline.0;
     // Without observations the run cannot know that recovery is late. It gives up one more recovery
     // period after the deadline.
-    let given_up = turn.since(Some(recovery.deadline.0)) > turn.plan.recovery;
-    let blind = recovery.last_sample != Some(Moment(turn.now));
-    turn.next.recovery = Some(recovery);
-    if blind && !given_up {
-        turn.wait(turn.plan.poll);
-    } else if stable || late || blind {
-        conclude(turn, stable && !late);
+    let given_up = transition.since(Some(recovery.deadline.0)) > transition.plan.recovery;
+    let unobserved = recovery.last_sample != Some(Rfc3339Time(transition.now));
+    transition.next.recovery = Some(recovery);
+    if unobserved && !given_up {
+        transition.wait(transition.plan.poll);
+    } else if stable || late || unobserved {
+        conclude(transition, stable && !late);
     } else {
-        turn.wait(turn.plan.poll);
+        transition.wait(transition.plan.poll);
     }
 }
 
 /// Returns whether the fault is in effect again, and if so stops it once more. A tool resumes a
 /// stopped fault when someone unpauses the object or reapplies its original manifest.
-fn goes_on(turn: &mut Turn<'_>) -> bool {
-    let is_seen = turn.seen.object.seen().is_some();
-    let revert = turn.run.status.revert.clone().filter(|_| is_seen);
-    revert.is_some_and(|revert| !reverting::stop(turn, &revert))
+fn stop_if_resumed(transition: &mut Transition<'_>) -> bool {
+    let is_observed = transition.observed.object.value().is_some();
+    let revert = transition.run.status.revert.clone().filter(|_| is_observed);
+    revert.is_some_and(|revert| !reverting::stop(transition, &revert))
 }
 
 /// Whether a split brain was recorded.
-fn was_split(turn: &Turn<'_>) -> bool {
-    let worst = turn.next.worst.as_ref();
+fn had_split_brain(transition: &Transition<'_>) -> bool {
+    let worst = transition.next.worst.as_ref();
     worst.and_then(|it| it.split_brains).unwrap_or(0) > 0
 }
 
 /// Returns the reason and message of anything, other than the fault, that happened to the database
 /// even though it recovered.
-fn marred(turn: &mut Turn<'_>) -> Option<(&'static str, String)> {
-    if let Some(name) = turn.hit_again() {
-        return Some((EXCESS, format!("{name} was replaced more than once")));
+fn side_effect(transition: &mut Transition<'_>) -> Option<(&'static str, String)> {
+    if let Some(name) = transition.track_replacements() {
+        return Some((EXCESS_KILLS, format!("{name} was replaced more than once")));
     }
-    let before = turn.run.status.generation?;
-    let now = turn.subject()?.generation?;
+    let before = transition.run.status.generation?;
+    let now = transition.subject()?.generation?;
     let changed =
         format!("the target's spec changed during the run (generation {before}, now {now})");
     (now != before).then_some(("InvariantChanged", changed))
 }
 
 /// Returns the checks and probes that do not pass yet, or `None` if that is unknown.
-fn missing(turn: &Turn<'_>) -> Option<Vec<String>> {
-    let subject = turn.subject()?;
-    let checks = of_subject(subject, turn).into_iter();
+fn failing_checks(transition: &Transition<'_>) -> Option<Vec<String>> {
+    let subject = transition.subject()?;
+    let checks = subject_checks(subject, transition).into_iter();
     // A busy operator is a normal part of recovery.
-    let awaited = checks.filter(|it| it.name != BUSY && it.result != ResultWord::Good);
-    let probes = turn.seen.probes.iter();
-    let silent = probes.clone().any(|it| it.result == ResultWord::Unknown);
+    let awaited = checks.filter(|it| it.name != BUSY && it.result != CheckOutcome::Good);
+    let probes = transition.observed.probes.iter();
+    let no_result = probes.clone().any(|it| it.result == CheckOutcome::Unknown);
     let failed = probes
         // A probe that is not yet breached has not succeeded either.
-        .filter(|it| matches!(it.result, ResultWord::Bad | ResultWord::Waiting))
+        .filter(|it| matches!(it.result, CheckOutcome::Bad | CheckOutcome::Waiting))
         .map(|it| format!("{}: {}", it.name, it.seen));
     let missing: Vec<String> = awaited
         .map(|it| format!("{}: {}", it.name, it.seen))
         .chain(failed)
         .collect();
     // A probe without a result cannot confirm recovery, but other failures still count.
-    (!silent || !missing.is_empty()).then_some(missing)
+    (!no_result || !missing.is_empty()).then_some(missing)
 }
 
 /// Returns the recovery status updated with one sample.
-fn looked(turn: &Turn<'_>, before: &RecoveryStatus, missing: Vec<String>) -> RecoveryStatus {
-    let now = Moment(turn.now);
-    let begun = turn.run.status.since.map(|it| it.0);
-    let gap = turn.apart(before.last_sample.map(|it| it.0).or(begun));
-    let most = turn.plan.poll.saturating_mul(2).max(turn.plan.blind);
-    let blind = (gap > most).then_some(gap.as_secs());
-    let blind = blind.max(before.blind_seconds);
+fn with_sample(
+    transition: &Transition<'_>,
+    before: &RecoveryStatus,
+    missing: Vec<String>,
+) -> RecoveryStatus {
+    let now = Rfc3339Time(transition.now);
+    let phase_start = transition.run.status.since.map(|it| it.0);
+    let gap = transition.distance(before.last_sample.map(|it| it.0).or(phase_start));
+    let max_gap = transition
+        .plan
+        .poll
+        .saturating_mul(2)
+        .max(transition.plan.blind);
+    let long_gap = (gap > max_gap).then_some(gap.as_secs());
+    let long_gap = long_gap.max(before.blind_seconds);
     let mut after = RecoveryStatus {
         last_sample: Some(now),
-        blind_seconds: blind,
+        blind_seconds: long_gap,
         missing,
         ..before.clone()
     };
@@ -128,8 +136,8 @@ fn looked(turn: &Turn<'_>, before: &RecoveryStatus, missing: Vec<String>) -> Rec
 /// first passing one.
 fn bounds(recovery: &RecoveryStatus, good: Timestamp) -> BoundsStatus {
     let start = recovery.clock_start.0;
-    let after = |instant: Timestamp| {
-        let took = Duration::try_from(instant.duration_since(start));
+    let after = |timestamp: Timestamp| {
+        let took = Duration::try_from(timestamp.duration_since(start));
         took.unwrap_or(Duration::ZERO)
     };
     let low = recovery.last_bad.map_or(Duration::ZERO, |bad| after(bad.0));
@@ -141,93 +149,112 @@ fn bounds(recovery: &RecoveryStatus, good: Timestamp) -> BoundsStatus {
 }
 
 /// Returns the outcome of a run whose fault was ended early for this reason.
-fn early(reason: &str) -> OutcomeWord {
+fn early_outcome(reason: &str) -> RunOutcome {
     match reason {
-        "InjectionUnconfirmed" => OutcomeWord::Inconclusive,
-        "StatusTampered" => OutcomeWord::Error,
-        _ => OutcomeWord::Aborted,
+        "InjectionUnconfirmed" => RunOutcome::Inconclusive,
+        "StatusTampered" => RunOutcome::Error,
+        _ => RunOutcome::Aborted,
     }
 }
 
 /// Determines the outcome and closes the run.
-fn conclude(turn: &mut Turn<'_>, recovered: bool) {
-    let revert = turn.run.status.revert.as_ref();
-    let ended = revert.map_or(OVER, |it| it.reason.as_str()).to_owned();
-    let recovery = turn.next.recovery.clone();
+fn conclude(transition: &mut Transition<'_>, recovered: bool) {
+    let revert = transition.run.status.revert.as_ref();
+    let revert_reason = revert
+        .map_or(DURATION_OVER, |it| it.reason.as_str())
+        .to_owned();
+    let recovery = transition.next.recovery.clone();
     let recovery = recovery.as_ref();
     let gap = recovery.and_then(|it| it.blind_seconds);
     let missing = recovery.map_or_else(String::new, |it| it.missing.join("; "));
     let took = recovery.and_then(|it| it.took.clone()).unwrap_or_default();
-    let after = if recovered {
+    let summary = if recovered {
         format!("recovered in {took}")
     } else {
         format!("did not recover in time: {missing}")
     };
-    let data = turn.seen.probes.iter().find_map(|it| it.data.clone());
-    let blind = recovery.and_then(|it| it.last_sample) != Some(Moment(turn.now));
-    let marred = marred(turn);
-    let intact = data.is_none() && marred.is_none() && !was_split(turn);
-    score(turn, recovered, ended == OVER, intact);
-    match (data, ended.as_str()) {
-        (Some(wrong), _) => turn.close(OutcomeWord::Failed, "DataInconsistency", &wrong),
-        (None, _) if was_split(turn) => {
-            let message = format!("more than one member accepted writes; {after}");
-            turn.close(OutcomeWord::Failed, SPLIT_BRAIN, &message);
+    let data = transition
+        .observed
+        .probes
+        .iter()
+        .find_map(|it| it.data.clone());
+    let unobserved = recovery.and_then(|it| it.last_sample) != Some(Rfc3339Time(transition.now));
+    let disturbance = side_effect(transition);
+    let intact = data.is_none() && disturbance.is_none() && !had_split_brain(transition);
+    score(
+        transition,
+        recovered,
+        revert_reason == DURATION_OVER,
+        intact,
+    );
+    match (data, revert_reason.as_str()) {
+        (Some(inconsistency), _) => {
+            transition.close(RunOutcome::Failed, "DataInconsistency", &inconsistency)
         }
-        (None, reason) if reason != OVER => {
-            let why = turn.next.message.clone().unwrap_or_default();
-            turn.close(early(reason), reason, &format!("{why}; {after}"));
+        (None, _) if had_split_brain(transition) => {
+            let message = format!("more than one member accepted writes; {summary}");
+            transition.close(RunOutcome::Failed, SPLIT_BRAIN, &message);
         }
-        (None, _) if gap.is_some() || blind => {
+        (None, reason) if reason != DURATION_OVER => {
+            let detail = transition.next.message.clone().unwrap_or_default();
+            transition.close(
+                early_outcome(reason),
+                reason,
+                &format!("{detail}; {summary}"),
+            );
+        }
+        (None, _) if gap.is_some() || unobserved => {
             let message = "the target could not be observed for too long during recovery";
-            turn.close(OutcomeWord::Inconclusive, "ObservationGap", message);
+            transition.close(RunOutcome::Inconclusive, "ObservationGap", message);
         }
         (None, _) if !recovered => {
-            turn.close(OutcomeWord::Failed, "RecoveryDeadlineExceeded", &after);
+            transition.close(RunOutcome::Failed, "RecoveryDeadlineExceeded", &summary);
         }
-        (None, _) => match marred {
-            Some((reason, why)) => {
-                turn.close(OutcomeWord::Failed, reason, &format!("{why}; {after}"));
+        (None, _) => match disturbance {
+            Some((reason, detail)) => {
+                transition.close(RunOutcome::Failed, reason, &format!("{detail}; {summary}"));
             }
-            None => turn.close(OutcomeWord::Passed, "Recovered", &after),
+            None => transition.close(RunOutcome::Passed, "Recovered", &summary),
         },
     }
 }
 
 /// Sets the score: the percentage of checks that passed.
-fn score(turn: &mut Turn<'_>, recovered: bool, undisturbed: bool, intact: bool) {
-    let checks = turn
+fn score(transition: &mut Transition<'_>, recovered: bool, undisturbed: bool, intact: bool) {
+    let checks = transition
         .next
         .checks
         .iter()
-        .filter(|it| it.result == ResultWord::Good);
+        .filter(|it| it.result == CheckOutcome::Good);
     let good = checks.count();
-    let known = turn.next.checks.iter();
-    let known = known.filter(|it| it.result != ResultWord::Unknown).count();
+    let known = transition.next.checks.iter();
+    let known = known
+        .filter(|it| it.result != CheckOutcome::Unknown)
+        .count();
     let own = [recovered, undisturbed, intact];
     let good = good + own.iter().filter(|it| **it).count();
     let all = known + own.len();
-    turn.next.score = u32::try_from(good * 100 / all).ok();
+    transition.next.score = u32::try_from(good * 100 / all).ok();
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::fixture::{run, seen};
+    use super::super::fixture::{observed, run};
     use super::*;
-    use crate::run::observed::{Member, Observed, Sight};
-    use crate::run::spec::recovery::WorstStatus;
+    use crate::run::observed::{Member, Observation, Observed};
+    use crate::run::spec::recovery::WorstObservedStatus;
     use crate::run::state::Run;
 
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;
 
-    fn ago(seconds: u64) -> Moment {
-        Moment(NOW - Duration::from_secs(seconds))
+    fn ago(seconds: u64) -> Rfc3339Time {
+        Rfc3339Time(NOW - Duration::from_secs(seconds))
     }
 
     /// Returns a recovery status with this deadline and no samples.
-    fn awaited(deadline: Moment) -> RecoveryStatus {
+    fn pending_recovery(deadline: Rfc3339Time) -> RecoveryStatus {
         RecoveryStatus {
-            clock_start: Moment(NOW),
+            clock_start: Rfc3339Time(NOW),
             deadline,
             last_bad: None,
             first_good: None,
@@ -240,37 +267,37 @@ mod tests {
     }
 
     /// Runs one step with this recovery deadline, and returns the reason if the run ends.
-    fn ended(run: &mut Run, seen: &Observed, deadline: Moment) -> Option<String> {
-        run.status.recovery = Some(awaited(deadline));
-        let mut turn = Turn::new(run, seen, NOW);
-        step(&mut turn);
-        turn.next.reason
+    fn end_reason(run: &mut Run, observed: &Observed, deadline: Rfc3339Time) -> Option<String> {
+        run.status.recovery = Some(pending_recovery(deadline));
+        let mut transition = Transition::new(run, observed, NOW);
+        step(&mut transition);
+        transition.next.reason
     }
 
     #[test]
-    fn what_is_well_only_after_the_deadline_has_not_recovered_in_time() {
+    fn recovery_after_deadline_fails() {
         let mut run = run(false, NOW);
         run.plan.stable_after = Duration::ZERO;
-        let seen = seen(Sight::Seen(false));
-        let reasons = [0, 1].map(|late| ended(&mut run, &seen, ago(late)));
+        let observed = observed(Observation::Seen(false));
+        let reasons = [0, 1].map(|late| end_reason(&mut run, &observed, ago(late)));
         let expected = ["Recovered", "RecoveryDeadlineExceeded"].map(|it| Some(it.to_owned()));
         assert_eq!(reasons, expected);
     }
 
     #[test]
-    fn who_cannot_look_gives_up_as_long_again_after_the_deadline() {
+    fn unobserved_recovery_gives_up_after_twice_the_deadline() {
         let mut run = run(false, NOW);
-        let mut seen = seen(Sight::Seen(false));
-        seen.subject = Sight::Blind("request timed out".to_owned());
-        let reasons = [120, 121].map(|late| ended(&mut run, &seen, ago(late)));
+        let mut observed = observed(Observation::Seen(false));
+        observed.subject = Observation::Blind("request timed out".to_owned());
+        let reasons = [120, 121].map(|late| end_reason(&mut run, &observed, ago(late)));
         assert_eq!(reasons, [None, Some("ObservationGap".to_owned())]);
     }
 
     #[test]
-    fn members_that_take_writes_at_once_are_counted_once_and_only_at_two_looks_in_a_row() {
+    fn split_brain_needs_two_samples_and_is_counted_once() {
         let mut run = run(false, NOW);
-        let mut seen = seen(Sight::Seen(false));
-        if let Sight::Seen(subject) = &mut seen.subject {
+        let mut observed = observed(Observation::Seen(false));
+        if let Observation::Seen(subject) = &mut observed.subject {
             subject.has_primary = true;
             subject.members[0].primary = true;
             let other = Member {
@@ -285,53 +312,53 @@ mod tests {
         for (missing, before, after) in rows {
             run.status.recovery = Some(RecoveryStatus {
                 missing,
-                ..awaited(Moment(NOW))
+                ..pending_recovery(Rfc3339Time(NOW))
             });
-            run.status.worst = Some(WorstStatus {
+            run.status.worst = Some(WorstObservedStatus {
                 split_brains: Some(before),
-                ..WorstStatus::default()
+                ..WorstObservedStatus::default()
             });
-            let mut turn = Turn::new(&run, &seen, NOW);
-            step(&mut turn);
-            let counted = turn.next.worst.and_then(|it| it.split_brains);
+            let mut transition = Transition::new(&run, &observed, NOW);
+            step(&mut transition);
+            let counted = transition.next.worst.and_then(|it| it.split_brains);
             assert_eq!(counted, Some(after));
         }
     }
 
     #[test]
-    fn a_gap_between_two_looks_is_noted_where_it_is_longer_than_it_may_be() {
+    fn long_gap_between_samples_is_recorded() {
         let run = run(false, NOW);
-        let seen = seen(Sight::Seen(false));
-        let turn = Turn::new(&run, &seen, NOW);
+        let observed = observed(Observation::Seen(false));
+        let transition = Transition::new(&run, &observed, NOW);
         let gaps = [30, 31].map(|seconds| {
             let before = RecoveryStatus {
                 last_sample: Some(ago(seconds)),
-                ..awaited(Moment(NOW))
+                ..pending_recovery(Rfc3339Time(NOW))
             };
-            looked(&turn, &before, Vec::new()).blind_seconds
+            with_sample(&transition, &before, Vec::new()).blind_seconds
         });
         assert_eq!(gaps, [None, Some(31)]);
     }
 
     #[test]
-    fn what_has_been_well_since_an_instant_that_is_yet_to_come_is_well_from_now_on() {
+    fn first_good_in_the_future_is_clamped_to_now() {
         let run = run(false, NOW);
-        let seen = seen(Sight::Seen(false));
-        let turn = Turn::new(&run, &seen, NOW);
-        let later = Moment(NOW + Duration::from_secs(9));
+        let observed = observed(Observation::Seen(false));
+        let transition = Transition::new(&run, &observed, NOW);
+        let later = Rfc3339Time(NOW + Duration::from_secs(9));
         let since = [ago(9), later].map(|good| {
             let before = RecoveryStatus {
                 first_good: Some(good),
-                ..awaited(later)
+                ..pending_recovery(later)
             };
-            looked(&turn, &before, Vec::new()).first_good
+            with_sample(&transition, &before, Vec::new()).first_good
         });
-        assert_eq!(since, [ago(9), Moment(NOW)].map(Some));
+        assert_eq!(since, [ago(9), Rfc3339Time(NOW)].map(Some));
     }
 
     #[test]
-    fn a_recovery_took_no_longer_than_the_next_full_second() {
-        let recovery = awaited(Moment(NOW));
+    fn recovery_upper_bound_is_rounded_up() {
+        let recovery = pending_recovery(Rfc3339Time(NOW));
         let took = [1_000, 1_500].map(|after| {
             let good = NOW + Duration::from_millis(after);
             bounds(&recovery, good).high

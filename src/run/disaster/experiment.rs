@@ -17,32 +17,32 @@ const ALIASES: [(&str, &str); 8] = [
 ];
 
 /// Lower-case phrases that mean that no data loss is acceptable.
-const NOTHING: [&str; 5] = ["none", "zero", "no loss", "no data loss", "nothing"];
+const NO_DATA_LOSS: [&str; 5] = ["none", "zero", "no loss", "no data loss", "nothing"];
 
 /// Write endpoints of databases: kind, protocol, suffix of the Service name, and the database that
 /// probes use.
-const WRITES: [(&str, &str, &str, &str); 2] = [
+const WRITE_ENDPOINTS: [(&str, &str, &str, &str); 2] = [
     ("PerconaXtraDBCluster", "MySQL", "-haproxy", "firebreak"),
     ("Cluster", "PostgreSQL", "-rw", "app"),
 ];
 
 /// Name of the Secret with the probes' credentials, the same as in the experiment library.
-pub const LOGIN: &str = "firebreak-probe";
+pub const PROBE_SECRET: &str = "firebreak-probe";
 
 impl Scenario {
     /// Whether the scenario allows no data loss.
     #[must_use]
-    pub fn keeps_data(&self) -> bool {
+    pub fn forbids_data_loss(&self) -> bool {
         let text = self.text("expected_data_loss").unwrap_or_default();
         let text = text.trim().to_lowercase();
-        text == "0" || NOTHING.iter().any(|it| text.starts_with(it))
+        text == "0" || NO_DATA_LOSS.iter().any(|it| text.starts_with(it))
     }
 
     /// Builds the sanctioned experiment that exercises the scenario: a Litmus ChaosEngine aimed at
     /// a database or workload in `namespace`. The tuple is
     /// `("database" or "workload", kind, name)`.
     #[must_use]
-    pub fn experiment(&self, namespace: &str, (key, kind, name): (&str, &str, &str)) -> Value {
+    pub fn to_experiment(&self, namespace: &str, key: &str, kind: &str, name: &str) -> Value {
         let text = |name: &str| self.text(name).unwrap_or_default();
         let seconds = |name: &str| self.number(name).unwrap_or(1);
         let chaos = text("chaos_type");
@@ -69,9 +69,9 @@ impl Scenario {
                 "firebreak.dev/recovery-method": text("primary_recovery_method"),
                 "firebreak.dev/fallback": text("alternate_fallback"),
                 "firebreak.dev/expected-data-loss": text("expected_data_loss"),
-                "firebreak.dev/detection": self.words("detection_signals").join(", "),
-                "firebreak.dev/components": self.words("affected_components").join(", "),
-                "firebreak.dev/notes": self.words("notes_assumptions").join(", "),
+                "firebreak.dev/detection": self.list_items("detection_signals").join(", "),
+                "firebreak.dev/components": self.list_items("affected_components").join(", "),
+                "firebreak.dev/notes": self.list_items("notes_assumptions").join(", "),
                 "firebreak.dev/test-file": text("test_file"),
                 "firebreak.dev/objectives": format!("RTO {}, RPO {}", text("rto_target"), text("rpo_target")),
             }},
@@ -93,7 +93,9 @@ impl Scenario {
                 "recovery": {"deadline": format!("{mttr}s"), "poll": format!("{}s", seconds("poll_interval"))},
             },
         });
-        if let Some(sql) = writes((kind, name), namespace).filter(|_| self.keeps_data()) {
+        if let Some(sql) =
+            write_endpoint(kind, name, namespace).filter(|_| self.forbids_data_loss())
+        {
             // Detect bad credentials before any fault is injected.
             let login = json!([{"name": "login", "sql": sql}]);
             let mut sql = sql;
@@ -109,35 +111,35 @@ impl Scenario {
     /// Returns the items of a field: the elements of a list, or the comma-separated parts of a
     /// string.
     #[must_use]
-    pub fn words(&self, name: &str) -> Vec<&str> {
-        let words: Vec<&str> = match self.said.get(name) {
+    pub fn list_items(&self, name: &str) -> Vec<&str> {
+        let parts: Vec<&str> = match self.said.get(name) {
             Some(Value::Array(items)) => items.iter().filter_map(Value::as_str).collect(),
             Some(other) => other.as_str().unwrap_or_default().split(',').collect(),
             None => Vec::new(),
         };
-        let words = words.into_iter().map(str::trim);
-        words.filter(|it| !it.is_empty()).collect()
+        let parts = parts.into_iter().map(str::trim);
+        parts.filter(|it| !it.is_empty()).collect()
     }
 
     /// Returns the name as a Kubernetes object name; empty if it has no valid characters.
     pub(super) fn object_name(&self) -> String {
-        let plain = |it: &char| it.is_ascii_lowercase() || it.is_ascii_digit() || *it == '-';
+        let is_allowed = |it: &char| it.is_ascii_lowercase() || it.is_ascii_digit() || *it == '-';
         let name = self.slug.replace('_', "-");
-        let name: String = name.chars().filter(plain).take(44).collect();
+        let name: String = name.chars().filter(is_allowed).take(44).collect();
         name.trim_matches('-').to_owned()
     }
 }
 
 /// Returns the SQL probe settings for a database's write endpoint, or `None` if the kind is not
 /// supported.
-fn writes((kind, name): (&str, &str), namespace: &str) -> Option<Value> {
+fn write_endpoint(kind: &str, name: &str, namespace: &str) -> Option<Value> {
     let kind = kind.split('.').next().unwrap_or_default();
-    let row = WRITES.iter().find(|(it, ..)| *it == kind)?;
+    let row = WRITE_ENDPOINTS.iter().find(|(it, ..)| *it == kind)?;
     let (_, engine, service, database) = row;
     Some(json!({
         "engine": engine,
         "host": format!("{name}{service}.{namespace}.svc.cluster.local"),
         "database": database,
-        "credentialsSecret": LOGIN,
+        "credentialsSecret": PROBE_SECRET,
     }))
 }

@@ -4,85 +4,85 @@ use serde_json::Value;
 
 /// Type of a scenario field.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Holds {
+pub(super) enum FieldType {
     Text,
-    Words,
-    Truth,
+    TextOrList,
+    Bool,
     TextOrNull,
     OneOf(&'static [&'static str]),
     Count,
 }
 
 /// Fields required in every scenario.
-pub(super) const ALWAYS: [(&str, Holds); 15] = [
-    ("scenario", Holds::Text),
-    ("primary_recovery_method", Holds::Text),
-    ("alternate_fallback", Holds::Text),
-    ("detection_signals", Holds::Words),
-    ("rto_target", Holds::Text),
-    ("rpo_target", Holds::Text),
-    ("mttr_expected", Holds::Text),
-    ("expected_data_loss", Holds::Text),
-    ("likelihood", Holds::OneOf(&["Low", "Medium", "High"])),
+pub(super) const REQUIRED_FIELDS: [(&str, FieldType); 15] = [
+    ("scenario", FieldType::Text),
+    ("primary_recovery_method", FieldType::Text),
+    ("alternate_fallback", FieldType::Text),
+    ("detection_signals", FieldType::TextOrList),
+    ("rto_target", FieldType::Text),
+    ("rpo_target", FieldType::Text),
+    ("mttr_expected", FieldType::Text),
+    ("expected_data_loss", FieldType::Text),
+    ("likelihood", FieldType::OneOf(&["Low", "Medium", "High"])),
     (
         "business_impact",
-        Holds::OneOf(&["Low", "Medium", "High", "Critical"]),
+        FieldType::OneOf(&["Low", "Medium", "High", "Critical"]),
     ),
-    ("affected_components", Holds::Words),
-    ("notes_assumptions", Holds::Words),
-    ("test_enabled", Holds::Truth),
-    ("test_file", Holds::TextOrNull),
-    ("test_description", Holds::Text),
+    ("affected_components", FieldType::TextOrList),
+    ("notes_assumptions", FieldType::TextOrList),
+    ("test_enabled", FieldType::Bool),
+    ("test_file", FieldType::TextOrNull),
+    ("test_description", FieldType::Text),
 ];
 
 /// Additional fields required in automated scenarios.
-pub(super) const AUTOMATED: [(&str, Holds); 8] = [
-    ("chaos_type", Holds::Text),
-    ("target_label", Holds::Text),
-    ("app_kind", Holds::Text),
+pub(super) const AUTOMATED_FIELDS: [(&str, FieldType); 8] = [
+    ("chaos_type", FieldType::Text),
+    ("target_label", FieldType::Text),
+    ("app_kind", FieldType::Text),
     (
         "expected_recovery",
-        Holds::OneOf(&[
+        FieldType::OneOf(&[
             "cluster_ready",
             "statefulset_ready",
             "service_endpoints",
             "pods_running",
         ]),
     ),
-    ("mttr_seconds", Holds::Count),
-    ("poll_interval", Holds::Count),
-    ("total_chaos_duration", Holds::Count),
-    ("chaos_interval", Holds::Count),
+    ("mttr_seconds", FieldType::Count),
+    ("poll_interval", FieldType::Count),
+    ("total_chaos_duration", FieldType::Count),
+    ("chaos_interval", FieldType::Count),
 ];
 
-impl Holds {
+impl FieldType {
     /// Returns an error message if `value` does not have this type.
-    pub(super) fn refuses(self, value: &Value) -> Option<String> {
+    pub(super) fn validate(self, value: &Value) -> Option<String> {
         let is_text = |value: &Value| value.as_str().is_some_and(|text| !text.trim().is_empty());
-        let (fits, accepted) = match self {
+        let (valid, accepted) = match self {
             Self::Text => (is_text(value), "a non-empty string".to_owned()),
-            Self::Words => {
+            Self::TextOrList => {
                 let list = value.as_array().is_some_and(|all| all.iter().all(is_text));
                 (
                     value.is_string() || list,
                     "a string or a list of strings".to_owned(),
                 )
             }
-            Self::Truth => (value.is_boolean(), "true or false".to_owned()),
+            Self::Bool => (value.is_boolean(), "true or false".to_owned()),
             Self::TextOrNull => (
                 is_text(value) || value.is_null(),
                 "a file name or null".to_owned(),
             ),
-            Self::OneOf(words) => {
-                let one = value.as_str().is_some_and(|text| words.contains(&text));
-                (one, format!("one of {}", words.join(", ")))
+            Self::OneOf(allowed) => {
+                let one = value.as_str().is_some_and(|text| allowed.contains(&text));
+                (one, format!("one of {}", allowed.join(", ")))
             }
             Self::Count => (
                 value.as_u64().is_some_and(|it| it > 0),
                 "a positive integer".to_owned(),
             ),
         };
-        (!fits).then(|| format!("{value}, expected {accepted}"))
+        (!valid).then(|| format!("{value}, expected {accepted}"))
     }
 }
 
@@ -93,9 +93,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_count_is_above_zero() {
-        assert_eq!(Holds::Count.refuses(&json!(1)), None);
-        let told = "0, expected a positive integer";
-        assert_eq!(Holds::Count.refuses(&json!(0)).as_deref(), Some(told));
+    fn count_must_be_positive() {
+        assert_eq!(FieldType::Count.validate(&json!(1)), None);
+        let expected = "0, expected a positive integer";
+        assert_eq!(
+            FieldType::Count.validate(&json!(0)).as_deref(),
+            Some(expected)
+        );
     }
 }

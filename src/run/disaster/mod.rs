@@ -12,19 +12,19 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use super::sanctioned::Sanctioned;
+use super::sanctioned::CompiledExperiment;
 use crate::calendar::parse_duration;
-use crate::fault::Surroundings;
+use crate::fault::ReferencedObjects;
 use crate::object::Object;
-pub use experiment::LOGIN;
-use fields::{ALWAYS, AUTOMATED, Holds};
+pub use experiment::PROBE_SECRET;
+use fields::{AUTOMATED_FIELDS, FieldType, REQUIRED_FIELDS};
 
 /// Annotation of an experiment that names the scenario it exercises.
 pub const SCENARIO: &str = "firebreak.dev/scenario";
 
 /// Maps fields of the generated experiment to the scenario fields they come from. Errors in any
 /// other field are attributed to `chaos_type`.
-const WRITTEN: [(&str, &str); 4] = [
+const FIELD_ORIGINS: [(&str, &str); 4] = [
     ("applabel", "target_label"),
     ("appkind", "app_kind"),
     ("recovery", "mttr_seconds"),
@@ -33,7 +33,7 @@ const WRITTEN: [(&str, &str); 4] = [
 
 /// Severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
+pub enum FindingLevel {
     /// The list violates a rule.
     Error,
     /// Suspicious, but possibly intended.
@@ -42,9 +42,9 @@ pub enum Level {
 
 /// A problem found in a scenario list.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Finding {
+pub struct ScenarioFinding {
     /// Severity of the problem.
-    pub level: Level,
+    pub level: FindingLevel,
     /// Path of the field, such as `[3].poll_interval`.
     pub field: String,
     /// Description of the problem and of the accepted values.
@@ -68,21 +68,21 @@ pub struct Scenario {
 
 /// A parsed scenario list and its findings.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct List {
+pub struct ScenarioList {
     /// Scenarios, in document order.
     pub scenarios: Vec<Scenario>,
     /// Findings, in document order.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<ScenarioFinding>,
 }
 
 /// Parses and validates a list. If `tests` is given, the list is also checked against these names
 /// of existing test files.
 #[must_use]
-pub fn read(document: &Value, tests: Option<&BTreeSet<String>>) -> List {
-    let mut list = List::default();
+pub fn read(document: &Value, tests: Option<&BTreeSet<String>>) -> ScenarioList {
+    let mut list = ScenarioList::default();
     let Some((path, items)) = items(document) else {
         list.add(
-            Level::Error,
+            FindingLevel::Error,
             "",
             "expected an array of scenarios, or an object that contains one".to_owned(),
         );
@@ -90,13 +90,13 @@ pub fn read(document: &Value, tests: Option<&BTreeSet<String>>) -> List {
     };
     for (at, item) in items.iter().enumerate() {
         let field = format!("{path}[{at}]");
-        list.scenario(field, item);
+        list.add_scenario(field, item);
     }
-    list.twice();
-    list.named_apart();
-    list.made();
+    list.check_duplicates();
+    list.check_object_names();
+    list.check_experiments();
     if let Some(tests) = tests {
-        list.against(tests);
+        list.check_test_files(tests);
     }
     list
 }
@@ -125,45 +125,49 @@ pub fn slug(name: &str) -> String {
     slug.trim_matches('_').to_owned()
 }
 
-impl List {
-    fn add(&mut self, level: Level, field: &str, message: String) {
+impl ScenarioList {
+    fn add(&mut self, level: FindingLevel, field: &str, message: String) {
         let field = field.to_owned();
-        self.findings.push(Finding {
+        self.findings.push(ScenarioFinding {
             level,
             field,
             message,
         });
     }
 
-    fn scenario(&mut self, field: String, item: &Value) {
+    fn add_scenario(&mut self, field: String, item: &Value) {
         let Some(map) = item.as_object() else {
-            return self.add(Level::Error, &field, "expected an object".to_owned());
+            return self.add(FindingLevel::Error, &field, "expected an object".to_owned());
         };
         let enabled = map
             .get("test_enabled")
             .and_then(Value::as_bool)
             .unwrap_or(false);
-        let automated: &[(&str, Holds)] = if enabled { &AUTOMATED } else { &[] };
-        for (name, holds) in ALWAYS.iter().chain(automated) {
-            let place = format!("{field}.{name}");
+        let automated: &[(&str, FieldType)] = if enabled { &AUTOMATED_FIELDS } else { &[] };
+        for (name, field_type) in REQUIRED_FIELDS.iter().chain(automated) {
+            let path = format!("{field}.{name}");
             match map.get(*name) {
-                None => self.add(Level::Error, &place, "required field is missing".to_owned()),
+                None => self.add(
+                    FindingLevel::Error,
+                    &path,
+                    "required field is missing".to_owned(),
+                ),
                 Some(value) => {
-                    if let Some(wrong) = holds.refuses(value) {
-                        self.add(Level::Error, &place, wrong);
+                    if let Some(error) = field_type.validate(value) {
+                        self.add(FindingLevel::Error, &path, error);
                     }
                 }
             }
         }
-        let known = |key: &str| {
-            ALWAYS
+        let is_known = |key: &str| {
+            REQUIRED_FIELDS
                 .iter()
-                .chain(&AUTOMATED)
+                .chain(&AUTOMATED_FIELDS)
                 .any(|(name, _)| *name == key)
         };
-        for key in map.keys().filter(|key| !known(key)) {
-            let place = format!("{field}.{key}");
-            self.add(Level::Warning, &place, "unknown field".to_owned());
+        for key in map.keys().filter(|key| !is_known(key)) {
+            let path = format!("{field}.{key}");
+            self.add(FindingLevel::Warning, &path, "unknown field".to_owned());
         }
         let name = map
             .get("scenario")
@@ -179,44 +183,44 @@ impl List {
                 .map(|(key, value)| (key.clone(), value.clone()))
                 .collect(),
         };
-        self.consistent(&scenario);
+        self.check_consistency(&scenario);
         self.scenarios.push(scenario);
     }
 
     /// Checks that the fields of a scenario are consistent with each other.
-    fn consistent(&mut self, it: &Scenario) {
-        let place = |name: &str| format!("{}.{name}", it.field);
+    fn check_consistency(&mut self, it: &Scenario) {
+        let path = |name: &str| format!("{}.{name}", it.field);
         let file = it.text("test_file");
         match (it.enabled, file) {
             (true, None) => self.add(
-                Level::Error,
-                &place("test_file"),
+                FindingLevel::Error,
+                &path("test_file"),
                 "required when test_enabled is true".to_owned(),
             ),
             (false, Some(_)) => self.add(
-                Level::Error,
-                &place("test_file"),
+                FindingLevel::Error,
+                &path("test_file"),
                 "must be null when test_enabled is false".to_owned(),
             ),
-            (true, Some(file)) => self.named(it, file),
+            (true, Some(file)) => self.check_test_file_name(it, file),
             (false, None) => {}
         }
-        if let (Some(poll), Some(whole)) = (it.number("poll_interval"), it.number("mttr_seconds"))
-            && poll >= whole
+        if let (Some(poll), Some(total)) = (it.number("poll_interval"), it.number("mttr_seconds"))
+            && poll >= total
         {
-            let message = format!("{poll}, expected less than mttr_seconds ({whole})");
-            self.add(Level::Error, &place("poll_interval"), message);
+            let message = format!("{poll}, expected less than mttr_seconds ({total})");
+            self.add(FindingLevel::Error, &path("poll_interval"), message);
         }
-        if let (Some(each), Some(whole)) = (
+        if let (Some(interval), Some(total)) = (
             it.number("chaos_interval"),
             it.number("total_chaos_duration"),
-        ) && each > whole
+        ) && interval > total
         {
-            let message = format!("{each}, expected at most total_chaos_duration ({whole})");
-            self.add(Level::Error, &place("chaos_interval"), message);
+            let message = format!("{interval}, expected at most total_chaos_duration ({total})");
+            self.add(FindingLevel::Error, &path("chaos_interval"), message);
         }
         if let (Some(expected), Some(seconds)) = (
-            it.text("mttr_expected").and_then(duration),
+            it.text("mttr_expected").and_then(parse_loose_duration),
             it.number("mttr_seconds"),
         ) && expected != Duration::from_secs(seconds)
         {
@@ -225,21 +229,21 @@ impl List {
                 seconds,
                 expected.as_secs()
             );
-            self.add(Level::Warning, &place("mttr_seconds"), message);
+            self.add(FindingLevel::Warning, &path("mttr_seconds"), message);
         }
         for name in ["rto_target", "rpo_target"] {
             if let Some(text) = it.text(name)
-                && duration(text).is_none()
+                && parse_loose_duration(text).is_none()
             {
                 let message =
                     format!("{text:?} is not a duration, so results cannot be compared with it");
-                self.add(Level::Warning, &place(name), message);
+                self.add(FindingLevel::Warning, &path(name), message);
             }
         }
     }
 
-    fn named(&mut self, it: &Scenario, file: &str) {
-        let place = format!("{}.test_file", it.field);
+    fn check_test_file_name(&mut self, it: &Scenario, file: &str) {
+        let path = format!("{}.test_file", it.field);
         let expected = format!("test_dr_{}.py", it.slug);
         let middle = file
             .strip_prefix("test_dr_")
@@ -247,21 +251,21 @@ impl List {
         if middle.is_none() {
             let message =
                 format!("{file:?}, expected the form test_dr_<scenario>.py, here {expected}");
-            self.add(Level::Error, &place, message);
+            self.add(FindingLevel::Error, &path, message);
         } else if file != expected {
             let message = format!("{file:?} does not match the scenario name, expected {expected}");
-            self.add(Level::Warning, &place, message);
+            self.add(FindingLevel::Warning, &path, message);
         }
     }
 
-    fn twice(&mut self) {
+    fn check_duplicates(&mut self) {
         let mut seen: BTreeMap<String, String> = BTreeMap::new();
         for it in self.scenarios.clone() {
             if let Some(other) = seen.insert(it.slug.clone(), it.field.clone()) {
-                let place = format!("{}.scenario", it.field);
+                let path = format!("{}.scenario", it.field);
                 self.add(
-                    Level::Error,
-                    &place,
+                    FindingLevel::Error,
+                    &path,
                     format!("{:?} duplicates the scenario at {other}", it.name),
                 );
             }
@@ -270,57 +274,71 @@ impl List {
 
     /// Checks that object names are unique. They keep less of a name than slugs do, and one
     /// experiment must not overwrite another.
-    fn named_apart(&mut self) {
+    fn check_object_names(&mut self) {
         let mut seen: BTreeMap<String, String> = BTreeMap::new();
         for it in self.scenarios.clone() {
-            if !it.enabled || self.error(&it).is_some() {
+            if !it.enabled || self.first_error(&it).is_some() {
                 continue;
             }
             let name = it.object_name();
-            let wrong = match seen.insert(name.clone(), it.field.clone()) {
+            let error = match seen.insert(name.clone(), it.field.clone()) {
                 _ if name.is_empty() => {
                     "expected at least one letter from a to z or a digit".to_owned()
                 }
                 Some(other) => format!("its experiment name {name} collides with that of {other}"),
                 None => continue,
             };
-            let place = format!("{}.scenario", it.field);
-            self.add(Level::Error, &place, format!("{:?}, {wrong}", it.name));
+            let path = format!("{}.scenario", it.field);
+            self.add(
+                FindingLevel::Error,
+                &path,
+                format!("{:?}, {error}", it.name),
+            );
         }
     }
 
     /// Checks that each automated scenario compiles to a valid experiment, using a placeholder
     /// target.
-    fn made(&mut self) {
-        let somewhere = ("database", "Cluster", "any");
+    fn check_experiments(&mut self) {
+        let placeholder = ("database", "Cluster", "any");
         for it in self.scenarios.clone() {
-            if !it.enabled || self.error(&it).is_some() {
+            if !it.enabled || self.first_error(&it).is_some() {
                 continue;
             }
-            let made = Object::new(it.experiment("default", somewhere));
-            let Ok(made) = made else {
+            let object = Object::new(it.to_experiment(
+                "default",
+                placeholder.0,
+                placeholder.1,
+                placeholder.2,
+            ));
+            let Ok(object) = object else {
                 continue;
             };
-            let wrong = Sanctioned::compile(&made, Surroundings::NONE).err();
-            for problem in wrong.into_iter().flatten() {
-                let told = WRITTEN.iter().find(|(to, _)| problem.field.contains(to));
-                let from = told.map_or("chaos_type", |(_, from)| from);
-                let place = format!("{}.{from}", it.field);
-                self.add(Level::Error, &place, problem.to_string());
+            let errors = CompiledExperiment::compile(&object, ReferencedObjects::NONE).err();
+            for problem in errors.into_iter().flatten() {
+                let origin = FIELD_ORIGINS
+                    .iter()
+                    .find(|(to, _)| problem.field.contains(to));
+                let from = origin.map_or("chaos_type", |(_, from)| from);
+                let path = format!("{}.{from}", it.field);
+                self.add(FindingLevel::Error, &path, problem.to_string());
             }
         }
     }
 
     /// Returns the first error of a scenario.
     #[must_use]
-    pub fn error(&self, of: &Scenario) -> Option<&Finding> {
-        let own = format!("{}.", of.field);
-        let mut errors = self.findings.iter().filter(|it| it.level == Level::Error);
+    pub fn first_error(&self, scenario: &Scenario) -> Option<&ScenarioFinding> {
+        let own = format!("{}.", scenario.field);
+        let mut errors = self
+            .findings
+            .iter()
+            .filter(|it| it.level == FindingLevel::Error);
         errors.find(|it| it.field.starts_with(&own))
     }
 
     /// Checks that every referenced test file exists, and that every existing one is referenced.
-    fn against(&mut self, tests: &BTreeSet<String>) {
+    fn check_test_files(&mut self, tests: &BTreeSet<String>) {
         let named: BTreeSet<String> = self
             .scenarios
             .iter()
@@ -328,23 +346,27 @@ impl List {
             .collect();
         for it in self.scenarios.clone() {
             if let Some(file) = it.text("test_file").filter(|file| !tests.contains(*file)) {
-                let place = format!("{}.test_file", it.field);
-                self.add(Level::Error, &place, format!("{file:?} does not exist"));
+                let path = format!("{}.test_file", it.field);
+                self.add(
+                    FindingLevel::Error,
+                    &path,
+                    format!("{file:?} does not exist"),
+                );
             }
         }
         let ours = tests.iter().filter(|file| file.starts_with("test_dr_"));
         for file in ours.filter(|file| !named.contains(*file)) {
             let message = format!("test file {file:?} is not referenced by any scenario");
-            self.add(Level::Error, "", message);
+            self.add(FindingLevel::Error, "", message);
         }
     }
 }
 
 /// Parses a loosely written duration: `15m`, `15 minutes`, `< 2 min`.
-fn duration(text: &str) -> Option<Duration> {
+fn parse_loose_duration(text: &str) -> Option<Duration> {
     let text = text.trim().trim_start_matches(['<', '≤', '~', '=']).trim();
-    let together: String = text.split_whitespace().collect();
-    if let Ok(duration) = parse_duration(&together) {
+    let compact: String = text.split_whitespace().collect();
+    if let Ok(duration) = parse_duration(&compact) {
         return Some(duration);
     }
     let end = text.find(|it: char| !it.is_ascii_digit())?;
@@ -372,9 +394,9 @@ impl Scenario {
     /// Returns likelihood times impact, for sorting. Higher means riskier.
     #[must_use]
     pub fn risk(&self) -> u32 {
-        let rank = |name: &str, words: &[&str]| {
-            let word = self.text(name).unwrap_or_default();
-            let at = words.iter().position(|it| *it == word);
+        let rank = |name: &str, levels: &[&str]| {
+            let level = self.text(name).unwrap_or_default();
+            let at = levels.iter().position(|it| *it == level);
             at.map_or(0, |at| u32::try_from(at).unwrap_or(0) + 1)
         };
         rank("likelihood", &["Low", "Medium", "High"])
@@ -383,7 +405,7 @@ impl Scenario {
 
     /// Returns the reason the scenario is not automated.
     #[must_use]
-    pub fn why_not(&self) -> &str {
+    pub fn manual_reason(&self) -> &str {
         self.text("test_description").unwrap_or_default()
     }
 }
@@ -395,7 +417,7 @@ mod tests {
     use super::*;
 
     /// Returns a valid scenario that is not automated.
-    fn by_hand(name: &str) -> Value {
+    fn manual_scenario(name: &str) -> Value {
         json!({"scenario": name, "primary_recovery_method": "restart",
             "alternate_fallback": "restore", "detection_signals": "alerts", "rto_target": "15m",
             "rpo_target": "5m", "mttr_expected": "10m", "expected_data_loss": "none",
@@ -405,35 +427,35 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_automated_is_made_no_experiment_of() {
+    fn manual_scenarios_are_not_checked_as_experiments() {
         // Both would get the same object name.
-        let list = json!([by_hand("Outage α"), by_hand("Outage β")]);
-        let found = read(&list, None).findings;
-        assert!(found.is_empty(), "{found:?}");
+        let list = json!([manual_scenario("Outage α"), manual_scenario("Outage β")]);
+        let findings = read(&list, None).findings;
+        assert!(findings.is_empty(), "{findings:?}");
     }
 
     #[test]
-    fn a_round_may_take_all_of_the_time_and_no_more() {
-        let wrong = |each: u64| {
-            let mut scenario = by_hand("Outage");
-            scenario["chaos_interval"] = json!(each);
+    fn chaos_interval_may_not_exceed_total_duration() {
+        let error_field = |interval: u64| {
+            let mut scenario = manual_scenario("Outage");
+            scenario["chaos_interval"] = json!(interval);
             scenario["total_chaos_duration"] = json!(60);
             let list = read(&json!([scenario]), None);
-            let error = list.error(&list.scenarios[0]);
+            let error = list.first_error(&list.scenarios[0]);
             error.map(|it| it.field.clone())
         };
-        assert_eq!(wrong(60), None);
-        assert_eq!(wrong(61).as_deref(), Some("[0].chaos_interval"));
+        assert_eq!(error_field(60), None);
+        assert_eq!(error_field(61).as_deref(), Some("[0].chaos_interval"));
     }
 
     #[test]
-    fn a_duration_may_be_given_in_words() {
+    fn durations_accept_spelled_out_units() {
         for (text, expected) in [
             ("2 days", Duration::from_hours(48)),
             ("90 seconds", Duration::from_secs(90)),
             ("< 30 sec", Duration::from_secs(30)),
         ] {
-            assert_eq!(duration(text), Some(expected), "{text}");
+            assert_eq!(parse_loose_duration(text), Some(expected), "{text}");
         }
     }
 
@@ -444,7 +466,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_list_of_maps_is_an_error() {
+    fn document_must_be_an_array_of_objects() {
         for (document, field, message) in [
             (
                 json!({"scenario": "Outage"}),
@@ -453,8 +475,8 @@ mod tests {
             ),
             (json!(["Outage"]), "[0]", "expected an object"),
         ] {
-            let expected = Finding {
-                level: Level::Error,
+            let expected = ScenarioFinding {
+                level: FindingLevel::Error,
                 field: field.to_owned(),
                 message: message.to_owned(),
             };

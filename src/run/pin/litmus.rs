@@ -6,12 +6,12 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::Victim;
-use crate::fault::{Aim, Experiment};
+use crate::fault::{Experiment, FaultTarget};
 use crate::object::Unreadable;
-use crate::run::plan::lasts;
+use crate::run::plan::fault_duration;
 
 /// Environment variables that are replaced by the victims' names.
-const REPLACED: [&str; 6] = [
+const REPLACED_ENV: [&str; 6] = [
     "TARGET_PODS",
     "TARGET_NODE",
     "TARGET_NODES",
@@ -21,15 +21,18 @@ const REPLACED: [&str; 6] = [
 ];
 
 /// Duration in seconds of an experiment whose duration is not known.
-const SHORTEST: &str = "15";
+const DEFAULT_DURATION_SECS: &str = "15";
 
 pub(super) fn pin(
     value: &mut Value,
     victims: &[Victim<'_>],
-    read: &Experiment,
+    parsed: &Experiment,
 ) -> Result<(), Unreadable> {
-    let of_nodes = read.faults.iter().any(|it| matches!(it.aim, Aim::Nodes(_)));
-    let absent = || {
+    let targets_nodes = parsed
+        .faults
+        .iter()
+        .any(|it| matches!(it.aim, FaultTarget::Nodes(_)));
+    let no_experiments = || {
         Unreadable::new(
             "spec.template.spec.experiments",
             "missing",
@@ -39,43 +42,43 @@ pub(super) fn pin(
     let experiments = value
         .pointer_mut("/spec/experiments")
         .and_then(Value::as_array_mut)
-        .ok_or_else(absent)?;
+        .ok_or_else(no_experiments)?;
     let [experiment] = experiments.as_mut_slice() else {
         let found = format!("{} experiments", experiments.len());
         let field = "spec.template.spec.experiments";
         return Err(Unreadable::new(field, found, "exactly one"));
     };
-    let shape = || {
+    let invalid_env = || {
         Unreadable::new(
             "spec.template.spec.experiments[0].spec.components.env",
             "not a list",
             "a list",
         )
     };
-    let env = environment(experiment).ok_or_else(shape)?;
+    let env = environment(experiment).ok_or_else(invalid_env)?;
     env.retain(|it| {
         let name = it.get("name").and_then(Value::as_str);
-        !name.is_some_and(|name| REPLACED.contains(&name))
+        !name.is_some_and(|name| REPLACED_ENV.contains(&name))
     });
     let list = |of: fn(&Victim<'_>) -> String| victims.iter().map(of).collect::<Vec<_>>().join(",");
-    if of_nodes {
+    if targets_nodes {
         let nodes = list(|it| it.node.to_owned());
-        set(env, "TARGET_NODE", &nodes);
-        set(env, "TARGET_NODES", &nodes);
+        set_env(env, "TARGET_NODE", &nodes);
+        set_env(env, "TARGET_NODES", &nodes);
     } else {
-        set(env, "TARGET_PODS", &list(|it| it.name.to_owned()));
-        set(env, "PODS_AFFECTED_PERC", "100");
-        let lasts = lasts(read).filter(|it| *it < Duration::MAX);
-        let lasts = lasts.map(|it| it.as_secs().to_string());
-        let lasts = text(env, "TOTAL_CHAOS_DURATION").or(lasts);
+        set_env(env, "TARGET_PODS", &list(|it| it.name.to_owned()));
+        set_env(env, "PODS_AFFECTED_PERC", "100");
+        let duration = fault_duration(parsed).filter(|it| *it < Duration::MAX);
+        let duration = duration.map(|it| it.as_secs().to_string());
+        let duration = get_env(env, "TOTAL_CHAOS_DURATION").or(duration);
         // Without explicit values, those of the ChaosExperiment would apply.
-        let lasts = lasts.unwrap_or_else(|| SHORTEST.to_owned());
-        set(env, "TOTAL_CHAOS_DURATION", &lasts);
-        set(env, "CHAOS_INTERVAL", &lasts);
-        set(env, "RANDOMNESS", "false");
+        let duration = duration.unwrap_or_else(|| DEFAULT_DURATION_SECS.to_owned());
+        set_env(env, "TOTAL_CHAOS_DURATION", &duration);
+        set_env(env, "CHAOS_INTERVAL", &duration);
+        set_env(env, "RANDOMNESS", "false");
     }
     // No ramp time before or after the fault: the run does its own checks.
-    set(env, "RAMP_TIME", "0");
+    set_env(env, "RAMP_TIME", "0");
     Ok(())
 }
 
@@ -89,12 +92,12 @@ fn environment(experiment: &mut Value) -> Option<&mut Vec<Value>> {
     env.as_array_mut()
 }
 
-fn text(env: &[Value], name: &str) -> Option<String> {
+fn get_env(env: &[Value], name: &str) -> Option<String> {
     let found = env.iter().find(|it| it["name"] == name)?;
     found["value"].as_str().map(str::to_owned)
 }
 
-fn set(env: &mut Vec<Value>, name: &str, value: &str) {
+fn set_env(env: &mut Vec<Value>, name: &str, value: &str) {
     env.retain(|it| it["name"] != name);
     env.push(json!({"name": name, "value": value}));
 }
@@ -112,27 +115,27 @@ mod tests {
     fn seconds(env: &Value, lifetime: Lifetime) -> Option<String> {
         let partition = json!({"partition": {"duration": "1m"}});
         let partition: NativeSpec = serde_json::from_value(partition).unwrap();
-        let mut read = native::experiment(&partition, &ObjectRef::default(), &[]);
-        read.faults[0].lifetime = lifetime;
+        let mut parsed = native::experiment(&partition, &ObjectRef::default(), &[]);
+        parsed.faults[0].lifetime = lifetime;
         let experiment = json!({"name": "it", "spec": {"components": {"env": env}}});
         let mut engine = json!({"spec": {"experiments": [experiment]}});
-        pin(&mut engine, &[], &read).unwrap();
+        pin(&mut engine, &[], &parsed).unwrap();
         let env = environment(&mut engine["spec"]["experiments"][0]).unwrap();
         assert_eq!(
-            text(env, "CHAOS_INTERVAL"),
-            text(env, "TOTAL_CHAOS_DURATION")
+            get_env(env, "CHAOS_INTERVAL"),
+            get_env(env, "TOTAL_CHAOS_DURATION")
         );
-        text(env, "TOTAL_CHAOS_DURATION")
+        get_env(env, "TOTAL_CHAOS_DURATION")
     }
 
     #[test]
-    fn an_engine_takes_what_its_author_says_or_else_what_its_fault_does() {
-        let said = json!([{"name": "TOTAL_CHAOS_DURATION", "value": "60"}]);
+    fn duration_comes_from_env_or_fault_lifetime() {
+        let explicit = json!([{"name": "TOTAL_CHAOS_DURATION", "value": "60"}]);
         let half = Lifetime::For(Duration::from_secs(30));
         for (env, lifetime, expected) in [
-            (&said, half, "60"),
+            (&explicit, half, "60"),
             (&json!([]), half, "30"),
-            (&json!([]), Lifetime::Forever, SHORTEST),
+            (&json!([]), Lifetime::Forever, DEFAULT_DURATION_SECS),
         ] {
             let seconds = seconds(env, lifetime);
             assert_eq!(seconds.as_deref(), Some(expected), "{env} {lifetime:?}");
@@ -140,16 +143,16 @@ mod tests {
     }
 
     #[test]
-    fn names_need_exactly_one_experiment_whose_environment_is_a_list() {
+    fn pinning_needs_one_experiment_with_an_env_list() {
         let delete: NativeSpec = serde_json::from_value(json!({"podDelete": {}})).unwrap();
-        let read = native::experiment(&delete, &ObjectRef::default(), &[]);
+        let parsed = native::experiment(&delete, &ObjectRef::default(), &[]);
         for (experiments, found) in [
             (Value::Null, "missing"),
             (json!([{"name": "a"}, {"name": "b"}]), "2 experiments"),
             (json!([{"spec": {"components": {"env": {}}}}]), "not a list"),
         ] {
             let mut engine = json!({"spec": {"experiments": experiments}});
-            assert_eq!(pin(&mut engine, &[], &read).unwrap_err().found, found);
+            assert_eq!(pin(&mut engine, &[], &parsed).unwrap_err().found, found);
         }
     }
 }

@@ -13,18 +13,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use crate::fault::{self, Aim, Experiment, Mode, Surroundings, Target};
-use crate::inventory::{Inventory, PodId, View};
+use crate::fault::{self, Experiment, FaultTarget, Mode, ReferencedObjects, Target};
+use crate::inventory::{Inventory, PodId, SelectionTime};
 use crate::object::{Object, Unreadable};
 
 /// Label with the run's name, set on every object that a run creates.
-pub const RUN: &str = "firebreak.dev/run";
+pub const RUN_LABEL: &str = "firebreak.dev/run";
 /// Annotation with the run's namespace, set on objects created for it in other namespaces.
-pub(crate) const RUN_NAMESPACE: &str = "firebreak.dev/run-namespace";
+pub(crate) const RUN_NAMESPACE_ANNOTATION: &str = "firebreak.dev/run-namespace";
 /// Label with the run's UID.
-pub const RUN_UID: &str = "firebreak.dev/run-uid";
+pub const RUN_UID_LABEL: &str = "firebreak.dev/run-uid";
 /// Annotation with the run's fence.
-pub const FENCE: &str = "firebreak.dev/fence";
+pub const FENCE_ANNOTATION: &str = "firebreak.dev/fence";
 /// Label set on every object that firebreak creates.
 pub const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
 
@@ -41,7 +41,7 @@ pub struct Victim<'a> {
 
 /// The run that a chaos object is created for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct For<'a> {
+pub struct RunRef<'a> {
     /// Namespace of the run and of the chaos object.
     pub namespace: &'a str,
     /// Name of the run and of the chaos object.
@@ -54,7 +54,7 @@ pub struct For<'a> {
 
 /// Error when a template cannot be pinned to its victims.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum NotPinned {
+pub enum PinError {
     /// The template is unreadable, or specifies something that cannot be honoured.
     #[error("{0}")]
     Unreadable(#[from] Unreadable),
@@ -72,73 +72,83 @@ pub enum NotPinned {
 }
 
 /// Pinning support for the kinds of one chaos tool.
-struct Way {
+struct Pinner {
     group: &'static str,
     kinds: &'static [&'static str],
     pin: fn(&mut Value, &[Victim<'_>], &Experiment) -> Result<(), Unreadable>,
 }
 
-const WAYS: [Way; 2] = [
-    Way {
+const PINNERS: [Pinner; 2] = [
+    Pinner {
         group: "chaos-mesh.org",
         kinds: chaos_mesh::KINDS,
         pin: chaos_mesh::pin,
     },
-    Way {
+    Pinner {
         group: "litmuschaos.io",
         kinds: &["ChaosEngine"],
         pin: litmus::pin,
     },
 ];
 
-fn way(object: &Object) -> Result<&'static Way, NotPinned> {
-    let fits = |way: &&Way| way.kinds.iter().any(|kind| object.is(way.group, kind));
-    WAYS.iter().find(fits).ok_or_else(|| NotPinned::Kind {
+fn pinner_for(object: &Object) -> Result<&'static Pinner, PinError> {
+    let supports = |pinner: &&Pinner| {
+        pinner
+            .kinds
+            .iter()
+            .any(|kind| object.is(pinner.group, kind))
+    };
+    PINNERS.iter().find(supports).ok_or_else(|| PinError::Kind {
         kind: object.reference().kind.clone(),
     })
 }
 
 /// Returns the API group and kind of everything that can be pinned.
 pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
-    WAYS.iter()
-        .flat_map(|way| way.kinds.iter().map(|kind| (way.group, *kind)))
+    PINNERS
+        .iter()
+        .flat_map(|pinner| pinner.kinds.iter().map(|kind| (pinner.group, *kind)))
 }
 
 /// Converts a template to an object with the given namespace and name, not yet pinned.
 ///
 /// # Errors
 /// Fails if the template is not a valid object.
-pub fn object(template: &Value, namespace: &str, name: &str) -> Result<Object, Unreadable> {
+pub fn template_object(
+    template: &Value,
+    namespace: &str,
+    name: &str,
+) -> Result<Object, Unreadable> {
     let mut value = template.clone();
-    let refused = |why: &str| {
+    let invalid = |found: &str| {
         Unreadable::new(
             "spec.template",
-            why,
+            found,
             "a chaos object with apiVersion, kind and spec",
         )
     };
-    let map = value.as_object_mut().ok_or_else(|| refused("not a map"))?;
+    let map = value.as_object_mut().ok_or_else(|| invalid("not a map"))?;
     map.remove("status");
-    let given = map.remove("metadata").unwrap_or_else(|| json!({}));
-    let kept = |key: &str| given.get(key).filter(|it| it.is_object()).cloned();
+    let original = map.remove("metadata").unwrap_or_else(|| json!({}));
+    let retained = |key: &str| original.get(key).filter(|it| it.is_object()).cloned();
     let mut metadata = json!({"namespace": namespace, "name": name});
     for key in ["labels", "annotations"] {
-        if let Some(value) = kept(key) {
+        if let Some(value) = retained(key) {
             metadata[key] = value;
         }
     }
     map.insert("metadata".to_owned(), metadata);
-    Object::new(value).map_err(|error| refused(&error.to_string()))
+    Object::new(value).map_err(|error| invalid(&error.to_string()))
 }
 
 /// Reads the experiment that a template describes.
 ///
 /// # Errors
 /// Fails if the template is unreadable, is not a chaos object, or cannot be pinned.
-pub fn experiment(object: &Object, around: &Surroundings) -> Result<Experiment, NotPinned> {
-    way(object)?;
-    let read = fault::read(object, around)?;
-    read.ok_or_else(|| NotPinned::Kind {
+pub fn experiment(object: &Object, referenced: &ReferencedObjects) -> Result<Experiment, PinError> {
+    pinner_for(object)?;
+    let read = fault::read(object, referenced)?;
+    read.ok_or_else(|| PinError::Kind {
         kind: object.reference().kind.clone(),
     })
 }
@@ -147,23 +157,24 @@ pub fn experiment(object: &Object, around: &Surroundings) -> Result<Experiment, 
 /// that a template aimed at one zone stays in that zone. Returns all pods if that cannot be
 /// determined; the judge then denies the run.
 #[must_use]
-pub fn meant(experiment: &Experiment, inventory: &Inventory) -> BTreeSet<PodId> {
+pub fn candidate_pods(experiment: &Experiment, inventory: &Inventory) -> BTreeSet<PodId> {
     let mut pods = BTreeSet::new();
     for fault in &experiment.faults {
         match &fault.aim {
-            Aim::Pods(target) | Aim::Cut { from: target, .. } if is_far(target) => {}
-            Aim::Pods(target) | Aim::Cut { from: target, .. } => {
-                pods.extend(inventory.select(&target.selection, View::Now).pods);
+            FaultTarget::Pods(target) | FaultTarget::Cut { from: target, .. }
+                if is_remote_end(target) => {}
+            FaultTarget::Pods(target) | FaultTarget::Cut { from: target, .. } => {
+                pods.extend(inventory.select(&target.selection, SelectionTime::Now).pods);
             }
-            Aim::Nodes(target) => {
-                let nodes = inventory.select_nodes(target, View::Now);
-                let on_one = |id: &PodId| {
+            FaultTarget::Nodes(target) => {
+                let nodes = inventory.select_nodes(target, SelectionTime::Now);
+                let on_selected_node = |id: &PodId| {
                     let node = inventory.pod(*id).node;
                     node.is_some_and(|node| nodes.contains(&node))
                 };
-                pods.extend(inventory.pods().map(|(id, _)| id).filter(on_one));
+                pods.extend(inventory.pods().map(|(id, _)| id).filter(on_selected_node));
             }
-            Aim::Each { .. } | Aim::Isolation(_) | Aim::Unknown(_) => {
+            FaultTarget::Each { .. } | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => {
                 pods.extend(inventory.pods().map(|(id, _)| id));
             }
         }
@@ -173,64 +184,75 @@ pub fn meant(experiment: &Experiment, inventory: &Inventory) -> BTreeSet<PodId> 
 
 /// Returns the number of pods that a template intends to hit, out of `candidates`.
 #[must_use]
-pub fn wanted(experiment: &Experiment, candidates: usize) -> usize {
-    let each = experiment.faults.iter().map(|fault| match &fault.aim {
-        Aim::Pods(target) | Aim::Cut { from: target, .. } if is_far(target) => 0,
-        Aim::Pods(target) | Aim::Cut { from: target, .. } => target.mode.most_draws(candidates),
-        Aim::Nodes(target) => target.mode.most_draws(candidates),
-        Aim::Each { .. } | Aim::Isolation(_) | Aim::Unknown(_) => 1,
+pub fn target_count(experiment: &Experiment, candidates: usize) -> usize {
+    let counts = experiment.faults.iter().map(|fault| match &fault.aim {
+        FaultTarget::Pods(target) | FaultTarget::Cut { from: target, .. }
+            if is_remote_end(target) =>
+        {
+            0
+        }
+        FaultTarget::Pods(target) | FaultTarget::Cut { from: target, .. } => {
+            target.mode.max_draws(candidates)
+        }
+        FaultTarget::Nodes(target) => target.mode.max_draws(candidates),
+        FaultTarget::Each { .. } | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => 1,
     });
-    each.max().unwrap_or(0)
+    counts.max().unwrap_or(0)
 }
 
 /// Builds the chaos object of a run, pinned to `victims`.
 ///
 /// # Errors
 /// Fails if the template cannot be pinned, or could still hit other pods.
-pub fn pinned(
+pub fn pin_template(
     template: &Object,
     victims: &[Victim<'_>],
-    of: For<'_>,
-    (inventory, around): (&Inventory, &Surroundings),
-) -> Result<Object, NotPinned> {
-    let way = way(template)?;
+    run: RunRef<'_>,
+    inventory: &Inventory,
+    referenced: &ReferencedObjects,
+) -> Result<Object, PinError> {
+    let pinner = pinner_for(template)?;
     let mut value = template.value().clone();
-    (way.pin)(&mut value, victims, &experiment(template, around)?)?;
-    mark(&mut value, of);
+    (pinner.pin)(&mut value, victims, &experiment(template, referenced)?)?;
+    mark(&mut value, run);
     let object = Object::new(value).map_err(|error| {
-        NotPinned::Unreadable(Unreadable::new(
+        PinError::Unreadable(Unreadable::new(
             "spec.template",
             error.to_string(),
             "an object",
         ))
     })?;
-    let experiment = experiment(&object, around)?;
-    match loose(&experiment, victims, inventory) {
-        Some(other) => Err(NotPinned::Loose(other)),
+    let experiment = experiment(&object, referenced)?;
+    match find_unpinned_target(&experiment, victims, inventory) {
+        Some(other) => Err(PinError::Loose(other)),
         None => Ok(object),
     }
 }
 
 /// Sets the name, namespace, labels and fence that tie an object to its run.
-fn mark(value: &mut Value, of: For<'_>) {
+fn mark(value: &mut Value, run: RunRef<'_>) {
     let metadata = &mut value["metadata"];
-    metadata["namespace"] = json!(of.namespace);
-    metadata["name"] = json!(of.name);
-    metadata["labels"][RUN] = json!(of.name);
-    metadata["labels"][RUN_UID] = json!(of.uid);
+    metadata["namespace"] = json!(run.namespace);
+    metadata["name"] = json!(run.name);
+    metadata["labels"][RUN_LABEL] = json!(run.name);
+    metadata["labels"][RUN_UID_LABEL] = json!(run.uid);
     metadata["labels"][MANAGED_BY.0] = json!(MANAGED_BY.1);
-    metadata["annotations"][FENCE] = json!(of.fence);
+    metadata["annotations"][FENCE_ANNOTATION] = json!(run.fence);
 }
 
 /// Whether the target is the remote end of the traffic that Chaos Mesh disrupts. The template
 /// defines it, and no victims are selected there.
-fn is_far(target: &Target) -> bool {
+fn is_remote_end(target: &Target) -> bool {
     let field = target.selector_field.as_str();
     field.starts_with("spec.target.") || field == "spec.externalTargets"
 }
 
 /// Describes something other than the victims that the experiment could still hit, if there is any.
-fn loose(experiment: &Experiment, victims: &[Victim<'_>], inventory: &Inventory) -> Option<String> {
+fn find_unpinned_target(
+    experiment: &Experiment,
+    victims: &[Victim<'_>],
+    inventory: &Inventory,
+) -> Option<String> {
     let named: BTreeMap<(&str, &str), &str> = victims
         .iter()
         .map(|it| ((it.namespace, it.name), it.node))
@@ -238,25 +260,29 @@ fn loose(experiment: &Experiment, victims: &[Victim<'_>], inventory: &Inventory)
     experiment.faults.iter().find_map(|fault| match &fault.aim {
         // The remote end of the traffic is defined by the template and judged by the validating
         // webhook.
-        Aim::Pods(target) | Aim::Cut { from: target, .. } if is_far(target) => None,
-        Aim::Pods(target) | Aim::Cut { from: target, .. } => {
+        FaultTarget::Pods(target) | FaultTarget::Cut { from: target, .. }
+            if is_remote_end(target) =>
+        {
+            None
+        }
+        FaultTarget::Pods(target) | FaultTarget::Cut { from: target, .. } => {
             if target.mode != Mode::All {
                 return Some("a random subset of the selected pods".to_owned());
             }
-            let found = inventory.select(&target.selection, View::Later);
+            let found = inventory.select(&target.selection, SelectionTime::Later);
             let mut pods = found.pods.iter().map(|id| inventory.pod(*id));
             let other = pods.find(|pod| !named.contains_key(&(&*pod.namespace, &*pod.name)));
             other.map(|pod| format!("{}/{}", pod.namespace, pod.name))
         }
-        Aim::Nodes(target) => {
-            let found = inventory.select_nodes(target, View::Later);
+        FaultTarget::Nodes(target) => {
+            let found = inventory.select_nodes(target, SelectionTime::Later);
             let mut names = found.iter().map(|id| &*inventory.node(*id).name);
             let other = names.find(|name| !named.values().any(|node| node == name));
             other.map(|name| format!("node {name}"))
         }
-        Aim::Each { .. } => Some("a set of pods selected by label".to_owned()),
-        Aim::Isolation(_) => Some("pods selected by label".to_owned()),
-        Aim::Unknown(what) => Some(what.clone()),
+        FaultTarget::Each { .. } => Some("a set of pods selected by label".to_owned()),
+        FaultTarget::Isolation(_) => Some("pods selected by label".to_owned()),
+        FaultTarget::Unknown(description) => Some(description.clone()),
     })
 }
 
@@ -266,25 +292,25 @@ mod tests {
     use crate::inventory::Origin;
 
     #[test]
-    fn who_is_at_the_far_end_of_the_traffic_is_not_counted() {
-        let everybody = json!({"namespaces": ["db"]});
+    fn remote_end_of_traffic_is_not_counted() {
+        let all_pods = json!({"namespaces": ["db"]});
         let delay = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "NetworkChaos",
             "spec": {"action": "delay", "mode": "one", "duration": "1m",
-                "delay": {"latency": "10ms"}, "selector": everybody,
-                "target": {"mode": "all", "selector": everybody}}});
-        let delay = object(&delay, "db", "drill").unwrap();
-        let read = experiment(&delay, Surroundings::NONE).unwrap();
-        assert_eq!(wanted(&read, 3), 1);
+                "delay": {"latency": "10ms"}, "selector": all_pods,
+                "target": {"mode": "all", "selector": all_pods}}});
+        let delay = template_object(&delay, "db", "drill").unwrap();
+        let read = experiment(&delay, ReferencedObjects::NONE).unwrap();
+        assert_eq!(target_count(&read, 3), 1);
     }
 
     #[test]
-    fn what_still_draws_among_its_victims_is_not_pinned() {
+    fn random_draw_among_victims_is_not_pinned() {
         let kill = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "spec": {"action": "pod-kill", "mode": "one", "selector": {"pods": {"db": ["pg-1"]}}}});
-        let objects = [object(&kill, "db", "drill").unwrap()];
-        let read = experiment(&objects[0], Surroundings::NONE).unwrap();
+        let objects = [template_object(&kill, "db", "drill").unwrap()];
+        let read = experiment(&objects[0], ReferencedObjects::NONE).unwrap();
         let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-        let found = loose(&read, &[], &inventory);
+        let found = find_unpinned_target(&read, &[], &inventory);
         assert_eq!(
             found.as_deref(),
             Some("a random subset of the selected pods")

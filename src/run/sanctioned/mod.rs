@@ -10,13 +10,13 @@ use jiff::tz::TimeZone;
 use serde_json::Value;
 
 use super::native;
-use super::pin::{self, NotPinned};
-use super::plan::{Plan, RECOVERY};
+use super::pin::{self, PinError};
+use super::plan::{DEFAULT_RECOVERY_DEADLINE, Plan};
 use super::spec::native::{NativeSpec, StressSpec};
-use super::spec::sanctioned::{ApprovalWord, BackupSpec, SanctionedExperimentSpec};
+use super::spec::sanctioned::{ApprovalPolicy, BackupSpec, SanctionedExperimentSpec};
 use super::tick::Timetable;
 use crate::calendar::{Dialect, Schedule, zone};
-use crate::fault::{Experiment, Lifetime, Surroundings};
+use crate::fault::{Experiment, Lifetime, ReferencedObjects};
 use crate::object::{Field, Object, ObjectRef, Unreadable};
 use crate::policy;
 use crate::policy::spec::GROUP;
@@ -24,23 +24,23 @@ use crate::policy::spec::GROUP;
 /// Kind of a sanctioned experiment.
 pub const KIND: &str = "SanctionedExperiment";
 /// Kind of its runs.
-pub const RUN: &str = "ExperimentRun";
+pub const RUN_KIND: &str = "ExperimentRun";
 
 /// Annotation that approves one version of an experiment. Its value is the approved
 /// `metadata.generation`.
-pub const APPROVED: &str = "firebreak.dev/approved";
+pub const APPROVED_ANNOTATION: &str = "firebreak.dev/approved";
 
 /// Maximum name length. The names of runs, and of the objects they create, are derived from it and
 /// are longer.
-const NAME: usize = 44;
+const MAX_NAME_LEN: usize = 44;
 /// Lower bound of the default minimum interval between two runs on one database.
-const INTERVAL: Duration = Duration::from_mins(10);
+const DEFAULT_MIN_INTERVAL: Duration = Duration::from_mins(10);
 /// Minimum value of `startingDeadline`.
-const SOONEST: Duration = Duration::from_secs(10);
+const MIN_STARTING_DEADLINE: Duration = Duration::from_secs(10);
 
 /// A validated SanctionedExperiment, ready to run.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Sanctioned {
+pub struct CompiledExperiment {
     /// Namespace of the experiment.
     pub namespace: String,
     /// Name of the experiment.
@@ -57,22 +57,25 @@ pub struct Sanctioned {
     pub approved: bool,
 }
 
-impl Sanctioned {
+impl CompiledExperiment {
     /// Parses and validates a SanctionedExperiment.
     ///
     /// # Errors
     /// Returns all validation errors.
-    pub fn compile(object: &Object, around: &Surroundings) -> Result<Self, Vec<Unreadable>> {
+    pub fn compile(
+        object: &Object,
+        referenced: &ReferencedObjects,
+    ) -> Result<Self, Vec<Unreadable>> {
         let spec: SanctionedExperimentSpec = policy::read(object).map_err(|it| vec![it])?;
         let field = object.spec();
-        let mut wrong = Vec::new();
-        let (template, experiment) = acts(object, &spec, around, &mut wrong);
-        let schedules = schedules(object, &spec, &mut wrong);
-        shape(object, &field, &spec, &mut wrong);
-        wrong.extend(probes::wrong(&field, &spec));
-        let plan = experiment.map(|experiment| Plan::of(&spec, &experiment));
-        let Some(plan) = plan.filter(|_| wrong.is_empty()) else {
-            return Err(wrong);
+        let mut errors = Vec::new();
+        let (template, experiment) = read_fault(object, &spec, referenced, &mut errors);
+        let schedules = parse_schedules(object, &spec, &mut errors);
+        validate_fields(object, &field, &spec, &mut errors);
+        errors.extend(probes::validate(&field, &spec));
+        let plan = experiment.map(|experiment| Plan::new(&spec, &experiment));
+        let Some(plan) = plan.filter(|_| errors.is_empty()) else {
+            return Err(errors);
         };
         Ok(Self {
             namespace: object.reference().namespace.clone(),
@@ -89,58 +92,58 @@ impl Sanctioned {
     /// no approval.
     #[must_use]
     pub fn approved_by(&self) -> Option<String> {
-        let once = self.spec.approval == ApprovalWord::Once && self.approved;
-        once.then(|| format!("{APPROVED}: {}", self.timetable.generation))
+        let once = self.spec.approval == ApprovalPolicy::Once && self.approved;
+        once.then(|| format!("{APPROVED_ANNOTATION}: {}", self.timetable.generation))
     }
 
     /// Returns the object as which a run of this name is judged: its chaos object, or the run
     /// itself for a native fault.
     #[must_use]
-    pub fn makes(&self, (namespace, name): (&str, &str)) -> ObjectRef {
+    pub fn judged_object(&self, namespace: &str, name: &str) -> ObjectRef {
         let run = ObjectRef {
             group: GROUP.to_owned(),
             version: "v1alpha1".to_owned(),
-            kind: RUN.to_owned(),
+            kind: RUN_KIND.to_owned(),
             namespace: String::new(),
             name: String::new(),
         };
         let template = self.template.as_ref();
-        let made = template.map_or(run, |it| it.reference().clone());
+        let base = template.map_or(run, |it| it.reference().clone());
         ObjectRef {
             namespace: namespace.to_owned(),
             name: name.to_owned(),
-            ..made
+            ..base
         }
     }
 }
 
 /// Reads the fault from `template` or `native`, and returns the template object and its experiment.
-fn acts(
+fn read_fault(
     object: &Object,
     spec: &SanctionedExperimentSpec,
-    around: &Surroundings,
-    wrong: &mut Vec<Unreadable>,
+    referenced: &ReferencedObjects,
+    errors: &mut Vec<Unreadable>,
 ) -> (Option<Object>, Option<Experiment>) {
     let reference = object.reference();
     match (&spec.template, &spec.native) {
         (Some(template), None) => {
-            let made = pin::object(template, &reference.namespace, &reference.name);
-            let read = made.map_err(NotPinned::from).and_then(|made| {
-                let experiment = pin::experiment(&made, around)?;
-                Ok((made, experiment))
+            let parsed = pin::template_object(template, &reference.namespace, &reference.name);
+            let read = parsed.map_err(PinError::from).and_then(|parsed| {
+                let experiment = pin::experiment(&parsed, referenced)?;
+                Ok((parsed, experiment))
             });
             match read {
-                Ok((made, experiment)) => {
-                    wrong.extend(finite(&experiment));
-                    (Some(made), Some(experiment))
+                Ok((parsed, experiment)) => {
+                    errors.extend(validate_finite(&experiment));
+                    (Some(parsed), Some(experiment))
                 }
-                Err(NotPinned::Unreadable(problem)) => {
-                    wrong.push(problem.within("spec.template"));
+                Err(PinError::Unreadable(problem)) => {
+                    errors.push(problem.within("spec.template"));
                     (None, None)
                 }
-                Err(other @ (NotPinned::Kind { .. } | NotPinned::Loose(_))) => {
+                Err(other @ (PinError::Kind { .. } | PinError::Loose(_))) => {
                     let accepted = "a chaos object that can be pinned to its targets";
-                    wrong.push(Unreadable::new(
+                    errors.push(Unreadable::new(
                         "spec.template",
                         other.to_string(),
                         accepted,
@@ -150,7 +153,7 @@ fn acts(
             }
         }
         (None, Some(native)) => {
-            wrong.extend(of_native(&object.spec().get("native"), native));
+            errors.extend(validate_native(&object.spec().get("native"), native));
             (None, Some(native::experiment(native, reference, &[])))
         }
         (Some(_), Some(_)) | (None, None) => {
@@ -159,7 +162,7 @@ fn acts(
             } else {
                 "neither"
             };
-            wrong.push(Unreadable::new(
+            errors.push(Unreadable::new(
                 "spec",
                 found,
                 "exactly one of template and native",
@@ -170,12 +173,12 @@ fn acts(
 }
 
 /// Rejects templates that never end by themselves, since a run could not wait for them.
-fn finite(experiment: &Experiment) -> Vec<Unreadable> {
+fn validate_finite(experiment: &Experiment) -> Vec<Unreadable> {
     let endless = experiment
         .faults
         .iter()
         .filter(|it| it.lifetime == Lifetime::Forever);
-    let mut wrong: Vec<Unreadable> = endless
+    let mut errors: Vec<Unreadable> = endless
         .map(|it| {
             let field = format!("spec.template.{}", it.duration_field);
             Unreadable::new(field, "no duration", "a finite duration")
@@ -183,33 +186,33 @@ fn finite(experiment: &Experiment) -> Vec<Unreadable> {
         .collect();
     if let Some(recurrence) = &experiment.schedule {
         let field = format!("spec.template.{}", recurrence.field);
-        wrong.push(Unreadable::new(
+        errors.push(Unreadable::new(
             field,
             "a schedule",
             "a chaos object that runs once; use spec.schedules to repeat it",
         ));
     }
-    wrong.extend(
+    errors.extend(
         experiment
             .refusals
             .iter()
             .cloned()
             .map(|it| it.within("spec.template")),
     );
-    wrong
+    errors
 }
 
-fn of_native(field: &Field<'_>, native: &NativeSpec) -> Vec<Unreadable> {
-    let mut wrong = Vec::new();
-    let given = [
+fn validate_native(field: &Field<'_>, native: &NativeSpec) -> Vec<Unreadable> {
+    let mut errors = Vec::new();
+    let is_set = [
         native.pod_delete.is_some(),
         native.partition.is_some(),
         native.stress.is_some(),
         native.scale.is_some(),
         native.drain.is_some(),
     ];
-    if given.iter().filter(|it| **it).count() != 1 {
-        wrong.push(field.unreadable("exactly one of podDelete, partition, stress, scale, drain"));
+    if is_set.iter().filter(|it| **it).count() != 1 {
+        errors.push(field.unreadable("exactly one of podDelete, partition, stress, scale, drain"));
     }
     let durations = [
         ("partition", native.partition.as_ref().map(|it| it.duration)),
@@ -219,7 +222,7 @@ fn of_native(field: &Field<'_>, native: &NativeSpec) -> Vec<Unreadable> {
     ];
     for (name, duration) in durations {
         if duration.is_some_and(|it| it.0.is_zero()) {
-            wrong.push(
+            errors.push(
                 field
                     .get(name)
                     .get("duration")
@@ -228,13 +231,13 @@ fn of_native(field: &Field<'_>, native: &NativeSpec) -> Vec<Unreadable> {
         }
     }
     if let Some(stress) = &native.stress {
-        wrong.extend(limits(&field.get("stress").get("limits"), stress));
+        errors.extend(validate_limits(&field.get("stress").get("limits"), stress));
     }
-    wrong
+    errors
 }
 
 /// Requires a stress Job to set both a CPU and a memory limit.
-fn limits(field: &Field<'_>, stress: &StressSpec) -> Vec<Unreadable> {
+fn validate_limits(field: &Field<'_>, stress: &StressSpec) -> Vec<Unreadable> {
     let missing = ["cpu", "memory"]
         .into_iter()
         .filter(|name| !stress.limits.contains_key(*name));
@@ -247,33 +250,37 @@ fn limits(field: &Field<'_>, stress: &StressSpec) -> Vec<Unreadable> {
         .collect()
 }
 
-fn schedules(
+fn parse_schedules(
     object: &Object,
     spec: &SanctionedExperimentSpec,
-    wrong: &mut Vec<Unreadable>,
+    errors: &mut Vec<Unreadable>,
 ) -> Vec<Schedule> {
     let mut all = Vec::new();
     let fields = object.spec().get("schedules").items().unwrap_or_default();
     for (field, tick) in fields.iter().zip(&spec.schedules) {
-        let named = tick.time_zone.as_deref().unwrap_or("UTC");
-        let zone = match zone(named) {
+        let zone_name = tick.time_zone.as_deref().unwrap_or("UTC");
+        let zone = match zone(zone_name) {
             Ok(zone) => zone,
             Err(unknown) => {
                 let field = field.get("timeZone");
-                wrong.push(field.unreadable(format!(
+                errors.push(field.unreadable(format!(
                     "an IANA time zone such as \"Europe/Prague\" ({unknown})"
                 )));
                 TimeZone::UTC
             }
         };
         match Schedule::parse(&tick.schedule, Dialect::Ours, &zone) {
-            Err(error) => wrong.push(field.get("schedule").unreadable(error.to_string())),
+            Err(error) => errors.push(field.get("schedule").unreadable(error.to_string())),
             Ok(schedule) if !schedule.is_possible() => {
                 let field = field.get("schedule");
-                wrong.push(field.unreadable("a schedule that matches at least one date"));
+                errors.push(field.unreadable("a schedule that matches at least one date"));
             }
             Ok(schedule) => {
-                wrong.extend(too_often(&field.get("schedule"), &schedule, interval(spec)));
+                errors.extend(validate_frequency(
+                    &field.get("schedule"),
+                    &schedule,
+                    minimum_interval(spec),
+                ));
                 all.push(schedule.anchored(created(object)));
             }
         }
@@ -281,39 +288,43 @@ fn schedules(
     all
 }
 
-fn too_often(field: &Field<'_>, schedule: &Schedule, least: Duration) -> Option<Unreadable> {
+fn validate_frequency(
+    field: &Field<'_>,
+    schedule: &Schedule,
+    minimum: Duration,
+) -> Option<Unreadable> {
     // Any year will do for finding the two closest ticks within a year.
     let gap = schedule.shortest_gap(Timestamp::UNIX_EPOCH)?;
-    let short = gap < least;
+    let short = gap < minimum;
     short.then(|| {
         field.unreadable(format!(
-            "ticks at least {least:?} apart (minimumInterval), not {gap:?}"
+            "ticks at least {minimum:?} apart (minimumInterval), not {gap:?}"
         ))
     })
 }
 
 /// Returns the minimum interval between two runs.
-fn interval(spec: &SanctionedExperimentSpec) -> Duration {
-    let deadline = spec.recovery.deadline.unwrap_or(RECOVERY);
-    let usual = deadline.0.saturating_mul(2).max(INTERVAL);
-    spec.minimum_interval.map_or(usual, |it| it.0)
+fn minimum_interval(spec: &SanctionedExperimentSpec) -> Duration {
+    let deadline = spec.recovery.deadline.unwrap_or(DEFAULT_RECOVERY_DEADLINE);
+    let default = deadline.0.saturating_mul(2).max(DEFAULT_MIN_INTERVAL);
+    spec.minimum_interval.map_or(default, |it| it.0)
 }
 
-fn shape(
+fn validate_fields(
     object: &Object,
     field: &Field<'_>,
     spec: &SanctionedExperimentSpec,
-    wrong: &mut Vec<Unreadable>,
+    errors: &mut Vec<Unreadable>,
 ) {
     let name = &object.reference().name;
-    if name.len() > NAME {
+    if name.len() > MAX_NAME_LEN {
         let field = object.root().get("metadata").get("name");
-        wrong.push(field.unreadable(format!(
-            "at most {NAME} characters, because runs are named after it"
+        errors.push(field.unreadable(format!(
+            "at most {MAX_NAME_LEN} characters, because runs are named after it"
         )));
     }
     if spec.database.is_some() == spec.workload.is_some() {
-        wrong.push(
+        errors.push(
             field
                 .get("database")
                 .unreadable("exactly one of database and workload"),
@@ -321,31 +332,31 @@ fn shape(
     }
     if spec.workload.is_some() && spec.backup != BackupSpec::default() {
         let accepted = "no backup settings with a workload, because only databases have backups";
-        wrong.push(field.get("backup").unreadable(accepted));
+        errors.push(field.get("backup").unreadable(accepted));
     }
     if spec.hypothesis.trim().is_empty() {
-        wrong.push(
+        errors.push(
             field
                 .get("hypothesis")
                 .unreadable("a sentence that states the expected behaviour"),
         );
     }
     let deadline = spec.starting_deadline;
-    if deadline.is_some_and(|it| it.0 < SOONEST) {
-        wrong.push(
+    if deadline.is_some_and(|it| it.0 < MIN_STARTING_DEADLINE) {
+        errors.push(
             field
                 .get("startingDeadline")
-                .unreadable(format!("at least {SOONEST:?}")),
+                .unreadable(format!("at least {MIN_STARTING_DEADLINE:?}")),
         );
     }
     let recovery = field.get("recovery");
     if spec.recovery.deadline.is_some_and(|it| it.0.is_zero()) {
-        wrong.push(recovery.get("deadline").unreadable("a positive duration"));
+        errors.push(recovery.get("deadline").unreadable("a positive duration"));
     }
-    let whole = spec.recovery.deadline.unwrap_or(RECOVERY);
+    let recovery_deadline = spec.recovery.deadline.unwrap_or(DEFAULT_RECOVERY_DEADLINE);
     let poll = spec.recovery.poll;
-    if poll.is_some_and(|it| it.0.is_zero() || it >= whole) {
-        wrong.push(
+    if poll.is_some_and(|it| it.0.is_zero() || it >= recovery_deadline) {
+        errors.push(
             recovery
                 .get("poll")
                 .unreadable("a positive duration shorter than the deadline"),
@@ -363,10 +374,10 @@ fn created(object: &Object) -> Timestamp {
 
 fn approved(object: &Object, spec: &SanctionedExperimentSpec) -> bool {
     match spec.approval {
-        ApprovalWord::Never | ApprovalWord::Required => true,
-        ApprovalWord::Once => {
+        ApprovalPolicy::Never | ApprovalPolicy::Required => true,
+        ApprovalPolicy::Once => {
             let generation = object.generation().unwrap_or(0).to_string();
-            object.annotation(APPROVED) == Some(generation.as_str())
+            object.annotation(APPROVED_ANNOTATION) == Some(generation.as_str())
         }
     }
 }
@@ -385,7 +396,7 @@ fn timetable(
         schedules,
         starting_deadline: plan.starting_deadline,
         jitter: spec.jitter.map_or(Duration::ZERO, |it| it.0),
-        minimum_interval: interval(spec),
+        minimum_interval: minimum_interval(spec),
         concurrency: spec.concurrency,
         suspended: spec.suspend,
         stop_after_failures: spec.stop_after_failures.unwrap_or(1),
@@ -399,20 +410,20 @@ mod tests {
     use super::*;
 
     /// Returns a native experiment at generation 3 whose approval annotation is `approved`.
-    fn drill(approval: &str, approved: &str) -> Sanctioned {
+    fn drill(approval: &str, approved: &str) -> CompiledExperiment {
         let object = Object::new(json!({
             "apiVersion": "firebreak.dev/v1alpha1", "kind": KIND,
             "metadata": {"name": "drill", "namespace": "db", "generation": 3,
-                "annotations": {APPROVED: approved}},
+                "annotations": {APPROVED_ANNOTATION: approved}},
             "spec": {"hypothesis": "it holds", "workload": {"kind": "StatefulSet", "name": "pg"},
                 "native": {"drain": {"duration": "60s"}}, "approval": approval}
         }))
         .unwrap();
-        Sanctioned::compile(&object, Surroundings::NONE).unwrap()
+        CompiledExperiment::compile(&object, ReferencedObjects::NONE).unwrap()
     }
 
     #[test]
-    fn who_approves_an_experiment_once_agrees_to_its_runs_as_it_is_written() {
+    fn once_approval_covers_only_the_approved_generation() {
         for (approval, approved, expected) in [
             ("Once", "3", Some("firebreak.dev/approved: 3")),
             ("Once", "2", None),
@@ -425,16 +436,16 @@ mod tests {
     }
 
     #[test]
-    fn what_injects_by_itself_is_judged_as_its_run() {
-        let made = drill("Never", "").makes(("db", "drill-1"));
-        assert_eq!(made.to_string(), "ExperimentRun db/drill-1");
-        assert_eq!(made.api_version(), "firebreak.dev/v1alpha1");
+    fn native_fault_is_judged_as_its_run() {
+        let judged = drill("Never", "").judged_object("db", "drill-1");
+        assert_eq!(judged.to_string(), "ExperimentRun db/drill-1");
+        assert_eq!(judged.api_version(), "firebreak.dev/v1alpha1");
     }
 
     #[test]
-    fn ticks_may_be_just_the_least_interval_apart() {
+    fn ticks_may_be_exactly_the_minimum_interval_apart() {
         let it = Object::new(json!({"apiVersion": "v1", "kind": "Any"})).unwrap();
         let hourly = Schedule::parse("0 * * * *", Dialect::Ours, &TimeZone::UTC).unwrap();
-        assert!(too_often(&it.spec(), &hourly, Duration::from_hours(1)).is_none());
+        assert!(validate_frequency(&it.spec(), &hourly, Duration::from_hours(1)).is_none());
     }
 }

@@ -4,71 +4,79 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::object::{Field, Unreadable};
-use crate::policy::spec::values::Span;
+use crate::policy::spec::values::DurationString;
 use crate::run::spec::probe::{ProbeSpec, QuerySpec};
 use crate::run::spec::sanctioned::{SafetySpec, SanctionedExperimentSpec};
 
 /// Minimum probe interval, and maximum window of results.
-const OFTEN: Duration = Duration::from_millis(100);
-const LONGEST: Duration = Duration::from_hours(1);
+const MIN_INTERVAL: Duration = Duration::from_millis(100);
+const MAX_WINDOW: Duration = Duration::from_hours(1);
 /// Default probe interval.
-const INTERVAL: Duration = Duration::from_secs(5);
+const DEFAULT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Returns the validation errors of an experiment's probes and circuit breakers.
-pub(super) fn wrong(field: &Field<'_>, spec: &SanctionedExperimentSpec) -> Vec<Unreadable> {
+pub(super) fn validate(field: &Field<'_>, spec: &SanctionedExperimentSpec) -> Vec<Unreadable> {
     let safety = field.get("safety");
-    let mut wrong = of_list(
+    let mut errors = validate_probes(
         &field.get("preflight").get("probes"),
         &spec.preflight.probes,
     );
-    wrong.extend(of_list(&safety.get("probes"), &spec.safety.probes));
-    wrong.extend(of_breakers(&safety.get("circuitBreakers"), &spec.safety));
-    wrong.extend(of_list(
+    errors.extend(validate_probes(&safety.get("probes"), &spec.safety.probes));
+    errors.extend(validate_breakers(
+        &safety.get("circuitBreakers"),
+        &spec.safety,
+    ));
+    errors.extend(validate_probes(
         &field.get("recovery").get("probes"),
         &spec.recovery.probes,
     ));
-    wrong
+    errors
 }
 
-fn of_list(list: &Field<'_>, probes: &[ProbeSpec]) -> Vec<Unreadable> {
+fn validate_probes(list: &Field<'_>, probes: &[ProbeSpec]) -> Vec<Unreadable> {
     let mut names = BTreeSet::new();
     let fields = list.items().unwrap_or_default();
-    let each = fields.iter().zip(probes).flat_map(|(field, probe)| {
-        let mut wrong: Vec<_> = named(field, &probe.name, &mut names).into_iter().collect();
-        wrong.extend(of_probe(field, probe));
-        wrong
+    let all_errors = fields.iter().zip(probes).flat_map(|(field, probe)| {
+        let mut errors: Vec<_> = validate_name(field, &probe.name, &mut names)
+            .into_iter()
+            .collect();
+        errors.extend(validate_probe(field, probe));
+        errors
     });
-    each.collect()
+    all_errors.collect()
 }
 
 /// An abort reason names the probe or circuit breaker that caused it, so safety probes and circuit
 /// breakers must not share names.
-fn of_breakers(list: &Field<'_>, safety: &SafetySpec) -> Vec<Unreadable> {
+fn validate_breakers(list: &Field<'_>, safety: &SafetySpec) -> Vec<Unreadable> {
     let names = safety.probes.iter().map(|it| it.name.as_str());
     let mut names: BTreeSet<&str> = names.collect();
     let fields = list.items().unwrap_or_default();
     let breakers = fields.iter().zip(&safety.circuit_breakers);
-    let each = breakers.flat_map(|(field, breaker)| {
-        let mut wrong: Vec<_> = named(field, &breaker.name, &mut names)
+    let all_errors = breakers.flat_map(|(field, breaker)| {
+        let mut errors: Vec<_> = validate_name(field, &breaker.name, &mut names)
             .into_iter()
             .collect();
-        wrong.extend(of_query(&field.get("prometheus"), &breaker.prometheus));
-        wrong
+        errors.extend(validate_query(
+            &field.get("prometheus"),
+            &breaker.prometheus,
+        ));
+        errors
     });
-    each.collect()
+    all_errors.collect()
 }
 
-fn named<'a>(
+fn validate_name<'a>(
     field: &Field<'_>,
     name: &'a str,
     names: &mut BTreeSet<&'a str>,
 ) -> Option<Unreadable> {
-    let fits = !name.is_empty() && names.insert(name);
-    (!fits).then(|| field.get("name").unreadable("a unique, non-empty name"))
+    let is_unique = !name.is_empty() && names.insert(name);
+    (!is_unique).then(|| field.get("name").unreadable("a unique, non-empty name"))
 }
 
-fn of_probe(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
-    let given = [
+fn validate_probe(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
+    let is_set = [
         probe.http.is_some(),
         probe.tcp.is_some(),
         probe.exec.is_some(),
@@ -76,36 +84,37 @@ fn of_probe(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
         probe.prometheus.is_some(),
         probe.condition.is_some(),
     ];
-    let mut wrong = of_times(field, probe);
-    if given.iter().filter(|it| **it).count() != 1 {
-        wrong.push(field.unreadable("exactly one of http, tcp, exec, sql, prometheus, condition"));
+    let mut errors = validate_durations(field, probe);
+    if is_set.iter().filter(|it| **it).count() != 1 {
+        errors.push(field.unreadable("exactly one of http, tcp, exec, sql, prometheus, condition"));
     }
     if probe.max_failed_percent.is_some_and(|it| it > 100) {
-        wrong.push(
+        errors.push(
             field
                 .get("maxFailedPercent")
                 .unreadable("a percentage from 0 to 100"),
         );
     }
     if let Some(http) = &probe.http {
-        wrong.extend(address(&field.get("http").get("url"), &http.url));
+        errors.extend(validate_url(&field.get("http").get("url"), &http.url));
     }
     if let Some(query) = &probe.prometheus {
-        wrong.extend(of_query(&field.get("prometheus"), query));
+        errors.extend(validate_query(&field.get("prometheus"), query));
     }
-    wrong.extend(empty(field, probe));
-    wrong
+    errors.extend(validate_required(field, probe));
+    errors
 }
 
 /// Ensures that two attempts never overlap, and that a window holds at least one result.
-fn of_times(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
-    let interval = probe.interval.map_or(INTERVAL, |it| it.0);
-    let is =
-        |span: Option<Span>, wrong: &dyn Fn(Duration) -> bool| span.is_some_and(|it| wrong(it.0));
+fn validate_durations(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
+    let interval = probe.interval.map_or(DEFAULT_INTERVAL, |it| it.0);
+    let is = |span: Option<DurationString>, invalid: &dyn Fn(Duration) -> bool| {
+        span.is_some_and(|it| invalid(it.0))
+    };
     let rows = [
         (
             "interval",
-            is(probe.interval, &|it| it < OFTEN),
+            is(probe.interval, &|it| it < MIN_INTERVAL),
             "a duration of at least \"100ms\"",
         ),
         (
@@ -115,18 +124,18 @@ fn of_times(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
         ),
         (
             "over",
-            is(probe.over, &|it| it < interval || it > LONGEST),
+            is(probe.over, &|it| it < interval || it > MAX_WINDOW),
             "a duration between the interval and \"1h\"",
         ),
     ];
-    let wrong = rows.into_iter().filter(|(_, wrong, _)| *wrong);
-    wrong
+    let invalid = rows.into_iter().filter(|(_, invalid, _)| *invalid);
+    invalid
         .map(|(name, _, expected)| field.get(name).unreadable(expected))
         .collect()
 }
 
 /// Returns errors for required fields that are empty or invalid.
-fn empty(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
+fn validate_required(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
     let mut rows: Vec<(&str, &str, bool, &str)> = Vec::new();
     if let Some(tcp) = &probe.tcp {
         rows.push(("tcp", "host", tcp.host.is_empty(), "a host"));
@@ -159,30 +168,30 @@ fn empty(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
             "a condition type",
         ));
     }
-    let wrong = rows.into_iter().filter(|(_, _, wrong, _)| *wrong);
-    let told =
-        wrong.map(|(kind, name, _, expected)| field.get(kind).get(name).unreadable(expected));
-    told.collect()
+    let invalid = rows.into_iter().filter(|(_, _, invalid, _)| *invalid);
+    let errors =
+        invalid.map(|(kind, name, _, expected)| field.get(kind).get(name).unreadable(expected));
+    errors.collect()
 }
 
-fn of_query(field: &Field<'_>, query: &QuerySpec) -> Vec<Unreadable> {
-    let mut wrong = address(&field.get("url"), &query.url);
+fn validate_query(field: &Field<'_>, query: &QuerySpec) -> Vec<Unreadable> {
+    let mut errors = validate_url(&field.get("url"), &query.url);
     if query.over.is_none() && query.under.is_none() {
-        wrong.push(
+        errors.push(
             field
                 .get("over")
                 .unreadable("at least one of over and under"),
         );
     }
     if query.query.trim().is_empty() {
-        wrong.push(field.get("query").unreadable("a query"));
+        errors.push(field.get("query").unreadable("a query"));
     }
-    wrong
+    errors
 }
 
-fn address(field: &Field<'_>, url: &str) -> Vec<Unreadable> {
-    let known = ["http://", "https://"].iter().any(|it| url.starts_with(it));
-    if known {
+fn validate_url(field: &Field<'_>, url: &str) -> Vec<Unreadable> {
+    let supported = ["http://", "https://"].iter().any(|it| url.starts_with(it));
+    if supported {
         Vec::new()
     } else {
         vec![field.unreadable("a URL that starts with http:// or https://")]

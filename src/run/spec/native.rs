@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::policy::spec::values::{Count, Span};
+use crate::policy::spec::values::{Count, DurationString};
 
 /// A fault that needs no chaos tool. Exactly one field must be set.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
@@ -41,15 +41,15 @@ pub struct PodDeleteSpec {
     pub count: Option<Count>,
     /// `Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`.
     #[serde(default)]
-    pub how: RemovalWord,
+    pub how: PodRemoval,
     /// Termination grace period. Defaults to the pod's own. `0s` kills the pod immediately.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub grace: Option<Span>,
+    pub grace: Option<DurationString>,
 }
 
 /// Method of removing a pod.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum RemovalWord {
+pub enum PodRemoval {
     /// Delete the pod, ignoring its PodDisruptionBudget.
     #[default]
     Delete,
@@ -65,15 +65,15 @@ pub struct PartitionSpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<Count>,
     /// Duration of the partition.
-    pub duration: Span,
+    pub duration: DurationString,
     /// Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`.
     #[serde(default)]
-    pub direction: DirectionWord,
+    pub direction: PartitionDirection,
 }
 
 /// Direction of the traffic that a partition blocks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum DirectionWord {
+pub enum PartitionDirection {
     /// Block incoming traffic.
     Ingress,
     /// Block outgoing traffic.
@@ -91,7 +91,7 @@ pub struct StressSpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<Count>,
     /// Duration of the stress.
-    pub duration: Span,
+    pub duration: DurationString,
     /// Container image of the Job.
     #[schemars(length(min = 1, max = 512))]
     pub image: String,
@@ -110,7 +110,7 @@ pub struct ScaleSpec {
     /// Number of replicas to remove.
     pub by: Count,
     /// Time for which the workload stays scaled down.
-    pub duration: Span,
+    pub duration: DurationString,
 }
 
 /// Cordons the nodes of the pods, and uncordons them when the fault ends.
@@ -121,7 +121,7 @@ pub struct DrainSpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<Count>,
     /// Time for which the nodes stay cordoned.
-    pub duration: Span,
+    pub duration: DurationString,
     /// Whether to also evict the pods of the database or workload from these nodes. Defaults to
     /// false, which only prevents new pods from being scheduled there.
     #[serde(default)]

@@ -3,8 +3,8 @@
 use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 
-use super::sanctioned::TargetsWord;
-use crate::policy::spec::values::Span;
+use super::sanctioned::TargetRole;
+use crate::policy::spec::values::DurationString;
 
 /// A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
 /// `prometheus` and `condition` must be set.
@@ -20,11 +20,11 @@ pub struct ProbeSpec {
     pub name: String,
     /// Interval between attempts, at least `100ms`. Defaults to `5s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub interval: Option<Span>,
+    pub interval: Option<DurationString>,
     /// Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
     /// shorter.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub timeout: Option<Span>,
+    pub timeout: Option<DurationString>,
     /// Percentage of failed attempts above which the probe is breached while an experiment runs.
     /// Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -33,7 +33,7 @@ pub struct ProbeSpec {
     /// Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
     /// to `60s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub over: Option<Span>,
+    pub over: Option<DurationString>,
     /// Sends an HTTP GET request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub http: Option<HttpSpec>,
@@ -105,7 +105,7 @@ pub struct ExecSpec {
     /// Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
     /// ready member by name with that role is used.
     #[serde(default)]
-    pub member: TargetsWord,
+    pub member: TargetRole,
     /// Container in which the command runs. Defaults to the one that `kubectl exec` would use.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
@@ -120,7 +120,7 @@ pub struct ExecSpec {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SqlSpec {
     /// Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona.
-    pub engine: EngineWord,
+    pub engine: SqlEngine,
     /// Host of the database server.
     #[schemars(length(min = 1, max = 253))]
     pub host: String,
@@ -138,17 +138,17 @@ pub struct SqlSpec {
     /// `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
     /// verifying, and `Disable` turns TLS off. Defaults to `Verify`.
     #[serde(default)]
-    pub tls: TlsWord,
+    pub tls: SqlTlsMode,
     /// `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
     /// `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
     /// `Read`.
     #[serde(default)]
-    pub mode: SqlWord,
+    pub mode: SqlProbeMode,
 }
 
 /// Wire protocol of a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum EngineWord {
+pub enum SqlEngine {
     /// PostgreSQL.
     PostgreSQL,
     /// MySQL, MariaDB and Percona.
@@ -157,7 +157,7 @@ pub enum EngineWord {
 
 /// TLS mode of a SQL connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum TlsWord {
+pub enum SqlTlsMode {
     /// Encrypt, and verify the server's certificate.
     #[default]
     Verify,
@@ -169,7 +169,7 @@ pub enum TlsWord {
 
 /// Operation that a SQL probe performs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum SqlWord {
+pub enum SqlProbeMode {
     /// Select a constant.
     #[default]
     Read,
@@ -197,7 +197,7 @@ pub struct QuerySpec {
     /// Time for which the value must be out of bounds to count as a breach. Defaults to three
     /// consecutive results. Missing results always count after three in a row.
     #[serde(default, skip_serializing_if = "Option::is_none", rename = "for")]
-    pub lasting: Option<Span>,
+    pub lasting: Option<DurationString>,
 }
 
 /// A status condition that an object must have.

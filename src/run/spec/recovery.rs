@@ -3,25 +3,25 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::policy::spec::values::Moment;
+use crate::policy::spec::values::Rfc3339Time;
 
 /// Progress and duration of the recovery of a database or workload.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RecoveryStatus {
     /// Time from which recovery is measured.
-    pub clock_start: Moment,
+    pub clock_start: Rfc3339Time,
     /// Time by which the target must have recovered.
-    pub deadline: Moment,
+    pub deadline: Rfc3339Time,
     /// Time of the last observation in which a check failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_bad: Option<Moment>,
+    pub last_bad: Option<Rfc3339Time>,
     /// Time of the first observation since which all checks have passed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub first_good: Option<Moment>,
+    pub first_good: Option<Rfc3339Time>,
     /// Time of the last observation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_sample: Option<Moment>,
+    pub last_sample: Option<Rfc3339Time>,
     /// Longest gap between two observations, in seconds. Set only if a gap was too long to measure
     /// recovery reliably.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -50,7 +50,7 @@ pub struct BoundsStatus {
 /// are omitted.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct WorstStatus {
+pub struct WorstObservedStatus {
     /// Highest replication lag, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lag_seconds: Option<f64>,

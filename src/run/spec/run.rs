@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::sanctioned::SanctionedExperimentSpec;
 use super::status::ExperimentRunStatus;
-use crate::policy::spec::values::Moment;
+use crate::policy::spec::values::Rfc3339Time;
 
 /// One execution of a sanctioned experiment. Its status records everything that happened.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
@@ -50,7 +50,7 @@ pub struct ExperimentRunSpec {
     pub experiment: String,
     /// Scheduled time that the run was created for. Absent if the run was started manually.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub tick: Option<Moment>,
+    pub tick: Option<Rfc3339Time>,
     /// Snapshot of the experiment's spec when the run was created. Set by firebreak.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub frozen: Option<Box<SanctionedExperimentSpec>>,

@@ -7,10 +7,10 @@ use serde_json::Value;
 
 use super::native::NativeSpec;
 use super::probe::{BreakerSpec, ProbeSpec};
-use super::status::OutcomeWord;
+use super::status::RunOutcome;
 use super::verbatim;
 use crate::policy::spec::condition::Condition;
-use crate::policy::spec::values::{Count, Moment, Span};
+use crate::policy::spec::values::{Count, DurationString, Rfc3339Time};
 
 /// An experiment that may run unattended: its fault, target, schedule and safety checks.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
@@ -61,28 +61,28 @@ pub struct SanctionedExperimentSpec {
     pub native: Option<NativeSpec>,
     /// Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`.
     #[serde(default)]
-    pub targets: TargetsWord,
+    pub targets: TargetRole,
     /// Schedules that start runs. Without any, the experiment runs only on request.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
     pub schedules: Vec<TickSpec>,
     /// Maximum delay before a run starts, at least `10s`. Defaults to `5m`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub starting_deadline: Option<Span>,
+    pub starting_deadline: Option<DurationString>,
     /// Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
     /// aborts the open run and starts a new one once it has closed, if that is within the starting
     /// deadline. Defaults to `Forbid`.
     #[serde(default)]
-    pub concurrency: ConcurrencyWord,
+    pub concurrency: ConcurrencyPolicy,
     /// Maximum random delay added to the start of a run. A given tick always gets the same delay.
     /// Defaults to no delay.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub jitter: Option<Span>,
+    pub jitter: Option<DurationString>,
     /// Minimum time between two runs on the same database, measured from a run's tick, or from its
     /// creation if it was started manually. Defaults to twice the recovery deadline, and at least
     /// `10m`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub minimum_interval: Option<Span>,
+    pub minimum_interval: Option<DurationString>,
     /// If true, ticks do not start runs.
     #[serde(default)]
     pub suspend: bool,
@@ -90,7 +90,7 @@ pub struct SanctionedExperimentSpec {
     /// to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
     /// before its starting deadline. Defaults to `Never`.
     #[serde(default)]
-    pub approval: ApprovalWord,
+    pub approval: ApprovalPolicy,
     /// Checks that must pass before the fault is injected.
     #[serde(default)]
     pub preflight: PreflightSpec,
@@ -115,7 +115,7 @@ pub struct SanctionedExperimentSpec {
 impl SanctionedExperimentSpec {
     /// Returns the targeted database or workload.
     #[must_use]
-    pub fn aimed_at(&self) -> Option<&SubjectSpec> {
+    pub fn subject(&self) -> Option<&SubjectSpec> {
         self.database.as_ref().or(self.workload.as_ref())
     }
 }
@@ -154,7 +154,7 @@ impl SubjectSpec {
 
 /// Role of the members that an experiment may hit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum TargetsWord {
+pub enum TargetRole {
     /// Members that are not the primary and cannot become primary before the run is pinned.
     #[default]
     Replicas,
@@ -179,7 +179,7 @@ pub struct TickSpec {
 
 /// Behaviour when a tick is due while another run is open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum ConcurrencyWord {
+pub enum ConcurrencyPolicy {
     /// Skip the tick.
     #[default]
     Forbid,
@@ -190,7 +190,7 @@ pub enum ConcurrencyWord {
 
 /// Whether runs need a person's approval.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum ApprovalWord {
+pub enum ApprovalPolicy {
     /// No approval is needed.
     #[default]
     Never,
@@ -207,12 +207,12 @@ pub enum ApprovalWord {
 pub struct PreflightSpec {
     /// Time for which the database must be observed as continuously healthy. Defaults to `45s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub stable_for: Option<Span>,
+    pub stable_for: Option<DurationString>,
     /// Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
     /// explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
     /// replication.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_lag: Option<Span>,
+    pub max_lag: Option<DurationString>,
     /// Probes that must succeed before injection.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
@@ -226,17 +226,17 @@ pub struct BackupSpec {
     /// Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
     /// `maxAge`) or `Always`. Defaults to `Never`.
     #[serde(default)]
-    pub before: BackupWord,
+    pub before: PreRunBackup,
     /// Maximum age of the latest backup. With `IfStale` an older backup causes a new one, and the
     /// default is `24h`. With `Never` it causes the run to be skipped, and by default any age is
     /// accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_age: Option<Span>,
+    pub max_age: Option<DurationString>,
 }
 
 /// Policy for taking a backup before a fault is injected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum BackupWord {
+pub enum PreRunBackup {
     /// Never take a backup.
     #[default]
     Never,
@@ -256,7 +256,7 @@ pub struct SafetySpec {
     pub min_healthy: Option<Count>,
     /// Maximum time without a writable member. Defaults to `60s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_no_primary: Option<Span>,
+    pub max_no_primary: Option<DurationString>,
     /// Probes that must succeed while the fault is in effect.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
@@ -273,19 +273,19 @@ pub struct SafetySpec {
 pub struct RecoverySpec {
     /// Time allowed for recovery, measured from the point set by `from`. Defaults to `120s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub deadline: Option<Span>,
+    pub deadline: Option<DurationString>,
     /// Time for which all checks must pass to count as recovered. Defaults to `30s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub stable_for: Option<Span>,
+    pub stable_for: Option<DurationString>,
     /// Interval between recovery checks. Defaults to `15s`, or to half the deadline if that is
     /// shorter.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub poll: Option<Span>,
+    pub poll: Option<DurationString>,
     /// Point from which recovery is measured: the confirmed `Injection`, or the confirmed end of
     /// the fault (`Revert`). Defaults to `Injection` for instantaneous faults such as pod kills,
     /// and to `Revert` for faults with a duration.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub from: Option<ClockWord>,
+    pub from: Option<RecoveryStart>,
     /// Probes that must succeed, in addition to the health checks of the database.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
@@ -294,7 +294,7 @@ pub struct RecoverySpec {
 
 /// Point from which recovery time is measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum ClockWord {
+pub enum RecoveryStart {
     /// The confirmed injection.
     Injection,
     /// The confirmed end of the fault.
@@ -326,10 +326,10 @@ pub struct SanctionedExperimentStatus {
     pub target: Option<String>,
     /// The latest tick that was processed, whether or not it started a run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_handled_tick: Option<Moment>,
+    pub last_handled_tick: Option<Rfc3339Time>,
     /// Upcoming ticks.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub next_ticks: Vec<Moment>,
+    pub next_ticks: Vec<Rfc3339Time>,
     /// Number of ticks that were missed while the controller was not running.
     #[serde(default)]
     pub missed_ticks: u64,
@@ -338,7 +338,7 @@ pub struct SanctionedExperimentStatus {
     pub active: Vec<String>,
     /// Outcome of the most recent closed run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_outcome: Option<OutcomeWord>,
+    pub last_outcome: Option<RunOutcome>,
     /// The most recent tick that started no run, and the reason.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_skip: Option<SkipStatus>,
@@ -358,7 +358,7 @@ pub struct SanctionedExperimentStatus {
 #[serde(rename_all = "camelCase")]
 pub struct SkipStatus {
     /// Time of the tick.
-    pub tick: Moment,
+    pub tick: Rfc3339Time,
     /// Machine-readable reason.
     pub reason: String,
     /// Human-readable message.

@@ -5,15 +5,15 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::recovery::{RecoveryStatus, ResilienceMetrics, WorstStatus};
+use super::recovery::{RecoveryStatus, ResilienceMetrics, WorstObservedStatus};
 use super::verbatim;
-use crate::policy::spec::values::Moment;
+use crate::policy::spec::values::Rfc3339Time;
 
 /// Phase of a run. Phases only advance, in this order.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Serialize, Deserialize, JsonSchema,
 )]
-pub enum PhaseWord {
+pub enum RunPhase {
     /// The run was created and has not started.
     #[default]
     Pending,
@@ -39,7 +39,7 @@ pub enum PhaseWord {
 
 /// Outcome of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-pub enum OutcomeWord {
+pub enum RunOutcome {
     /// The target recovered in time, with no breach and no data loss.
     Passed,
     /// The target recovered late or not at all, or data was lost.
@@ -73,12 +73,12 @@ pub enum OutcomeWord {
 pub struct ExperimentRunStatus {
     /// Current phase. Phases only advance, from `Pending` to `Closed`.
     #[serde(default)]
-    pub phase: PhaseWord,
+    pub phase: RunPhase,
     /// Outcome of the run, once it is decided. `Skipped` and `Error` mean that nothing was
     /// injected, deliberately or because of an error; `Error` is also used if the status was
     /// tampered with.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub outcome: Option<OutcomeWord>,
+    pub outcome: Option<RunOutcome>,
     /// Machine-readable reason for the outcome.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
@@ -90,7 +90,7 @@ pub struct ExperimentRunStatus {
     pub epoch: Option<u64>,
     /// Time at which the current phase started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub since: Option<Moment>,
+    pub since: Option<Rfc3339Time>,
     /// Results of the pre-flight checks.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,
@@ -99,10 +99,10 @@ pub struct ExperimentRunStatus {
     pub good_looks: Option<u32>,
     /// Time since which all pre-flight checks have passed continuously.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub good_since: Option<Moment>,
+    pub good_since: Option<Rfc3339Time>,
     /// The backup that the run took, or the existing one that it accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub backup: Option<BackupTaken>,
+    pub backup: Option<RunBackupStatus>,
     /// The pods that the run may hit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pinned: Option<Vec<PinnedPod>>,
@@ -130,23 +130,23 @@ pub struct ExperimentRunStatus {
     pub policies: Option<String>,
     /// Deadline for injecting the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub inject_by: Option<Moment>,
+    pub inject_by: Option<Rfc3339Time>,
     /// Time at which injection was first requested. Earlier changes to the targets are not
     /// attributed to the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub asked_at: Option<Moment>,
+    pub asked_at: Option<Rfc3339Time>,
     /// Time at which the fault was observed to be in effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub injected_at: Option<Moment>,
+    pub injected_at: Option<Rfc3339Time>,
     /// Time at which the fault is due to end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub fault_ends_at: Option<Moment>,
+    pub fault_ends_at: Option<Rfc3339Time>,
     /// Observations made while the fault was in effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub watch: Option<WatchStatus>,
     /// Worst values observed since injection.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub worst: Option<WorstStatus>,
+    pub worst: Option<WorstObservedStatus>,
     /// Reason for ending the fault, and progress of the revert.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub revert: Option<RevertStatus>,
@@ -161,7 +161,7 @@ pub struct ExperimentRunStatus {
     pub score: Option<u32>,
     /// Notable events of the run, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub timeline: Vec<Happening>,
+    pub timeline: Vec<TimelineEntry>,
 }
 
 /// Result of one pre-flight check.
@@ -172,16 +172,16 @@ pub struct CheckStatus {
     pub name: String,
     /// `Good`: passed. `Bad`: failed. `Waiting`: not passed yet, and awaited. `Unknown`: could not
     /// be determined.
-    pub result: ResultWord,
+    pub result: CheckOutcome,
     /// Human-readable description of what was observed.
     pub seen: String,
     /// Time since which the check has had this result.
-    pub at: Moment,
+    pub at: Rfc3339Time,
 }
 
 /// Result of a check or probe.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum ResultWord {
+pub enum CheckOutcome {
     /// Passed.
     Good,
     /// Failed.
@@ -195,13 +195,13 @@ pub enum ResultWord {
 /// The backup that a run relies on.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct BackupTaken {
+pub struct RunBackupStatus {
     /// Name of the backup, if the run requested it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// Time at which the backup finished.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub finished_at: Option<Moment>,
+    pub finished_at: Option<Rfc3339Time>,
 }
 
 /// A pod that the run may hit. A replacement with the same name may not be hit.
@@ -250,7 +250,7 @@ pub struct UndoStatus {
     /// Action that reverts the change. `Rank` restores a pod's deletion cost, `Scale` restores a
     /// replica count, and `Uncordon` uncordons a node. `Delete` deletes a created object, and is no
     /// longer written.
-    pub what: UndoWord,
+    pub what: UndoAction,
     /// API version of the object, including the group.
     pub api_version: String,
     /// Kind of the object.
@@ -270,7 +270,7 @@ pub struct UndoStatus {
 
 /// Action that reverts a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum UndoWord {
+pub enum UndoAction {
     /// Delete an object that was created. No longer written: runs find such objects by their label.
     Delete,
     /// Restore the deletion cost of a pod that was marked to be removed first from its Deployment.
@@ -307,7 +307,7 @@ pub struct ChaosObject {
 pub struct WatchStatus {
     /// Time of the last complete observation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_sample: Option<Moment>,
+    pub last_sample: Option<Rfc3339Time>,
     /// Safety conditions that are currently violated.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub breaches: Vec<BreachStatus>,
@@ -327,7 +327,7 @@ pub struct BreachStatus {
     /// The condition, named by the reason with which it aborts the run.
     pub reason: String,
     /// Time at which the violation was first observed.
-    pub since: Moment,
+    pub since: Rfc3339Time,
     /// Number of consecutive observations of the violation.
     pub samples: u32,
     /// Human-readable description of what was observed.
@@ -341,26 +341,26 @@ pub struct RevertStatus {
     /// Reason for ending the fault: `DurationOver`, or the reason of an abort.
     pub reason: String,
     /// Time at which the run decided to end the fault.
-    pub requested_at: Moment,
+    pub requested_at: Rfc3339Time,
     /// Time of the first attempt to delete the chaos object because it did not stop.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub deleted_at: Option<Moment>,
+    pub deleted_at: Option<Rfc3339Time>,
     /// Time since which the revert is stuck and needs manual attention.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub stuck_since: Option<Moment>,
+    pub stuck_since: Option<Rfc3339Time>,
     /// Time at which nothing of the fault remained.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub reverted_at: Option<Moment>,
+    pub reverted_at: Option<Rfc3339Time>,
 }
 
 /// One entry in the timeline of a run.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct Happening {
+pub struct TimelineEntry {
     /// Time of the event.
-    pub at: Moment,
+    pub at: Rfc3339Time,
     /// Phase in which the event occurred.
-    pub phase: PhaseWord,
+    pub phase: RunPhase,
     /// Human-readable description of the event.
     pub what: String,
 }

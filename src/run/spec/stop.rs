@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::sanctioned::SubjectSpec;
 use crate::policy::spec::Selector;
-use crate::policy::spec::values::Moment;
+use crate::policy::spec::values::Rfc3339Time;
 
 /// While an EmergencyStop exists, no experiment starts in its scope and running ones are aborted.
 /// Delete it to lift the stop.
@@ -62,5 +62,5 @@ pub struct EmergencyStopStatus {
     pub stopped: u32,
     /// Time since which the stop has been in force.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub since: Option<Moment>,
+    pub since: Option<Rfc3339Time>,
 }

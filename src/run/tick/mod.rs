@@ -6,27 +6,27 @@
 //! `timetable` computes the ticks, and `blocker` determines what keeps one from starting a run.
 
 mod timetable;
-mod hindrance;
+mod blocker;
 
 use std::time::Duration;
 
 use jiff::Timestamp;
 
 use super::spec::sanctioned::{SanctionedExperimentStatus, SkipStatus};
-use crate::policy::spec::values::Moment;
-use hindrance::Hindrance;
+use crate::policy::spec::values::Rfc3339Time;
+use blocker::Blocker;
 
 pub use timetable::Timetable;
 
 /// Number of upcoming ticks listed in the status.
-const TOLD: usize = 5;
+const MAX_NEXT_TICKS: usize = 5;
 
 /// Interval for checking whether the runs that are being replaced have closed.
-const ENDING: Duration = Duration::from_secs(5);
+const REPLACE_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Cluster state that affects whether a tick starts a run.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Circumstances {
+pub struct TickContext {
     /// Message of an EmergencyStop that prevents all runs.
     pub stopped: Option<String>,
     /// Description of a policy window that is closed, or that closes before a run would end.
@@ -44,18 +44,18 @@ pub struct Circumstances {
 
 /// Decision about the due ticks of an experiment.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Turnout {
+pub struct TickDecision {
     /// Status to store after the action has been executed.
     pub status: SanctionedExperimentStatus,
     /// Action to execute.
-    pub wanted: Wanted,
+    pub wanted: TickAction,
     /// Time of the next reconcile; `None` to wait until the experiment changes.
     pub wake: Option<Timestamp>,
 }
 
 /// Action that a tick requires.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Wanted {
+pub enum TickAction {
     /// Do nothing.
     Nothing,
     /// Create a run for this tick. If this experiment already has a run of that name, it is the
@@ -73,69 +73,72 @@ pub enum Wanted {
 impl Timetable {
     /// Decides what to do about the ticks that are due at `now`.
     #[must_use]
-    pub fn turn(
+    pub fn decide(
         &self,
         status: &SanctionedExperimentStatus,
-        around: &Circumstances,
+        context: &TickContext,
         now: Timestamp,
-    ) -> Turnout {
-        let mut next = self.refreshed(status, around, now);
+    ) -> TickDecision {
+        let mut next = self.refreshed(status, context, now);
         let handled = status.last_handled_tick.map_or(self.created, |it| it.0);
         let tick = self.latest(now).filter(|tick| *tick > handled);
         let Some(tick) = tick else {
             let wake = self.wake(now);
-            return turnout(next, Wanted::Nothing, wake);
+            return new_decision(next, TickAction::Nothing, wake);
         };
-        let begins = tick.saturating_add(self.delay(tick)).unwrap_or(tick);
-        if now < begins {
-            return turnout(next, Wanted::Nothing, Some(begins));
+        let starts_at = tick.saturating_add(self.delay(tick)).unwrap_or(tick);
+        if now < starts_at {
+            return new_decision(next, TickAction::Nothing, Some(starts_at));
         }
         let missed = self.missed(handled, tick);
         let name = self.run_name(tick);
         // The leader may have created the run without getting to record it in the status.
-        let made = around.there.contains(&name);
-        let hindrance = self.hindrance(&next, around, (tick, now));
-        let wanted = match hindrance.filter(|_| !made) {
+        let exists = context.there.contains(&name);
+        let blocker = self.blocker(&next, context, tick, now);
+        let action = match blocker.filter(|_| !exists) {
             None => {
-                if !made {
+                if !exists {
                     next.active.push(name.clone());
                 }
-                Wanted::Run { name, tick }
+                TickAction::Run { name, tick }
             }
-            Some(Hindrance::Others) => {
+            Some(Blocker::OpenRuns) => {
                 // The tick is processed once those runs have closed, or when its deadline has
                 // passed.
-                let wake = now.saturating_add(ENDING).ok();
-                return turnout(next, Wanted::Abort(around.open.clone()), wake);
+                let wake = now.saturating_add(REPLACE_POLL_INTERVAL).ok();
+                return new_decision(next, TickAction::Abort(context.open.clone()), wake);
             }
-            Some(Hindrance::Skip(reason, message)) => {
+            Some(Blocker::Skip(reason, message)) => {
                 next.last_skip = Some(SkipStatus {
-                    tick: Moment(tick),
+                    tick: Rfc3339Time(tick),
                     reason: reason.to_owned(),
                     message,
                 });
-                Wanted::Nothing
+                TickAction::Nothing
             }
         };
-        next.last_handled_tick = Some(Moment(tick));
+        next.last_handled_tick = Some(Rfc3339Time(tick));
         next.missed_ticks = next.missed_ticks.saturating_add(missed);
-        turnout(next, wanted, self.wake(now))
+        new_decision(next, action, self.wake(now))
     }
 
     /// Updates the status fields that do not depend on a due tick.
     fn refreshed(
         &self,
         status: &SanctionedExperimentStatus,
-        around: &Circumstances,
+        context: &TickContext,
         now: Timestamp,
     ) -> SanctionedExperimentStatus {
         let mut next = status.clone();
         next.observed_generation = Some(self.generation);
-        next.active.clone_from(&around.open);
+        next.active.clone_from(&context.open);
         next.next_ticks = if self.suspended {
             Vec::new()
         } else {
-            self.next(now, TOLD).into_iter().map(Moment).collect()
+            self.next(now, MAX_NEXT_TICKS)
+                .into_iter()
+                .map(Rfc3339Time)
+                .collect()
         };
         if next.counted_generation != Some(self.generation) {
             next.counted_generation = Some(self.generation);
@@ -145,8 +148,12 @@ impl Timetable {
     }
 }
 
-fn turnout(status: SanctionedExperimentStatus, wanted: Wanted, wake: Option<Timestamp>) -> Turnout {
-    Turnout {
+fn new_decision(
+    status: SanctionedExperimentStatus,
+    wanted: TickAction,
+    wake: Option<Timestamp>,
+) -> TickDecision {
+    TickDecision {
         status,
         wanted,
         wake,
@@ -157,7 +164,7 @@ fn turnout(status: SanctionedExperimentStatus, wanted: Wanted, wake: Option<Time
 mod tests {
     use jiff::tz::TimeZone;
 
-    use super::super::spec::sanctioned::ConcurrencyWord;
+    use super::super::spec::sanctioned::ConcurrencyPolicy;
     use super::*;
     use crate::calendar::{Dialect, Schedule};
 
@@ -177,7 +184,7 @@ mod tests {
             starting_deadline: Duration::from_mins(5),
             jitter: Duration::ZERO,
             minimum_interval: Duration::from_mins(10),
-            concurrency: ConcurrencyWord::Forbid,
+            concurrency: ConcurrencyPolicy::Forbid,
             suspended: false,
             stop_after_failures: 1,
         }
@@ -185,170 +192,179 @@ mod tests {
 
     pub(super) fn handled(text: &str) -> SanctionedExperimentStatus {
         SanctionedExperimentStatus {
-            last_handled_tick: Some(Moment(at(text))),
+            last_handled_tick: Some(Rfc3339Time(at(text))),
             counted_generation: Some(1),
             ..SanctionedExperimentStatus::default()
         }
     }
 
-    pub(super) fn turn(
+    pub(super) fn decide(
         status: &SanctionedExperimentStatus,
-        around: &Circumstances,
+        context: &TickContext,
         now: &str,
-    ) -> Turnout {
-        daily().turn(status, around, at(now))
+    ) -> TickDecision {
+        daily().decide(status, context, at(now))
     }
 
-    pub(super) fn skipped(turnout: &Turnout) -> &str {
-        assert_eq!(turnout.wanted, Wanted::Nothing);
-        &turnout.status.last_skip.as_ref().unwrap().reason
+    pub(super) fn skip_reason(decision: &TickDecision) -> &str {
+        assert_eq!(decision.wanted, TickAction::Nothing);
+        &decision.status.last_skip.as_ref().unwrap().reason
     }
 
     #[test]
-    fn a_tick_starts_one_run_whose_name_is_a_function_of_it() {
+    fn tick_starts_one_run_with_deterministic_name() {
         let before = handled("02T10:00:00");
-        let none = Circumstances::default();
-        let early = turn(&before, &none, "03T09:59:59");
+        let none = TickContext::default();
+        let early = decide(&before, &none, "03T09:59:59");
         assert_eq!(
             (early.wanted, early.wake),
-            (Wanted::Nothing, Some(at("03T10:00:00")))
+            (TickAction::Nothing, Some(at("03T10:00:00")))
         );
-        let due = turn(&before, &none, "03T10:00:01");
+        let due = decide(&before, &none, "03T10:00:01");
         let tick = at("03T10:00:00");
         let name = format!("drill-{}", tick.as_second() / 60);
-        assert_eq!(due.wanted, Wanted::Run { name, tick });
-        assert_eq!(due.status.last_handled_tick, Some(Moment(tick)));
-        let after = turn(&due.status, &none, "03T10:00:02");
-        assert_eq!(after.wanted, Wanted::Nothing);
+        assert_eq!(due.wanted, TickAction::Run { name, tick });
+        assert_eq!(due.status.last_handled_tick, Some(Rfc3339Time(tick)));
+        let after = decide(&due.status, &none, "03T10:00:02");
+        assert_eq!(after.wanted, TickAction::Nothing);
     }
 
     #[test]
     fn missed_ticks_are_counted_and_only_the_latest_may_start_late() {
         let before = handled("02T10:00:00");
-        let none = Circumstances::default();
-        let soon = turn(&before, &none, "06T10:04:00");
+        let none = TickContext::default();
+        let soon = decide(&before, &none, "06T10:04:00");
         assert_eq!(soon.status.missed_ticks, 3);
-        assert!(matches!(soon.wanted, Wanted::Run { .. }));
-        let late = turn(&before, &none, "06T10:06:00");
-        assert_eq!((skipped(&late), late.status.missed_ticks), ("TooLate", 3));
+        assert!(matches!(soon.wanted, TickAction::Run { .. }));
+        let late = decide(&before, &none, "06T10:06:00");
+        assert_eq!(
+            (skip_reason(&late), late.status.missed_ticks),
+            ("TooLate", 3)
+        );
     }
 
     #[test]
-    fn what_a_run_is_put_off_by_is_not_granted_twice() {
+    fn jitter_does_not_extend_starting_deadline_twice() {
         let mut timetable = daily();
         timetable.jitter = Duration::from_mins(2);
-        let none = Circumstances::default();
-        let turn = |now: &str| timetable.turn(&handled("02T10:00:00"), &none, at(now));
-        assert!(matches!(turn("03T10:05:00").wanted, Wanted::Run { .. }));
-        assert_eq!(skipped(&turn("03T10:05:01")), "TooLate");
+        let none = TickContext::default();
+        let decide_at = |now: &str| timetable.decide(&handled("02T10:00:00"), &none, at(now));
+        assert!(matches!(
+            decide_at("03T10:05:00").wanted,
+            TickAction::Run { .. }
+        ));
+        assert_eq!(skip_reason(&decide_at("03T10:05:01")), "TooLate");
     }
 
     #[test]
-    fn a_clock_that_goes_back_starts_nothing_again() {
+    fn clock_rollback_does_not_repeat_ticks() {
         let before = handled("06T10:00:00");
-        let back = turn(&before, &Circumstances::default(), "05T10:00:30");
-        assert_eq!(back.wanted, Wanted::Nothing);
+        let back = decide(&before, &TickContext::default(), "05T10:00:30");
+        assert_eq!(back.wanted, TickAction::Nothing);
         assert_eq!(back.status.last_handled_tick, before.last_handled_tick);
     }
 
     #[test]
-    fn a_changed_spec_counts_failures_anew() {
+    fn spec_change_resets_failure_count() {
         let failed = SanctionedExperimentStatus {
             consecutive_failures: 1,
             counted_generation: Some(0),
             ..handled("02T10:00:00")
         };
-        let turnout = turn(&failed, &Circumstances::default(), "03T10:00:01");
-        assert!(matches!(turnout.wanted, Wanted::Run { .. }));
+        let decision = decide(&failed, &TickContext::default(), "03T10:00:01");
+        assert!(matches!(decision.wanted, TickAction::Run { .. }));
     }
 
     #[test]
-    fn to_replace_others_is_to_end_them_first() {
+    fn replace_aborts_open_runs_first() {
         let mut timetable = daily();
-        timetable.concurrency = ConcurrencyWord::Replace;
+        timetable.concurrency = ConcurrencyPolicy::Replace;
         let open = vec!["drill-1".to_owned()];
-        let around = Circumstances {
+        let context = TickContext {
             open: open.clone(),
-            ..Circumstances::default()
+            ..TickContext::default()
         };
         let before = handled("02T10:00:00");
-        let first = timetable.turn(&before, &around, at("03T10:00:01"));
-        assert_eq!(first.wanted, Wanted::Abort(open));
+        let first = timetable.decide(&before, &context, at("03T10:00:01"));
+        assert_eq!(first.wanted, TickAction::Abort(open));
         assert_eq!(first.status.last_handled_tick, before.last_handled_tick);
-        let then = timetable.turn(&first.status, &Circumstances::default(), at("03T10:01:00"));
-        assert!(matches!(then.wanted, Wanted::Run { .. }));
+        let then = timetable.decide(&first.status, &TickContext::default(), at("03T10:01:00"));
+        assert!(matches!(then.wanted, TickAction::Run { .. }));
     }
 
     #[test]
-    fn nobody_is_replaced_for_a_tick_that_starts_nothing() {
+    fn skipped_tick_does_not_replace_open_runs() {
         let mut timetable = daily();
-        timetable.concurrency = ConcurrencyWord::Replace;
-        let around = Circumstances {
+        timetable.concurrency = ConcurrencyPolicy::Replace;
+        let context = TickContext {
             open: vec!["by-hand".to_owned()],
             last_on_subject: Some(at("03T09:55:00")),
-            ..Circumstances::default()
+            ..TickContext::default()
         };
-        let turnout = timetable.turn(&handled("02T10:00:00"), &around, at("03T10:00:01"));
-        assert_eq!(skipped(&turnout), "TooSoon");
+        let decision = timetable.decide(&handled("02T10:00:00"), &context, at("03T10:00:01"));
+        assert_eq!(skip_reason(&decision), "TooSoon");
     }
 
     #[test]
-    fn a_run_that_was_made_and_not_noted_down_is_that_of_its_tick() {
+    fn unrecorded_existing_run_is_adopted_by_its_tick() {
         let tick = at("03T10:00:00");
         let name = daily().run_name(tick);
         for open in [vec![name.clone()], Vec::new()] {
-            let around = Circumstances {
+            let context = TickContext {
                 there: vec![name.clone()],
                 open: open.clone(),
                 last_on_subject: Some(tick),
-                ..Circumstances::default()
+                ..TickContext::default()
             };
-            let turnout = turn(&handled("02T10:00:00"), &around, "03T10:00:09");
+            let decision = decide(&handled("02T10:00:00"), &context, "03T10:00:09");
             let name = name.clone();
-            assert_eq!(turnout.wanted, Wanted::Run { name, tick });
-            assert_eq!(turnout.status.active, open);
-            assert_eq!(turnout.status.last_skip, None);
+            assert_eq!(decision.wanted, TickAction::Run { name, tick });
+            assert_eq!(decision.status.active, open);
+            assert_eq!(decision.status.last_skip, None);
         }
     }
 
     #[test]
-    fn ticks_as_far_apart_as_they_have_to_be_all_start_runs() {
+    fn ticks_exactly_minimum_interval_apart_start_runs() {
         let mut timetable = daily();
         timetable.schedules =
             vec![Schedule::parse("*/10 * * * *", Dialect::Ours, &TimeZone::UTC).unwrap()];
-        let around = Circumstances {
+        let context = TickContext {
             last_on_subject: Some(at("03T10:00:00")),
-            ..Circumstances::default()
+            ..TickContext::default()
         };
         // The previous run started slightly late.
-        let turnout = timetable.turn(&handled("03T10:00:00"), &around, at("03T10:10:00"));
-        assert!(matches!(turnout.wanted, Wanted::Run { .. }));
+        let decision = timetable.decide(&handled("03T10:00:00"), &context, at("03T10:10:00"));
+        assert!(matches!(decision.wanted, TickAction::Run { .. }));
     }
 
     #[test]
-    fn what_is_suspended_skips_its_tick_and_tells_of_none_to_come() {
+    fn suspended_experiment_skips_tick_and_lists_no_next_ticks() {
         let timetable = Timetable {
             suspended: true,
             ..daily()
         };
-        let (before, none) = (handled("02T10:00:00"), Circumstances::default());
-        let due = timetable.turn(&before, &none, at("03T10:00:01"));
-        assert_eq!(skipped(&due), "Suspended");
+        let (before, none) = (handled("02T10:00:00"), TickContext::default());
+        let due = timetable.decide(&before, &none, at("03T10:00:01"));
+        assert_eq!(skip_reason(&due), "Suspended");
         assert!(due.status.next_ticks.is_empty());
     }
 
     #[test]
-    fn a_tick_that_is_put_off_is_kept_until_then() {
+    fn jittered_tick_waits_for_its_delay() {
         let timetable = Timetable {
             jitter: Duration::from_mins(2),
             ..daily()
         };
-        let (tick, none) = (at("03T10:00:00"), Circumstances::default());
-        let begins = tick + timetable.delay(tick);
-        let early = timetable.turn(&handled("02T10:00:00"), &none, tick);
-        assert_eq!((early.wanted, early.wake), (Wanted::Nothing, Some(begins)));
-        let due = timetable.turn(&early.status, &none, begins);
+        let (tick, none) = (at("03T10:00:00"), TickContext::default());
+        let starts_at = tick + timetable.delay(tick);
+        let early = timetable.decide(&handled("02T10:00:00"), &none, tick);
+        assert_eq!(
+            (early.wanted, early.wake),
+            (TickAction::Nothing, Some(starts_at))
+        );
+        let due = timetable.decide(&early.status, &none, starts_at);
         let name = timetable.run_name(tick);
-        assert_eq!(due.wanted, Wanted::Run { name, tick });
+        assert_eq!(due.wanted, TickAction::Run { name, tick });
     }
 }

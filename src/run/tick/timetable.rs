@@ -6,11 +6,11 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use crate::calendar::Schedule;
-use crate::run::spec::sanctioned::ConcurrencyWord;
+use crate::run::spec::sanctioned::ConcurrencyPolicy;
 
 /// Maximum number of missed ticks that are counted. Each one is looked up in all schedules, and the
 /// exact count is useless after, say, a year of a schedule that fires every minute.
-const COUNTED: u64 = 1_000;
+const MAX_MISSED_TICKS: u64 = 1_000;
 
 /// The schedules and scheduling policy of an experiment.
 #[derive(Debug, Clone, PartialEq)]
@@ -32,7 +32,7 @@ pub struct Timetable {
     /// Minimum time between two runs on one database.
     pub minimum_interval: Duration,
     /// Behaviour when another run is still open.
-    pub concurrency: ConcurrencyWord,
+    pub concurrency: ConcurrencyPolicy,
     /// Whether ticks are prevented from starting runs.
     pub suspended: bool,
     /// Number of consecutive failures after which ticks start no more runs; 0 means no limit.
@@ -48,8 +48,8 @@ impl Timetable {
 
     /// Returns the jitter for a tick. It is deterministic, so all replicas agree on it.
     pub(super) fn delay(&self, tick: Timestamp) -> Duration {
-        let most = self.jitter.as_secs();
-        if most == 0 {
+        let max = self.jitter.as_secs();
+        if max == 0 {
             return Duration::ZERO;
         }
         let bytes = self.uid.bytes().chain(tick.as_second().to_le_bytes());
@@ -57,7 +57,7 @@ impl Timetable {
         let hash = bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
             (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
         });
-        Duration::from_secs(hash % most.saturating_add(1))
+        Duration::from_secs(hash % max.saturating_add(1))
     }
 
     /// Returns the next `count` distinct ticks after a timestamp, across all schedules.
@@ -73,15 +73,17 @@ impl Timetable {
         all
     }
 
-    fn next_after(&self, instant: Timestamp) -> Option<Timestamp> {
-        let each = self.schedules.iter();
-        each.filter_map(|it| it.next_after(instant)).min()
+    fn next_after(&self, timestamp: Timestamp) -> Option<Timestamp> {
+        let schedules = self.schedules.iter();
+        schedules.filter_map(|it| it.next_after(timestamp)).min()
     }
 
     /// Returns the latest tick at or before `now`.
     pub(super) fn latest(&self, now: Timestamp) -> Option<Timestamp> {
-        let each = self.schedules.iter();
-        each.filter_map(|it| it.previous_before_or_at(now)).max()
+        let schedules = self.schedules.iter();
+        schedules
+            .filter_map(|it| it.previous_before_or_at(now))
+            .max()
     }
 
     /// Returns the time at which the next tick starts its run, unless it is blocked.
@@ -94,7 +96,7 @@ impl Timetable {
     pub(super) fn missed(&self, handled: Timestamp, tick: Timestamp) -> u64 {
         let mut missed = 0;
         let mut from = handled;
-        while missed < COUNTED
+        while missed < MAX_MISSED_TICKS
             && let Some(next) = self.next_after(from)
             && next < tick
         {
@@ -114,13 +116,13 @@ mod tests {
     use crate::calendar::Dialect;
 
     #[test]
-    fn as_many_ticks_to_come_are_told_as_are_asked_for() {
+    fn next_returns_requested_number_of_ticks() {
         let next = daily().next(at("01T10:00:00"), 2);
         assert_eq!(next, [at("02T10:00:00"), at("03T10:00:00")]);
     }
 
     #[test]
-    fn a_run_is_put_off_by_the_same_for_the_same_tick_and_within_bounds() {
+    fn jitter_is_deterministic_and_bounded() {
         let mut timetable = daily();
         timetable.jitter = Duration::from_mins(10);
         let days = 1..=28;
@@ -129,16 +131,16 @@ mod tests {
             .collect();
         let again = timetable.delay(at("01T10:00:00")).as_secs();
         assert_eq!(again, delays[0]);
-        let (least, most) = (delays.iter().min().unwrap(), delays.iter().max().unwrap());
-        assert!(*most <= 600 && most - least > 200, "{delays:?}");
+        let (min, max) = (delays.iter().min().unwrap(), delays.iter().max().unwrap());
+        assert!(*max <= 600 && max - min > 200, "{delays:?}");
     }
 
     #[test]
-    fn no_more_missed_ticks_are_counted_than_anybody_needs() {
+    fn missed_tick_count_is_capped() {
         let mut timetable = daily();
         let minutely = Schedule::parse("* * * * *", Dialect::Ours, &TimeZone::UTC).unwrap();
         timetable.schedules = vec![minutely];
         let missed = timetable.missed(at("01T00:00:00"), at("03T00:00:00"));
-        assert_eq!(missed, COUNTED);
+        assert_eq!(missed, MAX_MISSED_TICKS);
     }
 }

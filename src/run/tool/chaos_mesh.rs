@@ -2,14 +2,14 @@
 
 use serde_json::{Value, json};
 
-use crate::fault::{self, Lifetime, Surroundings};
+use crate::fault::{self, Lifetime, ReferencedObjects};
 use crate::object::{Field, Object};
 use crate::run::observed::ToolState;
 
 /// Whether the fault is instantaneous. Such a fault is over once all targets were hit, and is never
 /// paused.
 fn is_instant(object: &Object) -> bool {
-    let read = fault::read(object, Surroundings::NONE).ok().flatten();
+    let read = fault::read(object, ReferencedObjects::NONE).ok().flatten();
     read.is_some_and(|it| {
         it.faults
             .iter()
@@ -19,7 +19,7 @@ fn is_instant(object: &Object) -> bool {
 
 pub(super) fn state(object: &Object) -> ToolState {
     let experiment = object.root().get("status").get("experiment");
-    let desired = experiment.get("desiredPhase").text().ok().flatten();
+    let desired = experiment.get("desiredPhase").string().ok().flatten();
     let stopping = desired == Some("Stop");
     let records = experiment.get("containerRecords");
     if !records.is_set() {
@@ -30,7 +30,7 @@ pub(super) fn state(object: &Object) -> ToolState {
     };
     let phases: Vec<&str> = records
         .iter()
-        .map(|it| it.get("phase").text().ok().flatten().unwrap_or_default())
+        .map(|it| it.get("phase").string().ok().flatten().unwrap_or_default())
         .collect();
     let all = |phase: &str| phases.iter().all(|it| *it == phase);
     let never = |it: &Field<'_>| it.get("injectedCount").integer().ok().flatten() == Some(0);

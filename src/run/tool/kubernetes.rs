@@ -6,7 +6,7 @@ use crate::object::Object;
 use crate::run::observed::ToolState;
 
 /// Returns the state of a Job. Pods that are waiting for a node or an image have no effect yet.
-pub(super) fn job(object: &Object) -> ToolState {
+pub(super) fn job_state(object: &Object) -> ToolState {
     let count = |map: &str, field: &str| {
         let count = object.root().get(map).get(field).integer();
         count.ok().flatten().unwrap_or(0)

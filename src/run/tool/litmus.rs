@@ -7,30 +7,32 @@ use crate::object::{Field, Object};
 use crate::run::observed::ToolState;
 
 /// Status values of an experiment that cannot start.
-const FAILED: [&str; 2] = ["ChaosExperiment Not Found", "Skipped"];
+const FAILED_STATUSES: [&str; 2] = ["ChaosExperiment Not Found", "Skipped"];
 
 pub(super) fn state(object: &Object) -> ToolState {
     let status = object.root().get("status");
     let text = |value: Option<&str>| value.unwrap_or_default().to_owned();
-    let told = text(status.get("engineStatus").text().ok().flatten());
-    let asked = text(object.spec().get("engineState").text().ok().flatten());
+    let reported = text(status.get("engineStatus").string().ok().flatten());
+    let requested = text(object.spec().get("engineState").string().ok().flatten());
     let experiments = status.get("experiments").items().unwrap_or_default();
-    let each: Vec<&str> = experiments
+    let statuses: Vec<&str> = experiments
         .iter()
-        .filter_map(|it| it.get("status").text().ok().flatten())
+        .filter_map(|it| it.get("status").string().ok().flatten())
         .collect();
-    let failed = each
-        .iter()
-        .find(|it| FAILED.iter().any(|word| it.starts_with(word)));
-    let error = |it: &Field<'_>| it.get("verdict").text().ok().flatten() == Some("Error");
-    match (asked.as_str(), told.as_str()) {
+    let failed = statuses.iter().find(|it| {
+        FAILED_STATUSES
+            .iter()
+            .any(|failure| it.starts_with(failure))
+    });
+    let error = |it: &Field<'_>| it.get("verdict").string().ok().flatten() == Some("Error");
+    match (requested.as_str(), reported.as_str()) {
         (_, "completed") if experiments.iter().any(error) => ToolState::Void,
         ("stop", "stopped") => ToolState::Stopped,
         (_, "completed") | ("stop", "") => ToolState::Over,
         ("stop", _) => ToolState::InEffect,
         _ => match failed {
-            Some(word) => ToolState::Failed((*word).to_owned()),
-            None if each.contains(&"Running") => ToolState::InEffect,
+            Some(failure) => ToolState::Failed((*failure).to_owned()),
+            None if statuses.contains(&"Running") => ToolState::InEffect,
             None => ToolState::Beginning,
         },
     }

@@ -11,12 +11,12 @@ mod litmus;
 
 use serde_json::Value;
 
-use super::observed::{Sighting, ToolState};
-use super::pin::{FENCE, RUN_UID};
+use super::observed::{ChaosObjectState, ToolState};
+use super::pin::{FENCE_ANNOTATION, RUN_UID_LABEL};
 use crate::object::Object;
 
 /// Functions that read and stop the chaos objects of one tool.
-struct Way {
+struct ToolAdapter {
     group: &'static str,
     kinds: &'static [&'static str],
     state: fn(&Object) -> ToolState,
@@ -25,8 +25,8 @@ struct Way {
     jobs: fn(&Object) -> Option<String>,
 }
 
-const WAYS: [Way; 4] = [
-    Way {
+const ADAPTERS: [ToolAdapter; 4] = [
+    ToolAdapter {
         group: "chaos-mesh.org",
         kinds: &[],
         state: chaos_mesh::state,
@@ -34,7 +34,7 @@ const WAYS: [Way; 4] = [
         force: |_| Some(chaos_mesh::force()),
         jobs: |_| None,
     },
-    Way {
+    ToolAdapter {
         group: "litmuschaos.io",
         kinds: &["ChaosEngine"],
         state: litmus::state,
@@ -42,7 +42,7 @@ const WAYS: [Way; 4] = [
         force: |_| Some(litmus::force()),
         jobs: litmus::jobs,
     },
-    Way {
+    ToolAdapter {
         group: "networking.k8s.io",
         kinds: &["NetworkPolicy"],
         // A NetworkPolicy is in effect for as long as it exists.
@@ -51,35 +51,37 @@ const WAYS: [Way; 4] = [
         force: |_| None,
         jobs: |_| None,
     },
-    Way {
+    ToolAdapter {
         group: "batch",
         kinds: &["Job"],
-        state: kubernetes::job,
+        state: kubernetes::job_state,
         stop: |_| Some(kubernetes::suspend()),
         force: |_| None,
         jobs: |_| None,
     },
 ];
 
-fn way(object: &Object) -> Option<&'static Way> {
-    let named = |way: &Way| {
-        let mut kinds = way.kinds.iter();
-        way.kinds.is_empty() || kinds.any(|kind| *kind == object.reference().kind)
+fn adapter_for(object: &Object) -> Option<&'static ToolAdapter> {
+    let handles_kind = |adapter: &ToolAdapter| {
+        let mut kinds = adapter.kinds.iter();
+        adapter.kinds.is_empty() || kinds.any(|kind| *kind == object.reference().kind)
     };
     let group = &object.reference().group;
-    WAYS.iter().find(|way| way.group == group && named(way))
+    ADAPTERS
+        .iter()
+        .find(|adapter| adapter.group == group && handles_kind(adapter))
 }
 
 /// Returns the state of a run's chaos object. To find out whether it was started again, count its
 /// [`jobs`].
 #[must_use]
-pub fn sighting(object: &Object, (run_uid, fence): (&str, Option<&str>)) -> Sighting {
-    let own = object.label(RUN_UID) == Some(run_uid);
-    Sighting {
+pub fn object_state(object: &Object, run_uid: &str, fence: Option<&str>) -> ChaosObjectState {
+    let own = object.label(RUN_UID_LABEL) == Some(run_uid);
+    ChaosObjectState {
         uid: object.uid().unwrap_or_default().to_owned(),
-        own: own && fence.is_some() && object.annotation(FENCE) == fence,
-        deleting: object.is_leaving(),
-        state: way(object).map_or(ToolState::Beginning, |way| (way.state)(object)),
+        own: own && fence.is_some() && object.annotation(FENCE_ANNOTATION) == fence,
+        deleting: object.is_terminating(),
+        state: adapter_for(object).map_or(ToolState::Beginning, |adapter| (adapter.state)(object)),
         again: false,
     }
 }
@@ -88,20 +90,20 @@ pub fn sighting(object: &Object, (run_uid, fence): (&str, Option<&str>)) -> Sigh
 /// `None` if it creates no Jobs.
 #[must_use]
 pub fn jobs(object: &Object) -> Option<String> {
-    way(object).and_then(|way| (way.jobs)(object))
+    adapter_for(object).and_then(|adapter| (adapter.jobs)(object))
 }
 
 /// Returns the merge patch that asks the tool to end the fault; `None` if only deletion ends it.
 #[must_use]
 pub fn stop(object: &Object) -> Option<Value> {
-    way(object).and_then(|way| (way.stop)(object))
+    adapter_for(object).and_then(|adapter| (adapter.stop)(object))
 }
 
 /// Returns the merge patch that removes the object's finalizers when its tool does not. For use
 /// when the fault has died with its victims.
 #[must_use]
 pub fn force(object: &Object) -> Option<Value> {
-    way(object).and_then(|way| (way.force)(object))
+    adapter_for(object).and_then(|adapter| (adapter.force)(object))
 }
 
 #[cfg(test)]
@@ -119,7 +121,7 @@ mod tests {
         };
         Object::new(json!({"apiVersion": group, "kind": plain,
             "metadata": {"name": "it", "namespace": "db", "uid": "u",
-                "labels": {RUN_UID: "run"}, "annotations": {FENCE: "f"}},
+                "labels": {RUN_UID_LABEL: "run"}, "annotations": {FENCE_ANNOTATION: "f"}},
             "spec": spec, "status": status}))
         .unwrap()
     }
@@ -133,26 +135,26 @@ mod tests {
     }
 
     #[test]
-    fn what_somebody_has_paused_is_not_over_by_itself() {
+    fn paused_object_is_stopped_rather_than_over() {
         let fail = json!({"action": "pod-failure", "duration": "60s", "mode": "one",
             "selector": {"namespaces": ["db"]}});
         let over = chaos("PodChaos", &fail, &records("Stop", &["Not Injected"]));
         let mut paused = over.value().clone();
         paused["metadata"]["annotations"]["experiment.chaos-mesh.org/pause"] = json!("true");
         let paused = Object::new(paused).unwrap();
-        let states = [over, paused].map(|it| sighting(&it, ("run", Some("f"))).state);
+        let states = [over, paused].map(|it| object_state(&it, "run", Some("f")).state);
         assert_eq!(states, [ToolState::Over, ToolState::Stopped]);
     }
 
     /// Returns the status of a finished object that was injected `times` times.
-    fn counted(times: u64) -> Value {
+    fn finished_after(times: u64) -> Value {
         let mut status = records("Stop", &["Not Injected"]);
         status["experiment"]["containerRecords"][0]["injectedCount"] = json!(times);
         status
     }
 
     #[test]
-    fn what_chaos_mesh_says_is_read_from_its_records() {
+    fn chaos_mesh_state_is_read_from_records() {
         let kill = json!({"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["db"]}});
         let fail = json!({"action": "pod-failure", "duration": "60s", "mode": "one",
             "selector": {"namespaces": ["db"]}});
@@ -186,8 +188,8 @@ mod tests {
                 ToolState::InEffect,
             ),
             (&fail, records("Stop", &["Not Injected"]), ToolState::Over),
-            (&fail, counted(1), ToolState::Over),
-            (&fail, counted(0), ToolState::Void),
+            (&fail, finished_after(1), ToolState::Over),
+            (&fail, finished_after(0), ToolState::Void),
             (&fail, records("Stop", &[]), ToolState::Void),
             (&kill, records("Run", &["Injected"]), ToolState::Over),
             (
@@ -199,7 +201,7 @@ mod tests {
         for (spec, status, state) in rows {
             let object = chaos("PodChaos", spec, &status);
             assert_eq!(
-                sighting(&object, ("run", Some("f"))).state,
+                object_state(&object, "run", Some("f")).state,
                 state,
                 "{status}"
             );
@@ -207,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn what_litmus_says_is_read_from_its_engine() {
+    fn litmus_state_is_read_from_engine_status() {
         let rows = [
             ("active", json!({}), ToolState::Beginning),
             (
@@ -250,32 +252,32 @@ mod tests {
         for (state, status, expected) in rows {
             let object = chaos("ChaosEngine", &json!({"engineState": state}), &status);
             assert_eq!(
-                sighting(&object, ("run", Some("f"))).state,
+                object_state(&object, "run", Some("f")).state,
                 expected,
                 "{state} {status}"
             );
         }
         let missing = json!({"experiments": [{"status": "ChaosExperiment Not Found"}]});
         let object = chaos("ChaosEngine", &json!({"engineState": "active"}), &missing);
-        let state = sighting(&object, ("run", Some("f"))).state;
+        let state = object_state(&object, "run", Some("f")).state;
         assert!(matches!(state, ToolState::Failed(_)), "{state:?}");
     }
 
     #[test]
-    fn what_is_of_another_run_is_not_taken_for_ours() {
+    fn ownership_needs_matching_uid_and_fence() {
         let object = chaos("PodChaos", &json!({}), &json!({}));
-        for (of, own) in [
+        for (run, own) in [
             (("run", Some("f")), true),
             (("run", Some("g")), false),
             (("run", None), false),
             (("other", Some("f")), false),
         ] {
-            assert_eq!(sighting(&object, of).own, own, "{of:?}");
+            assert_eq!(object_state(&object, run.0, run.1).own, own, "{run:?}");
         }
     }
 
     #[test]
-    fn a_job_is_over_when_it_is_and_a_network_policy_when_it_is_gone() {
+    fn job_follows_status_and_network_policy_is_always_in_effect() {
         let rows = [
             ("Job", json!({}), ToolState::Beginning),
             ("Job", json!({"active": 1}), ToolState::Beginning),
@@ -295,7 +297,7 @@ mod tests {
         for (kind, status, expected) in rows {
             let object = chaos(kind, &json!({}), &status);
             assert_eq!(
-                sighting(&object, ("run", Some("f"))).state,
+                object_state(&object, "run", Some("f")).state,
                 expected,
                 "{kind} {status}"
             );
@@ -303,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn a_job_acts_once_all_of_its_pods_do_and_is_over_once_none_is_left() {
+    fn job_is_in_effect_when_all_pods_are_ready() {
         let suspended = json!([{"type": "Suspended", "status": "True"}]);
         let rows = [
             (json!({"active": 2, "ready": 1}), ToolState::Beginning),
@@ -316,13 +318,13 @@ mod tests {
         ];
         for (status, expected) in rows {
             let job = chaos("Job", &json!({"parallelism": 2}), &status);
-            let state = sighting(&job, ("run", Some("f"))).state;
+            let state = object_state(&job, "run", Some("f")).state;
             assert_eq!(state, expected, "{status}");
         }
     }
 
     #[test]
-    fn each_tool_is_told_in_its_own_words() {
+    fn each_tool_gets_its_own_stop_and_force_patch() {
         let pause =
             json!({"metadata": {"annotations": {"experiment.chaos-mesh.org/pause": "true"}}});
         let network = chaos("NetworkChaos", &json!({"action": "delay"}), &json!({}));
@@ -342,7 +344,7 @@ mod tests {
         assert_eq!(force(&network), Some(forced));
         let job = chaos("Job", &json!({}), &json!({}));
         assert_eq!(stop(&job), Some(json!({"spec": {"suspend": true}})));
-        let of = [&network, &engine].map(jobs);
-        assert_eq!(of, [None, Some("chaosUID=u".to_owned())]);
+        let selectors = [&network, &engine].map(jobs);
+        assert_eq!(selectors, [None, Some("chaosUID=u".to_owned())]);
     }
 }

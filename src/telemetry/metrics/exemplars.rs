@@ -7,11 +7,11 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::table::{Kind, Row};
+use super::table::{FamilyInfo, MetricKind};
 
 /// Trace ID and duration of one request.
 struct Exemplar {
-    trace: String,
+    trace_id: String,
     seconds: f64,
     at: Timestamp,
 }
@@ -23,35 +23,41 @@ pub(super) struct Exemplars(Mutex<BTreeMap<(String, u64), Exemplar>>);
 
 impl Exemplars {
     /// Stores an exemplar for the bucket that contains `elapsed`.
-    pub(super) fn note(&self, row: &Row, labels: &[&str], (took, trace): (Duration, &str)) {
-        let Kind::Histogram(buckets) = row.kind else {
+    pub(super) fn record(
+        &self,
+        row: &FamilyInfo,
+        labels: &[&str],
+        elapsed: Duration,
+        trace_id: &str,
+    ) {
+        let MetricKind::Histogram(buckets) = row.kind else {
             return;
         };
-        let seconds = took.as_secs_f64();
+        let seconds = elapsed.as_secs_f64();
         let bound = buckets.iter().find(|bound| seconds <= **bound);
         let bound = bound.copied().unwrap_or(f64::INFINITY).to_bits();
         let pairs = row.labels.iter().zip(labels);
         let labels = pairs.map(|(name, value)| format!("{name}=\"{value}\","));
         let series = format!("{}_bucket{{{}", row.name, labels.collect::<String>());
         let exemplar = Exemplar {
-            trace: trace.to_owned(),
+            trace_id: trace_id.to_owned(),
             seconds,
             at: Timestamp::now(),
         };
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        all.insert((series, bound), exemplar);
+        let mut exemplars = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        exemplars.insert((series, bound), exemplar);
     }
 
     /// Returns the exemplar suffix for a bucket line, or an empty string if there is none.
-    pub(super) fn behind(&self, series: &str, bound: &str) -> String {
+    pub(super) fn suffix(&self, series: &str, bound: &str) -> String {
         let Ok(bound) = bound.parse::<f64>() else {
             return String::new();
         };
-        let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let found = all.get(&(series.to_owned(), bound.to_bits()));
-        found.map_or_else(String::new, |it| {
+        let exemplars = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let exemplar = exemplars.get(&(series.to_owned(), bound.to_bits()));
+        exemplar.map_or_else(String::new, |it| {
             let (seconds, at) = (it.seconds, it.at.as_duration().as_secs_f64());
-            format!(" # {{trace_id=\"{}\"}} {seconds} {at:.3}", it.trace)
+            format!(" # {{trace_id=\"{}\"}} {seconds} {at:.3}", it.trace_id)
         })
     }
 }

@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 
-use super::runs::{plain, seconds, took, word};
-use super::{Family, Sample, Whose};
+use super::runs::{base_reason, recovery_seconds, sample, seconds_between};
+use super::{ExperimentLabels, Family, Sample};
 use crate::ledger::Ledger;
-use crate::policy::spec::values::Moment;
+use crate::policy::spec::values::Rfc3339Time;
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
-use crate::run::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
+use crate::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 
 /// Families that this module computes. Each reconcile pass replaces all their series.
 pub const FAMILIES: &[Family] = &[
@@ -45,26 +45,28 @@ pub const FAMILIES: &[Family] = &[
 ];
 
 /// Phases of an open run.
-pub(super) const PHASES: [PhaseWord; 9] = [
-    PhaseWord::Pending,
-    PhaseWord::Preflight,
-    PhaseWord::BackingUp,
-    PhaseWord::Reserving,
-    PhaseWord::Injecting,
-    PhaseWord::Active,
-    PhaseWord::Reverting,
-    PhaseWord::Verifying,
-    PhaseWord::Closing,
+pub(super) const OPEN_PHASES: [RunPhase; 9] = [
+    RunPhase::Pending,
+    RunPhase::Preflight,
+    RunPhase::BackingUp,
+    RunPhase::Reserving,
+    RunPhase::Injecting,
+    RunPhase::Active,
+    RunPhase::Reverting,
+    RunPhase::Verifying,
+    RunPhase::Closing,
 ];
 
 /// A family, and a function that reads its value from a finished run.
-type Last = (Family, fn(&ExperimentRunStatus) -> Option<f64>);
+type LastRunGauge = (Family, fn(&ExperimentRunStatus) -> Option<f64>);
 
-const LAST: &[Last] = &[
-    (Family::LastRecovery, |it| took(it.recovery.as_ref()?)),
+const LAST_RUN_GAUGES: &[LastRunGauge] = &[
+    (Family::LastRecovery, |it| {
+        recovery_seconds(it.recovery.as_ref()?)
+    }),
     (Family::Deadline, |it| {
         let recovery = it.recovery.as_ref()?;
-        seconds(recovery.clock_start.0, Some(recovery.deadline))
+        seconds_between(recovery.clock_start.0, Some(recovery.deadline))
     }),
     (Family::Score, |it| Some(f64::from(it.score?) / 100.0)),
     (Family::LastDowntime, |it| {
@@ -81,9 +83,9 @@ const LAST: &[Last] = &[
 
 /// State of one experiment, as input to the gauges.
 #[derive(Debug, Clone)]
-pub struct Standing {
+pub struct ExperimentGaugeInput {
     /// Labels of the experiment's series.
-    pub whose: Whose,
+    pub whose: ExperimentLabels,
     /// Creation time.
     pub made: Timestamp,
     /// Whether the schedules are suspended.
@@ -93,12 +95,12 @@ pub struct Standing {
     /// Status of the SanctionedExperiment.
     pub status: SanctionedExperimentStatus,
     /// State of the target, if it can be observed.
-    pub target: Option<Target>,
+    pub target: Option<TargetGaugeInput>,
 }
 
 /// State of an experiment's target.
 #[derive(Debug, Clone, Default)]
-pub struct Target {
+pub struct TargetGaugeInput {
     /// Number of healthy members.
     pub healthy: u32,
     /// Minimum number of healthy members.
@@ -113,7 +115,7 @@ pub struct Target {
 
 /// State of one run, as input to the gauges.
 #[derive(Debug, Clone, Copy)]
-pub struct Kept<'a> {
+pub struct RunGaugeInput<'a> {
     /// Namespace of the run.
     pub namespace: &'a str,
     /// Name of the run.
@@ -124,41 +126,48 @@ pub struct Kept<'a> {
     pub status: &'a ExperimentRunStatus,
 }
 
-impl Kept<'_> {
+impl RunGaugeInput<'_> {
     /// Returns the labels of the run's experiment.
     #[must_use]
-    pub fn whose(&self) -> Whose {
+    pub fn labels(&self) -> ExperimentLabels {
         let of = (self.namespace, self.spec.experiment.as_str());
-        Whose::of(of, self.spec.frozen.as_deref())
+        ExperimentLabels::new(of.0, of.1, self.spec.frozen.as_deref())
     }
 }
 
 /// Computes the gauges of experiments and their runs. `runs` must be sorted newest first.
 #[must_use]
-pub fn standing(experiments: &[Standing], runs: &[Kept<'_>]) -> Vec<Sample> {
-    let mut all: Vec<Sample> = experiments.iter().flat_map(of_experiment).collect();
-    let (mut tried, mut passed) = (BTreeSet::new(), BTreeSet::new());
+pub fn experiment_gauges(
+    experiments: &[ExperimentGaugeInput],
+    runs: &[RunGaugeInput<'_>],
+) -> Vec<Sample> {
+    let mut samples: Vec<Sample> = experiments.iter().flat_map(experiment_samples).collect();
+    let (mut attempted, mut passed) = (BTreeSet::new(), BTreeSet::new());
     for run in runs {
         let labels = [run.namespace, run.spec.experiment.as_str()];
-        if run.status.phase != PhaseWord::Closed {
-            all.extend(of_open(run));
+        if run.status.phase != RunPhase::Closed {
+            samples.extend(open_run_samples(run));
         }
-        if has_tried(run) && tried.insert(labels) {
-            all.extend(of_last(run));
+        if was_attempted(run) && attempted.insert(labels) {
+            samples.extend(last_run_samples(run));
         }
-        if run.status.outcome == Some(OutcomeWord::Passed) && passed.insert(labels) {
-            all.extend(told(Family::LastPass, &labels, run.status.since));
+        if run.status.outcome == Some(RunOutcome::Passed) && passed.insert(labels) {
+            samples.extend(timestamp_sample(
+                Family::LastPass,
+                &labels,
+                run.status.since,
+            ));
         }
     }
-    all.extend(coverage(experiments, &passed));
-    all
+    samples.extend(coverage(experiments, &passed));
+    samples
 }
 
 /// Computes, per namespace, the fraction of declared scenarios that have a passed run.
-fn coverage(experiments: &[Standing], passed: &BTreeSet<[&str; 2]>) -> Vec<Sample> {
+fn coverage(experiments: &[ExperimentGaugeInput], passed: &BTreeSet<[&str; 2]>) -> Vec<Sample> {
     let mut scenarios: BTreeMap<(&str, &str), bool> = BTreeMap::new();
     for it in experiments {
-        let Whose {
+        let ExperimentLabels {
             namespace,
             experiment,
             ..
@@ -170,34 +179,34 @@ fn coverage(experiments: &[Standing], passed: &BTreeSet<[&str; 2]>) -> Vec<Sampl
     }
     let mut counts: BTreeMap<&str, (u32, u32)> = BTreeMap::new();
     for ((namespace, _), covered) in &scenarios {
-        let (good, all) = counts.entry(*namespace).or_default();
-        *good += u32::from(*covered);
-        *all += 1;
+        let (covered_count, total) = counts.entry(*namespace).or_default();
+        *covered_count += u32::from(*covered);
+        *total += 1;
     }
-    let share = |(namespace, (good, all)): (&str, (u32, u32))| {
-        plain(
+    let to_sample = |(namespace, (covered_count, total)): (&str, (u32, u32))| {
+        sample(
             Family::Coverage,
             &[namespace],
-            f64::from(good) / f64::from(all),
+            f64::from(covered_count) / f64::from(total),
         )
     };
-    counts.into_iter().map(share).collect()
+    counts.into_iter().map(to_sample).collect()
 }
 
 /// Computes the emergency stop gauges from the creation times of the EmergencyStops. `None` means
 /// that they cannot be read, which counts as stopped.
 #[must_use]
-pub fn stops(made: Option<&[Timestamp]>) -> Vec<Sample> {
-    let engaged = made.is_none_or(|made| !made.is_empty());
-    let oldest = made.and_then(|made| made.iter().min());
-    let since = told(Family::StoppedSince, &[], oldest.map(|it| Moment(*it)));
-    let engaged = plain(Family::Stopped, &[], f64::from(u8::from(engaged)));
+pub fn emergency_stop_gauges(created: Option<&[Timestamp]>) -> Vec<Sample> {
+    let engaged = created.is_none_or(|created| !created.is_empty());
+    let oldest = created.and_then(|created| created.iter().min());
+    let since = timestamp_sample(Family::StoppedSince, &[], oldest.map(|it| Rfc3339Time(*it)));
+    let engaged = sample(Family::Stopped, &[], f64::from(u8::from(engaged)));
     since.into_iter().chain([engaged]).collect()
 }
 
 /// Counts reservations by subject and state.
 #[must_use]
-pub fn reservations<'a>(ledgers: impl Iterator<Item = &'a Ledger>) -> Vec<Sample> {
+pub fn reservation_gauges<'a>(ledgers: impl Iterator<Item = &'a Ledger>) -> Vec<Sample> {
     let mut counts: BTreeMap<(&str, String), u32> = BTreeMap::new();
     for ledger in ledgers {
         for it in &ledger.reservations {
@@ -205,104 +214,118 @@ pub fn reservations<'a>(ledgers: impl Iterator<Item = &'a Ledger>) -> Vec<Sample
             *counts.entry(key).or_default() += 1;
         }
     }
-    let one = |((of, state), count): ((&str, String), u32)| {
-        plain(Family::Reservations, &[of, &state], f64::from(count))
+    let to_sample = |((subject, state), count): ((&str, String), u32)| {
+        sample(Family::Reservations, &[subject, &state], f64::from(count))
     };
-    counts.into_iter().map(one).collect()
+    counts.into_iter().map(to_sample).collect()
 }
 
 /// Whether the run has an outcome other than `Skipped`. A skipped run must not hide the results of
 /// an earlier one.
-fn has_tried(run: &Kept<'_>) -> bool {
+fn was_attempted(run: &RunGaugeInput<'_>) -> bool {
     let outcome = run.status.outcome;
-    outcome.is_some_and(|outcome| outcome != OutcomeWord::Skipped)
+    outcome.is_some_and(|outcome| outcome != RunOutcome::Skipped)
 }
 
-fn told(family: Family, labels: &[&str], at: Option<Moment>) -> Option<Sample> {
-    let at = seconds(Timestamp::UNIX_EPOCH, at)?;
-    Some(plain(family, labels, at))
+fn timestamp_sample(family: Family, labels: &[&str], at: Option<Rfc3339Time>) -> Option<Sample> {
+    let at = seconds_between(Timestamp::UNIX_EPOCH, at)?;
+    Some(sample(family, labels, at))
 }
 
-fn of_experiment(it: &Standing) -> Vec<Sample> {
+fn experiment_samples(it: &ExperimentGaugeInput) -> Vec<Sample> {
     let labels = [it.whose.namespace.as_str(), it.whose.experiment.as_str()];
     let next = it.status.next_ticks.first().copied();
     let suspended = f64::from(u8::from(it.suspended));
-    let own = [
-        told(Family::Created, &labels, Some(Moment(it.made))),
-        told(Family::NextTick, &labels, next),
-        told(Family::LastTick, &labels, it.status.last_handled_tick),
-        period(&it.status.next_ticks).map(|it| plain(Family::Period, &labels, it)),
-        Some(plain(Family::Suspended, &labels, suspended)),
-        Some(it.whose.number(Family::Stuck, &[], 0.0)),
+    let schedule_samples = [
+        timestamp_sample(Family::Created, &labels, Some(Rfc3339Time(it.made))),
+        timestamp_sample(Family::NextTick, &labels, next),
+        timestamp_sample(Family::LastTick, &labels, it.status.last_handled_tick),
+        period(&it.status.next_ticks).map(|it| sample(Family::Period, &labels, it)),
+        Some(sample(Family::Suspended, &labels, suspended)),
+        Some(it.whose.sample(Family::Stuck, &[], 0.0)),
     ];
-    let target = it.target.iter().flat_map(|target| of_target(it, target));
-    own.into_iter().flatten().chain(target).collect()
+    let target = it
+        .target
+        .iter()
+        .flat_map(|target| target_samples(it, target));
+    schedule_samples
+        .into_iter()
+        .flatten()
+        .chain(target)
+        .collect()
 }
 
 /// Returns the mean interval between `ticks`, in seconds.
-fn period(ticks: &[Moment]) -> Option<f64> {
+fn period(ticks: &[Rfc3339Time]) -> Option<f64> {
     let (first, last) = (ticks.first()?, ticks.last()?);
     let gaps = u32::try_from(ticks.len()).ok()?.checked_sub(1)?;
-    let all = seconds(first.0, Some(*last))?;
-    (gaps > 0).then(|| all / f64::from(gaps))
+    let total = seconds_between(first.0, Some(*last))?;
+    (gaps > 0).then(|| total / f64::from(gaps))
 }
 
-fn of_target(it: &Standing, target: &Target) -> Vec<Sample> {
-    let backup = target.backup.map(Moment);
-    let numbers = [
+fn target_samples(it: &ExperimentGaugeInput, target: &TargetGaugeInput) -> Vec<Sample> {
+    let backup = target.backup.map(Rfc3339Time);
+    let values = [
         (Family::Healthy, Some(f64::from(target.healthy))),
         (Family::Minimum, Some(f64::from(target.minimum))),
         (Family::Desired, Some(f64::from(target.desired))),
         (Family::Lag, target.lag),
-        (Family::Backup, seconds(Timestamp::UNIX_EPOCH, backup)),
+        (
+            Family::Backup,
+            seconds_between(Timestamp::UNIX_EPOCH, backup),
+        ),
     ];
-    let told = numbers.into_iter().filter_map(|(family, number)| {
-        let number = number?;
-        Some(it.whose.number(family, &[], number))
+    let samples = values.into_iter().filter_map(|(family, value)| {
+        let value = value?;
+        Some(it.whose.sample(family, &[], value))
     });
-    told.collect()
+    samples.collect()
 }
 
-fn of_open(run: &Kept<'_>) -> Vec<Sample> {
-    let (whose, status) = (run.whose(), run.status);
-    let phase = |phase: PhaseWord| {
-        let here = f64::from(u8::from(status.phase == phase));
-        whose.number(Family::Phase, &[run.name, &format!("{phase:?}")], here)
+fn open_run_samples(run: &RunGaugeInput<'_>) -> Vec<Sample> {
+    let (labels, status) = (run.labels(), run.status);
+    let phase = |phase: RunPhase| {
+        let is_current = f64::from(u8::from(status.phase == phase));
+        labels.sample(
+            Family::Phase,
+            &[run.name, &format!("{phase:?}")],
+            is_current,
+        )
     };
-    let mut all: Vec<Sample> = PHASES.into_iter().map(phase).collect();
-    if status.phase == PhaseWord::Active {
+    let mut samples: Vec<Sample> = OPEN_PHASES.into_iter().map(phase).collect();
+    if status.phase == RunPhase::Active {
         let watched = status.watch.as_ref().and_then(|it| it.last_sample);
-        let instants = [
+        let timestamps = [
             (Family::FaultEnd, status.fault_ends_at),
             (Family::Watched, watched),
         ];
-        all.extend(instants.into_iter().filter_map(|(family, at)| {
-            let at = seconds(Timestamp::UNIX_EPOCH, at)?;
-            Some(whose.number(family, &[run.name], at))
+        samples.extend(timestamps.into_iter().filter_map(|(family, at)| {
+            let at = seconds_between(Timestamp::UNIX_EPOCH, at)?;
+            Some(labels.sample(family, &[run.name], at))
         }));
     }
     let revert = status.revert.as_ref();
     let stuck = revert.is_some_and(|it| it.stuck_since.is_some() && it.reverted_at.is_none());
     if stuck {
-        all.push(whose.number(Family::Stuck, &[], 1.0));
+        samples.push(labels.sample(Family::Stuck, &[], 1.0));
     }
-    all
+    samples
 }
 
 /// Computes the gauges of the newest run that was not skipped.
-fn of_last(run: &Kept<'_>) -> Vec<Sample> {
-    let (whose, status) = (run.whose(), run.status);
+fn last_run_samples(run: &RunGaugeInput<'_>) -> Vec<Sample> {
+    let (labels, status) = (run.labels(), run.status);
     let outcome = status
         .outcome
         .map_or_else(String::new, |it| format!("{it:?}"));
-    let reason = word(status.reason.as_deref().unwrap_or_default());
-    let ended = seconds(Timestamp::UNIX_EPOCH, status.since);
-    let ended = ended.map(|at| whose.number(Family::LastRun, &[&outcome, reason], at));
-    let numbers = LAST.iter().filter_map(|(family, read)| {
-        let number = read(status)?;
-        Some(whose.number(*family, &[], number))
+    let reason = base_reason(status.reason.as_deref().unwrap_or_default());
+    let ended = seconds_between(Timestamp::UNIX_EPOCH, status.since);
+    let ended = ended.map(|at| labels.sample(Family::LastRun, &[&outcome, reason], at));
+    let values = LAST_RUN_GAUGES.iter().filter_map(|(family, read)| {
+        let value = read(status)?;
+        Some(labels.sample(*family, &[], value))
     });
-    ended.into_iter().chain(numbers).collect()
+    ended.into_iter().chain(values).collect()
 }
 
 #[cfg(test)]
@@ -319,62 +342,65 @@ mod tests {
     }
 
     /// Encodes the gauges for these named run statuses, given newest first.
-    fn page(runs: &[(&str, Value)]) -> String {
+    fn encode(runs: &[(&str, Value)]) -> String {
         let spec = spec();
-        let read = |(name, value): &(&str, Value)| {
-            let status: ExperimentRunStatus = serde_json::from_value(value.clone()).unwrap();
+        let read = |(name, json_status): &(&str, Value)| {
+            let status: ExperimentRunStatus = serde_json::from_value(json_status.clone()).unwrap();
             ((*name).to_owned(), status)
         };
         let runs: Vec<(String, ExperimentRunStatus)> = runs.iter().map(read).collect();
-        let kept = runs.iter().map(|(name, status)| Kept {
+        let inputs = runs.iter().map(|(name, status)| RunGaugeInput {
             namespace: "db",
             name,
             spec: &spec,
             status,
         });
-        let kept: Vec<Kept<'_>> = kept.collect();
-        let experiment = Standing {
-            whose: kept[0].whose(),
+        let inputs: Vec<RunGaugeInput<'_>> = inputs.collect();
+        let experiment = ExperimentGaugeInput {
+            whose: inputs[0].labels(),
             made: Timestamp::UNIX_EPOCH,
             suspended: false,
             scenario: Some("pod_kill".to_owned()),
             status: serde_json::from_value(json!({"nextTicks":
                 ["2026-10-02T10:00:00Z", "2026-10-03T10:00:00Z", "2026-10-05T10:00:00Z"]}))
             .unwrap(),
-            target: Some(Target {
+            target: Some(TargetGaugeInput {
                 healthy: 2,
                 minimum: 1,
                 desired: 3,
-                ..Target::default()
+                ..TargetGaugeInput::default()
             }),
         };
         let metrics = Metrics::default();
-        metrics.replace(FAMILIES, &standing(&[experiment], &kept));
-        metrics.page()
+        metrics.replace(FAMILIES, &experiment_gauges(&[experiment], &inputs));
+        metrics.encode()
     }
 
     #[test]
-    fn an_open_run_is_in_one_phase_and_one_that_is_over_in_none() {
+    fn open_run_has_one_phase_and_closed_run_has_none() {
         let active = json!({"phase": "Active", "injectedAt": "2026-10-01T10:01:00Z",
             "faultEndsAt": "2026-10-01T10:02:00Z",
             "watch": {"lastSample": "2026-10-01T10:01:05Z"}});
-        let open = page(&[("drill-1", active)]);
+        let open = encode(&[("drill-1", active)]);
         let phases = open
             .lines()
             .filter(|it| it.starts_with("firebreak_run_phase{"));
-        let here: Vec<&str> = phases.filter(|it| it.ends_with(" 1")).collect();
-        assert_eq!(here.len(), 1, "{open}");
-        assert!(here[0].contains("phase=\"Active\"") && here[0].contains("run=\"drill-1\""));
-        assert_eq!(open.matches("firebreak_run_phase{").count(), PHASES.len());
+        let current: Vec<&str> = phases.filter(|it| it.ends_with(" 1")).collect();
+        assert_eq!(current.len(), 1, "{open}");
+        assert!(current[0].contains("phase=\"Active\"") && current[0].contains("run=\"drill-1\""));
+        assert_eq!(
+            open.matches("firebreak_run_phase{").count(),
+            OPEN_PHASES.len()
+        );
         let ends: Timestamp = "2026-10-01T10:02:00Z".parse().unwrap();
         let line = format!("}} {}", ends.as_second());
         assert!(open.contains(&line), "{open}");
-        let closed = page(&[("drill-1", json!({"phase": "Closed", "outcome": "Skipped"}))]);
+        let closed = encode(&[("drill-1", json!({"phase": "Closed", "outcome": "Skipped"}))]);
         assert!(!closed.contains("drill-1"), "{closed}");
     }
 
     #[test]
-    fn what_the_last_run_showed_is_told_until_another_one_shows_something() {
+    fn last_run_gauges_ignore_skipped_runs() {
         let ended = |at: &str, outcome: &str, high: u64| {
             json!({"phase": "Closed", "outcome": outcome, "reason": "Probe:writes",
                 "since": format!("2026-10-01T{at}:00Z"), "score": 80,
@@ -383,21 +409,21 @@ mod tests {
         };
         let skipped = json!({"phase": "Closed", "outcome": "Skipped", "reason": "TooSoon",
             "since": "2026-10-01T12:00:00Z"});
-        let page = page(&[
+        let text = encode(&[
             ("drill-3", skipped),
             ("drill-2", ended("11:00", "Failed", 130)),
             ("drill-1", ended("10:00", "Passed", 20)),
         ]);
-        let last = page.lines();
+        let last = text.lines();
         let last = last.filter(|it| it.starts_with("firebreak_last_run_timestamp_seconds{"));
         let last: Vec<&str> = last.collect();
-        assert_eq!(last.len(), 1, "{page}");
+        assert_eq!(last.len(), 1, "{text}");
         assert!(
             last[0].contains("outcome=\"Failed\",reason=\"Probe\""),
-            "{page}"
+            "{text}"
         );
-        let own = "{database=\"StatefulSet db/ledger\",experiment=\"drill\",fault=\"PodKill\",namespace=\"db\"}";
-        for (family, number) in [
+        let labels = "{database=\"StatefulSet db/ledger\",experiment=\"drill\",fault=\"PodKill\",namespace=\"db\"}";
+        for (family, value) in [
             ("firebreak_last_recovery_seconds", "130"),
             ("firebreak_recovery_deadline_seconds", "120"),
             ("firebreak_resilience_score_ratio", "0.8"),
@@ -405,12 +431,12 @@ mod tests {
             ("firebreak_desired_members", "3"),
             ("firebreak_cleanup_stuck", "0"),
         ] {
-            let line = format!("{family}{own} {number}");
-            assert!(page.lines().any(|it| it == line), "{line}\n{page}");
+            let line = format!("{family}{labels} {value}");
+            assert!(text.lines().any(|it| it == line), "{line}\n{text}");
         }
         let passed: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
-        let own = "{experiment=\"drill\",namespace=\"db\"}";
-        for (family, number) in [
+        let labels = "{experiment=\"drill\",namespace=\"db\"}";
+        for (family, value) in [
             (
                 "firebreak_schedule_last_success_timestamp_seconds",
                 passed.as_second(),
@@ -418,45 +444,46 @@ mod tests {
             ("firebreak_schedule_period_seconds", 36 * 3600),
             ("firebreak_schedule_suspended", 0),
         ] {
-            let line = format!("{family}{own} {number}");
-            assert!(page.lines().any(|it| it == line), "{line}\n{page}");
+            let line = format!("{family}{labels} {value}");
+            assert!(text.lines().any(|it| it == line), "{line}\n{text}");
         }
     }
 
     #[test]
-    fn a_scenario_is_covered_once_a_run_of_its_experiment_has_passed() {
+    fn scenario_is_covered_after_a_passed_run() {
         let ended = |outcome: &str| json!({"phase": "Closed", "outcome": outcome});
         let series = "firebreak_scenario_coverage_ratio{namespace=\"db\"}";
-        let failed = page(&[("drill-1", ended("Failed"))]);
+        let failed = encode(&[("drill-1", ended("Failed"))]);
         assert!(failed.contains(&format!("{series} 0\n")), "{failed}");
-        let passed = page(&[("drill-2", ended("Failed")), ("drill-1", ended("Passed"))]);
+        let passed = encode(&[("drill-2", ended("Failed")), ("drill-1", ended("Passed"))]);
         assert!(passed.contains(&format!("{series} 1\n")), "{passed}");
     }
 
     #[test]
-    fn a_fault_that_does_not_end_is_told_while_it_is_there() {
+    fn stuck_revert_is_reported() {
         let stuck = json!({"phase": "Reverting", "revert": {"reason": "DurationOver",
             "requestedAt": "2026-10-01T10:00:00Z", "stuckSince": "2026-10-01T10:02:00Z"}});
-        let page = page(&[("drill-1", stuck)]);
-        let lines = page
+        let text = encode(&[("drill-1", stuck)]);
+        let lines = text
             .lines()
             .filter(|it| it.starts_with("firebreak_cleanup_stuck{"));
-        let numbers: Vec<&str> = lines.filter_map(|it| it.rsplit(' ').next()).collect();
-        assert_eq!(numbers, ["1"]);
+        let values: Vec<&str> = lines.filter_map(|it| it.rsplit(' ').next()).collect();
+        assert_eq!(values, ["1"]);
     }
 
     #[test]
-    fn stops_that_cannot_be_read_are_taken_for_there() {
-        let numbers = |made: Option<&[Timestamp]>| {
-            let told = stops(made).into_iter();
-            told.map(|it| (it.family, it.number.to_string()))
+    fn unreadable_emergency_stops_count_as_engaged() {
+        let values = |created: Option<&[Timestamp]>| {
+            let samples = emergency_stop_gauges(created).into_iter();
+            samples
+                .map(|it| (it.family, it.number.to_string()))
                 .collect::<Vec<_>>()
         };
-        let one = |number: &str| vec![(Family::Stopped, number.to_owned())];
-        assert_eq!(numbers(None), one("1"));
-        assert_eq!(numbers(Some(&[])), one("0"));
-        let made = [Timestamp::from_second(20), Timestamp::from_second(10)].map(Result::unwrap);
+        let one = |value: &str| vec![(Family::Stopped, value.to_owned())];
+        assert_eq!(values(None), one("1"));
+        assert_eq!(values(Some(&[])), one("0"));
+        let created = [Timestamp::from_second(20), Timestamp::from_second(10)].map(Result::unwrap);
         let oldest = (Family::StoppedSince, "10".to_owned());
-        assert_eq!(numbers(Some(&made)), [vec![oldest], one("1")].concat());
+        assert_eq!(values(Some(&created)), [vec![oldest], one("1")].concat());
     }
 }

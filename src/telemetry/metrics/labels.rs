@@ -1,7 +1,7 @@
 //! Labels shared by all series of an experiment.
 
 use super::{Family, Sample};
-use crate::fault::{self, Surroundings};
+use crate::fault::{self, ReferencedObjects};
 use crate::object::ObjectRef;
 use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use crate::run::{native, pin};
@@ -11,7 +11,7 @@ const UNKNOWN: &str = "unknown";
 
 /// Label values that identify an experiment.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Whose {
+pub struct ExperimentLabels {
     /// Namespace of the experiment.
     pub namespace: String,
     /// Name of the experiment.
@@ -22,52 +22,60 @@ pub struct Whose {
     pub fault: String,
 }
 
-impl Whose {
+impl ExperimentLabels {
     /// Derives the labels from an experiment's namespace, name and spec.
     #[must_use]
-    pub fn of((namespace, name): (&str, &str), spec: Option<&SanctionedExperimentSpec>) -> Self {
-        let aimed = spec.and_then(SanctionedExperimentSpec::aimed_at);
+    pub fn new(namespace: &str, name: &str, spec: Option<&SanctionedExperimentSpec>) -> Self {
+        let target = spec.and_then(SanctionedExperimentSpec::subject);
         let unknown = || UNKNOWN.to_owned();
         Self {
             namespace: namespace.to_owned(),
             experiment: name.to_owned(),
-            database: aimed.map_or_else(unknown, |it| called(it, namespace)),
-            fault: spec.and_then(action).map_or_else(unknown, str::to_owned),
+            database: target.map_or_else(unknown, |it| display_name(it, namespace)),
+            fault: spec
+                .and_then(first_action)
+                .map_or_else(unknown, str::to_owned),
         }
     }
 
     /// Builds a sample with these labels, followed by `extra_labels`.
-    pub(super) fn number(&self, family: Family, more: &[&str], number: f64) -> Sample {
-        let own = [
+    pub(super) fn sample(&self, family: Family, extra_labels: &[&str], value: f64) -> Sample {
+        let base = [
             &self.namespace,
             &self.experiment,
             &self.database,
             &self.fault,
         ];
-        let own = own.into_iter().cloned();
+        let base = base.into_iter().cloned();
         Sample {
             family,
-            labels: own.chain(more.iter().map(|it| (*it).to_owned())).collect(),
-            number,
+            labels: base
+                .chain(extra_labels.iter().map(|it| (*it).to_owned()))
+                .collect(),
+            number: value,
         }
     }
 }
 
 /// Formats a database or workload as `Kind namespace/name`, like the rest of firebreak.
-fn called(it: &SubjectSpec, namespace: &str) -> String {
+fn display_name(it: &SubjectSpec, namespace: &str) -> String {
     let kind = it.kind.split('.').next().unwrap_or_default();
-    let place = it.namespace.as_deref().unwrap_or(namespace);
+    let target_namespace = it.namespace.as_deref().unwrap_or(namespace);
     let unit = it.unit.as_ref().map(|unit| format!(" ({unit})"));
-    format!("{kind} {place}/{}{}", it.name, unit.unwrap_or_default())
+    format!(
+        "{kind} {target_namespace}/{}{}",
+        it.name,
+        unit.unwrap_or_default()
+    )
 }
 
 /// Returns the action of the experiment's first fault.
-fn action(spec: &SanctionedExperimentSpec) -> Option<&'static str> {
+fn first_action(spec: &SanctionedExperimentSpec) -> Option<&'static str> {
     let experiment = match (&spec.native, &spec.template) {
         (Some(native), _) => native::experiment(native, &ObjectRef::default(), &[]),
         (None, Some(template)) => {
-            let object = pin::object(template, UNKNOWN, UNKNOWN).ok()?;
-            fault::read(&object, Surroundings::NONE).ok()??
+            let object = pin::template_object(template, UNKNOWN, UNKNOWN).ok()?;
+            fault::read(&object, ReferencedObjects::NONE).ok()??
         }
         (None, None) => return None,
     };
@@ -81,20 +89,20 @@ mod tests {
 
     use super::*;
 
-    fn whose(aimed: &Value, does: &Value) -> Whose {
+    fn labels_for(target: &Value, fault_spec: &Value) -> ExperimentLabels {
         let mut spec = json!({"hypothesis": "it holds"});
-        for (key, value) in [aimed, does]
+        for (key, value) in [target, fault_spec]
             .into_iter()
             .flat_map(|it| it.as_object().unwrap())
         {
             spec[key] = value.clone();
         }
         let spec: SanctionedExperimentSpec = serde_json::from_value(spec).unwrap();
-        Whose::of(("db", "drill"), Some(&spec))
+        ExperimentLabels::new("db", "drill", Some(&spec))
     }
 
     #[test]
-    fn it_is_named_by_what_it_is_aimed_at_and_by_what_it_does() {
+    fn labels_name_the_target_and_the_action() {
         let set = json!({"workload": {"kind": "StatefulSet", "name": "ledger"}});
         let shard = json!({"database": {"kind": "PerconaServerMongoDB.psmdb.percona.com",
             "name": "shop", "namespace": "mongo", "unit": "rs0"}});
@@ -122,22 +130,22 @@ mod tests {
                 "unknown",
             ),
         ];
-        for (aimed, does, database, fault) in rows {
-            let found = whose(aimed, does);
+        for (target, fault_spec, database, fault) in rows {
+            let labels = labels_for(target, fault_spec);
             assert_eq!(
-                (found.database.as_str(), found.fault.as_str()),
+                (labels.database.as_str(), labels.fault.as_str()),
                 (database, fault),
-                "{does}"
+                "{fault_spec}"
             );
         }
     }
 
     #[test]
-    fn of_a_run_whose_experiment_is_not_known_the_name_is() {
-        let found = Whose::of(("db", "drill"), None);
-        assert_eq!(found.experiment, "drill");
+    fn missing_spec_yields_unknown_labels() {
+        let labels = ExperimentLabels::new("db", "drill", None);
+        assert_eq!(labels.experiment, "drill");
         assert_eq!(
-            (found.database, found.fault),
+            (labels.database, labels.fault),
             ("unknown".into(), "unknown".into())
         );
     }

@@ -18,9 +18,9 @@ mod series;
 mod text;
 mod labels;
 
-pub use labels::Whose;
-pub use review::{injection, verdict};
-pub use text::Format;
+pub use labels::ExperimentLabels;
+pub use review::{record_injection, record_verdict};
+pub use text::ExpositionFormat;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
@@ -30,19 +30,19 @@ use prometheus::{Registry, TextEncoder};
 use tokio::time::Instant;
 
 use exemplars::Exemplars;
-use series::Series;
-use table::Kind;
+use series::FamilySeries;
+use table::MetricKind;
 pub use table::{FAMILIES, Family};
 
 /// Maximum number of series per family.
-pub const MOST: usize = 500;
+pub const MAX_SERIES: usize = 500;
 
 /// Time for which the series of a deleted experiment are retained, so that their final values are
 /// scraped.
-const OUTLIVES: Duration = Duration::from_hours(1);
+const DELETED_SERIES_TTL: Duration = Duration::from_hours(1);
 
 /// Leading labels of every per-experiment series.
-const NAMED: [&str; 2] = ["namespace", "experiment"];
+const EXPERIMENT_LABELS: [&str; 2] = ["namespace", "experiment"];
 
 static METRICS: LazyLock<Metrics> = LazyLock::new(Metrics::default);
 
@@ -67,12 +67,12 @@ pub struct Sample {
 pub struct Metrics {
     registry: Registry,
     /// Indexed like [`FAMILIES`].
-    series: Vec<Series>,
+    series: Vec<FamilySeries>,
     exemplars: Exemplars,
     /// Held while families are replaced, so that a scrape never sees a partial update.
-    whole: Mutex<()>,
+    update_lock: Mutex<()>,
     /// Time at which each deleted experiment was first missing, by namespace and name.
-    gone: Mutex<BTreeMap<(String, String), Instant>>,
+    deleted: Mutex<BTreeMap<(String, String), Instant>>,
 }
 
 impl Default for Metrics {
@@ -80,13 +80,13 @@ impl Default for Metrics {
         let registry = Registry::new();
         let series = FAMILIES
             .iter()
-            .map(|row| Series::registered(row, &registry));
+            .map(|row| FamilySeries::register(row, &registry));
         Self {
             series: series.collect(),
             registry,
             exemplars: Exemplars::default(),
-            whole: Mutex::default(),
-            gone: Mutex::default(),
+            update_lock: Mutex::default(),
+            deleted: Mutex::default(),
         }
     }
 }
@@ -94,82 +94,85 @@ impl Default for Metrics {
 impl Metrics {
     /// Increments a counter.
     pub fn count(&self, family: Family, labels: &[&str]) {
-        self.of(family, |series| series.tell(labels, 1.0));
+        self.with_family(family, |series| series.record(labels, 1.0));
     }
 
     /// Sets a gauge.
-    pub fn set(&self, family: Family, labels: &[&str], number: f64) {
-        self.of(family, |series| series.tell(labels, number));
+    pub fn set(&self, family: Family, labels: &[&str], value: f64) {
+        self.with_family(family, |series| series.record(labels, value));
     }
 
     /// Records a duration in a histogram.
-    pub fn observe(&self, family: Family, labels: &[&str], took: Duration) {
-        self.of(family, |series| series.tell(labels, took.as_secs_f64()));
+    pub fn observe(&self, family: Family, labels: &[&str], elapsed: Duration) {
+        self.with_family(family, |series| {
+            series.record(labels, elapsed.as_secs_f64())
+        });
     }
 
     /// Attaches a trace ID as an exemplar to the bucket that contains `elapsed`.
-    pub fn exemplify(&self, (family, labels): (Family, &[&str]), took: Duration, trace: &str) {
-        self.of(family, |series| {
-            self.exemplars.note(series.row, labels, (took, trace));
+    pub fn add_exemplar(&self, family: Family, labels: &[&str], elapsed: Duration, trace_id: &str) {
+        self.with_family(family, |series| {
+            self.exemplars
+                .record(series.info, labels, elapsed, trace_id);
         });
     }
 
     /// Records all `samples`.
-    pub fn tell(&self, samples: &[Sample]) {
+    pub fn record(&self, samples: &[Sample]) {
         for it in samples {
-            self.of(it.family, |series| series.tell(&it.labels, it.number));
+            self.with_family(it.family, |series| series.record(&it.labels, it.number));
         }
     }
 
     /// Atomically replaces all series of `families` with `samples`.
     pub fn replace(&self, families: &[Family], samples: &[Sample]) {
-        let _whole = self.whole();
+        let _guard = self.lock_updates();
         for family in families {
-            self.of(*family, Series::clear);
+            self.with_family(*family, FamilySeries::clear);
         }
-        self.tell(samples);
+        self.record(samples);
     }
 
     /// Removes the series of a family for which `should_keep` returns false.
-    pub fn retain(&self, family: Family, stays: impl FnMut(&[String]) -> bool) {
-        self.of(family, |series| series.retain(stays));
+    pub fn retain(&self, family: Family, should_keep: impl FnMut(&[String]) -> bool) {
+        self.with_family(family, |series| series.retain(should_keep));
     }
 
     /// Clears the leader-only gauges, which the new leader reports from now on.
-    pub fn follow(&self) {
-        let _whole = self.whole();
-        let led = self
+    pub fn clear_leader_gauges(&self) {
+        let _guard = self.lock_updates();
+        let leader_only = self
             .series
             .iter()
-            .filter(|it| it.row.kind == Kind::ByLeader);
-        led.for_each(Series::clear);
+            .filter(|it| it.info.kind == MetricKind::ByLeader);
+        leader_only.for_each(FamilySeries::clear);
     }
 
     /// Retains the series of the `existing` experiments, given by namespace and name. Other
     /// experiments' series are removed after a delay, so that short-lived names do not exhaust the
     /// series limit.
-    pub fn keep(&self, there: &BTreeSet<(String, String)>) {
+    pub fn retain_experiments(&self, existing: &BTreeSet<(String, String)>) {
         let now = Instant::now();
-        let mut gone = self.gone.lock().unwrap_or_else(PoisonError::into_inner);
-        gone.retain(|it, _| !there.contains(it));
-        let named = self.series.iter();
-        for series in named.filter(|it| it.row.labels.starts_with(&NAMED)) {
+        let mut deleted = self.deleted.lock().unwrap_or_else(PoisonError::into_inner);
+        deleted.retain(|it, _| !existing.contains(it));
+        let families = self.series.iter();
+        for series in families.filter(|it| it.info.labels.starts_with(&EXPERIMENT_LABELS)) {
             series.retain(|labels| {
                 let [namespace, name, ..] = labels else {
                     return true;
                 };
                 let it = (namespace.clone(), name.clone());
-                let stays = there.contains(&it);
-                stays || now.duration_since(*gone.entry(it).or_insert(now)) < OUTLIVES
+                let exists = existing.contains(&it);
+                exists || now.duration_since(*deleted.entry(it).or_insert(now)) < DELETED_SERIES_TTL
             });
         }
-        gone.retain(|_, since| now.duration_since(*since) < OUTLIVES);
+        deleted.retain(|_, since| now.duration_since(*since) < DELETED_SERIES_TTL);
     }
 
     /// Encodes all metrics in the Prometheus text format.
     #[must_use]
-    pub fn page(&self) -> String {
-        let _whole = self.whole();
+    pub fn encode(&self) -> String {
+        let _guard = self.lock_updates();
         let families = self.registry.gather();
         TextEncoder::new()
             .encode_to_string(&families)
@@ -178,21 +181,23 @@ impl Metrics {
 
     /// Encodes all metrics in `format`.
     #[must_use]
-    pub fn page_as(&self, format: Format) -> String {
+    pub fn encode_as(&self, format: ExpositionFormat) -> String {
         match format {
-            Format::Classic => self.page(),
-            Format::Open => text::open(&self.page(), &self.exemplars),
+            ExpositionFormat::Classic => self.encode(),
+            ExpositionFormat::Open => text::to_openmetrics(&self.encode(), &self.exemplars),
         }
     }
 
-    fn of(&self, family: Family, act: impl FnOnce(&Series)) {
+    fn with_family(&self, family: Family, action: impl FnOnce(&FamilySeries)) {
         if let Some(series) = self.series.get(family as usize) {
-            act(series);
+            action(series);
         }
     }
 
-    fn whole(&self) -> MutexGuard<'_, ()> {
-        self.whole.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock_updates(&self) -> MutexGuard<'_, ()> {
+        self.update_lock
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -201,28 +206,28 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_family_of_the_table_is_registered_in_its_order() {
+    fn all_families_are_registered_in_table_order() {
         let metrics = Metrics::default();
         assert_eq!(Family::Build as usize, 0);
-        for (at, series) in metrics.series.iter().enumerate() {
-            assert!(series.is_registered(), "{}", series.row.name);
-            assert_eq!(series.row.name, FAMILIES[at].name);
+        for (index, series) in metrics.series.iter().enumerate() {
+            assert!(series.is_registered(), "{}", series.info.name);
+            assert_eq!(series.info.name, FAMILIES[index].name);
         }
     }
 
     #[test]
-    fn names_tell_their_unit_and_their_kind() {
+    fn names_have_unit_and_type_suffixes() {
         for row in FAMILIES {
             assert!(row.name.starts_with("firebreak_"), "{}", row.name);
             assert_eq!(
                 row.name.ends_with("_total"),
-                row.kind == Kind::Counter,
+                row.kind == MetricKind::Counter,
                 "{}",
                 row.name
             );
             // Help text must not need escaping in either format.
             assert!(!row.help.contains(['"', '\\']), "{}", row.name);
-            if let Kind::Histogram(buckets) = row.kind {
+            if let MetricKind::Histogram(buckets) = row.kind {
                 assert!(row.name.ends_with("_seconds"), "{}", row.name);
                 assert!(buckets.is_sorted(), "{}", row.name);
             }
@@ -230,13 +235,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_counted_set_and_taken_down_is_on_the_page() {
+    fn counters_gauges_and_histograms_are_encoded() {
         let metrics = Metrics::default();
         metrics.count(Family::Conflicts, &[]);
         metrics.count(Family::Conflicts, &[]);
         metrics.set(Family::Leader, &[], 1.0);
         metrics.observe(Family::Decisions, &[], Duration::from_micros(20));
-        let page = metrics.page();
+        let text = metrics.encode();
         for line in [
             "firebreak_reservation_conflicts_total 2",
             "firebreak_leader 1",
@@ -244,41 +249,41 @@ mod tests {
             "firebreak_decision_duration_seconds_bucket{le=\"0.00001\"} 0",
             "firebreak_decision_duration_seconds_bucket{le=\"0.000025\"} 1",
         ] {
-            assert!(page.lines().any(|it| it == line), "{line}:\n{page}");
+            assert!(text.lines().any(|it| it == line), "{line}:\n{text}");
         }
     }
 
     #[test]
-    fn a_flood_of_names_does_not_become_a_flood_of_series() {
+    fn series_limit_bounds_exemption_names() {
         let metrics = Metrics::default();
-        for at in 0..10 * MOST {
-            metrics.count(Family::Exempted, &[&format!("name-{at}")]);
+        for index in 0..10 * MAX_SERIES {
+            metrics.count(Family::Exempted, &[&format!("name-{index}")]);
         }
-        let page = metrics.page();
-        let series = page
+        let text = metrics.encode();
+        let series = text
             .lines()
             .filter(|it| it.starts_with("firebreak_exemption_uses_total{"));
-        assert_eq!(series.count(), MOST + 1);
+        assert_eq!(series.count(), MAX_SERIES + 1);
         let other = format!(
             "firebreak_exemption_uses_total{{exemption=\"other\"}} {}",
-            9 * MOST
+            9 * MAX_SERIES
         );
-        assert!(page.contains(&other));
+        assert!(text.contains(&other));
     }
 
     #[test]
-    fn labels_that_do_not_fit_are_no_panic_and_no_series() {
+    fn wrong_label_count_is_ignored() {
         let metrics = Metrics::default();
         metrics.count(Family::Conflicts, &["one", "too", "many"]);
         metrics.count(Family::Verdicts, &[]);
         assert!(
             !metrics
-                .page()
+                .encode()
                 .contains("firebreak_admission_requests_total{")
         );
     }
 
-    fn of_experiment(name: &str) -> Sample {
+    fn downtime_sample(name: &str) -> Sample {
         Sample {
             family: Family::Downtime,
             labels: ["db", name, "StatefulSet db/ledger", "PodKill"]
@@ -289,49 +294,49 @@ mod tests {
     }
 
     #[test]
-    fn a_flood_of_experiments_does_not_become_a_flood_of_series() {
+    fn series_limit_bounds_experiments() {
         let metrics = Metrics::default();
-        for at in 0..3 * MOST {
-            metrics.tell(&[of_experiment(&format!("drill-{at}"))]);
+        for index in 0..3 * MAX_SERIES {
+            metrics.record(&[downtime_sample(&format!("drill-{index}"))]);
         }
-        let page = metrics.page();
+        let text = metrics.encode();
         let family = "firebreak_downtime_seconds_total{";
-        let series = page.lines().filter(|it| it.starts_with(family));
-        assert_eq!(series.count(), MOST + 1);
+        let series = text.lines().filter(|it| it.starts_with(family));
+        assert_eq!(series.count(), MAX_SERIES + 1);
         let other =
             "database=\"other\",experiment=\"other\",fault=\"other\",namespace=\"other\"} 1500";
-        assert!(page.contains(other), "{page}");
+        assert!(text.contains(other), "{text}");
     }
 
     #[tokio::test(start_paused = true)]
-    async fn an_experiment_that_is_gone_makes_room_once_its_last_numbers_were_read() {
+    async fn series_of_deleted_experiment_expire() {
         let metrics = Metrics::default();
-        let there = BTreeSet::from([("db".to_owned(), "stays".to_owned())]);
-        metrics.tell(&[of_experiment("stays"), of_experiment("goes")]);
+        let existing = BTreeSet::from([("db".to_owned(), "stays".to_owned())]);
+        metrics.record(&[downtime_sample("stays"), downtime_sample("goes")]);
         metrics.count(Family::Verdicts, &["PodChaos", "CREATE", "Deny", "false"]);
-        let has = |name: &str| metrics.page().contains(&format!("\"{name}\""));
-        metrics.keep(&there);
+        let has = |name: &str| metrics.encode().contains(&format!("\"{name}\""));
+        metrics.retain_experiments(&existing);
         assert!(has("goes") && has("stays"));
-        tokio::time::advance(OUTLIVES).await;
-        metrics.keep(&there);
+        tokio::time::advance(DELETED_SERIES_TTL).await;
+        metrics.retain_experiments(&existing);
         assert!(!has("goes") && has("stays") && has("PodChaos"));
     }
 
     #[test]
-    fn who_leads_no_longer_tells_nothing_that_only_the_leader_tells() {
+    fn former_leader_clears_leader_gauges() {
         let metrics = Metrics::default();
         metrics.set(Family::Unprotected, &["all"], 3.0);
         metrics.count(Family::Exempted, &["drill"]);
-        metrics.follow();
-        let page = metrics.page();
+        metrics.clear_leader_gauges();
+        let text = metrics.encode();
         assert!(
-            !page.contains("\"all\"") && page.contains("drill"),
-            "{page}"
+            !text.contains("\"all\"") && text.contains("drill"),
+            "{text}"
         );
     }
 
     #[test]
-    fn families_are_told_anew_and_others_stay() {
+    fn replace_leaves_other_families_unchanged() {
         let metrics = Metrics::default();
         metrics.set(Family::Orphans, &["Job"], 1.0);
         metrics.set(Family::Unprotected, &["all"], 3.0);
@@ -341,11 +346,11 @@ mod tests {
             number: 2.0,
         };
         metrics.replace(&[Family::Orphans], &[pod]);
-        let page = metrics.page();
+        let text = metrics.encode();
         assert!(
-            !page.contains("\"Job\"") && page.contains("\"all\""),
-            "{page}"
+            !text.contains("\"Job\"") && text.contains("\"all\""),
+            "{text}"
         );
-        assert!(page.contains("firebreak_orphans{kind=\"Pod\"} 2"), "{page}");
+        assert!(text.contains("firebreak_orphans{kind=\"Pod\"} 2"), "{text}");
     }
 }

@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use super::{Family, Metrics, Sample, Whose};
-use crate::run::observed::Answers;
-use crate::run::spec::status::ResultWord;
+use super::{ExperimentLabels, Family, Metrics, Sample};
+use crate::run::observed::ProbeResult;
+use crate::run::spec::status::CheckOutcome;
 
 /// Measurements of a run's `http`, `tcp` and `sql` probes, which act like real clients. Probes that
 /// started before the fault count from the start of the fault.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Traffic {
+pub struct ProbeTraffic {
     /// Number of requests.
     pub asked: u64,
     /// Number of failed requests.
@@ -36,44 +36,58 @@ pub struct Traffic {
 }
 
 /// Families that exist only while a run is open. Their `run` label follows the experiment's labels.
-const OF_RUNS: [Family; 2] = [Family::ProbeSuccess, Family::ProbeLatency];
+const PER_RUN_FAMILIES: [Family; 2] = [Family::ProbeSuccess, Family::ProbeLatency];
 
 /// Builds samples from the current result of each probe and the traffic since the previous report.
 #[must_use]
-pub fn probed((whose, run): (&Whose, &str), answers: &[Answers], news: &Traffic) -> Vec<Sample> {
-    let says = answers.iter().map(|it| {
-        let good = f64::from(u8::from(it.result == ResultWord::Good));
-        whose.number(Family::ProbeSuccess, &[run, &it.name], good)
+pub fn probe_samples(
+    experiment: &ExperimentLabels,
+    run: &str,
+    results: &[ProbeResult],
+    traffic: &ProbeTraffic,
+) -> Vec<Sample> {
+    let success = results.iter().map(|it| {
+        let good = f64::from(u8::from(it.result == CheckOutcome::Good));
+        experiment.sample(Family::ProbeSuccess, &[run, &it.name], good)
     });
-    let shares = [("0.5", news.p50), ("0.99", news.p99)];
-    let latency = shares.into_iter().filter_map(|(share, took)| {
-        let took = took?.as_secs_f64();
-        Some(whose.number(Family::ProbeLatency, &[run, share], took))
+    let quantiles = [("0.5", traffic.p50), ("0.99", traffic.p99)];
+    let latency = quantiles.into_iter().filter_map(|(quantile, elapsed)| {
+        let elapsed = elapsed?.as_secs_f64();
+        Some(experiment.sample(Family::ProbeLatency, &[run, quantile], elapsed))
     });
-    let good = news.asked.saturating_sub(news.failed);
-    let asked = [("Good", good), ("Failed", news.failed)].map(|(outcome, count)| {
-        whose.number(Family::ProbeRequests, &[outcome], super::runs::float(count))
+    let good = traffic.asked.saturating_sub(traffic.failed);
+    let requests = [("Good", good), ("Failed", traffic.failed)].map(|(outcome, count)| {
+        experiment.sample(
+            Family::ProbeRequests,
+            &[outcome],
+            super::runs::to_f64(count),
+        )
     });
-    says.chain(latency).chain(asked).collect()
+    success.chain(latency).chain(requests).collect()
 }
 
 impl Metrics {
     /// Records the probe metrics of a run, and removes the series of its probes that have stopped.
-    pub fn tell_probes(&self, of: (&Whose, &str), answers: &[Answers], news: &Traffic) {
+    pub fn record_probes(
+        &self,
+        run_ref: (&ExperimentLabels, &str),
+        results: &[ProbeResult],
+        traffic: &ProbeTraffic,
+    ) {
         self.retain(Family::ProbeSuccess, |labels| match labels {
             [namespace, _, _, _, run, probe]
-                if (namespace, run.as_str()) == (&of.0.namespace, of.1) =>
+                if (namespace, run.as_str()) == (&run_ref.0.namespace, run_ref.1) =>
             {
-                answers.iter().any(|it| it.name == *probe)
+                results.iter().any(|it| it.name == *probe)
             }
             _ => true,
         });
-        self.tell(&probed(of, answers, news));
+        self.record(&probe_samples(run_ref.0, run_ref.1, results, traffic));
     }
 
     /// Removes the probe series of all runs for which `is_open(namespace, name)` is false.
-    pub fn keep_runs(&self, is_open: impl Fn(&str, &str) -> bool) {
-        for family in OF_RUNS {
+    pub fn retain_runs(&self, is_open: impl Fn(&str, &str) -> bool) {
+        for family in PER_RUN_FAMILIES {
             self.retain(family, |labels| match labels {
                 [namespace, _, _, _, run, ..] => is_open(namespace, run),
                 _ => false,
@@ -89,39 +103,39 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_probes_say_is_told_while_they_are_asked_and_their_run_is_open() {
+    fn probe_series_exist_while_probe_and_run_are_active() {
         let metrics = Metrics::default();
-        let whose = Whose::of(("db", "drill"), None);
-        let says = |name: &str, result| Answers {
+        let experiment = ExperimentLabels::new("db", "drill", None);
+        let probe_result = |name: &str, result| ProbeResult {
             name: name.to_owned(),
             result,
             seen: String::new(),
             data: None,
         };
-        let news = Traffic {
+        let traffic = ProbeTraffic {
             asked: 8,
             failed: 2,
             p99: Some(Duration::from_millis(250)),
-            ..Traffic::default()
+            ..ProbeTraffic::default()
         };
-        let before = [says("before", ResultWord::Good)];
-        metrics.tell_probes((&whose, "drill-1"), &before, &news);
-        let during = [says("writes", ResultWord::Bad)];
-        metrics.tell_probes((&whose, "drill-1"), &during, &news);
-        let page = metrics.page();
+        let before = [probe_result("before", CheckOutcome::Good)];
+        metrics.record_probes((&experiment, "drill-1"), &before, &traffic);
+        let during = [probe_result("writes", CheckOutcome::Bad)];
+        metrics.record_probes((&experiment, "drill-1"), &during, &traffic);
+        let text = metrics.encode();
         let has = |parts: [&str; 2]| {
-            let mut lines = page.lines();
+            let mut lines = text.lines();
             lines.any(|it| parts.iter().all(|part| it.contains(part)))
         };
-        assert!(!page.contains("before"), "{page}");
-        assert!(has(["probe=\"writes\"", "} 0"]), "{page}");
-        assert!(has(["share=\"0.99\"", "} 0.25"]), "{page}");
+        assert!(!text.contains("before"), "{text}");
+        assert!(has(["probe=\"writes\"", "} 0"]), "{text}");
+        assert!(has(["share=\"0.99\"", "} 0.25"]), "{text}");
         assert!(has(["outcome=\"Good\"", "} 12"]) && has(["outcome=\"Failed\"", "} 4"]));
-        metrics.keep_runs(|_, name| name != "drill-1");
-        let page = metrics.page();
+        metrics.retain_runs(|_, name| name != "drill-1");
+        let text = metrics.encode();
         assert!(
-            !page.contains("drill-1") && page.contains("drill"),
-            "{page}"
+            !text.contains("drill-1") && text.contains("drill"),
+            "{text}"
         );
     }
 }

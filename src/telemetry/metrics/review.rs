@@ -9,9 +9,9 @@ use crate::policy::{Enforcement, Violation};
 use crate::request::{Operation, Request};
 
 /// Records a verdict and its latency.
-pub fn verdict(request: &Request, verdict: &Verdict, took: Duration) {
+pub fn record_verdict(request: &Request, verdict: &Verdict, elapsed: Duration) {
     let metrics = metrics();
-    metrics.observe(Family::Answers, &["validate"], took);
+    metrics.observe(Family::Answers, &["validate"], elapsed);
     let decision = match verdict.passed {
         Some(_) => "Pass",
         None => verdict.decision.name(),
@@ -19,7 +19,7 @@ pub fn verdict(request: &Request, verdict: &Verdict, took: Duration) {
     let dry_run = if request.dry_run { "true" } else { "false" };
     let labels = [
         verdict.subject.kind.as_str(),
-        word(request.operation),
+        operation_label(request.operation),
         decision,
         dry_run,
     ];
@@ -28,13 +28,17 @@ pub fn verdict(request: &Request, verdict: &Verdict, took: Duration) {
         return;
     }
     for violation in &verdict.violations {
-        let labels = [&violation.policy, violation.word(), counted(violation)];
+        let labels = [
+            &violation.policy,
+            violation.reason_name(),
+            enforcement_label(violation),
+        ];
         metrics.count(Family::Violations, &labels);
     }
 }
 
 /// Returns the `enforcement` label of a violation.
-fn counted(violation: &Violation) -> &'static str {
+fn enforcement_label(violation: &Violation) -> &'static str {
     match (&violation.exempted_by, violation.enforcement) {
         (Some(_), _) => "Exempted",
         (None, Enforcement::Deny) => "Deny",
@@ -44,18 +48,18 @@ fn counted(violation: &Violation) -> &'static str {
 }
 
 /// Records the outcome and latency of applying backup defaults to a database.
-pub fn injection(request: &Request, injection: &Injection, took: Duration) {
+pub fn record_injection(request: &Request, injection: &Injection, elapsed: Duration) {
     let metrics = metrics();
-    metrics.observe(Family::Answers, &["mutate"], took);
+    metrics.observe(Family::Answers, &["mutate"], elapsed);
     if request.dry_run {
         return;
     }
-    let left = injection.left.as_ref();
-    let outcome = left.map_or("Injected", |left| left.why.name());
+    let skipped = injection.left.as_ref();
+    let outcome = skipped.map_or("Injected", |skipped| skipped.why.name());
     metrics.count(Family::Injections, &[&request.target.kind, outcome]);
 }
 
-fn word(operation: Operation) -> &'static str {
+fn operation_label(operation: Operation) -> &'static str {
     match operation {
         Operation::Create => "CREATE",
         Operation::Update => "UPDATE",

@@ -5,21 +5,21 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::{Family, Sample, Whose};
-use crate::policy::spec::values::Moment;
-use crate::run::advance::OVER;
+use super::{ExperimentLabels, Family, Sample};
+use crate::policy::spec::values::Rfc3339Time;
+use crate::run::advance::DURATION_OVER;
 use crate::run::spec::recovery::{RecoveryStatus, ResilienceMetrics};
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
-use crate::run::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
+use crate::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 
 /// A family, and a function that reads its value from a run's measurements.
-type Measured = (Family, fn(&ResilienceMetrics) -> Option<f64>);
+type Measurement = (Family, fn(&ResilienceMetrics) -> Option<f64>);
 
-const MEASURED: &[Measured] = &[
+const MEASUREMENTS: &[Measurement] = &[
     (Family::Detection, |it| it.time_to_detection_seconds),
     (Family::Downtime, |it| it.downtime_seconds),
-    (Family::DataLoss, |it| it.data_loss_bytes.map(float)),
-    (Family::SplitBrains, |it| it.split_brain_events.map(float)),
+    (Family::DataLoss, |it| it.data_loss_bytes.map(to_f64)),
+    (Family::SplitBrains, |it| it.split_brain_events.map(to_f64)),
     (Family::RoleChanges, |it| {
         it.role_change_seconds.map(|_| 1.0)
     }),
@@ -28,9 +28,9 @@ const MEASURED: &[Measured] = &[
 
 /// A status change of a run.
 #[derive(Debug, Clone, Copy)]
-pub struct Change<'a> {
+pub struct RunStatusChange<'a> {
     /// Labels of the run's experiment.
-    pub whose: &'a Whose,
+    pub whose: &'a ExperimentLabels,
     /// Creation time of the run.
     pub made: Timestamp,
     /// Previous status.
@@ -41,120 +41,135 @@ pub struct Change<'a> {
 
 /// Returns all samples for a status change.
 #[must_use]
-pub fn counted(change: &Change<'_>) -> Vec<Sample> {
+pub fn change_samples(change: &RunStatusChange<'_>) -> Vec<Sample> {
     let parts = [
-        phase, checks, backup, fault, aborting, reverting, end, recovery, measured, victims,
+        phase_samples,
+        check_samples,
+        backup_samples,
+        injection_samples,
+        abort_samples,
+        revert_samples,
+        outcome_samples,
+        recovery_samples,
+        measurement_samples,
+        affected_pod_samples,
     ];
     parts.iter().flat_map(|part| part(change)).collect()
 }
 
 /// Returns the tick counts for a status change of `experiment`, given by namespace and name.
 #[must_use]
-pub fn ticked(
+pub fn tick_samples(
     experiment: (&str, &str),
     before: &SanctionedExperimentStatus,
     after: &SanctionedExperimentStatus,
 ) -> Vec<Sample> {
     let missed = after.missed_ticks.saturating_sub(before.missed_ticks);
-    let mut all = vec![tick(experiment, "Missed", float(missed))];
+    let mut samples = vec![tick_sample(
+        experiment.0,
+        experiment.1,
+        "Missed",
+        to_f64(missed),
+    )];
     if let Some(handled) = after.last_handled_tick
         && before.last_handled_tick != Some(handled)
     {
         let skip = after.last_skip.as_ref().filter(|it| it.tick == handled);
         let outcome = skip.map_or("Started", |it| &it.reason);
-        all.push(tick(experiment, outcome, 1.0));
+        samples.push(tick_sample(experiment.0, experiment.1, outcome, 1.0));
     }
-    all
+    samples
 }
 
-pub(super) fn tick((namespace, name): (&str, &str), outcome: &str, number: f64) -> Sample {
-    plain(Family::Ticks, &[namespace, name, outcome], number)
+pub(super) fn tick_sample(namespace: &str, name: &str, outcome: &str, value: f64) -> Sample {
+    sample(Family::Ticks, &[namespace, name, outcome], value)
 }
 
-pub(super) fn plain(family: Family, labels: &[&str], number: f64) -> Sample {
+pub(super) fn sample(family: Family, labels: &[&str], value: f64) -> Sample {
     Sample {
         family,
         labels: labels.iter().map(|it| (*it).to_owned()).collect(),
-        number,
+        number: value,
     }
 }
 
-impl Change<'_> {
+impl RunStatusChange<'_> {
     /// Returns the outcome, if this change set it.
-    fn ended(&self) -> Option<OutcomeWord> {
+    fn new_outcome(&self) -> Option<RunOutcome> {
         self.after.outcome.filter(|_| self.before.outcome.is_none())
     }
 
     /// Returns the previous phase, if the phase changed.
-    fn left(&self) -> Option<PhaseWord> {
-        let left = self.before.phase;
-        (self.after.phase != left).then_some(left)
+    fn exited_phase(&self) -> Option<RunPhase> {
+        let exited = self.before.phase;
+        (self.after.phase != exited).then_some(exited)
     }
 
     /// Returns the reason in the new status, without its user-defined suffix.
     fn reason(&self) -> &str {
-        word(self.after.reason.as_deref().unwrap_or_default())
+        base_reason(self.after.reason.as_deref().unwrap_or_default())
     }
 
-    fn one(&self, family: Family, more: &[&str]) -> Sample {
-        self.whose.number(family, more, 1.0)
+    fn increment(&self, family: Family, extra_labels: &[&str]) -> Sample {
+        self.whose.sample(family, extra_labels, 1.0)
     }
 }
 
 /// Strips the user-defined suffix from a reason: `Probe:writes` becomes `Probe`.
-pub(super) fn word(reason: &str) -> &str {
+pub(super) fn base_reason(reason: &str) -> &str {
     reason.split(':').next().unwrap_or_default()
 }
 
 /// Returns the seconds from `from` to `until`, if that is set. Returns zero if the clock went
 /// backwards.
-pub(super) fn seconds(from: Timestamp, until: Option<Moment>) -> Option<f64> {
-    let passed = Duration::try_from(until?.0.duration_since(from));
-    Some(passed.unwrap_or_default().as_secs_f64())
+pub(super) fn seconds_between(from: Timestamp, until: Option<Rfc3339Time>) -> Option<f64> {
+    let elapsed = Duration::try_from(until?.0.duration_since(from));
+    Some(elapsed.unwrap_or_default().as_secs_f64())
 }
 
 /// Converts an integer to a Prometheus sample value.
-pub(super) fn float(number: u64) -> f64 {
+pub(super) fn to_f64(value: u64) -> f64 {
     let half = |it: u64| f64::from(u32::try_from(it).unwrap_or(u32::MAX));
-    half(number >> 32) * 4_294_967_296.0 + half(number & u64::from(u32::MAX))
+    half(value >> 32) * 4_294_967_296.0 + half(value & u64::from(u32::MAX))
 }
 
-fn phase(it: &Change<'_>) -> Vec<Sample> {
-    let Some(left) = it.left() else {
+fn phase_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
+    let Some(exited) = it.exited_phase() else {
         return Vec::new();
     };
     let since = it.before.since.map_or(it.made, |since| since.0);
-    let took = seconds(since, it.after.since);
-    let told = took.map(|took| plain(Family::PhaseTime, &[&format!("{left:?}")], took));
-    told.into_iter().collect()
+    let elapsed = seconds_between(since, it.after.since);
+    let observation =
+        elapsed.map(|elapsed| sample(Family::PhaseTime, &[&format!("{exited:?}")], elapsed));
+    observation.into_iter().collect()
 }
 
 /// Counts the final results of the pre-flight checks when the run leaves `Preflight`.
-fn checks(it: &Change<'_>) -> Vec<Sample> {
-    if it.left() != Some(PhaseWord::Preflight) {
+fn check_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
+    if it.exited_phase() != Some(RunPhase::Preflight) {
         return Vec::new();
     }
     let checks = it.after.checks.iter().map(|check| {
         let result = format!("{:?}", check.result);
-        plain(Family::Checks, &[word(&check.name), &result], 1.0)
+        sample(Family::Checks, &[base_reason(&check.name), &result], 1.0)
     });
     checks.collect()
 }
 
-fn backup(it: &Change<'_>) -> Vec<Sample> {
-    let goes_on = it.after.phase == PhaseWord::Reserving;
-    let outcome = match it.left() {
-        Some(PhaseWord::BackingUp) if goes_on => "Made",
-        Some(PhaseWord::BackingUp) if it.reason() == "BackupFailed" => "Failed",
-        Some(PhaseWord::Preflight) if goes_on && it.after.backup.is_some() => "Fresh",
+fn backup_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
+    let proceeds = it.after.phase == RunPhase::Reserving;
+    let outcome = match it.exited_phase() {
+        Some(RunPhase::BackingUp) if proceeds => "Made",
+        Some(RunPhase::BackingUp) if it.reason() == "BackupFailed" => "Failed",
+        Some(RunPhase::Preflight) if proceeds && it.after.backup.is_some() => "Fresh",
         _ => return Vec::new(),
     };
-    vec![it.one(Family::Backups, &[outcome])]
+    vec![it.increment(Family::Backups, &[outcome])]
 }
 
 /// Counts the outcome of the injection when the run leaves `Injecting`.
-fn fault(it: &Change<'_>) -> Vec<Sample> {
-    if it.left() != Some(PhaseWord::Injecting) {
+fn injection_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
+    if it.exited_phase() != Some(RunPhase::Injecting) {
         return Vec::new();
     }
     let revert = it.after.revert.as_ref();
@@ -167,92 +182,94 @@ fn fault(it: &Change<'_>) -> Vec<Sample> {
             Some(_) => "Unconfirmed",
         }
     };
-    vec![it.one(Family::Faults, &[outcome])]
+    vec![it.increment(Family::Faults, &[outcome])]
 }
 
-fn aborting(it: &Change<'_>) -> Vec<Sample> {
-    let begun = it.after.revert.as_ref();
-    let begun = begun.filter(|revert| it.before.revert.is_none() && revert.reason != OVER);
-    let told = begun.map(|revert| plain(Family::Aborts, &[word(&revert.reason)], 1.0));
-    told.into_iter().collect()
+fn abort_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
+    let started = it.after.revert.as_ref();
+    let started =
+        started.filter(|revert| it.before.revert.is_none() && revert.reason != DURATION_OVER);
+    let abort = started.map(|revert| sample(Family::Aborts, &[base_reason(&revert.reason)], 1.0));
+    abort.into_iter().collect()
 }
 
-fn reverting(it: &Change<'_>) -> Vec<Sample> {
+fn revert_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
     let Some(after) = &it.after.revert else {
         return Vec::new();
     };
     let before = it.before.revert.as_ref();
-    let mut all = Vec::new();
+    let mut samples = Vec::new();
     if after.stuck_since.is_some() && before.is_none_or(|it| it.stuck_since.is_none()) {
-        all.push(plain(Family::Reverts, &["Stuck"], 1.0));
+        samples.push(sample(Family::Reverts, &["Stuck"], 1.0));
     }
     if after.reverted_at.is_some() && before.is_none_or(|it| it.reverted_at.is_none()) {
-        all.push(plain(Family::Reverts, &["Reverted"], 1.0));
-        let took = seconds(after.requested_at.0, after.reverted_at);
-        let aborted = took.filter(|_| after.reason != OVER);
-        all.extend(aborted.map(|took| plain(Family::AbortTime, &[], took)));
+        samples.push(sample(Family::Reverts, &["Reverted"], 1.0));
+        let elapsed = seconds_between(after.requested_at.0, after.reverted_at);
+        let aborted = elapsed.filter(|_| after.reason != DURATION_OVER);
+        samples.extend(aborted.map(|elapsed| sample(Family::AbortTime, &[], elapsed)));
     }
-    all
+    samples
 }
 
-fn end(it: &Change<'_>) -> Vec<Sample> {
-    let Some(outcome) = it.ended() else {
+fn outcome_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
+    let Some(outcome) = it.new_outcome() else {
         return Vec::new();
     };
     let outcome = format!("{outcome:?}");
-    let took = seconds(it.made, it.after.since);
+    let elapsed = seconds_between(it.made, it.after.since);
     let labels = [&it.whose.fault, outcome.as_str()];
-    let took = took.map(|took| plain(Family::RunTime, &labels, took));
-    let told = [
-        it.one(Family::Runs, &[&outcome]),
-        plain(Family::Reasons, &[&outcome, it.reason()], 1.0),
+    let elapsed = elapsed.map(|elapsed| sample(Family::RunTime, &labels, elapsed));
+    let samples = [
+        it.increment(Family::Runs, &[&outcome]),
+        sample(Family::Reasons, &[&outcome, it.reason()], 1.0),
     ];
-    told.into_iter().chain(took).collect()
+    samples.into_iter().chain(elapsed).collect()
 }
 
 /// Counts the recovery outcome. A recovery that was not observed well enough yields no duration.
-fn recovery(it: &Change<'_>) -> Vec<Sample> {
-    let (Some(outcome), Some(recovery)) = (it.ended(), &it.after.recovery) else {
+fn recovery_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
+    let (Some(outcome), Some(recovery)) = (it.new_outcome(), &it.after.recovery) else {
         return Vec::new();
     };
-    if outcome == OutcomeWord::Inconclusive || recovery.last_sample.is_none() {
-        return vec![it.one(Family::Recoveries, &["Unseen"])];
+    if outcome == RunOutcome::Inconclusive || recovery.last_sample.is_none() {
+        return vec![it.increment(Family::Recoveries, &["Unseen"])];
     }
-    let good = recovery.first_good;
-    let in_time = good.is_some_and(|good| good <= recovery.deadline);
-    let word = if in_time { "InTime" } else { "Late" };
-    let took = took(recovery).map(|took| it.whose.number(Family::RecoveryTime, &[], took));
-    let told = it.one(Family::Recoveries, &[word]);
-    [told].into_iter().chain(took).collect()
+    let recovered_at = recovery.first_good;
+    let in_time = recovered_at.is_some_and(|recovered_at| recovered_at <= recovery.deadline);
+    let result = if in_time { "InTime" } else { "Late" };
+    let took =
+        recovery_seconds(recovery).map(|took| it.whose.sample(Family::RecoveryTime, &[], took));
+    let counter = it.increment(Family::Recoveries, &[result]);
+    [counter].into_iter().chain(took).collect()
 }
 
 /// Returns the upper bound of the recovery time, in seconds.
-pub(super) fn took(recovery: &RecoveryStatus) -> Option<f64> {
-    recovery.seconds.map(|it| float(it.high))
+pub(super) fn recovery_seconds(recovery: &RecoveryStatus) -> Option<f64> {
+    recovery.seconds.map(|it| to_f64(it.high))
 }
 
-fn measured(it: &Change<'_>) -> Vec<Sample> {
-    if it.ended().is_none() {
+fn measurement_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
+    if it.new_outcome().is_none() {
         return Vec::new();
     }
     let metrics = it.after.metrics.as_ref();
-    let told = MEASURED.iter().filter_map(|(family, read)| {
-        let number = metrics.and_then(read)?;
-        Some(it.whose.number(*family, &[], number))
+    let samples = MEASUREMENTS.iter().filter_map(|(family, read)| {
+        let value = metrics.and_then(read)?;
+        Some(it.whose.sample(*family, &[], value))
     });
-    let wrong = metrics.is_some_and(|it| it.data_inconsistent == Some(true))
+    let inconsistent = metrics.is_some_and(|it| it.data_inconsistent == Some(true))
         || it.reason() == "DataInconsistency";
-    let wrong = wrong.then(|| it.one(Family::Inconsistencies, &[]));
-    told.chain(wrong).collect()
+    let inconsistent = inconsistent.then(|| it.increment(Family::Inconsistencies, &[]));
+    samples.chain(inconsistent).collect()
 }
 
-fn victims(it: &Change<'_>) -> Vec<Sample> {
-    if it.ended().is_none() || it.after.injected_at.is_none() {
+fn affected_pod_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
+    if it.new_outcome().is_none() || it.after.injected_at.is_none() {
         return Vec::new();
     }
     let hit = it.after.watch.as_ref().map_or(0, |watch| watch.hit.len());
-    let aimed = it.after.pinned.as_ref().map_or(0, Vec::len);
-    let count = if hit == 0 { aimed } else { hit };
-    let count = float(u64::try_from(count).unwrap_or(u64::MAX));
-    vec![it.whose.number(Family::Victims, &[], count)]
+    let targeted = it.after.pinned.as_ref().map_or(0, Vec::len);
+    let count = if hit == 0 { targeted } else { hit };
+    let count = to_f64(u64::try_from(count).unwrap_or(u64::MAX));
+    vec![it.whose.sample(Family::Victims, &[], count)]
 }

@@ -10,43 +10,43 @@ use prometheus::{
     Counter, CounterVec, Gauge, GaugeVec, Histogram, HistogramOpts, HistogramVec, Opts, Registry,
 };
 
-use super::MOST;
-use super::table::{Kind, Row};
+use super::MAX_SERIES;
+use super::table::{FamilyInfo, MetricKind};
 
 /// Value of every label of the overflow series.
 const OTHER: &str = "other";
 
 /// All series of one family.
-pub(super) struct Series {
-    pub(super) row: &'static Row,
+pub(super) struct FamilySeries {
+    pub(super) info: &'static FamilyInfo,
     /// Existing series and their label values, keyed by the hash of the values.
-    known: Mutex<HashMap<u64, (Vec<String>, One)>>,
+    by_labels: Mutex<HashMap<u64, (Vec<String>, Metric)>>,
     /// `None` if the family's definition is invalid, which a test checks.
-    vector: Option<Vector>,
+    vector: Option<MetricVec>,
 }
 
-enum Vector {
+enum MetricVec {
     Counter(CounterVec),
     Gauge(GaugeVec),
     Histogram(HistogramVec),
 }
 
 /// A single series.
-enum One {
+enum Metric {
     Counter(Counter),
     Gauge(Gauge),
     Histogram(Histogram),
 }
 
-impl Series {
-    pub(super) fn registered(row: &'static Row, registry: &Registry) -> Self {
-        let vector = Vector::of(row).and_then(|vector| {
+impl FamilySeries {
+    pub(super) fn register(info: &'static FamilyInfo, registry: &Registry) -> Self {
+        let vector = MetricVec::new(info).and_then(|vector| {
             registry.register(vector.collector())?;
             Ok(vector)
         });
         Self {
-            row,
-            known: Mutex::default(),
+            info,
+            by_labels: Mutex::default(),
             vector: vector.ok(),
         }
     }
@@ -58,53 +58,57 @@ impl Series {
     }
 
     /// Adds `value` to a counter, sets a gauge to it, or observes it in a histogram.
-    pub(super) fn tell<L: AsRef<str> + Debug>(&self, labels: &[L], number: f64) {
+    pub(super) fn record<L: AsRef<str> + Debug>(&self, labels: &[L], value: f64) {
         // The `prometheus` crate panics on a wrong number of labels.
-        let fits = labels.len() == self.row.labels.len();
-        let Some(vector) = self.vector.as_ref().filter(|_| fits) else {
+        let count_matches = labels.len() == self.info.labels.len();
+        let Some(vector) = self.vector.as_ref().filter(|_| count_matches) else {
             return;
         };
         // Hold the lock while recording. Otherwise a series removed concurrently would be recreated
         // but not tracked.
-        let mut known = self.known();
+        let mut series = self.lock_series();
         let hash = hash(labels);
-        if let Some((_, one)) = known.get(&hash) {
-            one.tell(number);
-        } else if known.len() < MOST {
-            let one = vector.one(labels);
-            one.tell(number);
+        if let Some((_, metric)) = series.get(&hash) {
+            metric.record(value);
+        } else if series.len() < MAX_SERIES {
+            let metric = vector.get_or_create(labels);
+            metric.record(value);
             let labels = labels.iter().map(|it| it.as_ref().to_owned());
-            known.insert(hash, (labels.collect(), one));
+            series.insert(hash, (labels.collect(), metric));
         } else {
-            vector.one(&vec![OTHER; labels.len()]).tell(number);
+            vector
+                .get_or_create(&vec![OTHER; labels.len()])
+                .record(value);
         }
     }
 
     /// Removes all series.
     pub(super) fn clear(&self) {
-        let mut known = self.known();
-        known.clear();
+        let mut series = self.lock_series();
+        series.clear();
         match &self.vector {
-            Some(Vector::Counter(all)) => all.reset(),
-            Some(Vector::Gauge(all)) => all.reset(),
-            Some(Vector::Histogram(all)) => all.reset(),
+            Some(MetricVec::Counter(vector)) => vector.reset(),
+            Some(MetricVec::Gauge(vector)) => vector.reset(),
+            Some(MetricVec::Histogram(vector)) => vector.reset(),
             None => {}
         }
     }
 
     /// Removes the series for which `should_keep` returns false.
-    pub(super) fn retain(&self, mut stays: impl FnMut(&[String]) -> bool) {
-        self.known().retain(|_, (labels, _)| {
-            let stays = stays(labels);
-            if let (false, Some(vector)) = (stays, &self.vector) {
+    pub(super) fn retain(&self, mut should_keep: impl FnMut(&[String]) -> bool) {
+        self.lock_series().retain(|_, (labels, _)| {
+            let should_keep = should_keep(labels);
+            if let (false, Some(vector)) = (should_keep, &self.vector) {
                 vector.remove(labels);
             }
-            stays
+            should_keep
         });
     }
 
-    fn known(&self) -> MutexGuard<'_, HashMap<u64, (Vec<String>, One)>> {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock_series(&self) -> MutexGuard<'_, HashMap<u64, (Vec<String>, Metric)>> {
+        self.by_labels
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -116,56 +120,58 @@ fn hash<L: AsRef<str>>(labels: &[L]) -> u64 {
     hasher.finish()
 }
 
-impl Vector {
-    fn of(row: &Row) -> prometheus::Result<Self> {
-        let opts = Opts::new(row.name, row.help);
-        Ok(match row.kind {
-            Kind::Counter => Self::Counter(CounterVec::new(opts, row.labels)?),
-            Kind::Gauge | Kind::ByLeader => Self::Gauge(GaugeVec::new(opts, row.labels)?),
-            Kind::Histogram(buckets) => {
+impl MetricVec {
+    fn new(info: &FamilyInfo) -> prometheus::Result<Self> {
+        let opts = Opts::new(info.name, info.help);
+        Ok(match info.kind {
+            MetricKind::Counter => Self::Counter(CounterVec::new(opts, info.labels)?),
+            MetricKind::Gauge | MetricKind::ByLeader => {
+                Self::Gauge(GaugeVec::new(opts, info.labels)?)
+            }
+            MetricKind::Histogram(buckets) => {
                 let opts = HistogramOpts::from(opts).buckets(buckets.to_vec());
-                Self::Histogram(HistogramVec::new(opts, row.labels)?)
+                Self::Histogram(HistogramVec::new(opts, info.labels)?)
             }
         })
     }
 
     fn collector(&self) -> Box<dyn Collector> {
         match self {
-            Self::Counter(all) => Box::new(all.clone()),
-            Self::Gauge(all) => Box::new(all.clone()),
-            Self::Histogram(all) => Box::new(all.clone()),
+            Self::Counter(vector) => Box::new(vector.clone()),
+            Self::Gauge(vector) => Box::new(vector.clone()),
+            Self::Histogram(vector) => Box::new(vector.clone()),
         }
     }
 
     /// Returns the series with these labels, creating it if necessary.
-    fn one<L: AsRef<str> + Debug>(&self, labels: &[L]) -> One {
+    fn get_or_create<L: AsRef<str> + Debug>(&self, labels: &[L]) -> Metric {
         match self {
-            Self::Counter(all) => One::Counter(all.with_label_values(labels)),
-            Self::Gauge(all) => One::Gauge(all.with_label_values(labels)),
-            Self::Histogram(all) => One::Histogram(all.with_label_values(labels)),
+            Self::Counter(vector) => Metric::Counter(vector.with_label_values(labels)),
+            Self::Gauge(vector) => Metric::Gauge(vector.with_label_values(labels)),
+            Self::Histogram(vector) => Metric::Histogram(vector.with_label_values(labels)),
         }
     }
 
     fn remove(&self, labels: &[String]) {
         // The only error is that the series does not exist, which is the goal.
         let _ = match self {
-            Self::Counter(all) => all.remove_label_values(labels),
-            Self::Gauge(all) => all.remove_label_values(labels),
-            Self::Histogram(all) => all.remove_label_values(labels),
+            Self::Counter(vector) => vector.remove_label_values(labels),
+            Self::Gauge(vector) => vector.remove_label_values(labels),
+            Self::Histogram(vector) => vector.remove_label_values(labels),
         };
     }
 }
 
-impl One {
-    fn tell(&self, number: f64) {
+impl Metric {
+    fn record(&self, value: f64) {
         match self {
             // A decreasing counter would look like a restart.
-            Self::Counter(one) if number >= 0.0 => one.inc_by(number),
+            Self::Counter(metric) if value >= 0.0 => metric.inc_by(value),
             Self::Counter(_) => {}
-            Self::Gauge(one) => one.set(number),
+            Self::Gauge(metric) => metric.set(value),
             // NaN creates the series without an observation.
-            Self::Histogram(_) if number.is_nan() => {}
-            Self::Histogram(one) => one.observe(number),
+            Self::Histogram(_) if value.is_nan() => {}
+            Self::Histogram(metric) => metric.observe(value),
         }
     }
 }

@@ -9,7 +9,7 @@ use super::exemplars::Exemplars;
 
 /// Metrics exposition format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Format {
+pub enum ExpositionFormat {
     /// Prometheus text format.
     Classic,
     /// OpenMetrics 1.0.
@@ -17,14 +17,15 @@ pub enum Format {
 }
 
 /// Media type of OpenMetrics.
-const OPEN: &str = "application/openmetrics-text";
+const OPENMETRICS_MEDIA_TYPE: &str = "application/openmetrics-text";
 
-impl Format {
+impl ExpositionFormat {
     /// Chooses the format for an `Accept` header: OpenMetrics if it is listed.
     #[must_use]
-    pub fn accepted(accept: &str) -> Self {
-        let named = |range: &str| range.split(';').next().map(str::trim) == Some(OPEN);
-        if accept.split(',').any(named) {
+    pub fn negotiate(accept: &str) -> Self {
+        let is_openmetrics =
+            |range: &str| range.split(';').next().map(str::trim) == Some(OPENMETRICS_MEDIA_TYPE);
+        if accept.split(',').any(is_openmetrics) {
             Self::Open
         } else {
             Self::Classic
@@ -42,19 +43,19 @@ impl Format {
 }
 
 /// Converts the Prometheus text format to OpenMetrics and appends exemplars to buckets.
-pub(super) fn open(page: &str, exemplars: &Exemplars) -> String {
-    let mut text = String::with_capacity(page.len() + page.len() / 16);
-    for line in page.lines() {
+pub(super) fn to_openmetrics(exposition: &str, exemplars: &Exemplars) -> String {
+    let mut text = String::with_capacity(exposition.len() + exposition.len() / 16);
+    for line in exposition.lines() {
         // Writing to a `String` cannot fail.
-        let _ = match (about(line), bucket(line)) {
-            (Some((word, name, rest)), _) => {
+        let _ = match (split_metadata(line), split_bucket(line)) {
+            (Some((keyword, name, rest)), _) => {
                 let name = name.strip_suffix("_total").unwrap_or(name);
-                writeln!(text, "# {word} {name} {rest}")
+                writeln!(text, "# {keyword} {name} {rest}")
             }
             (None, Some((series, bound, after))) => {
-                let whole = bound.bytes().all(|it| it.is_ascii_digit());
-                let point = if whole { ".0" } else { "" };
-                let exemplar = exemplars.behind(series, bound);
+                let is_integer = bound.bytes().all(|it| it.is_ascii_digit());
+                let point = if is_integer { ".0" } else { "" };
+                let exemplar = exemplars.suffix(series, bound);
                 writeln!(text, "{series}le=\"{bound}{point}{after}{exemplar}")
             }
             (None, None) => writeln!(text, "{line}"),
@@ -66,21 +67,21 @@ pub(super) fn open(page: &str, exemplars: &Exemplars) -> String {
 
 /// Splits a `# HELP` or `# TYPE` line into keyword, family name and remainder. OpenMetrics omits
 /// `_total` from the family name of a counter.
-fn about(line: &str) -> Option<(&str, &str, &str)> {
-    let (word, rest) = line.strip_prefix("# ")?.split_once(' ')?;
+fn split_metadata(line: &str) -> Option<(&str, &str, &str)> {
+    let (keyword, rest) = line.strip_prefix("# ")?.split_once(' ')?;
     let (name, rest) = rest.split_once(' ')?;
-    Some((word, name, rest))
+    Some((keyword, name, rest))
 }
 
 /// Splits a bucket line into series, upper bound and remainder. OpenMetrics requires a decimal
 /// point in the bound.
-fn bucket(line: &str) -> Option<(&str, &str, &str)> {
+fn split_bucket(line: &str) -> Option<(&str, &str, &str)> {
     // `le` is the last label. Earlier label values may contain anything.
     let (series, rest) = line.rsplit_once("le=\"")?;
     let length = rest.find('"')?;
     let (bound, after) = rest.split_at_checked(length)?;
-    let is_one = !bound.is_empty() && after.starts_with("\"} ") && series.ends_with(['{', ',']);
-    is_one.then_some((series, bound, after))
+    let is_bucket = !bound.is_empty() && after.starts_with("\"} ") && series.ends_with(['{', ',']);
+    is_bucket.then_some((series, bound, after))
 }
 
 #[cfg(test)]
@@ -91,24 +92,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_scraper_gets_what_it_asks_for() {
+    fn format_follows_accept_header() {
         let prometheus = "application/openmetrics-text;version=1.0.0,\
             application/openmetrics-text;version=0.0.1;q=0.75,text/plain;version=0.0.4;q=0.5,*/*;q=0.1";
         let rows = [
-            (prometheus, Format::Open),
-            ("text/plain, application/openmetrics-text", Format::Open),
-            ("text/plain;version=0.0.4", Format::Classic),
-            ("*/*", Format::Classic),
-            ("", Format::Classic),
+            (prometheus, ExpositionFormat::Open),
+            (
+                "text/plain, application/openmetrics-text",
+                ExpositionFormat::Open,
+            ),
+            ("text/plain;version=0.0.4", ExpositionFormat::Classic),
+            ("*/*", ExpositionFormat::Classic),
+            ("", ExpositionFormat::Classic),
         ];
         for (accept, expected) in rows {
-            assert_eq!(Format::accepted(accept), expected, "{accept}");
+            assert_eq!(ExpositionFormat::negotiate(accept), expected, "{accept}");
         }
     }
 
     #[test]
-    fn counters_buckets_and_the_end_are_as_openmetrics_wants_them() {
-        let page = "\
+    fn counters_buckets_and_eof_follow_openmetrics() {
+        let exposition = "\
 # HELP a_total How often.
 # TYPE a_total counter
 a_total{why=\"le=\\\"5\\\"\"} 2
@@ -129,22 +133,22 @@ b_seconds_bucket{x=\"y\",le=\"300.0\"} 1
 b_seconds_bucket{x=\"y\",le=\"+Inf\"} 1
 # EOF
 ";
-        assert_eq!(open(page, &Exemplars::default()), expected);
+        assert_eq!(to_openmetrics(exposition, &Exemplars::default()), expected);
     }
 
     #[test]
-    fn the_newest_trace_of_a_bucket_stands_behind_it() {
+    fn bucket_has_newest_trace_as_exemplar() {
         let metrics = Metrics::default();
         for (millis, trace) in [(3, "old"), (4, "new"), (2000, "slow")] {
-            let took = Duration::from_millis(millis);
-            metrics.observe(Family::Answers, &["validate"], took);
-            metrics.exemplify((Family::Answers, &["validate"]), took, trace);
+            let elapsed = Duration::from_millis(millis);
+            metrics.observe(Family::Answers, &["validate"], elapsed);
+            metrics.add_exemplar(Family::Answers, &["validate"], elapsed, trace);
         }
-        let page = metrics.page_as(Format::Open);
-        let behind = |bound: &str| {
+        let exposition = metrics.encode_as(ExpositionFormat::Open);
+        let exemplar_of = |bound: &str| {
             let family = "firebreak_admission_duration_seconds_bucket";
             let series = format!("{family}{{webhook=\"validate\",le=\"{bound}\"}} ");
-            let mut lines = page.lines();
+            let mut lines = exposition.lines();
             let line = lines.find_map(|it| it.strip_prefix(&series)).unwrap();
             line.split(' ')
                 .skip(1)
@@ -152,9 +156,9 @@ b_seconds_bucket{x=\"y\",le=\"+Inf\"} 1
                 .collect::<Vec<_>>()
                 .join(" ")
         };
-        assert_eq!(behind("0.005"), "# {trace_id=\"new\"} 0.004");
-        assert_eq!(behind("+Inf"), "# {trace_id=\"slow\"} 2");
-        assert_eq!(behind("0.01"), "");
-        assert!(!metrics.page().contains("trace_id"));
+        assert_eq!(exemplar_of("0.005"), "# {trace_id=\"new\"} 0.004");
+        assert_eq!(exemplar_of("+Inf"), "# {trace_id=\"slow\"} 2");
+        assert_eq!(exemplar_of("0.01"), "");
+        assert!(!metrics.encode().contains("trace_id"));
     }
 }

@@ -1,12 +1,12 @@
 //! Initializes the counters of experiments to zero. Prometheus sees no increase in a series that
 //! first appears with a non-zero value, and most failures happen only once.
 
-use super::gauges::PHASES;
-use super::runs::{plain, tick};
-use super::{Family, Sample, Whose};
+use super::gauges::OPEN_PHASES;
+use super::runs::{sample, tick_sample};
+use super::{ExperimentLabels, Family, Sample};
 
 /// Abort reasons that give a run the outcome `Aborted`.
-const ABORTED: &[&str] = &[
+const ABORT_REASONS: &[&str] = &[
     "Blackout",
     "Blind",
     "CollateralDamage",
@@ -29,10 +29,10 @@ const ABORTED: &[&str] = &[
 ];
 
 /// Abort reasons that give a run a different outcome.
-const OTHERWISE: &[&str] = &["InjectionUnconfirmed", "SplitBrain", "StatusTampered"];
+const OTHER_ABORT_REASONS: &[&str] = &["InjectionUnconfirmed", "SplitBrain", "StatusTampered"];
 
 /// Run outcomes and their possible reasons.
-const ENDS: &[(&str, &[&str])] = &[
+const OUTCOME_REASONS: &[(&str, &[&str])] = &[
     ("Passed", &["Recovered"]),
     (
         "Failed",
@@ -44,7 +44,7 @@ const ENDS: &[(&str, &[&str])] = &[
             "SplitBrain",
         ],
     ),
-    ("Aborted", ABORTED),
+    ("Aborted", ABORT_REASONS),
     ("Inconclusive", &["InjectionUnconfirmed", "ObservationGap"]),
     (
         "Skipped",
@@ -89,7 +89,7 @@ const ENDS: &[(&str, &[&str])] = &[
 ];
 
 /// Per-experiment counters and the values of their `outcome` label.
-const OF_EACH: &[(Family, &[&str])] = &[
+const EXPERIMENT_COUNTERS: &[(Family, &[&str])] = &[
     (Family::Backups, &["Made", "Fresh", "Failed"]),
     (Family::Recoveries, &["InTime", "Late", "Unseen"]),
     (
@@ -106,7 +106,7 @@ const OF_EACH: &[(Family, &[&str])] = &[
 ];
 
 /// Per-experiment histograms.
-const TIMES: [Family; 3] = [
+const EXPERIMENT_HISTOGRAMS: [Family; 3] = [
     Family::RecoveryTime,
     Family::Detection,
     Family::RoleChangeTime,
@@ -114,39 +114,48 @@ const TIMES: [Family; 3] = [
 
 /// Returns empty samples for all counters and histograms of an experiment.
 #[must_use]
-pub fn of(whose: &Whose) -> Vec<Sample> {
-    let each = OF_EACH.iter().flat_map(|(family, words)| match words {
-        [] => vec![whose.number(*family, &[], 0.0)],
-        words => {
-            let of = |word: &&str| whose.number(*family, &[word], 0.0);
-            words.iter().map(of).collect()
-        }
-    });
-    let ends = ENDS.iter().flat_map(|(outcome, _)| {
-        let labels = [&whose.fault, *outcome];
+pub fn experiment_zeros(experiment: &ExperimentLabels) -> Vec<Sample> {
+    let counters = EXPERIMENT_COUNTERS
+        .iter()
+        .flat_map(|(family, outcomes)| match outcomes {
+            [] => vec![experiment.sample(*family, &[], 0.0)],
+            outcomes => {
+                let to_sample = |label: &&str| experiment.sample(*family, &[label], 0.0);
+                outcomes.iter().map(to_sample).collect()
+            }
+        });
+    let finished = OUTCOME_REASONS.iter().flat_map(|(outcome, _)| {
+        let labels = [&experiment.fault, *outcome];
         [
-            whose.number(Family::Runs, &[outcome], 0.0),
-            plain(Family::RunTime, &labels, f64::NAN),
+            experiment.sample(Family::Runs, &[outcome], 0.0),
+            sample(Family::RunTime, &labels, f64::NAN),
         ]
     });
-    let times = TIMES.map(|family| whose.number(family, &[], f64::NAN));
-    let named = (whose.namespace.as_str(), whose.experiment.as_str());
-    let ticks = ["Started", "Missed"].map(|outcome| tick(named, outcome, 0.0));
-    each.chain(ends).chain(times).chain(ticks).collect()
+    let histograms = EXPERIMENT_HISTOGRAMS.map(|family| experiment.sample(family, &[], f64::NAN));
+    let key = (
+        experiment.namespace.as_str(),
+        experiment.experiment.as_str(),
+    );
+    let ticks = ["Started", "Missed"].map(|outcome| tick_sample(key.0, key.1, outcome, 0.0));
+    counters
+        .chain(finished)
+        .chain(histograms)
+        .chain(ticks)
+        .collect()
 }
 
 /// Returns empty samples for the counters and histograms that all experiments share.
 #[must_use]
-pub fn of_all() -> Vec<Sample> {
-    let aborts = ABORTED.iter().chain(OTHERWISE);
-    let aborts = aborts.map(|it| plain(Family::Aborts, &[it], 0.0));
-    let ends = ENDS.iter().flat_map(|(outcome, reasons)| {
-        let of = |reason: &&str| plain(Family::Reasons, &[outcome, reason], 0.0);
-        reasons.iter().map(of)
+pub fn global_zeros() -> Vec<Sample> {
+    let aborts = ABORT_REASONS.iter().chain(OTHER_ABORT_REASONS);
+    let aborts = aborts.map(|it| sample(Family::Aborts, &[it], 0.0));
+    let finished = OUTCOME_REASONS.iter().flat_map(|(outcome, reasons)| {
+        let to_sample = |reason: &&str| sample(Family::Reasons, &[outcome, reason], 0.0);
+        reasons.iter().map(to_sample)
     });
-    let reverts = ["Reverted", "Stuck"].map(|it| plain(Family::Reverts, &[it], 0.0));
-    let phases = PHASES.map(|it| plain(Family::PhaseTime, &[&format!("{it:?}")], f64::NAN));
-    let aborting = [plain(Family::AbortTime, &[], f64::NAN)];
-    let counts = aborts.chain(ends).chain(reverts);
-    counts.chain(phases).chain(aborting).collect()
+    let reverts = ["Reverted", "Stuck"].map(|it| sample(Family::Reverts, &[it], 0.0));
+    let phases = OPEN_PHASES.map(|it| sample(Family::PhaseTime, &[&format!("{it:?}")], f64::NAN));
+    let abort_latency = [sample(Family::AbortTime, &[], f64::NAN)];
+    let counts = aborts.chain(finished).chain(reverts);
+    counts.chain(phases).chain(abort_latency).collect()
 }

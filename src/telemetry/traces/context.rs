@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 /// Trace ID, span ID and sampling flag of a span.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Context {
+pub struct SpanContext {
     /// Trace ID.
     pub trace: u128,
     /// Span ID.
@@ -13,10 +13,10 @@ pub struct Context {
     pub sampled: bool,
 }
 
-impl Context {
+impl SpanContext {
     /// Parses a `traceparent` header. Returns `None` if it is invalid.
     #[must_use]
-    pub fn read(header: &str) -> Option<Self> {
+    pub fn parse(header: &str) -> Option<Self> {
         let mut parts = header.split('-');
         let mut part = |length: usize| {
             let digit = |it: u8| matches!(it, b'0'..=b'9' | b'a'..=b'f');
@@ -27,18 +27,18 @@ impl Context {
         let (trace, span) = (part(32)?, part(16)?);
         let flags = u8::from_str_radix(part(2)?, 16).ok()?;
         // Future versions may append fields.
-        let known = version != "ff" && (version != "00" || parts.next().is_none());
+        let is_supported = version != "ff" && (version != "00" || parts.next().is_none());
         let context = Self {
             trace: u128::from_str_radix(trace, 16).ok()?,
             span: u64::from_str_radix(span, 16).ok()?,
             sampled: flags & 1 == 1,
         };
-        (known && context.trace != 0 && context.span != 0).then_some(context)
+        (is_supported && context.trace != 0 && context.span != 0).then_some(context)
     }
 
     /// Creates a child of `parent`, or the root of a new trace.
     #[must_use]
-    pub fn below(parent: Option<Self>) -> Self {
+    pub fn child_of(parent: Option<Self>) -> Self {
         Self {
             trace: parent.map_or_else(|| fastrand::u128(1..), |it| it.trace),
             span: fastrand::u64(1..),
@@ -49,14 +49,14 @@ impl Context {
     /// Returns the root span of a run. The trace ID is the run's UID, so the next leader continues
     /// the same trace and users can find it. Returns `None` if `uid` is not a UUID.
     #[must_use]
-    pub fn of_run(uid: &str) -> Option<Self> {
+    pub fn for_run(uid: &str) -> Option<Self> {
         let digits = uid.replace('-', "");
         let trace = u128::from_str_radix(&digits, 16).ok();
         let trace = trace.filter(|it| digits.len() == 32 && *it != 0)?;
-        let last = u64::try_from(trace & u128::from(u64::MAX)).ok()?;
+        let low_bits = u64::try_from(trace & u128::from(u64::MAX)).ok()?;
         Some(Self {
             trace,
-            span: last.max(1),
+            span: low_bits.max(1),
             sampled: true,
         })
     }
@@ -78,19 +78,22 @@ mod tests {
     const HEADER: &str = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
     #[test]
-    fn the_header_of_the_specification_is_read() {
-        let found = Context::read(HEADER).unwrap();
-        assert_eq!(found.trace_id(), "0af7651916cd43dd8448eb211c80319c");
-        assert_eq!((found.span, found.sampled), (0xb7ad_6b71_6920_3331, true));
-        let unkept = Context::read(&HEADER.replace("-01", "-00")).unwrap();
-        assert!(!unkept.sampled && !Context::below(Some(unkept)).sampled);
+    fn w3c_example_header_is_parsed() {
+        let context = SpanContext::parse(HEADER).unwrap();
+        assert_eq!(context.trace_id(), "0af7651916cd43dd8448eb211c80319c");
+        assert_eq!(
+            (context.span, context.sampled),
+            (0xb7ad_6b71_6920_3331, true)
+        );
+        let unsampled = SpanContext::parse(&HEADER.replace("-01", "-00")).unwrap();
+        assert!(!unsampled.sampled && !SpanContext::child_of(Some(unsampled)).sampled);
         let later = HEADER.replace("00-0", "01-0") + "-more";
-        assert_eq!(Context::read(&later), Some(found));
+        assert_eq!(SpanContext::parse(&later), Some(context));
     }
 
     #[test]
-    fn what_is_no_such_header_begins_a_trace() {
-        let wrong = [
+    fn invalid_headers_are_ignored() {
+        let invalid = [
             String::new(),
             HEADER.to_uppercase(),
             format!("{HEADER}-more"),
@@ -98,16 +101,16 @@ mod tests {
             HEADER.replace("b7ad6b7169203331", "0000000000000000"),
             HEADER.replace("0af7", "+af7"),
         ];
-        for header in wrong {
-            assert_eq!(Context::read(&header), None, "{header}");
+        for header in invalid {
+            assert_eq!(SpanContext::parse(&header), None, "{header}");
         }
     }
 
     #[test]
-    fn the_trace_of_a_run_has_its_number() {
+    fn trace_id_of_run_is_its_uid() {
         let uid = "0af76519-16cd-43dd-8448-eb211c80319c";
-        let found = Context::of_run(uid).unwrap();
-        assert_eq!(found.trace_id(), uid.replace('-', ""));
-        assert_eq!(Context::of_run("uid-1"), None);
+        let context = SpanContext::for_run(uid).unwrap();
+        assert_eq!(context.trace_id(), uid.replace('-', ""));
+        assert_eq!(SpanContext::for_run("uid-1"), None);
     }
 }

@@ -14,37 +14,37 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::{sleep, timeout};
 
-pub use context::Context;
+pub use context::SpanContext;
 pub use otlp::Span;
-pub use spans::{injection, run, verdict};
+pub use spans::{trace_injection, trace_run, trace_verdict};
 
 use crate::k8s::Task;
 use crate::tls::http_client::fetch;
 
 /// Capacity of the span queue.
-const MOST: usize = 2048;
+const MAX_QUEUED_SPANS: usize = 2048;
 /// Time for which spans are collected into one batch.
-const GATHERING: Duration = Duration::from_secs(1);
+const BATCH_DELAY: Duration = Duration::from_secs(1);
 /// Timeout for exporting one batch.
-const PATIENCE: Duration = Duration::from_secs(10);
+const EXPORT_TIMEOUT: Duration = Duration::from_secs(10);
 
-static TRACES: OnceLock<Traces> = OnceLock::new();
+static EXPORTER: OnceLock<SpanExporter> = OnceLock::new();
 
 /// Sending side of the span queue.
 #[derive(Debug, Clone)]
-pub struct Traces(mpsc::Sender<Span>);
+pub struct SpanExporter(mpsc::Sender<Span>);
 
-impl Traces {
+impl SpanExporter {
     /// Creates an exporter for `endpoint`, and the task that sends its spans.
     #[must_use]
-    pub fn to(endpoint: &str) -> (Self, Task) {
-        let (sender, spans) = mpsc::channel(MOST);
+    pub fn new(endpoint: &str) -> (Self, Task) {
+        let (sender, spans) = mpsc::channel(MAX_QUEUED_SPANS);
         let address = format!("{}/v1/traces", endpoint.trim_end_matches('/'));
-        (Self(sender), Box::pin(send(address, spans)))
+        (Self(sender), Box::pin(export_loop(address, spans)))
     }
 
     /// Queues a span, or drops it if the queue is full.
-    pub fn tell(&self, span: Span) {
+    pub fn export(&self, span: Span) {
         // Losing a span is better than delaying a response.
         let _ = self.0.try_send(span);
     }
@@ -53,55 +53,55 @@ impl Traces {
 /// Installs the process-wide exporter for `endpoint` and returns its long-running task.
 #[must_use]
 pub fn start(endpoint: &str) -> Task {
-    let (traces, sending) = Traces::to(endpoint);
-    match TRACES.set(traces) {
-        Ok(()) => sending,
+    let (exporter, task) = SpanExporter::new(endpoint);
+    match EXPORTER.set(exporter) {
+        Ok(()) => task,
         Err(_) => Box::pin(pending()),
     }
 }
 
 /// Whether tracing is enabled.
 #[must_use]
-pub fn are_sent() -> bool {
-    TRACES.get().is_some()
+pub fn is_enabled() -> bool {
+    EXPORTER.get().is_some()
 }
 
-fn tell(span: Span) {
-    if let Some(traces) = TRACES.get() {
-        traces.tell(span);
+fn export(span: Span) {
+    if let Some(exporter) = EXPORTER.get() {
+        exporter.export(span);
     }
 }
 
-async fn send(address: String, mut spans: mpsc::Receiver<Span>) {
-    let mut is_away = false;
+async fn export_loop(address: String, mut spans: mpsc::Receiver<Span>) {
+    let mut is_down = false;
     while let Some(first) = spans.recv().await {
-        sleep(GATHERING).await;
+        sleep(BATCH_DELAY).await;
         let mut batch = vec![first];
         while let Ok(span) = spans.try_recv() {
             batch.push(span);
         }
-        let sent = timeout(PATIENCE, post(&address, &batch)).await;
+        let sent = timeout(EXPORT_TIMEOUT, post(&address, &batch)).await;
         let sent = sent.unwrap_or_else(|_| Err("export timed out".to_owned()));
         // Log only state changes, because the collector may be down for days.
-        match (&sent, is_away) {
+        match (&sent, is_down) {
             (Err(error), false) => {
                 tracing::warn!(address, error, "failed to export spans to the collector")
             }
             (Ok(()), true) => tracing::info!(address, "resumed exporting spans to the collector"),
             (Err(_), true) | (Ok(()), false) => {}
         }
-        is_away = sent.is_err();
+        is_down = sent.is_err();
     }
     pending::<()>().await;
 }
 
 async fn post(address: &str, spans: &[Span]) -> Result<(), String> {
     let request = http::Request::post(address).header("content-type", "application/json");
-    let answer = fetch(request, otlp::batch(spans), None).await?;
-    if answer.status.is_success() {
+    let response = fetch(request, otlp::encode_batch(spans), None).await?;
+    if response.status.is_success() {
         Ok(())
     } else {
-        Err(format!("the collector returned {}", answer.status))
+        Err(format!("the collector returned {}", response.status))
     }
 }
 
@@ -112,14 +112,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_collector_that_is_away_keeps_nobody_waiting() {
+    fn unavailable_collector_does_not_block() {
         // The export task never runs, so the queue is never drained.
-        let (traces, _sending) = Traces::to("http://127.0.0.1:1");
-        for _ in 0..3 * MOST {
-            let context = Context::below(None);
+        let (exporter, _task) = SpanExporter::new("http://127.0.0.1:1");
+        for _ in 0..3 * MAX_QUEUED_SPANS {
+            let context = SpanContext::child_of(None);
             let now = Timestamp::UNIX_EPOCH;
-            traces.tell(Span::new("review", (context, None), (now, now)));
+            exporter.export(Span::with_context("review", context, None, now, now));
         }
-        assert_eq!(traces.0.capacity(), 0);
+        assert_eq!(exporter.0.capacity(), 0);
     }
 }

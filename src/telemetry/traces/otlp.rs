@@ -3,95 +3,100 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::Context;
+use super::SpanContext;
 
 /// A finished span.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Span {
     name: String,
-    context: Context,
-    parent: Option<Context>,
-    begun: Timestamp,
-    ended: Timestamp,
-    said: Vec<(&'static str, String)>,
-    answers: bool,
+    context: SpanContext,
+    parent: Option<SpanContext>,
+    start: Timestamp,
+    end: Timestamp,
+    attributes: Vec<(&'static str, String)>,
+    is_server: bool,
 }
 
 impl Span {
     /// Creates a span from its context, its parent, and its start and end times.
     #[must_use]
-    pub fn new(
+    pub fn with_context(
         name: impl Into<String>,
-        (context, parent): (Context, Option<Context>),
-        (begun, ended): (Timestamp, Timestamp),
+        context: SpanContext,
+        parent: Option<SpanContext>,
+        start: Timestamp,
+        end: Timestamp,
     ) -> Self {
         Self {
             name: name.into(),
             context,
             parent,
-            begun,
-            ended,
-            said: Vec::new(),
-            answers: false,
+            start,
+            end,
+            attributes: Vec::new(),
+            is_server: false,
         }
     }
 
     /// Sets the attributes, omitting those with empty values.
     #[must_use]
-    pub fn saying(mut self, said: Vec<(&'static str, String)>) -> Self {
-        self.said = said;
-        self.said.retain(|(_, text)| !text.is_empty());
+    pub fn with_attributes(mut self, attributes: Vec<(&'static str, String)>) -> Self {
+        self.attributes = attributes;
+        self.attributes.retain(|(_, value)| !value.is_empty());
         self
     }
 
     /// Marks the span as a server span, which handles a request.
     #[must_use]
-    pub fn answering(mut self) -> Self {
-        self.answers = true;
+    pub fn server_kind(mut self) -> Self {
+        self.is_server = true;
         self
     }
 }
 
 /// Encodes the body of an export request.
-pub(super) fn batch(spans: &[Span]) -> Vec<u8> {
+pub(super) fn encode_batch(spans: &[Span]) -> Vec<u8> {
     let version = env!("CARGO_PKG_VERSION");
     // Kubernetes sets this to the pod name.
     let host = std::env::var("HOSTNAME").unwrap_or_default();
-    let about = [
+    let resource = [
         ("service.name", "firebreak"),
         ("service.version", version),
         ("service.instance.id", &host),
     ];
-    let about: Vec<Value> = about
+    let resource: Vec<Value> = resource
         .iter()
-        .map(|(key, text)| attribute(key, text))
+        .map(|(key, value)| attribute(key, value))
         .collect();
     let batch = json!({"resourceSpans": [{
-        "resource": {"attributes": about},
+        "resource": {"attributes": resource},
         "scopeSpans": [{
             "scope": {"name": "firebreak", "version": version},
-            "spans": spans.iter().map(span).collect::<Vec<_>>(),
+            "spans": spans.iter().map(encode_span).collect::<Vec<_>>(),
         }],
     }]});
     batch.to_string().into_bytes()
 }
 
-fn attribute(key: &str, text: &str) -> Value {
-    json!({"key": key, "value": {"stringValue": text}})
+fn attribute(key: &str, value: &str) -> Value {
+    json!({"key": key, "value": {"stringValue": value}})
 }
 
-fn span(it: &Span) -> Value {
+fn encode_span(it: &Span) -> Value {
     // OTLP span kinds: 1 is internal, 2 is server.
-    let kind = if it.answers { 2 } else { 1 };
-    let said = it.said.iter().map(|(key, text)| attribute(key, text));
+    let kind = if it.is_server { 2 } else { 1 };
+    let attributes = it
+        .attributes
+        .iter()
+        .map(|(key, value)| attribute(key, value));
     let mut span = json!({
         "traceId": it.context.trace_id(),
         "spanId": format!("{:016x}", it.context.span),
         "name": it.name,
         "kind": kind,
-        "startTimeUnixNano": it.begun.as_nanosecond().to_string(),
-        "endTimeUnixNano": it.ended.as_nanosecond().to_string(),
-        "attributes": said.collect::<Vec<_>>(),
+        "startTimeUnixNano": it.start.as_nanosecond().to_string(),
+        "endTimeUnixNano": it.end.as_nanosecond().to_string(),
+        "attributes": attributes.collect::<Vec<_>>(),
     });
     if let Some(parent) = &it.parent {
         span["parentSpanId"] = json!(format!("{:016x}", parent.span));

@@ -5,67 +5,70 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::{Context, Span, are_sent, tell};
+use super::{Span, SpanContext, export, is_enabled};
 use crate::backup::Injection;
 use crate::judge::Verdict;
 use crate::policy::Violation;
 use crate::request::Request;
-use crate::run::pin::RUN_UID;
-use crate::run::spec::status::{ExperimentRunStatus, PhaseWord};
+use crate::run::pin::RUN_UID_LABEL;
+use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
 use crate::telemetry::metrics::{Family, metrics};
 
 /// The caller's span, the UID of the review, and the request.
-pub(super) type Asked<'a> = (Option<Context>, &'a str, &'a Request);
+pub(super) type TracedRequest<'a> = (Option<SpanContext>, &'a str, &'a Request);
 
 /// Exports the span of a verdict.
-pub fn verdict(asked: Asked<'_>, verdict: &Verdict, took: Duration) {
-    let reasons = verdict.violations.iter().map(Violation::word);
-    let said = || {
+pub fn trace_verdict(traced: TracedRequest<'_>, verdict: &Verdict, elapsed: Duration) {
+    let reasons = verdict.violations.iter().map(Violation::reason_name);
+    let attributes = || {
         vec![
             ("decision", verdict.decision.name().to_owned()),
             ("reasons", reasons.collect::<Vec<_>>().join(",")),
             ("passed", verdict.passed.unwrap_or_default().to_owned()),
         ]
     };
-    review("validate", asked, took, said);
+    trace_review("validate", traced, elapsed, attributes);
 }
 
 /// Exports the span of applying backup defaults to a database.
-pub fn injection(asked: Asked<'_>, injection: &Injection, took: Duration) {
-    let left = injection.left.as_ref();
-    let said = || {
+pub fn trace_injection(traced: TracedRequest<'_>, injection: &Injection, elapsed: Duration) {
+    let skipped = injection.left.as_ref();
+    let attributes = || {
         vec![
             ("defaults", injection.defaults.clone().unwrap_or_default()),
             ("added", injection.patch.len().to_string()),
-            ("left", left.map_or("", |left| left.why.name()).to_owned()),
+            (
+                "left",
+                skipped.map_or("", |skipped| skipped.why.name()).to_owned(),
+            ),
         ]
     };
-    review("mutate", asked, took, said);
+    trace_review("mutate", traced, elapsed, attributes);
 }
 
-fn review(
+fn trace_review(
     webhook: &'static str,
-    (asker, uid, request): Asked<'_>,
-    took: Duration,
-    said: impl FnOnce() -> Vec<(&'static str, String)>,
+    (caller, uid, request): TracedRequest<'_>,
+    elapsed: Duration,
+    extra_attributes: impl FnOnce() -> Vec<(&'static str, String)>,
 ) {
-    if !are_sent() {
+    if !is_enabled() {
         return;
     }
     // If the API server sent no parent span, the review of a run's chaos object joins the trace of
     // that run.
     let object = request.object.as_ref();
-    let run = || Context::of_run(object?.label(RUN_UID)?);
-    let parent = asker.or_else(run);
-    let own = Context::below(parent);
-    if !own.sampled {
+    let run = || SpanContext::for_run(object?.label(RUN_UID_LABEL)?);
+    let parent = caller.or_else(run);
+    let context = SpanContext::child_of(parent);
+    if !context.sampled {
         return;
     }
-    metrics().exemplify((Family::Answers, &[webhook]), took, &own.trace_id());
-    let ended = Timestamp::now();
-    let begun = ended.saturating_sub(took).unwrap_or(ended);
+    metrics().add_exemplar(Family::Answers, &[webhook], elapsed, &context.trace_id());
+    let end = Timestamp::now();
+    let start = end.saturating_sub(elapsed).unwrap_or(end);
     let target = &request.target;
-    let mut all = vec![
+    let mut attributes = vec![
         ("uid", uid.to_owned()),
         ("kind", target.kind.clone()),
         ("namespace", target.namespace.clone()),
@@ -73,34 +76,44 @@ fn review(
         ("operation", format!("{:?}", request.operation)),
         ("user", request.user.name.clone()),
     ];
-    all.extend(said());
-    let span = Span::new(webhook, (own, parent), (begun, ended));
-    tell(span.saying(all).answering());
+    attributes.extend(extra_attributes());
+    let span = Span::with_context(webhook, context, parent, start, end);
+    export(span.with_attributes(attributes).server_kind());
 }
 
 /// Exports the span of the phase that a status change ended. When the run closes, also exports its
 /// root span.
-pub fn run(
-    (uid, made): (&str, Timestamp),
-    said: &[(&'static str, &str)],
-    (before, after): (&ExperimentRunStatus, &ExperimentRunStatus),
+pub fn trace_run(
+    uid: &str,
+    created: Timestamp,
+    attributes: &[(&'static str, &str)],
+    before: &ExperimentRunStatus,
+    after: &ExperimentRunStatus,
 ) {
-    let whole = Context::of_run(uid).filter(|_| are_sent() && before.phase != after.phase);
-    let Some(whole) = whole else {
+    let root = SpanContext::for_run(uid).filter(|_| is_enabled() && before.phase != after.phase);
+    let Some(root) = root else {
         return;
     };
-    let said = said.iter().map(|(key, text)| (*key, (*text).to_owned()));
-    let mut said: Vec<(&'static str, String)> = said.collect();
+    let attributes = attributes
+        .iter()
+        .map(|(key, value)| (*key, (*value).to_owned()));
+    let mut attributes: Vec<(&'static str, String)> = attributes.collect();
     if let Some(outcome) = after.outcome {
-        said.push(("outcome", format!("{outcome:?}")));
-        said.push(("reason", after.reason.clone().unwrap_or_default()));
+        attributes.push(("outcome", format!("{outcome:?}")));
+        attributes.push(("reason", after.reason.clone().unwrap_or_default()));
     }
-    let begun = before.since.map_or(made, |since| since.0);
-    let ended = after.since.map_or(begun, |since| since.0);
-    let step = (Context::below(Some(whole)), Some(whole));
-    let span = Span::new(format!("{:?}", before.phase), step, (begun, ended));
-    tell(span.saying(said.clone()));
-    if after.phase == PhaseWord::Closed {
-        tell(Span::new("run", (whole, None), (made, ended)).saying(said));
+    let start = before.since.map_or(created, |since| since.0);
+    let end = after.since.map_or(start, |since| since.0);
+    let phase_context = (SpanContext::child_of(Some(root)), Some(root));
+    let span = Span::with_context(
+        format!("{:?}", before.phase),
+        phase_context.0,
+        phase_context.1,
+        start,
+        end,
+    );
+    export(span.with_attributes(attributes.clone()));
+    if after.phase == RunPhase::Closed {
+        export(Span::with_context("run", root, None, created, end).with_attributes(attributes));
     }
 }

@@ -6,17 +6,17 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::injector::Injector;
-use super::queries::{Answer, Asking, Question, Told};
-use crate::backup::unprotected;
-use crate::k8s::backup_cache::Beside;
+use super::queries::{BackupQuery, QueryContext, QueryResult, QueryResults};
+use crate::backup::unprotected_reason;
+use crate::k8s::backup_cache::BackupCache;
 use crate::object::Object;
 
 /// Timeout for all lookups together.
-const BUDGET: Duration = Duration::from_secs(10);
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Whether a database has backups.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Backed {
+pub enum BackupCoverage {
     /// The database has backups.
     Yes,
     /// The database has no backups, for this reason.
@@ -27,33 +27,43 @@ pub enum Backed {
 
 /// Determines whether a database has backups from the results so far. Also returns the lookups that
 /// are still missing.
-pub(crate) fn backed(
+pub(crate) fn coverage_of(
     database: &Object,
-    beside: &Beside,
-    told: &Told,
-) -> (Backed, BTreeSet<Question>) {
-    let around = Asking::new(beside, told);
-    let backed = match (unprotected(database, &around), around.unlisted()) {
-        (Some(why), _) => Backed::No(why),
-        (None, Some(kind)) => Backed::Unknown(format!("objects of kind {kind} cannot be listed")),
-        (None, None) => Backed::Yes,
+    cache: &BackupCache,
+    results: &QueryResults,
+) -> (BackupCoverage, BTreeSet<BackupQuery>) {
+    let context = QueryContext::new(cache, results);
+    let coverage = match (
+        unprotected_reason(database, &context),
+        context.unlistable_kind(),
+    ) {
+        (Some(reason), _) => BackupCoverage::No(reason),
+        (None, Some(kind)) => {
+            BackupCoverage::Unknown(format!("objects of kind {kind} cannot be listed"))
+        }
+        (None, None) => BackupCoverage::Yes,
     };
-    (backed, around.missed())
+    (coverage, context.into_missing())
 }
 
 /// Returns every database that supports backup injection, and whether it has backups. Returns
 /// `None` if BackupDefaults are unavailable or a lookup failed.
-pub async fn lacking(injector: &Injector, beside: &Beside) -> Option<Vec<(Object, Backed)>> {
-    if beside.why_unknown().is_some() {
+pub async fn backup_coverage(
+    injector: &Injector,
+    cache: &BackupCache,
+) -> Option<Vec<(Object, BackupCoverage)>> {
+    if cache.unavailable_reason().is_some() {
         return None;
     }
-    let deadline = Instant::now() + BUDGET;
-    let (mut told, mut all) = (Told::new(), Vec::new());
-    for database in beside.databases() {
-        let look = |told: &Told| backed(database, beside, told);
-        let backed = injector.ask_while(&mut told, deadline, look).await;
-        all.push((database.clone(), backed));
+    let deadline = Instant::now() + LOOKUP_TIMEOUT;
+    let (mut results, mut all) = (QueryResults::new(), Vec::new());
+    for database in cache.databases() {
+        let evaluate = |results: &QueryResults| coverage_of(database, cache, results);
+        let coverage = injector.resolve(&mut results, deadline, evaluate).await;
+        all.push((database.clone(), coverage));
     }
-    let untold = told.values().any(|it| matches!(it, Answer::Unknown));
-    (!untold).then_some(all)
+    let any_failed = results
+        .values()
+        .any(|it| matches!(it, QueryResult::Unknown));
+    (!any_failed).then_some(all)
 }

@@ -11,26 +11,26 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::sync::Mutex;
 
-use super::lookup::{Api, NAMES, one};
+use super::lookup::{METADATA_LIST, RawClient, list_by_name};
 use crate::backup::Schema;
 
-const PATH: &str = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+const CRDS_PATH: &str = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
 /// Maximum number of cached schemas: every version of every kind, plus some slack.
-const MOST: usize = 32;
+const MAX_SCHEMAS: usize = 32;
 
 /// CRD name and version.
 type Key = (String, String);
 
 /// Cache of CRD schemas.
-pub(crate) struct Definitions {
-    api: Api,
-    kept: Mutex<BTreeMap<Key, Kept>>,
+pub(crate) struct CrdSchemas {
+    api: RawClient,
+    cache: Mutex<BTreeMap<Key, CachedSchema>>,
 }
 
 /// A schema and the `resourceVersion` of its CRD.
-struct Kept {
-    state: String,
+struct CachedSchema {
+    resource_version: String,
     schema: Arc<Schema>,
 }
 
@@ -40,7 +40,7 @@ struct List<T> {
 }
 
 #[derive(Deserialize)]
-struct Named {
+struct PartialObject {
     metadata: Metadata,
 }
 
@@ -51,46 +51,46 @@ struct Metadata {
 }
 
 #[derive(Deserialize)]
-struct Definition {
+struct Crd {
     metadata: Metadata,
-    spec: Spec,
+    spec: CrdSpec,
 }
 
 #[derive(Serialize, Deserialize)]
-struct Spec {
-    versions: Vec<Version>,
+struct CrdSpec {
+    versions: Vec<CrdVersion>,
 }
 
 #[derive(Serialize, Deserialize)]
-struct Version {
+struct CrdVersion {
     name: String,
     served: bool,
-    schema: Option<Held>,
+    schema: Option<CrdValidation>,
 }
 
 #[derive(Serialize, Deserialize)]
-struct Held {
+struct CrdValidation {
     #[serde(rename = "openAPIV3Schema")]
-    schema: Root,
+    schema: RootSchema,
 }
 
 /// Root of a schema. Only `spec` is retained, since nothing else is injected into.
 #[derive(Serialize, Deserialize)]
-struct Root {
+struct RootSchema {
     #[serde(default)]
-    properties: Top,
+    properties: RootProperties,
 }
 
 #[derive(Serialize, Deserialize, Default)]
-struct Top {
+struct RootProperties {
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    spec: Option<Thin>,
+    spec: Option<TrimmedSchema>,
 }
 
 /// The keywords of a schema that determine whether a value is valid.
 #[derive(Serialize, Deserialize, Default)]
 #[serde(rename_all = "camelCase", default)]
-struct Thin {
+struct TrimmedSchema {
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
     kind: Option<String>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
@@ -98,7 +98,7 @@ struct Thin {
     #[serde(skip_serializing_if = "Option::is_none")]
     items: Option<Box<Self>>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    additional_properties: Option<Additional>,
+    additional_properties: Option<AdditionalProperties>,
     #[serde(rename = "enum", skip_serializing_if = "Option::is_none")]
     words: Option<Vec<Value>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -114,16 +114,16 @@ struct Thin {
 
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
-enum Additional {
+enum AdditionalProperties {
     Whether(bool),
-    Of(Box<Thin>),
+    Of(Box<TrimmedSchema>),
 }
 
-impl Definitions {
-    pub(crate) fn new(api: Api) -> Self {
+impl CrdSchemas {
+    pub(crate) fn new(api: RawClient) -> Self {
         Self {
             api,
-            kept: Mutex::default(),
+            cache: Mutex::default(),
         }
     }
 
@@ -134,39 +134,39 @@ impl Definitions {
         name: &str,
         version: &str,
     ) -> kube::Result<Option<Arc<Schema>>> {
-        let mut kept = self.kept.lock().await;
-        let path = one(PATH, name);
-        let listed: List<Named> = self.api.get(&path, NAMES).await?;
-        let Some(Named { metadata }) = listed.items.into_iter().next() else {
+        let mut cache = self.cache.lock().await;
+        let path = list_by_name(CRDS_PATH, name);
+        let listed: List<PartialObject> = self.api.get(&path, METADATA_LIST).await?;
+        let Some(PartialObject { metadata }) = listed.items.into_iter().next() else {
             return Ok(None);
         };
         let key = (name.to_owned(), version.to_owned());
-        let same = |it: &&Kept| it.state == metadata.resource_version;
-        if let Some(found) = kept.get(&key).filter(same) {
+        let is_current = |it: &&CachedSchema| it.resource_version == metadata.resource_version;
+        if let Some(found) = cache.get(&key).filter(is_current) {
             return Ok(Some(Arc::clone(&found.schema)));
         }
-        let listed: List<Definition> = self.api.get(&path, "application/json").await?;
-        let Some(definition) = listed.items.into_iter().next() else {
+        let listed: List<Crd> = self.api.get(&path, "application/json").await?;
+        let Some(crd) = listed.items.into_iter().next() else {
             return Ok(None);
         };
-        let Some(schema) = schema(&definition.spec, version) else {
+        let Some(schema) = schema(&crd.spec, version) else {
             return Ok(None);
         };
-        if kept.len() >= MOST {
-            kept.clear();
+        if cache.len() >= MAX_SCHEMAS {
+            cache.clear();
         }
         let schema = Arc::new(schema);
-        let state = definition.metadata.resource_version;
-        let fresh = Kept {
-            state,
+        let resource_version = crd.metadata.resource_version;
+        let fresh = CachedSchema {
+            resource_version,
             schema: Arc::clone(&schema),
         };
-        kept.insert(key, fresh);
+        cache.insert(key, fresh);
         Ok(Some(schema))
     }
 }
 
-fn schema(spec: &Spec, version: &str) -> Option<Schema> {
+fn schema(spec: &CrdSpec, version: &str) -> Option<Schema> {
     Schema::of(&json!({"spec": spec}), version)
 }
 
@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_decides_is_kept_and_the_rest_is_not() {
+    fn schema_retains_only_validation_keywords() {
         let field = json!({"type": "object", "description": "long", "required": ["a"],
             "properties": {
                 "a": {"type": "string", "enum": ["x", "y"], "default": "x", "pattern": ".*"},
@@ -184,16 +184,16 @@ mod tests {
                 "d": {"type": "object", "additionalProperties": true}}});
         let spec = json!({"versions": [{"name": "v1", "served": true, "storage": true, "schema": {
             "openAPIV3Schema": {"type": "object", "properties": {"spec": field, "status": {"type": "object"}}}}}]});
-        let thin: Spec = serde_json::from_value(spec).unwrap();
-        let kept = json!(thin)["versions"][0]["schema"]["openAPIV3Schema"].clone();
+        let trimmed: CrdSpec = serde_json::from_value(spec).unwrap();
+        let retained = json!(trimmed)["versions"][0]["schema"]["openAPIV3Schema"].clone();
         let expected = json!({"properties": {"spec": {"type": "object", "required": ["a"],
             "properties": {
                 "a": {"type": "string", "enum": ["x", "y"], "default": "x"},
                 "b": {"type": "array", "items": {"x-kubernetes-int-or-string": true}},
                 "c": {"type": "object", "additionalProperties": {"type": "string"}},
                 "d": {"type": "object", "additionalProperties": true}}}}});
-        assert_eq!(kept, expected);
-        assert!(schema(&thin, "v1").unwrap().has("spec.b[]"));
-        assert!(schema(&thin, "v2").is_none());
+        assert_eq!(retained, expected);
+        assert!(schema(&trimmed, "v1").unwrap().has("spec.b[]"));
+        assert!(schema(&trimmed, "v2").is_none());
     }
 }

@@ -7,26 +7,26 @@ use futures::future::join_all;
 use kube::Client;
 use tokio::time::{Instant, timeout_at};
 
-use super::lookup::Lookup;
-use super::queries::{Answer, Asking, Question, Source, Told};
-use crate::backup::{Injection, Known, Left, Schema, Why, inject};
+use super::lookup::ApiLookup;
+use super::queries::{BackupQuery, QueryContext, QueryResult, QueryResults, QuerySource};
+use crate::backup::{BackupSkip, BackupSkipReason, Injection, InjectionContext, Schema, inject};
 use crate::fault::{Accounts, OPERATORS};
-use crate::k8s::backup_cache::Beside;
+use crate::k8s::backup_cache::BackupCache;
 use crate::object::ObjectRef;
 use crate::request::Request;
 
 /// Timeout for all lookups of one admission request.
-const BUDGET: Duration = Duration::from_secs(2);
+const ADMISSION_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Timeout for each round of lookups outside admission.
-const PATIENCE: Duration = Duration::from_secs(30);
+const BACKGROUND_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Maximum number of lookup rounds. Lookups depend on earlier results, at most three levels deep.
-const ROUNDS: u32 = 6;
+const MAX_ROUNDS: u32 = 6;
 
 /// Computes backup injections, and runs the lookups that they need.
 pub struct Injector {
-    source: Box<dyn Source>,
+    source: Box<dyn QuerySource>,
     /// User name patterns of the ServiceAccounts of database operators.
     pub(crate) operators: Vec<String>,
 }
@@ -35,83 +35,91 @@ impl Injector {
     /// Creates an injector that queries the API server.
     #[must_use]
     pub fn new(client: Client, accounts: &Accounts) -> Self {
-        Self::asking(Box::new(Lookup::new(client)), accounts)
+        Self::with_source(Box::new(ApiLookup::new(client)), accounts)
     }
 
     /// Creates an injector that queries `source`.
     #[must_use]
-    pub fn asking(source: Box<dyn Source>, accounts: &Accounts) -> Self {
+    pub fn with_source(source: Box<dyn QuerySource>, accounts: &Accounts) -> Self {
         let named = |name: &str| format!("system:serviceaccount:*:{name}");
-        let known = OPERATORS.iter().map(|name| named(name));
+        let builtin = OPERATORS.iter().map(|name| named(name));
         let added = accounts.operators.iter();
         let added = added.flat_map(|pattern| [pattern.clone(), named(pattern)]);
         Self {
             source,
-            operators: known.chain(added).collect(),
+            operators: builtin.chain(added).collect(),
         }
     }
 
     /// Returns the patch and the warnings for the database in a request.
-    pub async fn injection(&self, request: &Request, beside: &Beside) -> Injection {
-        let deadline = Instant::now() + BUDGET;
-        let attempt = |told: &Told| self.attempt(request, beside, told);
-        self.ask_while(&mut Told::new(), deadline, attempt).await
+    pub async fn injection(&self, request: &Request, cache: &BackupCache) -> Injection {
+        let deadline = Instant::now() + ADMISSION_TIMEOUT;
+        let attempt = |results: &QueryResults| self.attempt(request, cache, results);
+        self.resolve(&mut QueryResults::new(), deadline, attempt)
+            .await
     }
 
     /// Repeats `attempt`, running the lookups that it misses, until it misses none or `MAX_ROUNDS`
     /// is reached.
-    pub(crate) async fn ask_while<T>(
+    pub(crate) async fn resolve<T>(
         &self,
-        told: &mut Told,
+        results: &mut QueryResults,
         deadline: Instant,
-        attempt: impl Fn(&Told) -> (T, BTreeSet<Question>),
+        attempt: impl Fn(&QueryResults) -> (T, BTreeSet<BackupQuery>),
     ) -> T {
-        for _ in 0..ROUNDS {
-            let (found, missed) = attempt(told);
-            if missed.is_empty() {
+        for _ in 0..MAX_ROUNDS {
+            let (found, missing) = attempt(results);
+            if missing.is_empty() {
                 return found;
             }
-            told.extend(self.ask(missed, deadline).await);
+            results.extend(self.fetch(missing, deadline).await);
         }
-        attempt(told).0
+        attempt(results).0
     }
 
     /// Calls `evaluate` with the context of an object, and repeats it until no lookup is missing.
     /// Uses the longer timeout, for callers outside admission.
-    pub async fn settled<T>(
+    pub async fn with_context<T>(
         &self,
         object: &ObjectRef,
-        beside: &Beside,
-        tell: impl Fn(&Known<'_>) -> T,
+        cache: &BackupCache,
+        evaluate: impl Fn(&InjectionContext<'_>) -> T,
     ) -> T {
-        let question = schema_of(object);
-        let mut missed = BTreeSet::from([question.clone()]);
-        let mut told = Told::new();
+        let query = schema_query(object);
+        let mut missing = BTreeSet::from([query.clone()]);
+        let mut results = QueryResults::new();
         let mut rounds = 0;
         loop {
-            told.extend(self.ask(missed, Instant::now() + PATIENCE).await);
-            let around = Asking::new(beside, &told);
-            let answer = tell(&Known {
-                schema: schema_in(&told, &question),
-                around: &around,
+            results.extend(
+                self.fetch(missing, Instant::now() + BACKGROUND_TIMEOUT)
+                    .await,
+            );
+            let context = QueryContext::new(cache, &results);
+            let result = evaluate(&InjectionContext {
+                schema: fetched_schema(&results, &query),
+                around: &context,
                 operators: &self.operators,
             });
-            missed = around.missed();
+            missing = context.into_missing();
             rounds += 1;
-            if missed.is_empty() || rounds > ROUNDS {
-                return answer;
+            if missing.is_empty() || rounds > MAX_ROUNDS {
+                return result;
             }
         }
     }
 
-    async fn ask(&self, missed: BTreeSet<Question>, deadline: Instant) -> Vec<(Question, Answer)> {
-        let each = missed.into_iter().map(|question| async {
-            let answer = timeout_at(deadline, self.source.answer(&question)).await;
-            let answer = answer.unwrap_or_else(|_| {
+    async fn fetch(
+        &self,
+        missing: BTreeSet<BackupQuery>,
+        deadline: Instant,
+    ) -> Vec<(BackupQuery, QueryResult)> {
+        let each = missing.into_iter().map(|question| async {
+            let result = timeout_at(deadline, self.source.answer(&question)).await;
+            let result = result.unwrap_or_else(|_| {
                 tracing::warn!(?question, "lookup of backup dependency timed out");
-                Answer::Unknown
+                QueryResult::Unknown
             });
-            (question, answer)
+            (question, result)
         });
         join_all(each).await
     }
@@ -121,57 +129,61 @@ impl Injector {
     fn attempt(
         &self,
         request: &Request,
-        beside: &Beside,
-        told: &Told,
-    ) -> (Injection, BTreeSet<Question>) {
-        let around = Asking::new(beside, told);
-        let question = schema(request);
-        let known = Known {
-            schema: schema_in(told, &question),
-            around: &around,
+        cache: &BackupCache,
+        results: &QueryResults,
+    ) -> (Injection, BTreeSet<BackupQuery>) {
+        let context = QueryContext::new(cache, results);
+        let query = request_schema_query(request);
+        let inputs = InjectionContext {
+            schema: fetched_schema(results, &query),
+            around: &context,
             operators: &self.operators,
         };
-        let injection = inject(request, beside.defaults(), &known);
-        let mut missed = around.missed();
-        let why = injection.left.as_ref().map(|left| left.why);
-        if why == Some(Why::Unknown) && !told.contains_key(&question) {
-            missed.insert(question);
+        let injection = inject(request, cache.defaults(), &inputs);
+        let mut missing = context.into_missing();
+        let reason = injection.left.as_ref().map(|left| left.why);
+        if reason == Some(BackupSkipReason::Unknown) && !results.contains_key(&query) {
+            missing.insert(query);
         }
-        match beside.why_unknown() {
-            Some(unknown) if why == Some(Why::NoDefaults) => (unseen(unknown), missed),
-            Some(_) | None => (injection, missed),
+        match cache.unavailable_reason() {
+            Some(unknown) if reason == Some(BackupSkipReason::NoDefaults) => {
+                (defaults_unavailable(unknown), missing)
+            }
+            Some(_) | None => (injection, missing),
         }
     }
 }
 
 /// Returns the query for the schema of the object in a request.
-fn schema(request: &Request) -> Question {
-    let written = request
+fn request_schema_query(request: &Request) -> BackupQuery {
+    let reference = request
         .object
         .as_ref()
         .map(crate::object::Object::reference);
-    schema_of(written.unwrap_or(&request.target))
+    schema_query(reference.unwrap_or(&request.target))
 }
 
-fn schema_of(it: &ObjectRef) -> Question {
-    Question::Schema(it.group.clone(), it.version.clone(), it.kind.clone())
+fn schema_query(it: &ObjectRef) -> BackupQuery {
+    BackupQuery::Schema(it.group.clone(), it.version.clone(), it.kind.clone())
 }
 
 /// Returns the schema that was fetched for a query.
-fn schema_in<'t>(told: &'t Told, question: &Question) -> Option<&'t Schema> {
-    match told.get(question) {
-        Some(Answer::Schema(schema)) => Some(schema.as_ref()),
-        Some(Answer::Objects(_) | Answer::Secret(_) | Answer::Unknown) | None => None,
+fn fetched_schema<'t>(results: &'t QueryResults, query: &BackupQuery) -> Option<&'t Schema> {
+    match results.get(query) {
+        Some(QueryResult::Schema(schema)) => Some(schema.as_ref()),
+        Some(QueryResult::Objects(_) | QueryResult::Secret(_) | QueryResult::Unknown) | None => {
+            None
+        }
     }
 }
 
 /// Returns the result for when BackupDefaults are unavailable.
-fn unseen(why: &str) -> Injection {
-    let message = format!("BackupDefaults are unavailable ({why}); no backups are added");
+fn defaults_unavailable(reason: &str) -> Injection {
+    let message = format!("BackupDefaults are unavailable ({reason}); no backups are added");
     Injection {
         warnings: vec![message.clone()],
-        left: Some(Left {
-            why: Why::Unknown,
+        left: Some(BackupSkip {
+            why: BackupSkipReason::Unknown,
             message,
         }),
         ..Injection::default()

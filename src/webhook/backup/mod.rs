@@ -12,7 +12,7 @@ pub(crate) mod injector;
 pub(crate) mod coverage;
 mod validate;
 
-pub use coverage::{Backed, lacking};
+pub use coverage::{BackupCoverage, backup_coverage};
 pub use injector::Injector;
-pub use queries::{Answer, Awaited, Question, Source};
+pub use queries::{BackupQuery, QueryFuture, QueryResult, QuerySource};
 pub use validate::verdict;

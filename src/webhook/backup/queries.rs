@@ -6,13 +6,13 @@ use std::sync::Arc;
 
 use futures::future::BoxFuture;
 
-use crate::backup::{Around, Schema, Secret};
-use crate::k8s::backup_cache::Beside;
+use crate::backup::{ClusterLookup, Schema, SecretState};
+use crate::k8s::backup_cache::BackupCache;
 use crate::object::Object;
 
 /// A lookup in the API server.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Question {
+pub enum BackupQuery {
     /// A namespace, by name.
     Namespace(String),
     /// The Services of plugins, in all namespaces.
@@ -25,11 +25,11 @@ pub enum Question {
 
 /// Result of a query.
 #[derive(Debug, Clone)]
-pub enum Answer {
+pub enum QueryResult {
     /// The matching objects.
     Objects(Vec<Object>),
     /// Existence and keys of a Secret.
-    Secret(Secret),
+    Secret(SecretState),
     /// The schema of a kind.
     Schema(Arc<Schema>),
     /// The lookup failed or timed out.
@@ -37,90 +37,93 @@ pub enum Answer {
 }
 
 /// Future of a query result.
-pub type Awaited<'a> = BoxFuture<'a, Answer>;
+pub type QueryFuture<'a> = BoxFuture<'a, QueryResult>;
 
 /// Runs queries.
-pub trait Source: Send + Sync {
+pub trait QuerySource: Send + Sync {
     /// Runs a query. The result is `Unknown` if it fails.
-    fn answer<'a>(&'a self, question: &'a Question) -> Awaited<'a>;
+    fn answer<'a>(&'a self, query: &'a BackupQuery) -> QueryFuture<'a>;
 }
 
 /// Results of the queries so far.
-pub(crate) type Told = BTreeMap<Question, Answer>;
+pub(crate) type QueryResults = BTreeMap<BackupQuery, QueryResult>;
 
 /// Serves the context of a database from the cache and the results so far, and records the queries
 /// that have no result yet.
-pub(crate) struct Asking<'a> {
-    beside: &'a Beside,
-    told: &'a Told,
-    asked: RefCell<BTreeSet<Question>>,
-    unlisted: RefCell<Option<String>>,
+pub(crate) struct QueryContext<'a> {
+    cache: &'a BackupCache,
+    results: &'a QueryResults,
+    missing: RefCell<BTreeSet<BackupQuery>>,
+    unlistable_kind: RefCell<Option<String>>,
 }
 
-impl<'a> Asking<'a> {
-    pub(crate) fn new(beside: &'a Beside, told: &'a Told) -> Self {
+impl<'a> QueryContext<'a> {
+    pub(crate) fn new(cache: &'a BackupCache, results: &'a QueryResults) -> Self {
         Self {
-            beside,
-            told,
-            asked: RefCell::default(),
-            unlisted: RefCell::default(),
+            cache,
+            results,
+            missing: RefCell::default(),
+            unlistable_kind: RefCell::default(),
         }
     }
 
     /// Returns a kind that was requested and cannot be listed.
-    pub(crate) fn unlisted(&self) -> Option<String> {
-        self.unlisted.borrow().clone()
+    pub(crate) fn unlistable_kind(&self) -> Option<String> {
+        self.unlistable_kind.borrow().clone()
     }
 
     /// Returns the queries that have no result yet.
-    pub(crate) fn missed(self) -> BTreeSet<Question> {
-        self.asked.into_inner()
+    pub(crate) fn into_missing(self) -> BTreeSet<BackupQuery> {
+        self.missing.into_inner()
     }
 
-    fn ask(&self, question: Question) -> Option<&'a Answer> {
-        let answer = self.told.get(&question);
-        if answer.is_none() {
-            self.asked.borrow_mut().insert(question);
+    fn result(&self, query: BackupQuery) -> Option<&'a QueryResult> {
+        let result = self.results.get(&query);
+        if result.is_none() {
+            self.missing.borrow_mut().insert(query);
         }
-        answer
+        result
     }
 
-    fn listed(&self, question: Question) -> Option<&'a [Object]> {
-        match self.ask(question)? {
-            Answer::Objects(found) => Some(found),
-            Answer::Secret(_) | Answer::Schema(_) | Answer::Unknown => None,
+    fn listed_objects(&self, query: BackupQuery) -> Option<&'a [Object]> {
+        match self.result(query)? {
+            QueryResult::Objects(found) => Some(found),
+            QueryResult::Secret(_) | QueryResult::Schema(_) | QueryResult::Unknown => None,
         }
     }
 }
 
-impl Around for Asking<'_> {
+impl ClusterLookup for QueryContext<'_> {
     fn namespace(&self, name: &str) -> Option<Object> {
-        let found = self.listed(Question::Namespace(name.to_owned()))?;
+        let found = self.listed_objects(BackupQuery::Namespace(name.to_owned()))?;
         found.first().cloned()
     }
 
     fn objects(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
         match (group, kind) {
-            ("", "Service") => self.listed(Question::Plugins).map(<[Object]>::to_vec),
+            ("", "Service") => self
+                .listed_objects(BackupQuery::Plugins)
+                .map(<[Object]>::to_vec),
             kind => {
-                let found = self.beside.objects(kind, namespace);
+                let found = self.cache.objects_of_kind(kind.0, kind.1, namespace);
                 if found.is_none() {
-                    *self.unlisted.borrow_mut() = Some(kind.1.to_owned());
+                    *self.unlistable_kind.borrow_mut() = Some(kind.1.to_owned());
                 }
                 found
             }
         }
     }
 
-    fn secret(&self, namespace: &str, name: &str) -> Secret {
-        let question = Question::Secret(namespace.to_owned(), name.to_owned());
-        match self.ask(question) {
-            Some(Answer::Secret(secret)) => secret.clone(),
-            Some(Answer::Objects(_) | Answer::Schema(_) | Answer::Unknown) | None => Secret::Untold,
+    fn secret(&self, namespace: &str, name: &str) -> SecretState {
+        let query = BackupQuery::Secret(namespace.to_owned(), name.to_owned());
+        match self.result(query) {
+            Some(QueryResult::Secret(secret)) => secret.clone(),
+            Some(QueryResult::Objects(_) | QueryResult::Schema(_) | QueryResult::Unknown)
+            | None => SecretState::Untold,
         }
     }
 
     fn is_reachable(&self, defaults: &str) -> bool {
-        self.beside.is_reachable(defaults)
+        self.cache.is_reachable(defaults)
     }
 }

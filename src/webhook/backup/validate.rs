@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::backup::{Defaults, KIND};
 use crate::judge::{self, Verdict};
-use crate::k8s::backup_cache::Beside;
+use crate::k8s::backup_cache::BackupCache;
 use crate::policy::PolicyError;
 use crate::policy::spec::GROUP;
 use crate::request::{Operation, Request};
@@ -12,27 +12,27 @@ use crate::request::{Operation, Request};
 /// Returns the verdict on BackupDefaults, or `None` if the request writes none. They are denied if
 /// they are invalid or tie with others. `cache` is called only for such a request, because this
 /// function runs before every verdict.
-pub fn verdict(request: &Request, beside: impl FnOnce() -> Arc<Beside>) -> Option<Verdict> {
+pub fn verdict(request: &Request, cache: impl FnOnce() -> Arc<BackupCache>) -> Option<Verdict> {
     let writes = match request.operation {
         Operation::Create | Operation::Update => request.subresource.is_empty(),
         Operation::Delete | Operation::Connect => false,
     };
-    let written = request.object.as_ref().filter(|_| writes)?;
-    if !written.is(GROUP, KIND) {
+    let object = request.object.as_ref().filter(|_| writes)?;
+    if !object.is(GROUP, KIND) {
         return None;
     }
-    if written.is_leaving() {
+    if object.is_terminating() {
         return Some(Verdict::passed(request, "the object is being deleted"));
     }
-    let (own, beside) = (written.reference(), beside());
-    let others = beside
-        .written()
+    let (own, cache) = (object.reference(), cache());
+    let others = cache
+        .defaults_objects()
         .filter(|it| it.reference().name != own.name);
-    let (_, problems) = Defaults::in_force(others.chain([written]));
+    let (_, problems) = Defaults::compile_lenient(others.chain([object]));
     let own = problems.into_iter().filter(|it| it.object == *own);
     let errors = own.map(|it| PolicyError {
         object: it.object,
         problem: it.problem,
     });
-    Some(judge::compiled(request, errors.collect()))
+    Some(judge::compilation_verdict(request, errors.collect()))
 }

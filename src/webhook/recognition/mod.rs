@@ -28,7 +28,7 @@ const MAX_DENIALS: u32 = 2;
 /// A user's denials are forgotten after this long without a status update from it.
 const DENIAL_TTL: Duration = Duration::from_hours(1);
 /// Maximum number of users that are tracked. Beyond it, the least recent is dropped.
-const MAX_ACCOUNTS: usize = 256;
+const MAX_TRACKED_USERS: usize = 256;
 /// Timeout of the SubjectAccessReviews of one request. The shortest webhook timeout is one second.
 const REVIEW_TIMEOUT: Duration = Duration::from_millis(600);
 
@@ -46,13 +46,13 @@ struct Suspect {
 }
 
 /// Recognizes the controllers among the senders of admission requests.
-pub(crate) struct Controllers {
+pub(crate) struct ControllerRecognizer {
     authorizer: Authorizer,
     events: Denials,
     suspects: Mutex<BTreeMap<String, Suspect>>,
 }
 
-impl Controllers {
+impl ControllerRecognizer {
     pub(crate) fn new(client: Client, events: Denials) -> Self {
         Self {
             authorizer: Authorizer::new(client),
@@ -68,13 +68,13 @@ impl Controllers {
         request: &Request,
         now: Timestamp,
     ) -> Verdict {
-        let is_account = request.user.as_service_account().is_some();
+        let is_service_account = request.user.as_service_account().is_some();
         let policies = Arc::clone(&view.policies);
         let judge_as = |view: &mut View, recognition| {
             view.policies = Arc::new(policies.with_recognition(recognition));
             judge(&view.inventory, &view.policies, request, now)
         };
-        let mut verdict = if is_account {
+        let mut verdict = if is_service_account {
             judge_as(view, Recognition::Unrecognized)
         } else {
             judge(&view.inventory, &view.policies, request, now)
@@ -165,7 +165,7 @@ impl Controllers {
     fn track(&self, user: &User, denials: u32) -> u32 {
         let mut suspects = self.suspects();
         suspects.retain(|_, it| it.last.elapsed() < DENIAL_TTL);
-        if suspects.len() >= MAX_ACCOUNTS && !suspects.contains_key(&user.name) {
+        if suspects.len() >= MAX_TRACKED_USERS && !suspects.contains_key(&user.name) {
             let oldest = suspects.values().map(|it| it.last).min();
             suspects.retain(|_, it| Some(it.last) != oldest);
         }
@@ -185,7 +185,7 @@ impl Controllers {
             return;
         }
         self.track(&request.user, 0);
-        let account = &request.user.name;
+        let user_name = &request.user.name;
         let (label, problem) = match cause {
             Cause::RepeatedDenials => (
                 "RepeatedDenials",
@@ -197,11 +197,11 @@ impl Controllers {
             ),
         };
         let note = format!(
-            "if {account} is a chaos tool's controller, add it to the setting accounts.tools; \
+            "if {user_name} is a chaos tool's controller, add it to the setting accounts.tools; \
              until then its updates that only save records are admitted, because {problem}"
         );
         let seconds = now.as_duration().as_secs_f64();
-        metrics().set(Family::UnrecognizedController, &[account, label], seconds);
+        metrics().set(Family::UnrecognizedController, &[user_name, label], seconds);
         self.events.unrecognized_controller(request, note, now);
     }
 }
@@ -210,5 +210,5 @@ impl Controllers {
 fn is_status_update(request: &Request) -> bool {
     let objects = request.old_object.as_ref().zip(request.object.as_ref());
     objects
-        .is_some_and(|(old, new)| fault::is_of_a_tool(new) && fault::writes_only_status(old, new))
+        .is_some_and(|(old, new)| fault::is_tool_object(new) && fault::writes_only_status(old, new))
 }

@@ -6,14 +6,14 @@
 //! keep up with are dropped and counted. The directory has a size limit, and the oldest files are
 //! deleted first (`ring`).
 
-mod names;
-mod page;
-mod part;
+mod pseudonyms;
+mod recorded_review;
+mod subset;
 mod ring;
 mod writer;
 
-pub use names::salt;
-pub use page::{Page, Scene};
+pub use pseudonyms::salt;
+pub use recorded_review::{RecordedReview, ReplayInputs};
 
 use std::sync::Arc;
 
@@ -21,33 +21,33 @@ use jiff::Timestamp;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 use tokio::time::{Instant, sleep};
 
-use crate::config::Recording;
+use crate::config::RecordingConfig;
 use crate::judge::Verdict;
 use crate::k8s::Task;
 use crate::k8s::view::View;
 use crate::ledger::Reservation;
 use crate::telemetry::metrics::{Family, metrics};
-use writer::Writer;
+use writer::RecordingWriter;
 
 /// Maximum number of queued reviews. Each holds the view that it was judged against.
-const WAITING: usize = 32;
+const QUEUE_CAPACITY: usize = 32;
 /// Maximum total size of the queued bodies, in bytes.
-const ROOM: usize = 16 << 20;
+const MAX_QUEUED_BYTES: usize = 16 << 20;
 /// Bytes per memory permit.
-const UNIT: usize = 1 << 10;
+const BYTES_PER_PERMIT: usize = 1 << 10;
 
 /// Inputs of a verdict.
 #[derive(Debug)]
-pub struct Basis {
+pub struct VerdictInputs {
     /// Time of the verdict.
     pub now: Timestamp,
     /// Inputs of `judge`, or a description of the validator that decided instead.
-    pub judged: Result<Judged, &'static str>,
+    pub judged: Result<JudgeInputs, &'static str>,
 }
 
 /// Cluster state that was passed to `judge`.
 #[derive(Debug)]
-pub struct Judged {
+pub struct JudgeInputs {
     /// The cluster and the policies.
     pub view: View,
     /// Reservations of other experiments that counted as live.
@@ -55,48 +55,48 @@ pub struct Judged {
 }
 
 /// A review that is queued for recording.
-struct Taken {
+struct QueuedReview {
     body: Vec<u8>,
     verdict: Verdict,
-    basis: Basis,
+    inputs: VerdictInputs,
 }
 
 /// Handle for recording reviews.
 #[derive(Debug, Clone)]
 pub struct Recorder {
-    sender: mpsc::Sender<(Taken, OwnedSemaphorePermit)>,
-    room: Arc<Semaphore>,
+    sender: mpsc::Sender<(QueuedReview, OwnedSemaphorePermit)>,
+    memory: Arc<Semaphore>,
 }
 
 impl Recorder {
     /// Returns the recorder and the future that writes the files.
-    pub fn of(recording: Recording) -> (Self, impl Future<Output = ()> + Send + use<>) {
-        let (sender, taken) = mpsc::channel(WAITING);
-        let room = Arc::new(Semaphore::new(ROOM / UNIT));
-        (Self { sender, room }, work(taken, recording))
+    pub fn new(recording: RecordingConfig) -> (Self, impl Future<Output = ()> + Send + use<>) {
+        let (sender, receiver) = mpsc::channel(QUEUE_CAPACITY);
+        let memory = Arc::new(Semaphore::new(MAX_QUEUED_BYTES / BYTES_PER_PERMIT));
+        (Self { sender, memory }, run_writer(receiver, recording))
     }
 
     /// Creates a recorder if recording is enabled, and adds its future to `tasks`.
-    pub fn start(recording: Option<Recording>, tasks: &mut Vec<Task>) -> Option<Self> {
-        let (recorder, work) = Self::of(recording?);
+    pub fn start(recording: Option<RecordingConfig>, tasks: &mut Vec<Task>) -> Option<Self> {
+        let (recorder, work) = Self::new(recording?);
         tasks.push(Box::pin(work));
         Some(recorder)
     }
 
     /// Queues the body of a review and its verdict. Skips requests that passed without being
     /// judged.
-    pub fn record(&self, body: Vec<u8>, verdict: Verdict, basis: Basis) {
+    pub fn record(&self, body: Vec<u8>, verdict: Verdict, inputs: VerdictInputs) {
         if verdict.passed.is_some() {
             return;
         }
-        let units = u32::try_from(body.len() / UNIT + 1).unwrap_or(u32::MAX);
-        let room = Arc::clone(&self.room).try_acquire_many_owned(units);
-        let taken = Taken {
+        let permits = u32::try_from(body.len() / BYTES_PER_PERMIT + 1).unwrap_or(u32::MAX);
+        let memory = Arc::clone(&self.memory).try_acquire_many_owned(permits);
+        let queued = QueuedReview {
             body,
             verdict,
-            basis,
+            inputs,
         };
-        let sent = room.is_ok_and(|room| self.sender.try_send((taken, room)).is_ok());
+        let sent = memory.is_ok_and(|memory| self.sender.try_send((queued, memory)).is_ok());
         if !sent {
             metrics().count(Family::Recorded, &["Dropped"]);
         }
@@ -105,18 +105,21 @@ impl Recorder {
 
 /// Writes queued reviews until all senders are dropped. After each one it sleeps for as long as it
 /// worked, to leave CPU for admission.
-async fn work(mut taken: mpsc::Receiver<(Taken, OwnedSemaphorePermit)>, recording: Recording) {
-    let mut writer = Writer::new(recording.clone());
-    while let Some((next, room)) = taken.recv().await {
-        let began = Instant::now();
+async fn run_writer(
+    mut receiver: mpsc::Receiver<(QueuedReview, OwnedSemaphorePermit)>,
+    recording: RecordingConfig,
+) {
+    let mut writer = RecordingWriter::new(recording.clone());
+    while let Some((next, memory)) = receiver.recv().await {
+        let started = Instant::now();
         let writing = tokio::task::spawn_blocking(move || {
             writer.write(&next);
-            drop(room);
+            drop(memory);
             writer
         });
         writer = writing
             .await
-            .unwrap_or_else(|_| Writer::new(recording.clone()));
-        sleep(began.elapsed()).await;
+            .unwrap_or_else(|_| RecordingWriter::new(recording.clone()));
+        sleep(started.elapsed()).await;
     }
 }

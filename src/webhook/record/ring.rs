@@ -8,24 +8,24 @@ use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
 /// Extension of complete files. Files that are still being written have `PARTIAL_EXTENSION`.
-const WHOLE: &str = "json";
-const BEGUN: &str = "part";
+const EXTENSION: &str = "json";
+const PARTIAL_EXTENSION: &str = "part";
 
 /// A directory with a size limit.
-pub(super) struct Ring {
-    folder: PathBuf,
-    most: u64,
+pub(super) struct FileRing {
+    directory: PathBuf,
+    max_bytes: u64,
     /// Existing files with their sizes, oldest first. `None` before the first write and after any
     /// error.
     files: Option<VecDeque<(PathBuf, u64)>>,
 }
 
-impl Ring {
+impl FileRing {
     /// Creates a ring that holds at most `max_bytes` in `directory`.
-    pub(super) fn new(folder: PathBuf, most: u64) -> Self {
+    pub(super) fn new(directory: PathBuf, max_bytes: u64) -> Self {
         Self {
-            folder,
-            most,
+            directory,
+            max_bytes,
             files: None,
         }
     }
@@ -37,25 +37,26 @@ impl Ring {
     /// Fails if the file cannot be written, or is larger than the size limit of the directory.
     pub(super) fn put(&mut self, name: &str, text: &str) -> io::Result<()> {
         let bytes = text.len() as u64;
-        if bytes > self.most {
-            let most = self.most;
-            let why =
-                format!("recording of {bytes} bytes exceeds the directory limit of {most} bytes");
-            return Err(io::Error::new(io::ErrorKind::FileTooLarge, why));
+        if bytes > self.max_bytes {
+            let max_bytes = self.max_bytes;
+            let message = format!(
+                "recording of {bytes} bytes exceeds the directory limit of {max_bytes} bytes"
+            );
+            return Err(io::Error::new(io::ErrorKind::FileTooLarge, message));
         }
         let mut files = match self.files.take() {
             Some(files) => files,
-            None => self.look()?,
+            None => self.scan()?,
         };
-        let mut held: u64 = files.iter().map(|(_, bytes)| bytes).sum();
-        while held + bytes > self.most
+        let mut total: u64 = files.iter().map(|(_, bytes)| bytes).sum();
+        while total + bytes > self.max_bytes
             && let Some((oldest, bytes)) = files.pop_front()
         {
-            removed(&oldest)?;
-            held -= bytes;
+            remove_if_exists(&oldest)?;
+            total -= bytes;
         }
-        let path = self.folder.join(name).with_extension(WHOLE);
-        write(&path, text)?;
+        let path = self.directory.join(name).with_extension(EXTENSION);
+        write_atomically(&path, text)?;
         files.push_back((path, bytes));
         self.files = Some(files);
         Ok(())
@@ -63,19 +64,19 @@ impl Ring {
 
     /// Lists the directory, creating it if necessary. Deletes partial files left by a crashed
     /// process.
-    fn look(&self) -> io::Result<VecDeque<(PathBuf, u64)>> {
+    fn scan(&self) -> io::Result<VecDeque<(PathBuf, u64)>> {
         DirBuilder::new()
             .recursive(true)
             .mode(0o700)
-            .create(&self.folder)?;
+            .create(&self.directory)?;
         let mut files = Vec::new();
-        for entry in fs::read_dir(&self.folder)? {
+        for entry in fs::read_dir(&self.directory)? {
             let entry = entry?;
             let path = entry.path();
-            let ending = path.extension().and_then(|it| it.to_str());
-            if ending == Some(BEGUN) {
-                removed(&path)?;
-            } else if ending == Some(WHOLE) {
+            let extension = path.extension().and_then(|it| it.to_str());
+            if extension == Some(PARTIAL_EXTENSION) {
+                remove_if_exists(&path)?;
+            } else if extension == Some(EXTENSION) {
                 files.push((path, entry.metadata()?.len()));
             }
         }
@@ -85,7 +86,7 @@ impl Ring {
 }
 
 /// Deletes a file if it exists.
-fn removed(path: &Path) -> io::Result<()> {
+fn remove_if_exists(path: &Path) -> io::Result<()> {
     match fs::remove_file(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
         Ok(()) | Err(_) => Ok(()),
@@ -93,17 +94,17 @@ fn removed(path: &Path) -> io::Result<()> {
 }
 
 /// Writes a temporary file and renames it.
-fn write(path: &Path, text: &str) -> io::Result<()> {
-    let begun = path.with_extension(BEGUN);
-    let mut how = OpenOptions::new();
-    let how = how.write(true).create(true).truncate(true).mode(0o600);
-    let written = how
-        .open(&begun)
+fn write_atomically(path: &Path, text: &str) -> io::Result<()> {
+    let partial = path.with_extension(PARTIAL_EXTENSION);
+    let mut options = OpenOptions::new();
+    let options = options.write(true).create(true).truncate(true).mode(0o600);
+    let result = options
+        .open(&partial)
         .and_then(|mut file| file.write_all(text.as_bytes()));
-    let written = written.and_then(|()| fs::rename(&begun, path));
-    if written.is_err() {
+    let result = result.and_then(|()| fs::rename(&partial, path));
+    if result.is_err() {
         // On a full disk, the partial file would use up the remaining space.
-        let _ = fs::remove_file(&begun);
+        let _ = fs::remove_file(&partial);
     }
-    written
+    result
 }

@@ -3,80 +3,87 @@
 
 use serde_json::Value;
 
-use super::names::Names;
-use super::page::{Known, Page, RECOGNITIONS, Unlisted};
-use super::part::Part;
-use super::ring::Ring;
-use super::{Judged, Taken};
-use crate::config::Recording;
-use crate::inventory::Excerpts;
+use super::pseudonyms::RecordingPseudonymizer;
+use super::recorded_review::{RECOGNITIONS, RecordedAccounts, RecordedReview, UnlistedKind};
+use super::ring::FileRing;
+use super::subset::ClusterSubset;
+use super::{JudgeInputs, QueuedReview};
+use crate::config::RecordingConfig;
+use crate::inventory::TrimmedObjects;
 use crate::ledger::Ledger;
 use crate::policy::Reason;
 use crate::telemetry::metrics::{Family, metrics};
 use crate::webhook::review;
 
 /// Reasons why a recording does not reproduce its verdict.
-const LEDGER: &str = "the reservations could not be read or written";
-const OTHERWISE: &str = "the recorded cluster state produces a different response";
+const LEDGER_FAILED: &str = "the reservations could not be read or written";
+const RESPONSE_DIFFERS: &str = "the recorded cluster state produces a different response";
 
 /// Maximum number of characters of the UID in a file name.
-const LONGEST_UID: usize = 64;
+const MAX_UID_CHARS: usize = 64;
 
 /// Writes recordings to the directory.
-pub(super) struct Writer {
-    ring: Ring,
-    names: Option<Names>,
+pub(super) struct RecordingWriter {
+    ring: FileRing,
+    pseudonymizer: Option<RecordingPseudonymizer>,
     /// Whether the last write failed, which has then been logged.
-    troubled: bool,
+    failing: bool,
 }
 
-impl Writer {
-    pub(super) fn new(recording: Recording) -> Self {
+impl RecordingWriter {
+    pub(super) fn new(recording: RecordingConfig) -> Self {
         Self {
-            ring: Ring::new(recording.folder, recording.most),
-            names: recording.hashed.then(Names::drawn),
-            troubled: false,
+            ring: FileRing::new(recording.folder, recording.most),
+            pseudonymizer: recording
+                .hashed
+                .then(RecordingPseudonymizer::with_random_salt),
+            failing: false,
         }
     }
 
     /// Records a review. Logs only the first failure, and the recovery.
-    pub(super) fn write(&mut self, taken: &Taken) {
-        let written = self.page(taken).and_then(|page| {
-            let text = page.write().map_err(|error| error.to_string())?;
-            let put = self.ring.put(&name(&page), &text);
+    pub(super) fn write(&mut self, queued: &QueuedReview) {
+        let result = self.prepare(queued).and_then(|recording| {
+            let text = recording.write().map_err(|error| error.to_string())?;
+            let put = self.ring.put(&file_name(&recording), &text);
             put.map_err(|error| error.to_string())
         });
-        let outcome = if written.is_ok() { "Written" } else { "Failed" };
+        let outcome = if result.is_ok() { "Written" } else { "Failed" };
         metrics().count(Family::Recorded, &[outcome]);
-        match written {
-            Err(why) if !self.troubled => tracing::warn!(why, "failed to record AdmissionReview"),
-            Ok(()) if self.troubled => tracing::info!("recording of AdmissionReviews recovered"),
+        match result {
+            Err(why) if !self.failing => tracing::warn!(why, "failed to record AdmissionReview"),
+            Ok(()) if self.failing => tracing::info!("recording of AdmissionReviews recovered"),
             Ok(()) | Err(_) => {}
         }
-        self.troubled = outcome == "Failed";
+        self.failing = outcome == "Failed";
     }
 
-    fn page(&self, taken: &Taken) -> Result<Page, String> {
-        let page = page(taken)?;
-        match &self.names {
-            Some(names) => names.renamed(&page),
-            None => Ok(page),
+    fn prepare(&self, queued: &QueuedReview) -> Result<RecordedReview, String> {
+        let recording = build_recording(queued)?;
+        match &self.pseudonymizer {
+            Some(pseudonymizer) => pseudonymizer.pseudonymize(&recording),
+            None => Ok(recording),
         }
     }
 }
 
 /// Returns the file name of a recording. Names sort by time.
-fn name(page: &Page) -> String {
-    let at = format!("{:.9}", page.now).replace(':', "-");
-    let fits = |it: &char| it.is_ascii_alphanumeric() || *it == '-';
-    let uid: String = page.uid.chars().filter(fits).take(LONGEST_UID).collect();
+fn file_name(recording: &RecordedReview) -> String {
+    let at = format!("{:.9}", recording.now).replace(':', "-");
+    let is_allowed = |it: &char| it.is_ascii_alphanumeric() || *it == '-';
+    let uid: String = recording
+        .uid
+        .chars()
+        .filter(is_allowed)
+        .take(MAX_UID_CHARS)
+        .collect();
     format!("{}_{uid}", at.replace('.', "-"))
 }
 
 /// Builds the recording of a review, with as much cluster state as the verdict needs.
-fn page(taken: &Taken) -> Result<Page, String> {
-    let mut review: Value = serde_json::from_slice(&taken.body).map_err(|it| it.to_string())?;
-    let (uid, request) = review::read(&taken.body).map_err(|problem| problem.to_string())?;
+fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
+    let mut review: Value = serde_json::from_slice(&queued.body).map_err(|it| it.to_string())?;
+    let (uid, request) = review::read(&queued.body).map_err(|problem| problem.to_string())?;
     if request.target.group.is_empty() && request.target.kind == "Secret" {
         return Err("requests for Secrets are never recorded".to_owned());
     }
@@ -86,70 +93,77 @@ fn page(taken: &Taken) -> Result<Page, String> {
             metadata.remove("managedFields");
         }
     }
-    let mut page = Page::new(&uid, taken.basis.now, review);
-    let response = page.response(&taken.verdict);
-    page.review["response"] = response.map_err(|error| error.to_string())?;
-    let judged = match &taken.basis.judged {
-        Ok(judged) => judged,
-        Err(who) => {
-            page.beyond = Some((*who).to_owned());
-            return Ok(page);
+    let mut recording = RecordedReview::new(&uid, queued.inputs.now, review);
+    let response = recording.response(&queued.verdict);
+    recording.review["response"] = response.map_err(|error| error.to_string())?;
+    let inputs = match &queued.inputs.judged {
+        Ok(inputs) => inputs,
+        Err(validator) => {
+            recording.beyond = Some((*validator).to_owned());
+            return Ok(recording);
         }
     };
-    let excerpts = judged.view.inventory.excerpts();
-    let excerpts = excerpts.ok_or("the cache does not retain objects for recording")?;
-    around(&mut page, judged, excerpts);
-    let reached = Part::of(&taken.verdict, &judged.view.inventory);
-    page.world = reached.objects(excerpts);
-    if page.is_told()? {
-        return Ok(page);
+    let trimmed = inputs.view.inventory.trimmed_objects();
+    let trimmed = trimmed.ok_or("the cache does not retain objects for recording")?;
+    record_context(&mut recording, inputs, trimmed);
+    let subset = ClusterSubset::for_verdict(&queued.verdict, &inputs.view.inventory);
+    recording.world = subset.objects(trimmed);
+    if recording.is_reproducible()? {
+        return Ok(recording);
     }
-    page.world = excerpts.objects(|_| true);
-    page.whole = true;
-    if !page.is_told()? {
-        let mut violations = taken.verdict.violations.iter();
+    recording.world = trimmed.objects(|_| true);
+    recording.whole = true;
+    if !recording.is_reproducible()? {
+        let mut violations = queued.verdict.violations.iter();
         let ledger = violations.any(|it| it.reason == Reason::ReservationFailed);
-        page.beyond = Some(if ledger { LEDGER } else { OTHERWISE }.to_owned());
+        recording.beyond = Some(
+            if ledger {
+                LEDGER_FAILED
+            } else {
+                RESPONSE_DIFFERS
+            }
+            .to_owned(),
+        );
     }
-    Ok(page)
+    Ok(recording)
 }
 
 /// Records the inputs of a verdict other than objects.
-fn around(page: &mut Page, judged: &Judged, excerpts: &Excerpts) {
-    let (inventory, policies) = (&judged.view.inventory, &judged.view.policies);
+fn record_context(recording: &mut RecordedReview, inputs: &JudgeInputs, trimmed: &TrimmedObjects) {
+    let (inventory, policies) = (&inputs.view.inventory, &inputs.view.policies);
     let accounts = policies.accounts();
-    page.accounts = Known {
+    recording.accounts = RecordedAccounts {
         tools: accounts.tools.clone(),
         operators: accounts.operators.clone(),
     };
     let recognition = RECOGNITIONS
         .iter()
         .find(|it| it.1 == policies.trust().recognition);
-    page.recognition = recognition.map(|it| it.0.to_owned());
-    page.unavailable = inventory.unavailable().map(str::to_owned);
-    page.outdated = policies.is_outdated();
-    page.promised = Ledger {
-        reservations: judged.others.clone(),
+    recording.recognition = recognition.map(|it| it.0.to_owned());
+    recording.unavailable = inventory.unavailable().map(str::to_owned);
+    recording.outdated = policies.is_outdated();
+    recording.promised = Ledger {
+        reservations: inputs.others.clone(),
         ..Ledger::default()
     }
-    .write();
-    let unlisted = excerpts.unlisted().iter();
-    let unlisted = unlisted.map(|((group, kind), why)| Unlisted {
+    .to_spec();
+    let unlisted = trimmed.unlistable().iter();
+    let unlisted = unlisted.map(|((group, kind), reason)| UnlistedKind {
         group: group.clone(),
         kind: kind.clone(),
-        why: why.clone(),
+        why: reason.clone(),
     });
-    page.unlisted = unlisted.collect();
-    let listed = excerpts.listed();
+    recording.unlisted = unlisted.collect();
+    let listed = trimmed.listed();
     let listed = listed.map(|(group, kind)| (group.to_owned(), kind.to_owned()));
-    page.listed = listed.collect();
+    recording.listed = listed.collect();
 }
 
-impl Page {
+impl RecordedReview {
     /// Whether replaying the recording gives the recorded response.
-    fn is_told(&self) -> Result<bool, String> {
-        let again = self.response(&self.scene()?.verdict(None));
-        let again = again.map_err(|error| error.to_string())?;
-        Ok(again == self.review["response"])
+    fn is_reproducible(&self) -> Result<bool, String> {
+        let replayed = self.response(&self.replay_inputs()?.verdict(None));
+        let replayed = replayed.map_err(|error| error.to_string())?;
+        Ok(replayed == self.review["response"])
     }
 }

@@ -3,7 +3,9 @@
 mod response;
 mod uid;
 
-pub use response::{Answer, answer, injected, patch, unread, untouched};
+pub use response::{
+    ReviewResponse, allow_unparsed, deny_unparsed, injection_response, patch, verdict_response,
+};
 pub use uid::uid;
 
 use std::collections::BTreeMap;
@@ -12,16 +14,16 @@ use serde::Deserialize;
 use serde_json::Value;
 use serde_json::error::Category;
 
-use crate::k8s::strip_managed_fields::Kept;
-use crate::object::{Object, ObjectRef, on_one_line};
-use crate::request::{Operation, Request, ResourceRef, User, Wording};
+use crate::k8s::strip_managed_fields::StrippedObject;
+use crate::object::{Object, ObjectRef, escape_to_one_line};
+use crate::request::{Operation, Request, RequestDetails, ResourceRef, User};
 
 const API_VERSION: &str = "admission.k8s.io/v1";
 const KIND: &str = "AdmissionReview";
 
 /// Error parsing a request body as an AdmissionReview.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum NotAReview {
+pub enum ReviewError {
     /// The body is not valid JSON.
     #[error("request body is not valid JSON: {0}")]
     Json(String),
@@ -53,15 +55,15 @@ pub enum NotAReview {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Review {
+struct AdmissionReview {
     api_version: String,
     kind: String,
-    request: Option<Asked>,
+    request: Option<AdmissionRequest>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Asked {
+struct AdmissionRequest {
     uid: String,
     kind: GroupVersionKind,
     #[serde(default)]
@@ -78,13 +80,13 @@ struct Asked {
     name: Option<String>,
     #[serde(default)]
     namespace: Option<String>,
-    operation: Asking,
+    operation: AdmissionOperation,
     #[serde(default)]
-    user_info: Info,
+    user_info: UserInfo,
     #[serde(default)]
-    object: Option<Kept>,
+    object: Option<StrippedObject>,
     #[serde(default)]
-    old_object: Option<Kept>,
+    old_object: Option<StrippedObject>,
     #[serde(default)]
     dry_run: Option<bool>,
     #[serde(default)]
@@ -108,7 +110,7 @@ struct GroupVersionResource {
 }
 
 #[derive(Deserialize, Default)]
-struct Info {
+struct UserInfo {
     #[serde(default)]
     username: String,
     #[serde(default)]
@@ -121,7 +123,7 @@ struct Info {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "UPPERCASE")]
-enum Asking {
+enum AdmissionOperation {
     Create,
     Update,
     Delete,
@@ -132,25 +134,26 @@ enum Asking {
 ///
 /// # Errors
 /// Fails unless the body is a v1 AdmissionReview with a request.
-pub fn read(body: &[u8]) -> Result<(String, Request), NotAReview> {
-    let review: Review = serde_json::from_slice(body).map_err(|error| match error.classify() {
-        Category::Data => NotAReview::Shape(error.to_string()),
-        Category::Io | Category::Syntax | Category::Eof => NotAReview::Json(error.to_string()),
-    })?;
+pub fn read(body: &[u8]) -> Result<(String, Request), ReviewError> {
+    let review: AdmissionReview =
+        serde_json::from_slice(body).map_err(|error| match error.classify() {
+            Category::Data => ReviewError::Shape(error.to_string()),
+            Category::Io | Category::Syntax | Category::Eof => ReviewError::Json(error.to_string()),
+        })?;
     if review.api_version != API_VERSION || review.kind != KIND {
         let (kind, api_version) = (review.kind, review.api_version);
-        return Err(NotAReview::Version { kind, api_version });
+        return Err(ReviewError::Version { kind, api_version });
     }
-    let missing = || NotAReview::Shape("missing field `request`".to_owned());
-    let asked = review.request.ok_or_else(missing)?;
-    Ok((asked.uid.clone(), request(asked)?))
+    let missing = || ReviewError::Shape("missing field `request`".to_owned());
+    let raw = review.request.ok_or_else(missing)?;
+    Ok((raw.uid.clone(), request(raw)?))
 }
 
-fn request(asked: Asked) -> Result<Request, NotAReview> {
-    let namespace = asked.namespace.unwrap_or_default();
-    let object = object("object", asked.object, &namespace)?;
-    let old_object = self::object("oldObject", asked.old_object, &namespace)?;
-    let named = object
+fn request(raw: AdmissionRequest) -> Result<Request, ReviewError> {
+    let namespace = raw.namespace.unwrap_or_default();
+    let object = object("object", raw.object, &namespace)?;
+    let old_object = self::object("oldObject", raw.old_object, &namespace)?;
+    let object_name = object
         .as_ref()
         .or(old_object.as_ref())
         .map(|object| object.reference().name.clone());
@@ -159,40 +162,40 @@ fn request(asked: Asked) -> Result<Request, NotAReview> {
             .value()
             .get("deleteOptions")
             .unwrap_or(&Value::Null),
-        Some(_) | None => &asked.options,
+        Some(_) | None => &raw.options,
     };
     let grace = options.get("gracePeriodSeconds").and_then(Value::as_i64);
-    let name = asked.name.filter(|name| !name.is_empty());
+    let name = raw.name.filter(|name| !name.is_empty());
     let target = ObjectRef {
-        namespace: on_one_line(&namespace),
-        name: on_one_line(&name.or(named).unwrap_or_default()),
-        ..ObjectRef::from(asked.kind)
+        namespace: escape_to_one_line(&namespace),
+        name: escape_to_one_line(&name.or(object_name).unwrap_or_default()),
+        ..ObjectRef::from(raw.kind)
     };
     Ok(Request {
-        operation: match asked.operation {
-            Asking::Create => Operation::Create,
-            Asking::Update => Operation::Update,
-            Asking::Delete => Operation::Delete,
-            Asking::Connect => Operation::Connect,
+        operation: match raw.operation {
+            AdmissionOperation::Create => Operation::Create,
+            AdmissionOperation::Update => Operation::Update,
+            AdmissionOperation::Delete => Operation::Delete,
+            AdmissionOperation::Connect => Operation::Connect,
         },
         target,
-        subresource: asked.sub_resource.unwrap_or_default(),
+        subresource: raw.sub_resource.unwrap_or_default(),
         object,
         old_object,
         user: User {
-            name: asked.user_info.username,
-            groups: asked.user_info.groups.unwrap_or_default(),
-            uid: asked.user_info.uid,
-            extra: asked.user_info.extra.unwrap_or_default(),
+            name: raw.user_info.username,
+            groups: raw.user_info.groups.unwrap_or_default(),
+            uid: raw.user_info.uid,
+            extra: raw.user_info.extra.unwrap_or_default(),
         },
-        dry_run: asked.dry_run.unwrap_or_default(),
+        dry_run: raw.dry_run.unwrap_or_default(),
         grace,
-        wording: Wording {
-            resource: asked.resource.map(ResourceRef::from),
-            request_kind: asked.request_kind.map(ObjectRef::from),
-            request_resource: asked.request_resource.map(ResourceRef::from),
-            request_subresource: asked.request_sub_resource.unwrap_or_default(),
-            options: asked.options,
+        wording: RequestDetails {
+            resource: raw.resource.map(ResourceRef::from),
+            request_kind: raw.request_kind.map(ObjectRef::from),
+            request_resource: raw.request_resource.map(ResourceRef::from),
+            request_subresource: raw.request_sub_resource.unwrap_or_default(),
+            options: raw.options,
         },
     })
 }
@@ -220,15 +223,15 @@ impl From<GroupVersionResource> for ResourceRef {
 
 fn object(
     field: &'static str,
-    found: Option<Kept>,
+    stripped: Option<StrippedObject>,
     namespace: &str,
-) -> Result<Option<Object>, NotAReview> {
-    let Some(Kept(value)) = found else {
+) -> Result<Option<Object>, ReviewError> {
+    let Some(StrippedObject(value)) = stripped else {
         return Ok(None);
     };
     match Object::new(value) {
         Ok(object) => Ok(Some(object.in_namespace(namespace))),
-        Err(error) => Err(NotAReview::Object {
+        Err(error) => Err(ReviewError::Object {
             field,
             problem: error.to_string(),
         }),

@@ -7,27 +7,27 @@ use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::{API_VERSION, KIND, NotAReview};
-use crate::backup::{Injection, Patch, additions, cut};
+use super::{API_VERSION, KIND, ReviewError};
+use crate::backup::{Injection, Patch, additions, truncate_warning};
 use crate::judge::{Decision, Verdict};
 use crate::policy::Violation;
 
 /// Maximum total length of the warnings of a response, in characters. The API server truncates
 /// longer ones.
-const WARNINGS: usize = 4096;
+const MAX_WARNING_CHARS: usize = 4096;
 
 /// An AdmissionReview that carries a response.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Answer {
+pub struct ReviewResponse {
     api_version: &'static str,
     kind: &'static str,
-    response: Response,
+    response: AdmissionResponse,
 }
 
 #[derive(Debug, Serialize, Default)]
 #[serde(rename_all = "camelCase")]
-struct Response {
+struct AdmissionResponse {
     uid: String,
     allowed: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -44,15 +44,15 @@ struct Response {
 
 /// Returns the response for a verdict.
 #[must_use]
-pub fn answer(uid: String, verdict: &Verdict) -> Answer {
+pub fn verdict_response(uid: String, verdict: &Verdict) -> ReviewResponse {
     let denied = verdict.decision == Decision::Deny;
-    Answer::of(Response {
+    ReviewResponse::new(AdmissionResponse {
         uid,
         allowed: !denied,
-        status: denied.then(|| status(verdict)),
-        warnings: fitting(&verdict.warnings),
-        audit_annotations: audit(verdict),
-        ..Response::default()
+        status: denied.then(|| denial_status(verdict)),
+        warnings: truncate_warnings(&verdict.warnings),
+        audit_annotations: verdict_annotations(verdict),
+        ..AdmissionResponse::default()
     })
 }
 
@@ -61,18 +61,21 @@ pub fn answer(uid: String, verdict: &Verdict) -> Answer {
 ///
 /// # Errors
 /// Fails if the patch cannot be serialized.
-pub fn injected(uid: String, injection: &Injection) -> serde_json::Result<Answer> {
-    let response = Response {
+pub fn injection_response(
+    uid: String,
+    injection: &Injection,
+) -> serde_json::Result<ReviewResponse> {
+    let response = AdmissionResponse {
         uid,
         allowed: true,
-        warnings: fitting(&injection.warnings),
-        audit_annotations: added(injection),
-        ..Response::default()
+        warnings: truncate_warnings(&injection.warnings),
+        audit_annotations: injection_annotations(injection),
+        ..AdmissionResponse::default()
     };
-    Ok(Answer::of(if injection.patch.is_empty() {
+    Ok(ReviewResponse::new(if injection.patch.is_empty() {
         response
     } else {
-        Response {
+        AdmissionResponse {
             patch_type: Some("JSONPatch"),
             patch: Some(STANDARD.encode(serde_json::to_vec(&injection.patch)?)),
             ..response
@@ -83,12 +86,12 @@ pub fn injected(uid: String, injection: &Injection) -> serde_json::Result<Answer
 /// Returns the mutating webhook's response to a review of which only the UID can be parsed. It
 /// allows the request unchanged.
 #[must_use]
-pub fn untouched(uid: String, problem: &NotAReview) -> Answer {
-    Answer::of(Response {
+pub fn allow_unparsed(uid: String, problem: &ReviewError) -> ReviewResponse {
+    ReviewResponse::new(AdmissionResponse {
         uid,
         allowed: true,
-        warnings: vec![cut(format!("{problem}; no backups are added"))],
-        ..Response::default()
+        warnings: vec![truncate_warning(format!("{problem}; no backups are added"))],
+        ..AdmissionResponse::default()
     })
 }
 
@@ -96,31 +99,31 @@ pub fn untouched(uid: String, problem: &NotAReview) -> Answer {
 /// denies the request, whose effect is unknown. An HTTP error would count as a webhook failure, and
 /// a webhook that fails open would admit the request.
 #[must_use]
-pub fn unread(uid: String, problem: &NotAReview) -> Answer {
+pub fn deny_unparsed(uid: String, problem: &ReviewError) -> ReviewResponse {
     let message = format!("firebreak denies requests that it cannot parse: {problem}");
-    Answer::of(Response {
+    ReviewResponse::new(AdmissionResponse {
         uid,
         allowed: false,
         status: Some(json!({
             "code": 403,
             "status": "Failure",
             "reason": "Forbidden",
-            "message": cut(message),
+            "message": truncate_warning(message),
         })),
         audit_annotations: BTreeMap::from([("decision", Decision::Deny.name().to_owned())]),
-        ..Response::default()
+        ..AdmissionResponse::default()
     })
 }
 
 /// Decodes the patch of a serialized response. Returns `None` if it is missing or invalid.
 #[must_use]
-pub fn patch(answer: &Value) -> Option<Patch> {
-    let text = answer.pointer("/response/patch")?.as_str()?;
+pub fn patch(review: &Value) -> Option<Patch> {
+    let text = review.pointer("/response/patch")?.as_str()?;
     serde_json::from_slice(&STANDARD.decode(text).ok()?).ok()
 }
 
 /// Returns the audit annotations for an injection.
-fn added(injection: &Injection) -> BTreeMap<&'static str, String> {
+fn injection_annotations(injection: &Injection) -> BTreeMap<&'static str, String> {
     let mut annotations = BTreeMap::new();
     if let Some(defaults) = &injection.defaults {
         annotations.insert("defaults", defaults.clone());
@@ -130,14 +133,14 @@ fn added(injection: &Injection) -> BTreeMap<&'static str, String> {
         annotations.insert("added", paths.join(", "));
     }
     if let Some(left) = &injection.left {
-        let why = left.why.name();
-        annotations.insert("left", format!("{why}: {}", left.message));
+        let reason = left.why.name();
+        annotations.insert("left", format!("{reason}: {}", left.message));
     }
     annotations
 }
 
-impl Answer {
-    fn of(response: Response) -> Self {
+impl ReviewResponse {
+    fn new(response: AdmissionResponse) -> Self {
         Self {
             api_version: API_VERSION,
             kind: KIND,
@@ -146,16 +149,16 @@ impl Answer {
     }
 }
 
-fn status(verdict: &Verdict) -> Value {
+fn denial_status(verdict: &Verdict) -> Value {
     let subject = &verdict.subject;
     let cause = |violation: &Violation| {
         json!({
-            "reason": violation.word(),
+            "reason": violation.reason_name(),
             "message": format!("{}: {}", violation.source(), violation.message),
             "field": violation.field,
         })
     };
-    let counting = verdict
+    let unexempted = verdict
         .violations
         .iter()
         .filter(|violation| violation.exempted_by.is_none());
@@ -174,24 +177,24 @@ fn status(verdict: &Verdict) -> Value {
             "group": subject.group,
             "kind": subject.kind,
             "name": subject.name,
-            "causes": counting.map(cause).collect::<Vec<_>>(),
+            "causes": unexempted.map(cause).collect::<Vec<_>>(),
         },
     })
 }
 
 /// Returns the leading warnings that fit into `MAX_WARNING_CHARS`.
-fn fitting(warnings: &[String]) -> Vec<String> {
-    let mut left = WARNINGS;
+fn truncate_warnings(warnings: &[String]) -> Vec<String> {
+    let mut remaining = MAX_WARNING_CHARS;
     let fits = |warning: &&String| {
         let length = warning.chars().count();
-        let fits = length <= left;
-        left = left.saturating_sub(length);
+        let fits = length <= remaining;
+        remaining = remaining.saturating_sub(length);
         fits
     };
     warnings.iter().take_while(fits).cloned().collect()
 }
 
-fn audit(verdict: &Verdict) -> BTreeMap<&'static str, String> {
+fn verdict_annotations(verdict: &Verdict) -> BTreeMap<&'static str, String> {
     if verdict.passed.is_some() {
         return BTreeMap::new();
     }
@@ -203,7 +206,7 @@ fn audit(verdict: &Verdict) -> BTreeMap<&'static str, String> {
         format!(
             "{}/{}{}",
             violation.policy,
-            violation.word(),
+            violation.reason_name(),
             exempt.unwrap_or_default()
         )
     };

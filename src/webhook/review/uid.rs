@@ -11,35 +11,35 @@ use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, Visitor};
 #[must_use]
 pub fn uid(body: &[u8]) -> Option<String> {
     let mut found = None;
-    let seek = Seek {
+    let seeker = PathSeeker {
         path: &["request", "uid"],
         found: &mut found,
     };
     // Ignore errors: the rest of the body may be invalid or missing.
-    let _ = seek.deserialize(&mut serde_json::Deserializer::from_slice(body));
+    let _ = seeker.deserialize(&mut serde_json::Deserializer::from_slice(body));
     found
 }
 
 /// Finds the string at a path, and retains it even if parsing fails later. Values off the path are
 /// skipped at any depth.
-struct Seek<'a> {
+struct PathSeeker<'a> {
     path: &'a [&'a str],
     found: &'a mut Option<String>,
 }
 
-impl<'de> DeserializeSeed<'de> for Seek<'_> {
+impl<'de> DeserializeSeed<'de> for PathSeeker<'_> {
     type Value = ();
 
-    fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
         if self.path.is_empty() {
-            *self.found = Some(Deserialize::deserialize(from)?);
+            *self.found = Some(Deserialize::deserialize(deserializer)?);
             return Ok(());
         }
-        from.deserialize_map(self)
+        deserializer.deserialize_map(self)
     }
 }
 
-impl<'de> Visitor<'de> for Seek<'_> {
+impl<'de> Visitor<'de> for PathSeeker<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -53,7 +53,7 @@ impl<'de> Visitor<'de> for Seek<'_> {
         while let Some(key) = map.next_key::<String>()? {
             if key == *wanted {
                 let found = &mut *self.found;
-                map.next_value_seed(Seek { path, found })?;
+                map.next_value_seed(PathSeeker { path, found })?;
             } else {
                 map.next_value::<IgnoredAny>()?;
             }
@@ -67,12 +67,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_found_beside_anything_and_before_a_cut() {
+    fn uid_is_found_in_deeply_nested_and_truncated_bodies() {
         let deep = "[".repeat(100_000) + &"]".repeat(100_000);
-        let whole = format!(r#"{{"kind":{deep},"request":{{"object":{deep},"uid":"a"}}}}"#);
-        assert_eq!(uid(whole.as_bytes()).as_deref(), Some("a"));
-        let cut = r#"{"kind":"AdmissionReview","request":{"uid":"a","object":{"spec":"#;
-        assert_eq!(uid(cut.as_bytes()).as_deref(), Some("a"));
+        let nested = format!(r#"{{"kind":{deep},"request":{{"object":{deep},"uid":"a"}}}}"#);
+        assert_eq!(uid(nested.as_bytes()).as_deref(), Some("a"));
+        let truncated = r#"{"kind":"AdmissionReview","request":{"uid":"a","object":{"spec":"#;
+        assert_eq!(uid(truncated.as_bytes()).as_deref(), Some("a"));
         let none = [
             "",
             "[]",

@@ -6,35 +6,35 @@ use kube::Client;
 use serde_json::Value;
 
 use crate::judge::{self, Verdict};
-use crate::k8s::dynamic::Reach;
-use crate::k8s::stored_runs::{RUN, Stored, own, reference};
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::stored_runs::{RUN_KIND, StoredRun, chaos_object_ref, firebreak_ref};
 use crate::object::Object;
 use crate::policy::Reason;
 use crate::request::{Operation, Request};
 use crate::run::pin;
-use crate::run::pin::{FENCE, RUN_NAMESPACE, RUN_UID};
-use crate::run::spec::status::PhaseWord;
+use crate::run::pin::{FENCE_ANNOTATION, RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL};
+use crate::run::spec::status::RunPhase;
 
 /// Field path of the label that names the run of an object.
-const FIELD: &str = "metadata.labels";
+const LABELS_FIELD: &str = "metadata.labels";
 
 /// Checks objects against the runs that they claim to belong to.
 pub struct Fence {
-    reach: Reach,
+    client: DynamicClient,
     /// firebreak's ServiceAccount, the only user that may create such objects.
-    account: String,
+    service_account: String,
 }
 
 /// Result of checking an object against its run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum Said {
+enum FenceResult {
     /// The object is the one that the run injects. It still has to be judged like any other.
-    Fits,
+    Matches,
     /// The object is the one that the run injects, and was already judged as the run's native
     /// fault.
-    Judged,
+    AlreadyJudged,
     /// The object does not match the run, for this reason.
-    Refused(String),
+    Denied(String),
 }
 
 impl Fence {
@@ -42,143 +42,165 @@ impl Fence {
     #[must_use]
     pub fn new(client: Client, namespace: &str) -> Self {
         Self {
-            reach: Reach::new(client),
-            account: crate::k8s::account(namespace),
+            client: DynamicClient::new(client),
+            service_account: crate::k8s::account(namespace),
         }
     }
 
     /// Returns the verdict on the creation of an object that claims to belong to a run, or `None`
     /// if the request is to be judged normally.
     pub async fn verdict(&self, request: &Request) -> Option<Verdict> {
-        let own = request.user.name == self.account;
-        if own && is_tried(request) {
-            let why = "dry run of a native fault that firebreak has already judged";
-            return Some(Verdict::passed(request, why));
+        let is_firebreak = request.user.name == self.service_account;
+        if is_firebreak && is_native_dry_run(request) {
+            let reason = "dry run of a native fault that firebreak has already judged";
+            return Some(Verdict::passed(request, reason));
         }
-        let object = claimed(request)?;
-        let said = if own {
-            Box::pin(self.said(object)).await
+        let object = claiming_object(request)?;
+        let result = if is_firebreak {
+            Box::pin(self.check(object)).await
         } else {
-            Said::Refused(format!(
+            FenceResult::Denied(format!(
                 "objects of a run can be created only by {}",
-                self.account
+                self.service_account
             ))
         };
-        match said {
-            Said::Fits => None,
-            Said::Judged => Some(Verdict::passed(
+        match result {
+            FenceResult::Matches => None,
+            FenceResult::AlreadyJudged => Some(Verdict::passed(
                 request,
                 "the object belongs to a run that was already judged",
             )),
-            Said::Refused(why) => Some(judge::forbid(request, Reason::NotOfItsRun, FIELD, &why)),
+            FenceResult::Denied(reason) => Some(judge::forbid(
+                request,
+                Reason::NotOfItsRun,
+                LABELS_FIELD,
+                &reason,
+            )),
         }
     }
 
-    async fn said(&self, object: &Object) -> Said {
+    async fn check(&self, object: &Object) -> FenceResult {
         let it = object.reference();
-        let place = object.annotation(RUN_NAMESPACE).unwrap_or(&it.namespace);
-        let name = object.label(pin::RUN).unwrap_or(&it.name);
-        match self.reach.get(&own(RUN, (place, name))).await {
-            Ok(Some(run)) => match Stored::read(run) {
-                Ok(run) => said(object, &run),
-                Err(problem) => Said::Refused(format!(
+        let namespace = object
+            .annotation(RUN_NAMESPACE_ANNOTATION)
+            .unwrap_or(&it.namespace);
+        let name = object.label(pin::RUN_LABEL).unwrap_or(&it.name);
+        match self
+            .client
+            .get(&firebreak_ref(RUN_KIND, namespace, name))
+            .await
+        {
+            Ok(Some(run)) => match StoredRun::read(run) {
+                Ok(run) => check_against_run(object, &run),
+                Err(problem) => FenceResult::Denied(format!(
                     "failed to parse the ExperimentRun of this object: {problem}"
                 )),
             },
-            Ok(None) => Said::Refused(format!("ExperimentRun {place}/{name} does not exist")),
-            Err(failure) => Said::Refused(format!(
-                "failed to get the ExperimentRun of this object: {failure}"
+            Ok(None) => {
+                FenceResult::Denied(format!("ExperimentRun {namespace}/{name} does not exist"))
+            }
+            Err(error) => FenceResult::Denied(format!(
+                "failed to get the ExperimentRun of this object: {error}"
             )),
         }
     }
 }
 
 /// Whether the request is a dry run of a native fault ahead of its injection, which has no effect.
-fn is_tried(request: &Request) -> bool {
+fn is_native_dry_run(request: &Request) -> bool {
     let object = request.object.as_ref().filter(|_| request.dry_run);
-    object.is_some_and(|it| is_of_native(it) && it.annotation(FENCE).is_some())
+    object.is_some_and(|it| is_native_kind(it) && it.annotation(FENCE_ANNOTATION).is_some())
 }
 
 /// Whether runs create this kind for native faults, which are judged as faults and not as objects.
-fn is_of_native(object: &Object) -> bool {
+fn is_native_kind(object: &Object) -> bool {
     object.is("networking.k8s.io", "NetworkPolicy") || object.is("batch", "Job")
 }
 
 /// Whether `object` contains everything in `expected`. The API server adds defaults for omitted
 /// fields.
-fn covers(object: &Value, asked: &Value) -> bool {
-    match (object, asked) {
-        (Value::Object(object), Value::Object(asked)) => asked.iter().all(|(name, asked)| {
-            let same = if name == "limits" { limits } else { covers };
-            object.get(name).is_some_and(|it| same(it, asked))
-        }),
-        (Value::Array(object), Value::Array(asked)) => {
-            object.len() == asked.len()
+fn covers(object: &Value, expected: &Value) -> bool {
+    match (object, expected) {
+        (Value::Object(object), Value::Object(expected)) => {
+            expected.iter().all(|(name, expected)| {
+                let same = if name == "limits" {
+                    has_same_limits
+                } else {
+                    covers
+                };
+                object.get(name).is_some_and(|it| same(it, expected))
+            })
+        }
+        (Value::Array(object), Value::Array(expected)) => {
+            object.len() == expected.len()
                 && object
                     .iter()
-                    .zip(asked)
-                    .all(|(it, asked)| covers(it, asked))
+                    .zip(expected)
+                    .all(|(it, expected)| covers(it, expected))
         }
-        _ => object == asked,
+        _ => object == expected,
     }
 }
 
 /// Whether the same resources are limited. Quantities are ignored: the API server normalizes them,
 /// such as `1000m` to `1`, and no verdict depends on them.
-fn limits(object: &Value, asked: &Value) -> bool {
-    let asked = asked.as_object().into_iter();
-    let mut names = asked.flat_map(serde_json::Map::keys);
+fn has_same_limits(object: &Value, expected: &Value) -> bool {
+    let expected = expected.as_object().into_iter();
+    let mut names = expected.flat_map(serde_json::Map::keys);
     names.all(|name| object.get(name).is_some())
 }
 
 /// Returns the object being created if it claims to belong to a run. Excludes dry runs, which have
 /// no effect, and objects that a controller derives from one that was judged: Litmus copies all
 /// labels of a ChaosEngine to its Job, but no annotations.
-fn claimed(request: &Request) -> Option<&Object> {
+fn claiming_object(request: &Request) -> Option<&Object> {
     let creates = request.operation == Operation::Create && request.subresource.is_empty();
     let object = request
         .object
         .as_ref()
         .filter(|_| creates && !request.dry_run)?;
-    let fenced = object.annotation(FENCE).is_some();
+    let fenced = object.annotation(FENCE_ANNOTATION).is_some();
     let of_engine = object.is("batch", "Job") && !fenced;
-    let claims = object.label(RUN_UID).is_some() || fenced;
+    let claims = object.label(RUN_UID_LABEL).is_some() || fenced;
     (claims && !of_engine && !object.is("", "Pod")).then_some(object)
 }
 
-fn said(object: &Object, run: &Stored) -> Said {
+fn check_against_run(object: &Object, run: &StoredRun) -> FenceResult {
     let status = &run.status;
-    let refused = |why: &str| Said::Refused(format!("{} {why}", run.object.reference()));
-    let Some(made) = &status.chaos_object else {
-        return refused("has no chaos object");
+    let deny = |reason: &str| FenceResult::Denied(format!("{} {reason}", run.object.reference()));
+    let Some(recorded) = &status.chaos_object else {
+        return deny("has no chaos object");
     };
-    if object.label(RUN_UID) != Some(run.uid()) {
-        return refused("does not have the UID in the object's label");
+    if object.label(RUN_UID_LABEL) != Some(run.uid()) {
+        return deny("does not have the UID in the object's label");
     }
-    if status.phase != PhaseWord::Injecting {
-        return Said::Refused(format!(
+    if status.phase != RunPhase::Injecting {
+        return FenceResult::Denied(format!(
             "{} is in phase {:?}, expected Injecting",
             run.object.reference(),
             status.phase
         ));
     }
-    if status.fence.is_none() || object.annotation(FENCE) != status.fence.as_deref() {
-        return refused("has a different fence token");
+    if status.fence.is_none() || object.annotation(FENCE_ANNOTATION) != status.fence.as_deref() {
+        return deny("has a different fence token");
     }
-    if made.uid.is_some() {
-        return refused("has already created its chaos object");
+    if recorded.uid.is_some() {
+        return deny("has already created its chaos object");
     }
-    if reference(made) != *object.reference() {
-        return refused("creates a different chaos object");
+    if chaos_object_ref(recorded) != *object.reference() {
+        return deny("creates a different chaos object");
     }
-    if !is_of_native(object) {
-        return Said::Fits;
+    if !is_native_kind(object) {
+        return FenceResult::Matches;
     }
-    let [is, asked] = [object.value(), &made.object].map(|it| it.get("spec"));
-    if is.zip(asked).is_some_and(|(is, asked)| covers(is, asked)) {
-        Said::Judged
+    let [actual, expected] = [object.value(), &recorded.object].map(|it| it.get("spec"));
+    if actual
+        .zip(expected)
+        .is_some_and(|(actual, expected)| covers(actual, expected))
+    {
+        FenceResult::AlreadyJudged
     } else {
-        refused("creates this object with a different spec")
+        deny("creates this object with a different spec")
     }
 }
 
@@ -196,23 +218,23 @@ mod tests {
             _ => "chaos-mesh.org/v1alpha1",
         };
         json!({"apiVersion": api, "kind": kind,
-            "metadata": {"name": "drill-1", "namespace": "db", "labels": {"firebreak.dev/run": "drill-1", RUN_UID: "u"},
-                "annotations": {FENCE: "f"}},
+            "metadata": {"name": "drill-1", "namespace": "db", "labels": {"firebreak.dev/run": "drill-1", RUN_UID_LABEL: "u"},
+                "annotations": {FENCE_ANNOTATION: "f"}},
             "spec": {"action": "pod-kill"}})
     }
 
-    fn run(kind: &str, change: &Value) -> Stored {
-        let made = chaos(kind);
+    fn run(kind: &str, change: &Value) -> StoredRun {
+        let recorded = chaos(kind);
         let mut status = json!({"phase": "Injecting", "fence": "f", "chaosObject": {
-            "apiVersion": made["apiVersion"], "kind": kind, "namespace": "db", "name": "drill-1",
-            "object": made}});
+            "apiVersion": recorded["apiVersion"], "kind": kind, "namespace": "db", "name": "drill-1",
+            "object": recorded}});
         for (key, value) in change.as_object().unwrap() {
             status[key] = value.clone();
         }
         let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
             "metadata": {"name": "drill-1", "namespace": "db", "uid": "u"},
             "spec": {"experiment": "drill"}, "status": status});
-        Stored::read(Object::new(value).unwrap()).unwrap()
+        StoredRun::read(Object::new(value).unwrap()).unwrap()
     }
 
     fn object(value: Value) -> Object {
@@ -220,9 +242,10 @@ mod tests {
     }
 
     #[test]
-    fn only_what_a_run_injects_now_gets_through() {
+    fn object_passes_only_while_its_run_is_injecting() {
         let fits = |change: Value| {
-            said(&object(chaos("PodChaos")), &run("PodChaos", &change)) == Said::Fits
+            check_against_run(&object(chaos("PodChaos")), &run("PodChaos", &change))
+                == FenceResult::Matches
         };
         assert!(fits(json!({})));
         assert!(!fits(json!({"phase": "Reserving"})));
@@ -233,54 +256,66 @@ mod tests {
     }
 
     #[test]
-    fn what_the_run_did_not_write_down_is_another_object() {
+    fn object_that_differs_from_the_run_status_is_denied() {
         let mut other = chaos("PodChaos");
         other["metadata"]["name"] = json!("drill-2");
-        let said_to = said(&object(other), &run("PodChaos", &json!({})));
-        assert!(matches!(said_to, Said::Refused(_)), "{said_to:?}");
+        let result = check_against_run(&object(other), &run("PodChaos", &json!({})));
+        assert!(matches!(result, FenceResult::Denied(_)), "{result:?}");
         let mut job = chaos("Job");
         job["apiVersion"] = json!("batch/v1");
         job["spec"]["limits"] = json!({"cpu": "1000m"});
         let mut of_job = run("PodChaos", &json!({}));
-        let made = of_job.status.chaos_object.as_mut().unwrap();
-        (made.api_version, made.kind) = ("batch/v1".to_owned(), "Job".to_owned());
-        made.object = job.clone();
+        let recorded = of_job.status.chaos_object.as_mut().unwrap();
+        (recorded.api_version, recorded.kind) = ("batch/v1".to_owned(), "Job".to_owned());
+        recorded.object = job.clone();
         // The API server adds defaults for omitted fields.
         job["spec"]["suspend"] = json!(false);
         job["spec"]["limits"] = json!({"cpu": "1"});
-        assert_eq!(said(&object(job.clone()), &of_job), Said::Judged);
-        let mut free = job.clone();
-        free["spec"]["limits"] = json!({});
-        assert!(matches!(said(&object(free), &of_job), Said::Refused(_)));
+        assert_eq!(
+            check_against_run(&object(job.clone()), &of_job),
+            FenceResult::AlreadyJudged
+        );
+        let mut unlimited = job.clone();
+        unlimited["spec"]["limits"] = json!({});
+        assert!(matches!(
+            check_against_run(&object(unlimited), &of_job),
+            FenceResult::Denied(_)
+        ));
         job["spec"]["action"] = json!("all");
-        assert!(matches!(said(&object(job), &of_job), Said::Refused(_)));
+        assert!(matches!(
+            check_against_run(&object(job), &of_job),
+            FenceResult::Denied(_)
+        ));
         let policy = run("NetworkPolicy", &json!({}));
-        assert_eq!(said(&object(chaos("NetworkPolicy")), &policy), Said::Judged);
+        assert_eq!(
+            check_against_run(&object(chaos("NetworkPolicy")), &policy),
+            FenceResult::AlreadyJudged
+        );
         let mut wider = chaos("NetworkPolicy");
         wider["spec"] = json!({"podSelector": {}});
-        let said_to = said(&object(wider), &policy);
-        assert!(matches!(said_to, Said::Refused(_)), "{said_to:?}");
+        let result = check_against_run(&object(wider), &policy);
+        assert!(matches!(result, FenceResult::Denied(_)), "{result:?}");
     }
 
     #[test]
-    fn what_does_not_say_that_it_is_of_a_run_is_judged_like_everything_else() {
+    fn object_that_claims_no_run_is_judged_normally() {
         let request = |value: Value| Request::create(object(value), User::named("jane"));
-        assert!(claimed(&request(chaos("PodChaos"))).is_some());
-        assert!(claimed(&request(chaos("Pod"))).is_none());
+        assert!(claiming_object(&request(chaos("PodChaos"))).is_some());
+        assert!(claiming_object(&request(chaos("Pod"))).is_none());
         let mut job = chaos("Job");
         job["apiVersion"] = json!("batch/v1");
-        assert!(claimed(&request(job.clone())).is_some());
+        assert!(claiming_object(&request(job.clone())).is_some());
         job["metadata"]["annotations"] = json!({});
-        assert!(claimed(&request(job)).is_none());
+        assert!(claiming_object(&request(job)).is_none());
         let mut dry = request(chaos("PodChaos"));
         dry.dry_run = true;
-        assert!(claimed(&dry).is_none() && !is_tried(&dry));
+        assert!(claiming_object(&dry).is_none() && !is_native_dry_run(&dry));
         let mut partition = request(chaos("NetworkPolicy"));
-        assert!(!is_tried(&partition));
+        assert!(!is_native_dry_run(&partition));
         partition.dry_run = true;
-        assert!(is_tried(&partition));
+        assert!(is_native_dry_run(&partition));
         let mut plain = chaos("PodChaos");
         plain["metadata"] = json!({"name": "it", "namespace": "db"});
-        assert!(claimed(&request(plain)).is_none());
+        assert!(claiming_object(&request(plain)).is_none());
     }
 }

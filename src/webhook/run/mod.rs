@@ -5,5 +5,5 @@ mod validate;
 mod fence;
 
 pub use fence::Fence;
-pub use policy_preview::{Foreseen, foreseen};
-pub use validate::{in_itself, verdict};
+pub use policy_preview::{PolicyPreview, preview_policies};
+pub use validate::{offline_verdict, verdict};

@@ -4,121 +4,127 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
-use crate::fault::Surroundings;
+use crate::fault::ReferencedObjects;
 use crate::inventory::Inventory;
 use crate::judge::{self, Verdict};
-use crate::k8s::view::Outlook;
+use crate::k8s::view::ViewSource;
 use crate::k8s::{Clock, run_target};
 use crate::object::{Object, Unreadable};
 use crate::policy::PolicyError;
 use crate::policy::spec::GROUP;
 use crate::request::{Operation, Request};
-use crate::run::sanctioned::{KIND, Sanctioned};
+use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 
 /// Time to wait for a target database that may have been applied just before. It is shorter than
 /// the webhook timeout.
-const PATIENCE: Duration = Duration::from_secs(2);
-const LOOK: Duration = Duration::from_millis(100);
+const TARGET_TIMEOUT: Duration = Duration::from_secs(2);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Reason for passing an experiment that is being deleted.
-const LEAVING: &str = "the object is being deleted";
+const BEING_DELETED: &str = "the object is being deleted";
 
 /// Returns the verdict on a SanctionedExperiment, or `None` if the request writes none. Objects
 /// that its templates refer to may be applied later, so missing ones are only detected when a run
 /// starts.
-pub async fn verdict(request: &Request, (outlook, now): (&dyn Outlook, &Clock)) -> Option<Verdict> {
-    let written = written(request)?;
+pub async fn verdict(request: &Request, views: &dyn ViewSource, now: &Clock) -> Option<Verdict> {
+    let object = written_experiment(request)?;
     // Boxed, so that this rare case does not enlarge the future of every review.
-    Some(Box::pin(compiled(request, written, (outlook, now))).await)
+    Some(Box::pin(validate(request, object, views, now)).await)
 }
 
 /// Validates a SanctionedExperiment without cluster state, since its target may be applied along
 /// with it.
 #[must_use]
-pub fn in_itself(request: &Request) -> Option<Verdict> {
-    let written = written(request)?;
-    if written.is_leaving() {
-        return Some(Verdict::passed(request, LEAVING));
+pub fn offline_verdict(request: &Request) -> Option<Verdict> {
+    let object = written_experiment(request)?;
+    if object.is_terminating() {
+        return Some(Verdict::passed(request, BEING_DELETED));
     }
-    let wrong = Sanctioned::compile(written, Surroundings::NONE).err();
-    Some(held(request, written, wrong.unwrap_or_default()))
+    let problems = CompiledExperiment::compile(object, ReferencedObjects::NONE).err();
+    Some(verdict_from_errors(
+        request,
+        object,
+        problems.unwrap_or_default(),
+    ))
 }
 
 /// Returns the SanctionedExperiment that a request creates or updates.
-fn written(request: &Request) -> Option<&Object> {
+fn written_experiment(request: &Request) -> Option<&Object> {
     let writes = match request.operation {
         Operation::Create | Operation::Update => request.subresource.is_empty(),
         Operation::Delete | Operation::Connect => false,
     };
-    let written = request.object.as_ref().filter(|_| writes);
-    written.filter(|it| it.is(GROUP, KIND))
+    let object = request.object.as_ref().filter(|_| writes);
+    object.filter(|it| it.is(GROUP, KIND))
 }
 
 /// Returns the verdict for these validation errors.
-fn held(request: &Request, written: &Object, wrong: Vec<Unreadable>) -> Verdict {
-    let errors = wrong.into_iter().map(|problem| PolicyError {
-        object: written.reference().clone(),
+fn verdict_from_errors(request: &Request, object: &Object, problems: Vec<Unreadable>) -> Verdict {
+    let errors = problems.into_iter().map(|problem| PolicyError {
+        object: object.reference().clone(),
         problem,
     });
-    judge::compiled(request, errors.collect())
+    judge::compilation_verdict(request, errors.collect())
 }
 
-async fn compiled(
+async fn validate(
     request: &Request,
-    written: &Object,
-    (outlook, now): (&dyn Outlook, &Clock),
+    object: &Object,
+    views: &dyn ViewSource,
+    now: &Clock,
 ) -> Verdict {
-    if written.is_leaving() {
-        return Verdict::passed(request, LEAVING);
+    if object.is_terminating() {
+        return Verdict::passed(request, BEING_DELETED);
     }
-    let wrong = match Sanctioned::compile(written, Surroundings::NONE) {
-        Err(wrong) => wrong,
-        Ok(sanctioned) if is_aimed_anew(request, written) => {
-            let missing = missing(&sanctioned, (outlook, now)).await;
+    let problems = match CompiledExperiment::compile(object, ReferencedObjects::NONE) {
+        Err(problems) => problems,
+        Ok(sanctioned) if target_changed(request, object) => {
+            let missing = wait_for_target(&sanctioned, views, now).await;
             missing.into_iter().collect()
         }
         Ok(_) => Vec::new(),
     };
-    held(request, written, wrong)
+    verdict_from_errors(request, object, problems)
 }
 
 /// Whether the request sets or changes the target database. An experiment whose database is gone
 /// can still be suspended.
-fn is_aimed_anew(request: &Request, written: &Object) -> bool {
-    let aim = |it: &Object| it.value().pointer("/spec/database").cloned();
-    let before = request.old_object.as_ref().map(aim);
-    before != Some(aim(written))
+fn target_changed(request: &Request, object: &Object) -> bool {
+    let target = |it: &Object| it.value().pointer("/spec/database").cloned();
+    let before = request.old_object.as_ref().map(target);
+    before != Some(target(object))
 }
 
 /// Waits for the target database, and returns an error if it does not appear.
-async fn missing(
-    sanctioned: &Sanctioned,
-    (outlook, now): (&dyn Outlook, &Clock),
+async fn wait_for_target(
+    sanctioned: &CompiledExperiment,
+    views: &dyn ViewSource,
+    now: &Clock,
 ) -> Option<Unreadable> {
-    let begun = Instant::now();
+    let started = Instant::now();
     loop {
-        let view = outlook.view(now());
-        let place = sanctioned.namespace.as_str();
-        let problem = unknown(&sanctioned.spec, place, &view.inventory)?;
-        if begun.elapsed() >= PATIENCE {
+        let view = views.view(now());
+        let namespace = sanctioned.namespace.as_str();
+        let problem = target_error(&sanctioned.spec, namespace, &view.inventory)?;
+        if started.elapsed() >= TARGET_TIMEOUT {
             return Some(problem);
         }
-        sleep(LOOK).await;
+        sleep(POLL_INTERVAL).await;
     }
 }
 
-fn unknown(
+fn target_error(
     spec: &SanctionedExperimentSpec,
-    place: &str,
+    namespace: &str,
     inventory: &Inventory,
 ) -> Option<Unreadable> {
     // Without cluster state, a missing database cannot be detected. No run would start then either.
     if spec.database.is_none() || inventory.unavailable().is_some() {
         return None;
     }
-    let why = run_target::find(spec, place, inventory).err()?;
+    let message = run_target::find(spec, namespace, inventory).err()?;
     let accepted = "an existing database";
-    Some(Unreadable::new("spec.database", why, accepted))
+    Some(Unreadable::new("spec.database", message, accepted))
 }
 
 #[cfg(test)]
@@ -146,49 +152,51 @@ mod tests {
         }
     }
 
-    fn written(kind: &str, spec: &Value) -> Request {
+    fn create_request(kind: &str, spec: &Value) -> Request {
         let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": kind,
             "metadata": {"name": "drill", "namespace": "db"}, "spec": spec});
         Request::create(Object::new(value).unwrap(), User::named("jane"))
     }
 
-    async fn judged(request: &Request) -> Option<Verdict> {
+    async fn verdict_of(request: &Request) -> Option<Verdict> {
         let clock: Clock = Arc::new(|| Timestamp::UNIX_EPOCH);
-        verdict(request, (&view(), &clock)).await
+        verdict(request, &view(), &clock).await
     }
 
     #[tokio::test]
-    async fn what_cannot_be_run_is_refused_when_it_is_applied() {
+    async fn invalid_experiment_is_denied() {
         let mut spec = json!({"hypothesis": "it holds", "native": {"podDelete": {}},
             "workload": {"kind": "StatefulSet", "name": "ledger"}});
-        let allowed = judged(&written(KIND, &spec)).await.unwrap();
+        let allowed = verdict_of(&create_request(KIND, &spec)).await.unwrap();
         assert_eq!(allowed.decision, Decision::Allow);
         spec["schedules"] = json!([{"schedule": "0 0 31 2 *"}]);
-        let denied = judged(&written(KIND, &spec)).await.unwrap();
+        let denied = verdict_of(&create_request(KIND, &spec)).await.unwrap();
         assert_eq!(denied.decision, Decision::Deny);
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_database_that_is_not_there_is_refused_with_its_field() {
+    async fn missing_database_is_denied_with_its_field() {
         let spec = |name: &str| {
             json!({"hypothesis": "it holds", "native": {"podDelete": {}},
                 "database": {"kind": "PerconaXtraDBCluster", "name": name}})
         };
-        let there = judged(&written(KIND, &spec("main"))).await.unwrap();
-        assert_eq!(there.decision, Decision::Allow);
-        let mut request = written(KIND, &spec("other"));
-        let denied = judged(&request).await.unwrap();
+        let existing = verdict_of(&create_request(KIND, &spec("main")))
+            .await
+            .unwrap();
+        assert_eq!(existing.decision, Decision::Allow);
+        let mut request = create_request(KIND, &spec("other"));
+        let denied = verdict_of(&request).await.unwrap();
         assert_eq!(denied.violations[0].field, "spec.database");
         // An existing experiment can still be updated after its database is gone.
         request.operation = Operation::Update;
         request.old_object.clone_from(&request.object);
-        let kept = judged(&request).await.unwrap();
-        assert_eq!(kept.decision, Decision::Allow);
+        let updated = verdict_of(&request).await.unwrap();
+        assert_eq!(updated.decision, Decision::Allow);
     }
 
     #[tokio::test]
-    async fn what_stops_is_never_judged() {
-        let stop = written("EmergencyStop", &json!({"scope": 3}));
-        assert!(judged(&stop).await.is_none());
+    async fn emergency_stop_is_never_judged() {
+        let stop = create_request("EmergencyStop", &json!({"scope": 3}));
+        assert!(verdict_of(&stop).await.is_none());
     }
 }

@@ -4,42 +4,44 @@ use std::sync::Arc;
 
 use fastrand::Rng;
 use firebreak::fault::Experiment;
-use firebreak::inventory::{Active, Inventory};
+use firebreak::inventory::{ActiveExperiment, Inventory};
 
 use super::faults;
 use super::world::World;
 
 /// A live experiment. Its records are pod names and may contain duplicates.
 #[derive(Debug, Clone)]
-pub(super) struct Live {
+pub(super) struct LiveExperiment {
     experiment: Experiment,
     records: Option<Vec<(String, String)>>,
 }
 
 /// A cluster and its live experiments.
 #[derive(Debug, Clone)]
-pub(super) struct Scene {
+pub(super) struct Scenario {
     pub(super) world: World,
-    pub(super) live: Vec<Live>,
+    pub(super) live: Vec<LiveExperiment>,
 }
 
-impl Scene {
+impl Scenario {
     /// Generates a random scenario and its inventory.
     pub(super) fn random(rng: &mut Rng) -> (Self, Inventory) {
         let (world, inventory) = World::random(rng);
         let live = [0, 0, 1, 1, 2][rng.usize(..5)];
-        let live = (0..live).map(|_| Live::random(rng, &inventory)).collect();
-        let scene = Self { world, live };
-        let inventory = scene.in_it(inventory);
-        (scene, inventory)
+        let live = (0..live)
+            .map(|_| LiveExperiment::random(rng, &inventory))
+            .collect();
+        let scenario = Self { world, live };
+        let inventory = scenario.with_live(inventory);
+        (scenario, inventory)
     }
 
     pub(super) fn inventory(&self) -> Inventory {
-        self.in_it(self.world.inventory())
+        self.with_live(self.world.inventory())
     }
 
     /// Adds the live experiments to `inventory`.
-    fn in_it(&self, inventory: Inventory) -> Inventory {
+    fn with_live(&self, inventory: Inventory) -> Inventory {
         let live = self
             .live
             .iter()
@@ -50,20 +52,20 @@ impl Scene {
 
     fn simpler(&self) -> Vec<Self> {
         let objects = (0..self.world.objects.len()).map(|at| {
-            let mut less = self.clone();
-            less.world.objects.remove(at);
-            less
+            let mut smaller = self.clone();
+            smaller.world.objects.remove(at);
+            smaller
         });
         let live = (0..self.live.len()).map(|at| {
-            let mut less = self.clone();
-            less.live.remove(at);
-            less
+            let mut smaller = self.clone();
+            smaller.live.remove(at);
+            smaller
         });
         objects.chain(live).collect()
     }
 }
 
-impl Live {
+impl LiveExperiment {
     fn random(rng: &mut Rng, inventory: &Inventory) -> Self {
         let experiment = faults::experiment(rng, 2);
         let name = |rng: &mut Rng| {
@@ -79,10 +81,10 @@ impl Live {
         }
     }
 
-    fn active(&self, inventory: &Inventory) -> Active {
-        let find = |(place, name): &(String, String)| inventory.find_pod(place, name);
+    fn active(&self, inventory: &Inventory) -> ActiveExperiment {
+        let find = |(namespace, name): &(String, String)| inventory.find_pod(namespace, name);
         let records = self.records.as_ref();
-        Active {
+        ActiveExperiment {
             experiment: Arc::new(self.experiment.clone()),
             records: records.map(|names| names.iter().filter_map(find).collect()),
             started: None,
@@ -94,41 +96,41 @@ impl Live {
 /// A scenario and the experiment to measure in it.
 #[derive(Debug, Clone)]
 pub(super) struct Case {
-    pub(super) scene: Scene,
+    pub(super) scenario: Scenario,
     pub(super) experiment: Experiment,
 }
 
 impl Case {
     /// Shrinks the case by removing one element at a time for as long as it still fails.
     pub(super) fn shrink(mut self, fails: impl Fn(&Self) -> bool) -> Self {
-        while let Some(less) = self.simpler().into_iter().find(|less| fails(less)) {
-            self = less;
+        while let Some(smaller) = self.simpler().into_iter().find(|smaller| fails(smaller)) {
+            self = smaller;
         }
         self
     }
 
     fn simpler(&self) -> Vec<Self> {
         let faults = (0..self.experiment.faults.len()).map(|at| {
-            let mut less = self.clone();
-            less.experiment.faults.remove(at);
-            less
+            let mut smaller = self.clone();
+            smaller.experiment.faults.remove(at);
+            smaller
         });
-        let scenes = self.scene.simpler().into_iter().map(|scene| Self {
-            scene,
+        let scenarios = self.scenario.simpler().into_iter().map(|scenario| Self {
+            scenario,
             experiment: self.experiment.clone(),
         });
-        faults.chain(scenes).collect()
+        faults.chain(scenarios).collect()
     }
 
     /// Describes the case in enough detail to reproduce it.
-    pub(super) fn told(&self) -> String {
-        let objects = self.scene.world.objects.iter();
+    pub(super) fn describe(&self) -> String {
+        let objects = self.scenario.world.objects.iter();
         let objects: Vec<String> = objects.map(|it| it.value().to_string()).collect();
         format!(
             "{}\n{:?}\nlive: {:?}\n{:?}",
             objects.join("\n"),
-            self.scene.world.origin,
-            self.scene.live,
+            self.scenario.world.origin,
+            self.scenario.live,
             self.experiment.faults
         )
     }

@@ -4,34 +4,36 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 use firebreak::blast::{BlastRadius, BudgetImpact, Impact};
-use firebreak::fault::{Aim, Effect, Experiment, Fault, Lifetime, Target};
+use firebreak::fault::{Effect, Experiment, Fault, FaultTarget, Lifetime, Target};
 use firebreak::inventory::{Database, Inventory, PodId, Quorum, Writer};
 
 use super::oracle::{
-    Draw, Pods, SLOWED, State, States, draws, hits, live, most_nodes, set, states,
+    Draw, PRIMARY_DEGRADED, Pods, State, States, draws, hits, live, max_nodes, set, states,
 };
 
 /// Result of a comparison, which stops at the first difference.
-type Agreement = Result<(), String>;
+type CheckResult = Result<(), String>;
 
-fn same<T: PartialEq + Debug>(what: &str, found: &T, expected: &T) -> Agreement {
+fn check_eq<T: PartialEq + Debug>(label: &str, found: &T, expected: &T) -> CheckResult {
     if found == expected {
         return Ok(());
     }
-    Err(format!("{what}: found {found:?}, brute force {expected:?}"))
+    Err(format!(
+        "{label}: found {found:?}, brute force {expected:?}"
+    ))
 }
 
-fn covers<T: PartialOrd + Debug + Copy>(what: &str, found: T, least: T) -> Agreement {
-    if found >= least {
+fn check_at_least<T: PartialOrd + Debug + Copy>(label: &str, found: T, min: T) -> CheckResult {
+    if found >= min {
         return Ok(());
     }
     Err(format!(
-        "{what}: found {found:?}, brute force at least {least:?}"
+        "{label}: found {found:?}, brute force at least {min:?}"
     ))
 }
 
 /// Brute-force model of an experiment in an inventory.
-pub(super) struct Truth<'a> {
+pub(super) struct BruteForce<'a> {
     experiment: &'a Experiment,
     inventory: &'a Inventory,
     own: Vec<Draw>,
@@ -43,7 +45,7 @@ pub(super) struct Truth<'a> {
     healthy: Pods,
 }
 
-impl<'a> Truth<'a> {
+impl<'a> BruteForce<'a> {
     pub(super) fn new(experiment: &'a Experiment, inventory: &'a Inventory) -> Self {
         let Experiment { faults, tool, .. } = experiment;
         let own = draws(faults, *tool, inventory);
@@ -68,21 +70,21 @@ impl<'a> Truth<'a> {
     }
 
     /// Checks that the blast radius matches brute force.
-    pub(super) fn agrees(&self, found: &BlastRadius) -> Agreement {
-        if self.all.iter().any(Draw::spreads) {
-            return self.is_within(found);
+    pub(super) fn check(&self, found: &BlastRadius) -> CheckResult {
+        if self.all.iter().any(Draw::is_node_wide) {
+            return self.check_upper_bound(found);
         }
-        let candidates = listed(&self.own);
-        same("candidates", &set(&found.candidates), &candidates)?;
+        let candidates = selected_pods(&self.own);
+        check_eq("candidates", &set(&found.candidates), &candidates)?;
         let all = hits(&self.own, Pods::MAX);
-        same("pods", &found.pods, &most(&all, Pods::MAX))?;
-        shown("pods", &found.witness, found.pods, &all)?;
-        same("nodes", &found.nodes, &most_nodes(&self.own))?;
+        check_eq("pods", &found.pods, &max_count(&all, Pods::MAX))?;
+        check_witness("pods", &found.witness, found.pods, &all)?;
+        check_eq("nodes", &found.nodes, &max_nodes(&self.own))?;
         for (at, fault) in self.experiment.faults.iter().enumerate() {
             let alone = hits(&self.alone[at], Pods::MAX);
             let reach = &found.faults[at];
-            same("hits per fault", &reach.hits, &most(&alone, Pods::MAX))?;
-            same(
+            check_eq("hits per fault", &reach.hits, &max_count(&alone, Pods::MAX))?;
+            check_eq(
                 "armed",
                 &reach.armed,
                 &is_armed(fault, &self.alone[at], reach.nodes.len()),
@@ -90,18 +92,18 @@ impl<'a> Truth<'a> {
         }
         let groups = self.groups(candidates);
         let impacts = found.impacts.iter().map(|it| it.group.0).collect();
-        same("groups", &impacts, &groups)?;
+        check_eq("groups", &impacts, &groups)?;
         found
             .impacts
             .iter()
-            .try_for_each(|impact| self.impact(impact))?;
-        self.budgets(&found.budgets)?;
+            .try_for_each(|impact| self.check_impact(impact))?;
+        self.check_budgets(&found.budgets)?;
         let concurrent = found.concurrent.iter().map(|it| (it.active, it.group.0));
         let expected = self.live.iter().enumerate().flat_map(|(at, draws)| {
-            let both = &self.groups(listed(draws)) & &groups;
+            let both = &self.groups(selected_pods(draws)) & &groups;
             both.into_iter().map(move |group| (at, group))
         });
-        same(
+        check_eq(
             "concurrent",
             &concurrent.collect::<Vec<_>>(),
             &expected.collect(),
@@ -109,17 +111,17 @@ impl<'a> Truth<'a> {
     }
 
     /// Checks that the measurement is an upper bound, which is all it claims for node-wide faults.
-    fn is_within(&self, found: &BlastRadius) -> Agreement {
-        let candidates = listed(&self.own);
-        covers(
+    fn check_upper_bound(&self, found: &BlastRadius) -> CheckResult {
+        let candidates = selected_pods(&self.own);
+        check_at_least(
             "candidates",
             set(&found.candidates) & candidates,
             candidates,
         )?;
-        covers(
+        check_at_least(
             "pods",
             found.pods,
-            most(&hits(&self.own, Pods::MAX), Pods::MAX),
+            max_count(&hits(&self.own, Pods::MAX), Pods::MAX),
         )?;
         for group in self.groups(candidates) {
             let mut impacts = found.impacts.iter();
@@ -127,12 +129,12 @@ impl<'a> Truth<'a> {
                 return Err(format!("no impact reported for group {group}"));
             };
             let members = set(&self.inventory.group(impact.group).members);
-            let hit = most(&hits(&self.own, members), members);
-            let lost = most(&states(&self.all, members, 0), self.healthy);
-            covers("hits", impact.hits, hit)?;
-            covers("lost", impact.lost, lost)?;
+            let hit = max_count(&hits(&self.own, members), members);
+            let lost = max_count(&states(&self.all, members, 0), self.healthy);
+            check_at_least("hits", impact.hits, hit)?;
+            check_at_least("lost", impact.lost, lost)?;
             let effects = self.own.iter().flat_map(|draw| draw.effects_on(members));
-            covers("effect", Some(impact.effect), effects.max())?;
+            check_at_least("effect", Some(impact.effect), effects.max())?;
         }
         Ok(())
     }
@@ -145,76 +147,78 @@ impl<'a> Truth<'a> {
         listed.map(|(_, pod)| pod.group.0).collect()
     }
 
-    fn impact(&self, found: &Impact) -> Agreement {
+    fn check_impact(&self, found: &Impact) -> CheckResult {
         let group = self.inventory.group(found.group);
         let members = set(&group.members);
         let database = group.database.as_ref();
-        let known = match database.map(|it| &it.writer) {
+        let primaries = match database.map(|it| &it.writer) {
             Some(Writer::Known(writers)) => set(writers),
             Some(Writer::Any { .. } | Writer::Untold { .. }) | None => 0,
         };
-        let states = states(&self.all, members, known);
+        let states = states(&self.all, members, primaries);
         let hits = hits(&self.own, members);
-        let lost = most(&states, self.healthy);
+        let lost = max_count(&states, self.healthy);
         let healthy = (members & self.healthy).count_ones();
-        same("healthy", &found.healthy, &healthy)?;
-        same(
+        check_eq("healthy", &found.healthy, &healthy)?;
+        check_eq(
             "candidates",
             &found.candidates,
-            &(listed(&self.own) & members).count_ones(),
+            &(selected_pods(&self.own) & members).count_ones(),
         )?;
-        same("hits", &found.hits, &most(&hits, members))?;
-        same("lost", &found.lost, &lost)?;
-        same("remaining", &found.remaining, &(healthy - lost))?;
+        check_eq("hits", &found.hits, &max_count(&hits, members))?;
+        check_eq("lost", &found.lost, &lost)?;
+        check_eq("remaining", &found.remaining, &(healthy - lost))?;
         if lost > 0 {
-            same(
+            check_eq(
                 "unhealthy pods in witness",
                 &(set(&found.witness) & !self.healthy),
                 &0,
             )?;
-            shown("lost", &found.witness, lost, &states)?;
+            check_witness("lost", &found.witness, lost, &states)?;
         } else {
-            shown("hits", &found.witness, found.hits, &hits)?;
+            check_witness("hits", &found.witness, found.hits, &hits)?;
         }
-        self.effects(found, members)?;
-        let taken = self.own.iter().any(|draw| draw.takes_down(members));
-        self.database(found, members, (&states, known, taken))?;
-        let kept = database.filter(|_| taken);
-        let kept = kept.and_then(|it| serves(it.quorum, healthy - lost));
-        same("quorum kept", &found.quorum_kept, &kept)
+        self.check_effects(found, members)?;
+        let takes_down = self.own.iter().any(|draw| draw.takes_down(members));
+        self.check_database(found, members, &states, primaries, takes_down)?;
+        let quorum_holds = database.filter(|_| takes_down);
+        let quorum_holds = quorum_holds.and_then(|it| has_quorum(it.quorum, healthy - lost));
+        check_eq("quorum kept", &found.quorum_kept, &quorum_holds)
     }
 
-    fn effects(&self, found: &Impact, members: Pods) -> Agreement {
+    fn check_effects(&self, found: &Impact, members: Pods) -> CheckResult {
         let of = |draws: &Vec<Draw>| draws.iter().flat_map(|draw| draw.effects_on(members)).max();
         let alone: Vec<Option<Effect>> = self.alone.iter().map(of).collect();
         let reaching = (0..alone.len()).filter(|at| alone[*at].is_some());
-        same("faults", &found.faults, &reaching.collect())?;
+        check_eq("faults", &found.faults, &reaching.collect())?;
         let effects: BTreeSet<Effect> = alone.into_iter().flatten().collect();
         let worst = effects.last().copied().unwrap_or(Effect::Degraded);
-        same("effect", &found.effect, &worst)?;
-        same("effects", &found.effects, &effects.into_iter().collect())
+        check_eq("effect", &found.effect, &worst)?;
+        check_eq("effects", &found.effects, &effects.into_iter().collect())
     }
 
     /// Checks the results for a database's primary and standbys.
-    fn database(
+    fn check_database(
         &self,
         found: &Impact,
         members: Pods,
-        (states, known, taken): (&States, Pods, bool),
-    ) -> Agreement {
+        states: &States,
+        primaries: Pods,
+        takes_down: bool,
+    ) -> CheckResult {
         let Some(database) = &self.inventory.group(found.group).database else {
-            same("primary of a workload", &found.primary, &false)?;
-            return same("standbys of a workload", &found.standbys_left, &None);
+            check_eq("primary of a workload", &found.primary, &false)?;
+            return check_eq("standbys of a workload", &found.standbys_left, &None);
         };
         let reach = self.own.iter().fold(0, |all, draw| all | draw.reach());
         let writers = possible_writers(database, members);
         let primary = reach & writers != 0;
-        same("primary", &found.primary, &primary)?;
+        check_eq("primary", &found.primary, &primary)?;
         let standbys = set(&database.standbys) & self.healthy;
         let left = match database.writer {
-            Writer::Known(_) if primary || taken => states
-                .each()
-                .filter(|state| state & (known | SLOWED) != 0)
+            Writer::Known(_) if primary || takes_down => states
+                .iter()
+                .filter(|state| state & (primaries | PRIMARY_DEGRADED) != 0)
                 .map(|state| (standbys & !state).count_ones())
                 .min(),
             Writer::Known(_) => None,
@@ -225,20 +229,20 @@ impl<'a> Truth<'a> {
         if bound && found.standbys_left.is_some_and(above) {
             return Ok(());
         }
-        same("standbys left", &found.standbys_left, &left)
+        check_eq("standbys left", &found.standbys_left, &left)
     }
 
-    fn budgets(&self, found: &[BudgetImpact]) -> Agreement {
+    fn check_budgets(&self, found: &[BudgetImpact]) -> CheckResult {
         let budgets = self.inventory.budgets().iter().enumerate();
         let expected: Vec<_> = budgets
             .filter_map(|(at, budget)| {
                 let covered = set(&budget.pods);
-                let kin = self.kin(&budget.pods);
+                let related = self.with_group_members(&budget.pods);
                 let reaching = |draw: &&Draw| draw.reach() & covered != 0;
                 let mut reaching = self.own.iter().filter(reaching);
-                reaching.any(|draw| draw.takes_down(kin)).then(|| {
+                reaching.any(|draw| draw.takes_down(related)).then(|| {
                     let healthy = covered & self.healthy;
-                    let lost = most(&states(&self.all, kin, 0), healthy);
+                    let lost = max_count(&states(&self.all, related, 0), healthy);
                     let allowed = healthy.count_ones().saturating_sub(budget.min_healthy);
                     (at, lost, allowed)
                 })
@@ -248,38 +252,38 @@ impl<'a> Truth<'a> {
             .iter()
             .map(|it| (it.budget, it.lost, it.allowed))
             .collect();
-        same("budgets", &found, &expected)
+        check_eq("budgets", &found, &expected)
     }
 
     /// Returns these pods plus all members of their databases and workloads.
-    fn kin(&self, pods: &[PodId]) -> Pods {
+    fn with_group_members(&self, pods: &[PodId]) -> Pods {
         let groups = pods.iter().map(|id| self.inventory.pod(*id).group);
-        groups.fold(set(pods), |kin, id| {
-            kin | set(&self.inventory.group(id).members)
+        groups.fold(set(pods), |related, id| {
+            related | set(&self.inventory.group(id).members)
         })
     }
 }
 
-fn listed(draws: &[Draw]) -> Pods {
-    draws.iter().fold(0, |all, draw| all | draw.listed())
+fn selected_pods(draws: &[Draw]) -> Pods {
+    draws.iter().fold(0, |all, draw| all | draw.selected())
 }
 
-fn most(states: &States, counted: Pods) -> u32 {
+fn max_count(states: &States, counted: Pods) -> u32 {
     let lost = states
-        .each()
-        .map(|state: State| (state & !SLOWED & counted).count_ones());
+        .iter()
+        .map(|state: State| (state & !PRIMARY_DEGRADED & counted).count_ones());
     lost.max().unwrap_or(0)
 }
 
 /// Checks that a witness has the reported size and is a subset of some joint draw.
-fn shown(what: &str, witness: &[PodId], size: u32, states: &States) -> Agreement {
+fn check_witness(label: &str, witness: &[PodId], size: u32, states: &States) -> CheckResult {
     let pods = set(witness);
     let fits = pods.count_ones() == size && witness.len() == size as usize;
-    if fits && states.each().any(|state| state & pods == pods) {
+    if fits && states.iter().any(|state| state & pods == pods) {
         return Ok(());
     }
     Err(format!(
-        "{what}: witness {witness:?} is not {size} pods of one joint draw"
+        "{label}: witness {witness:?} is not {size} pods of one joint draw"
     ))
 }
 
@@ -292,20 +296,20 @@ fn is_armed(fault: &Fault, draws: &[Draw], nodes: usize) -> bool {
         return false;
     };
     match &fault.aim {
-        Aim::Pods(_) | Aim::Each { .. } => draw.listed() == 0,
-        Aim::Cut { to, .. } => {
+        FaultTarget::Pods(_) | FaultTarget::Each { .. } => draw.selected() == 0,
+        FaultTarget::Cut { to, .. } => {
             let (from, far) = draw.sides();
             from == 0 || (far == 0 && !outside(to))
         }
         // A machine that is not a node now will not become one later.
-        Aim::Nodes(target) => {
+        FaultTarget::Nodes(target) => {
             nodes == 0
                 && target
                     .nodes
                     .as_ref()
                     .is_none_or(|it| it.machines.is_empty())
         }
-        Aim::Isolation(_) | Aim::Unknown(_) => false,
+        FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => false,
     }
 }
 
@@ -319,7 +323,7 @@ fn possible_writers(database: &Database, members: Pods) -> Pods {
 }
 
 /// Whether `left` healthy members satisfy the quorum; `None` if there is no quorum.
-fn serves(quorum: Quorum, left: u32) -> Option<bool> {
+fn has_quorum(quorum: Quorum, left: u32) -> Option<bool> {
     match quorum {
         Quorum::Majority(votes) => Some(left > votes / 2),
         Quorum::AtLeast(needed) => Some(left >= needed),

@@ -4,26 +4,26 @@ use std::time::Duration;
 
 use fastrand::Rng;
 use firebreak::fault::{
-    Action, Aim, Effect, Experiment, Fault, Intensity, Lifetime, Listing, Mode, Namespaces,
-    NodeQuery, NodeTarget, Overlap, Phases, PodQuery, Selection, Sets, Surroundings, Target, Tool,
-    read,
+    Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
+    NodeQuery, NodeTarget, Overlap, Phases, PodQuery, ReferencedObjects, Selection, SetGrouping,
+    Target, Tool, read,
 };
 use firebreak::object::Object;
 use firebreak::selector::{LabelSelector, Requirement};
 use serde_json::{Value, json};
 
-use super::world::{NAMES, NODES, PLACES};
+use super::world::{NAMES, NAMESPACES, NODES};
 
 fn one_of<T: Clone>(rng: &mut Rng, all: &[T]) -> T {
     all[rng.usize(..all.len())].clone()
 }
 
 /// Generates an experiment with up to `max_faults` faults, some of which share a draw.
-pub(super) fn experiment(rng: &mut Rng, most: usize) -> Experiment {
+pub(super) fn experiment(rng: &mut Rng, max_faults: usize) -> Experiment {
     let mut faults: Vec<Fault> = Vec::new();
-    for at in 0..rng.usize(1..=most) {
+    for at in 0..rng.usize(1..=max_faults) {
         let fault = match faults.last() {
-            Some(last) if rng.u8(..4) == 0 => sharing(rng, last),
+            Some(last) if rng.u8(..4) == 0 => sharing_draw_with(rng, last),
             Some(_) | None => fault(rng, at),
         };
         faults.push(fault);
@@ -42,7 +42,7 @@ pub(super) fn experiment(rng: &mut Rng, most: usize) -> Experiment {
 
 /// Generates an experiment whose faults affect every pod on the target's node. About half of them
 /// select their targets later.
-pub(super) fn spreading(rng: &mut Rng) -> Experiment {
+pub(super) fn node_wide(rng: &mut Rng) -> Experiment {
     let mut experiment = experiment(rng, 2);
     for fault in &mut experiment.faults {
         fault.action = Action::BlockDelay;
@@ -53,7 +53,7 @@ pub(super) fn spreading(rng: &mut Rng) -> Experiment {
 
 /// Generates a fault with the same field and target as `other`. Sometimes its lifetime and overlap
 /// differ, which can prevent a shared draw.
-fn sharing(rng: &mut Rng, other: &Fault) -> Fault {
+fn sharing_draw_with(rng: &mut Rng, other: &Fault) -> Fault {
     let fault = fault(rng, 0);
     let (lifetime, overlap) = if rng.u8(..4) == 0 {
         (fault.lifetime, fault.overlap)
@@ -79,13 +79,13 @@ fn fault(rng: &mut Rng, at: usize) -> Fault {
     ];
     let aim = aim(rng);
     let effect = match &aim {
-        Aim::Cut { .. } if rng.u8(..4) != 0 => Effect::Isolated,
-        Aim::Cut { .. }
-        | Aim::Pods(_)
-        | Aim::Each { .. }
-        | Aim::Nodes(_)
-        | Aim::Isolation(_)
-        | Aim::Unknown(_) => one_of(rng, &effects),
+        FaultTarget::Cut { .. } if rng.u8(..4) != 0 => Effect::Isolated,
+        FaultTarget::Cut { .. }
+        | FaultTarget::Pods(_)
+        | FaultTarget::Each { .. }
+        | FaultTarget::Nodes(_)
+        | FaultTarget::Isolation(_)
+        | FaultTarget::Unknown(_) => one_of(rng, &effects),
     };
     let lifetimes = [
         Lifetime::For(Duration::from_mins(5)),
@@ -115,33 +115,33 @@ fn fault(rng: &mut Rng, at: usize) -> Fault {
     }
 }
 
-fn aim(rng: &mut Rng) -> Aim {
+fn aim(rng: &mut Rng) -> FaultTarget {
     match rng.u8(..16) {
-        0..=6 => Aim::Pods(target(rng)),
-        7 => each(rng),
-        8..=11 => Aim::Cut {
+        0..=6 => FaultTarget::Pods(target(rng)),
+        7 => per_set_aim(rng),
+        8..=11 => FaultTarget::Cut {
             from: target(rng),
             to: far_side(rng),
         },
-        12..=14 => Aim::Nodes(nodes(rng)),
-        _ => Aim::Unknown("target is outside the cluster".to_owned()),
+        12..=14 => FaultTarget::Nodes(nodes(rng)),
+        _ => FaultTarget::Unknown("target is outside the cluster".to_owned()),
     }
 }
 
 /// Generates a per-set target. It has a total limit only if the per-set mode is unlimited.
-fn each(rng: &mut Rng) -> Aim {
+fn per_set_aim(rng: &mut Rng) -> FaultTarget {
     let label = |name: &str| name.to_owned();
     let sets = match rng.u8(..3) {
-        0 => Sets::Owners,
-        1 => Sets::Labels(vec![label("app")]),
-        _ => Sets::Labels(vec![label("app"), label("role")]),
+        0 => SetGrouping::Owners,
+        1 => SetGrouping::Labels(vec![label("app")]),
+        _ => SetGrouping::Labels(vec![label("app"), label("role")]),
     };
     let bounded = rng.u8(..4) == 0;
     let mut target = target(rng);
     if bounded {
         target.mode = Mode::All;
     }
-    Aim::Each {
+    FaultTarget::Each {
         target,
         sets,
         most: if bounded { rng.u32(..3) } else { u32::MAX },
@@ -211,8 +211,8 @@ fn selection(rng: &mut Rng) -> Selection {
 fn query(rng: &mut Rng) -> PodQuery {
     let mut query = PodQuery::default();
     if rng.bool() {
-        let places = (0..rng.usize(1..=2)).map(|_| one_of(rng, &PLACES).to_owned());
-        query.namespaces = Namespaces::Named(places.collect());
+        let namespaces = (0..rng.usize(1..=2)).map(|_| one_of(rng, &NAMESPACES).to_owned());
+        query.namespaces = Namespaces::Named(namespaces.collect());
     }
     let requirement = match rng.u8(..8) {
         0..=2 => Some(("app", one_of(rng, &NAMES))),
@@ -283,14 +283,14 @@ pub(super) fn chaos_mesh(rng: &mut Rng) -> Experiment {
             object(kind, &spec)
         };
         // The reader rejects some combinations.
-        if let Ok(Some(experiment)) = read(&object, Surroundings::NONE) {
+        if let Ok(Some(experiment)) = read(&object, ReferencedObjects::NONE) {
             return experiment;
         }
     }
 }
 
 fn chaos(rng: &mut Rng) -> (&'static str, Value) {
-    let mut spec = picked(rng);
+    let mut spec = selector_and_mode(rng);
     if rng.u8(..4) != 0 {
         spec["duration"] = json!(one_of(rng, &["30s", "2m", "0s"]));
     }
@@ -316,7 +316,7 @@ fn chaos(rng: &mut Rng) -> (&'static str, Value) {
     };
     if kind == "NetworkChaos" {
         if rng.u8(..4) != 0 {
-            spec["target"] = picked(rng);
+            spec["target"] = selector_and_mode(rng);
         }
         if rng.u8(..4) == 0 {
             spec["externalTargets"] = json!([address(rng)]);
@@ -326,10 +326,10 @@ fn chaos(rng: &mut Rng) -> (&'static str, Value) {
 }
 
 /// Generates a selector and a mode.
-fn picked(rng: &mut Rng) -> Value {
-    let mut selector = json!({"namespaces": [one_of(rng, &PLACES)]});
+fn selector_and_mode(rng: &mut Rng) -> Value {
+    let mut selector = json!({"namespaces": [one_of(rng, &NAMESPACES)]});
     if rng.u8(..4) == 0 {
-        selector["namespaces"] = json!(PLACES);
+        selector["namespaces"] = json!(NAMESPACES);
     }
     if rng.bool() {
         selector["labelSelectors"] = json!({"app": one_of(rng, &NAMES)});

@@ -4,121 +4,135 @@
 //! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed. A failure
 //! prints the seed that generates its scenario first.
 
-mod by_hand;
+mod examples;
 mod case;
 mod compare;
 mod faults;
-mod made_up;
+mod generated;
 mod oracle;
-mod whom;
+mod victims;
 mod world;
 
 use fastrand::Rng;
 use firebreak::blast::{BlastRadius, measure};
-use firebreak::fault::{Aim, Experiment, Mode, Overlap};
+use firebreak::fault::{Experiment, FaultTarget, Mode, Overlap};
 use firebreak::inventory::Inventory;
 
-use case::{Case, Scene};
-use compare::Truth;
+use case::{Case, Scenario};
+use compare::BruteForce;
 
 /// Number of experiments measured per scenario.
-const A_SCENE: u64 = 10;
+const EXPERIMENTS_PER_SCENARIO: u64 = 10;
 
 fn check(case: &Case) -> Result<(), String> {
-    let inventory = case.scene.inventory();
+    let inventory = case.scenario.inventory();
     let found = measure(&case.experiment, &inventory);
-    Truth::new(&case.experiment, &inventory).agrees(&found)
+    BruteForce::new(&case.experiment, &inventory).check(&found)
 }
 
 /// Calls `check` with random scenarios, each generated from its own seed, and random experiments.
-fn each(
+fn for_each_scenario(
     cases: u64,
     experiment: fn(&mut Rng) -> Experiment,
-    check: impl Fn(&mut Rng, u64, (&Scene, &Inventory), Vec<Experiment>),
+    check: impl Fn(&mut Rng, u64, (&Scenario, &Inventory), Vec<Experiment>),
 ) {
-    for seed in crate::blast::worst_case::seeds(cases.div_ceil(A_SCENE)) {
+    for seed in crate::blast::worst_case::seeds(cases.div_ceil(EXPERIMENTS_PER_SCENARIO)) {
         let mut rng = Rng::with_seed(seed);
-        let (scene, inventory) = Scene::random(&mut rng);
-        let experiments = (0..A_SCENE).map(|_| experiment(&mut rng)).collect();
-        check(&mut rng, seed, (&scene, &inventory), experiments);
+        let (scenario, inventory) = Scenario::random(&mut rng);
+        let experiments = (0..EXPERIMENTS_PER_SCENARIO)
+            .map(|_| experiment(&mut rng))
+            .collect();
+        check(&mut rng, seed, (&scenario, &inventory), experiments);
     }
 }
 
 /// Compares measurements with brute force.
 fn compare(cases: u64, experiment: fn(&mut Rng) -> Experiment) {
-    each(
+    for_each_scenario(
         cases,
         experiment,
-        |_, seed, (scene, inventory), experiments| {
+        |_, seed, (scenario, inventory), experiments| {
             for experiment in experiments {
                 let found = measure(&experiment, inventory);
-                if Truth::new(&experiment, inventory).agrees(&found).is_ok() {
+                if BruteForce::new(&experiment, inventory)
+                    .check(&found)
+                    .is_ok()
+                {
                     continue;
                 }
-                let scene = scene.clone();
-                let case = Case { scene, experiment }.shrink(|case| check(case).is_err());
+                let scenario = scenario.clone();
+                let case = Case {
+                    scenario,
+                    experiment,
+                }
+                .shrink(|case| check(case).is_err());
                 let difference = check(&case).unwrap_err();
-                panic!("seed {seed}: {difference}\n{}", case.told());
+                panic!("seed {seed}: {difference}\n{}", case.describe());
             }
         },
     );
 }
 
 #[test]
-fn the_blast_radius_is_what_brute_force_finds() {
+fn blast_radius_matches_brute_force() {
     compare(crate::blast::worst_case::cases() * 3 / 4, |rng| {
         faults::experiment(rng, 3)
     });
 }
 
 #[test]
-fn the_blast_radius_of_chaos_mesh_objects_is_what_brute_force_finds() {
+fn blast_radius_of_chaos_mesh_objects_matches_brute_force() {
     compare(crate::blast::worst_case::cases() / 4, faults::chaos_mesh);
 }
 
 #[test]
-fn of_what_whole_nodes_feel_brute_force_finds_no_more_than_the_blast_radius() {
-    compare(crate::blast::worst_case::cases() / 10, faults::spreading);
+fn blast_radius_bounds_brute_force_for_node_wide_faults() {
+    compare(crate::blast::worst_case::cases() / 10, faults::node_wide);
 }
 
 /// Returns the experiment with one fault drawing more targets, or overlapping more often. Faults
 /// with the same field change too, so that shared draws stay shared.
-fn larger(rng: &mut Rng, experiment: &Experiment) -> Experiment {
+fn enlarge(rng: &mut Rng, experiment: &Experiment) -> Experiment {
     let mut larger = experiment.clone();
     let field = larger.faults[rng.usize(..larger.faults.len())]
         .field
         .clone();
-    let what = rng.u8(..3);
+    let variant = rng.u8(..3);
     for fault in larger.faults.iter_mut().filter(|it| it.field == field) {
-        match (&mut fault.aim, what) {
-            (_, 0) => fault.overlap = more_often(fault.overlap),
-            (Aim::Cut { to: target, .. }, 1)
-            | (Aim::Cut { from: target, .. } | Aim::Pods(target) | Aim::Each { target, .. }, _) => {
-                target.mode = more(target.mode);
+        match (&mut fault.aim, variant) {
+            (_, 0) => fault.overlap = widen_overlap(fault.overlap),
+            (FaultTarget::Cut { to: target, .. }, 1)
+            | (
+                FaultTarget::Cut { from: target, .. }
+                | FaultTarget::Pods(target)
+                | FaultTarget::Each { target, .. },
+                _,
+            ) => {
+                target.mode = widen_mode(target.mode);
             }
-            (Aim::Nodes(target), _) => target.mode = more(target.mode),
-            (Aim::Isolation(_) | Aim::Unknown(_), _) => {}
+            (FaultTarget::Nodes(target), _) => target.mode = widen_mode(target.mode),
+            (FaultTarget::Isolation(_) | FaultTarget::Unknown(_), _) => {}
         }
     }
     larger
 }
 
-fn more(mode: Mode) -> Mode {
+fn widen_mode(mode: Mode) -> Mode {
     match mode {
         Mode::One => Mode::Fixed(2),
         Mode::Fixed(count) => Mode::Fixed(count + 1),
-        Mode::Percent(share) => Mode::Percent((share + 30).min(100)),
-        Mode::UpToPercent(share) => Mode::UpToPercent((share + 30).min(100)),
-        Mode::AtLeastOne(share) => Mode::AtLeastOne((share + 30).min(100)),
-        Mode::Nearest { percent, most } => Mode::Nearest {
+        Mode::Percent(percentage) => Mode::Percent((percentage + 30).min(100)),
+        Mode::UpToPercent(percentage) => Mode::UpToPercent((percentage + 30).min(100)),
+        Mode::AtLeastOne(percentage) => Mode::AtLeastOne((percentage + 30).min(100)),
+        Mode::Nearest { percent, most: max } => Mode::Nearest {
             percent: (percent + 30).min(100),
-            most: most + 1,
+            most: max + 1,
         },
         Mode::All => Mode::All,
     }
 }
 
-fn more_often(overlap: Overlap) -> Overlap {
+fn widen_overlap(overlap: Overlap) -> Overlap {
     match overlap {
         Overlap::AtMost(copies) => Overlap::AtMost(copies + 1),
         Overlap::Unbounded => Overlap::Unbounded,
@@ -146,14 +160,14 @@ fn includes(more: &BlastRadius, less: &BlastRadius) -> bool {
 }
 
 #[test]
-fn drawing_more_never_does_less_harm() {
+fn larger_draw_never_shrinks_the_blast_radius() {
     let experiment = |rng: &mut Rng| faults::experiment(rng, 3);
-    each(
+    for_each_scenario(
         crate::blast::worst_case::cases() / 10,
         experiment,
         |rng, seed, (_, inventory), experiments| {
             for experiment in experiments {
-                let larger = larger(rng, &experiment);
+                let larger = enlarge(rng, &experiment);
                 let (less, more) = (measure(&experiment, inventory), measure(&larger, inventory));
                 assert!(
                     includes(&more, &less),
@@ -165,15 +179,15 @@ fn drawing_more_never_does_less_harm() {
 }
 
 #[test]
-fn the_order_of_objects_says_nothing_and_twice_is_the_same() {
+fn blast_radius_is_deterministic_and_ignores_object_order() {
     let experiment = |rng: &mut Rng| faults::experiment(rng, 3);
-    each(
+    for_each_scenario(
         crate::blast::worst_case::cases() / 20,
         experiment,
-        |rng, seed, (scene, inventory), experiments| {
-            let mut shuffled = scene.clone();
+        |rng, seed, (scenario, inventory), experiments| {
+            let mut shuffled = scenario.clone();
             rng.shuffle(&mut shuffled.world.objects);
-            let (again, shuffled) = (scene.inventory(), shuffled.inventory());
+            let (again, shuffled) = (scenario.inventory(), shuffled.inventory());
             let inventories = [inventory, &again, &shuffled];
             for experiment in experiments {
                 let [found, again, shuffled] = &inventories.map(|it| measure(&experiment, it));

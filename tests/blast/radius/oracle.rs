@@ -2,14 +2,15 @@
 //! joint draw.
 
 use firebreak::fault::{
-    Aim, Effect, Experiment, Fault, Lifetime, Mode, Overlap, Sets, Spread, Target, Tool,
+    Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Overlap, SetGrouping, Spillover,
+    Target, Tool,
 };
-use firebreak::inventory::{Active, Inventory, PodId, View};
+use firebreak::inventory::{ActiveExperiment, Inventory, PodId, SelectionTime};
 
-use super::whom::{Choice, Whom, felt, on};
+use super::victims::{Choice, DrawVictims, pods_on, spread_to_nodes};
 
 /// Maximum number of pods in an inventory that is measured by brute force.
-pub(super) const PODS: usize = 7;
+pub(super) const MAX_PODS: usize = 7;
 
 /// Bit set of pods.
 pub(super) type Pods = u16;
@@ -17,8 +18,8 @@ pub(super) type Pods = u16;
 /// State of a group: the lost members, and whether a draw degraded a possible primary.
 pub(super) type State = u16;
 /// State bit for a possible primary that is degraded but not lost.
-pub(super) const SLOWED: State = 1 << PODS;
-const STATES: usize = 2 << PODS;
+pub(super) const PRIMARY_DEGRADED: State = 1 << MAX_PODS;
+const STATE_COUNT: usize = 2 << MAX_PODS;
 
 pub(super) fn set<'p>(pods: impl IntoIterator<Item = &'p PodId>) -> Pods {
     pods.into_iter().fold(0, |set, pod| set | 1 << pod.0)
@@ -27,33 +28,33 @@ pub(super) fn set<'p>(pods: impl IntoIterator<Item = &'p PodId>) -> Pods {
 /// Set of distinct states.
 #[derive(Debug, Clone)]
 pub(super) struct States {
-    seen: [bool; STATES],
+    present: [bool; STATE_COUNT],
     all: Vec<State>,
 }
 
 impl States {
     fn of(states: impl IntoIterator<Item = State>) -> Self {
         let mut found = Self {
-            seen: [false; STATES],
+            present: [false; STATE_COUNT],
             all: Vec::new(),
         };
         for state in states {
-            if !std::mem::replace(&mut found.seen[state as usize], true) {
+            if !std::mem::replace(&mut found.present[state as usize], true) {
                 found.all.push(state);
             }
         }
         found
     }
 
-    pub(super) fn each(&self) -> impl Iterator<Item = State> + Clone {
+    pub(super) fn iter(&self) -> impl Iterator<Item = State> + Clone {
         self.all.iter().copied()
     }
 
     /// Returns the union of every pair of states from `self` and `other`.
     fn join(&self, other: &Self) -> Self {
         let pairs = self
-            .each()
-            .flat_map(|one| other.each().map(move |it| one | it));
+            .iter()
+            .flat_map(|one| other.iter().map(move |it| one | it));
         Self::of(pairs)
     }
 }
@@ -61,7 +62,7 @@ impl States {
 /// A draw, shared by one or more faults.
 #[derive(Debug, Clone)]
 pub(super) struct Draw {
-    whom: Whom,
+    victims: DrawVictims,
     copies: u32,
     effects: Vec<Effect>,
 }
@@ -70,36 +71,36 @@ impl Draw {
     /// Returns the pods selected on each side. If the draw is not a partition, all are on the first
     /// side.
     pub(super) fn sides(&self) -> (Pods, Pods) {
-        self.whom.sides()
+        self.victims.sides()
     }
 
     /// Returns every selected pod, whether or not it can be drawn.
-    pub(super) fn listed(&self) -> Pods {
-        let (one, other) = self.whom.sides();
+    pub(super) fn selected(&self) -> Pods {
+        let (one, other) = self.victims.sides();
         one | other
     }
 
     /// Returns every pod that some draw can hit.
     pub(super) fn reach(&self) -> Pods {
-        self.whom.reach()
+        self.victims.reach()
     }
 
     /// Whether pods other than the drawn ones are affected. If so, the measurement is an upper
     /// bound.
-    pub(super) fn spreads(&self) -> bool {
-        matches!(self.whom, Whom::Around(..))
+    pub(super) fn is_node_wide(&self) -> bool {
+        matches!(self.victims, DrawVictims::NodeWide(..))
     }
 
-    fn joined(&self, once: Vec<State>) -> States {
+    fn join_copies(&self, once: Vec<State>) -> States {
         let once = States::of(once);
         let none = States::of([0]);
-        let copies = self.copies.min(u32::try_from(PODS).unwrap());
+        let copies = self.copies.min(u32::try_from(MAX_PODS).unwrap());
         (0..copies).fold(none, |all, _| all.join(&once))
     }
 
     fn hits(&self, scope: Pods) -> States {
-        self.joined(
-            self.whom
+        self.join_copies(
+            self.victims
                 .drawn(scope)
                 .iter()
                 .map(|(one, other)| one | other)
@@ -110,24 +111,28 @@ impl Draw {
     /// Returns the possible states of a group, for every outcome of every effect of every draw.
     fn states(&self, group: Pods, writers: Pods) -> States {
         let mut states = Vec::new();
-        for (one, other) in self.whom.drawn(group) {
+        for (one, other) in self.victims.drawn(group) {
             let each = self.effects.iter();
-            let ways = each.map(|effect| self.ways(*effect, (one, other), writers));
-            states.extend(ways.fold(vec![0], |all, ways| {
+            let outcomes = each.map(|effect| self.outcomes(*effect, one, other, writers));
+            states.extend(outcomes.fold(vec![0], |all, outcomes| {
                 let pairs = all
                     .iter()
-                    .flat_map(|state| ways.iter().map(move |way| state | way));
+                    .flat_map(|state| outcomes.iter().map(move |outcome| state | outcome));
                 pairs.collect()
             }));
         }
-        self.joined(states)
+        self.join_copies(states)
     }
 
     /// Returns the possible states of a group after one effect hits it with these two sides.
-    fn ways(&self, effect: Effect, (one, other): (Pods, Pods), writers: Pods) -> Vec<State> {
+    fn outcomes(&self, effect: Effect, one: Pods, other: Pods, writers: Pods) -> Vec<State> {
         let hit = one | other;
-        let slow = if hit & writers == 0 { 0 } else { SLOWED };
-        let cut = self.whom.is_cut();
+        let slow = if hit & writers == 0 {
+            0
+        } else {
+            PRIMARY_DEGRADED
+        };
+        let cut = self.victims.is_cut();
         match effect {
             Effect::Degraded => vec![slow],
             Effect::Isolated if cut && (one == 0 || other == 0) => vec![slow],
@@ -138,10 +143,10 @@ impl Draw {
 
     /// Returns, for each fault that shares the draw, its worst possible effect on these pods.
     pub(super) fn effects_on(&self, pods: Pods) -> Vec<Effect> {
-        let drawn = self.whom.drawn(pods);
+        let drawn = self.victims.drawn(pods);
         let hit = drawn.iter().any(|(one, other)| one | other != 0);
         let inner = drawn.iter().any(|(one, other)| *one != 0 && *other != 0);
-        let cut = self.whom.is_cut();
+        let cut = self.victims.is_cut();
         let worst = |effect: &Effect| match effect {
             Effect::Isolated if cut && !inner => Effect::Degraded,
             Effect::Degraded | Effect::Isolated | Effect::Down | Effect::Corrupting => *effect,
@@ -158,16 +163,19 @@ impl Draw {
     /// Whether this is a partition shared by faults with different effects. If so, the measurement
     /// is an upper bound.
     pub(super) fn is_mixed_cut(&self) -> bool {
-        self.whom.is_cut() && self.effects.iter().any(|it| *it != self.effects[0])
+        self.victims.is_cut() && self.effects.iter().any(|it| *it != self.effects[0])
     }
 
     fn nodes(&self) -> (u32, u32) {
-        match &self.whom {
-            Whom::Nodes(hosts, most) => {
+        match &self.victims {
+            DrawVictims::Nodes(hosts, max) => {
                 let nodes = hosts.iter().fold(0, |set, (node, _)| set | 1 << node.0);
-                (nodes, most.saturating_mul(self.copies))
+                (nodes, max.saturating_mul(self.copies))
             }
-            Whom::Pods(_) | Whom::Cut(..) | Whom::Each(..) | Whom::Around(..) => (0, 0),
+            DrawVictims::Pods(_)
+            | DrawVictims::Cut(..)
+            | DrawVictims::Each(..)
+            | DrawVictims::NodeWide(..) => (0, 0),
         }
     }
 }
@@ -186,14 +194,14 @@ pub(super) fn hits(draws: &[Draw], scope: Pods) -> States {
 
 /// Returns the maximum number of nodes in a joint draw, trying every set of nodes that can be split
 /// among the draws.
-pub(super) fn most_nodes(draws: &[Draw]) -> u32 {
+pub(super) fn max_nodes(draws: &[Draw]) -> u32 {
     let sets = draws.iter().map(|draw| {
-        let (nodes, most) = draw.nodes();
+        let (nodes, max) = draw.nodes();
         let below = (0_u16..16).filter(move |set| u32::from(*set) & !nodes == 0);
-        States::of(below.filter(move |set| set.count_ones() <= most))
+        States::of(below.filter(move |set| set.count_ones() <= max))
     });
     let joint = sets.fold(States::of([0]), |joint, one| joint.join(&one));
-    joint.each().map(State::count_ones).max().unwrap_or(0)
+    joint.iter().map(State::count_ones).max().unwrap_or(0)
 }
 
 /// Groups the faults of a tool by shared draw. Faults that never act are skipped.
@@ -204,7 +212,7 @@ pub(super) fn draws(faults: &[Fault], tool: Tool, inventory: &Inventory) -> Vec<
         let same = |other: &Fault| {
             (&other.field, &other.aim) == (&fault.field, &fault.aim)
                 && (other.overlap, other.later) == (fault.overlap, fault.later)
-                && Spread::of(other, tool) == Spread::of(fault, tool)
+                && Spillover::of(other, tool) == Spillover::of(fault, tool)
         };
         if let Some((_, draw)) = shared.iter_mut().find(|(other, _)| same(other)) {
             // The same effect on the same victims counts once: a partition has only one outcome.
@@ -217,14 +225,14 @@ pub(super) fn draws(faults: &[Fault], tool: Tool, inventory: &Inventory) -> Vec<
             Overlap::AtMost(copies) => copies.max(1),
             Overlap::Unbounded => u32::MAX,
         };
-        let spread = Spread::of(fault, tool);
-        shared.extend(whom(fault, inventory).map(|whom| {
+        let spread = Spillover::of(fault, tool);
+        shared.extend(victims_of(fault, inventory).map(|victims| {
             let effects = vec![fault.effect];
-            let whom = felt(whom, spread, (inventory, fault.later));
+            let victims = spread_to_nodes(victims, spread, inventory, fault.later);
             (
                 fault,
                 Draw {
-                    whom,
+                    victims,
                     copies,
                     effects,
                 },
@@ -236,7 +244,7 @@ pub(super) fn draws(faults: &[Fault], tool: Tool, inventory: &Inventory) -> Vec<
 
 /// Returns the draws of a live experiment: its recorded victims, or else everything it may still
 /// draw.
-pub(super) fn live(active: &Active, inventory: &Inventory) -> Vec<Draw> {
+pub(super) fn live(active: &ActiveExperiment, inventory: &Inventory) -> Vec<Draw> {
     let Some(records) = &active.records else {
         let Experiment { faults, tool, .. } = &*active.experiment;
         return draws(faults, *tool, inventory);
@@ -244,59 +252,74 @@ pub(super) fn live(active: &Active, inventory: &Inventory) -> Vec<Draw> {
     let effects = active.experiment.faults.iter().map(|fault| fault.effect);
     let choice = Choice {
         among: set(records),
-        most: u32::MAX,
+        max: u32::MAX,
     };
     vec![Draw {
-        whom: felt(
-            Whom::Pods(choice),
-            active.experiment.spread(),
-            (inventory, false),
+        victims: spread_to_nodes(
+            DrawVictims::Pods(choice),
+            active.experiment.spillover(),
+            inventory,
+            false,
         ),
         copies: 1,
         effects: vec![effects.max().unwrap_or(Effect::Down)],
     }]
 }
 
-fn whom(fault: &Fault, inventory: &Inventory) -> Option<Whom> {
-    let view = if fault.later { View::Later } else { View::Now };
+fn victims_of(fault: &Fault, inventory: &Inventory) -> Option<DrawVictims> {
+    let view = if fault.later {
+        SelectionTime::Later
+    } else {
+        SelectionTime::Now
+    };
     let choice = |target: &Target| {
         let mut found = inventory.select(&target.selection, view);
         if found.fails {
-            found = inventory.select(&target.selection, View::Later);
+            found = inventory.select(&target.selection, SelectionTime::Later);
         }
         Choice {
             among: set(&found.pods),
-            most: most(target.mode, found.listed),
+            max: max_draws(target.mode, found.listed),
         }
     };
     match &fault.aim {
-        Aim::Pods(target) => Some(Whom::Pods(choice(target))),
-        Aim::Each { target, sets, most } => Some(each(inventory, target, sets, (*most, view))),
-        Aim::Cut { from, to } => Some(Whom::Cut(choice(from), choice(to))),
-        Aim::Nodes(target) => {
+        FaultTarget::Pods(target) => Some(DrawVictims::Pods(choice(target))),
+        FaultTarget::Each {
+            target,
+            sets,
+            most: max,
+        } => Some(per_set_victims(inventory, target, sets, *max, view)),
+        FaultTarget::Cut { from, to } => Some(DrawVictims::Cut(choice(from), choice(to))),
+        FaultTarget::Nodes(target) => {
             let nodes = inventory.select_nodes(target, view);
-            let most = most(target.mode, nodes.len());
-            let hosts = nodes.iter().map(|id| (*id, on(inventory, *id)));
-            Some(Whom::Nodes(hosts.collect(), most))
+            let max = max_draws(target.mode, nodes.len());
+            let hosts = nodes.iter().map(|id| (*id, pods_on(inventory, *id)));
+            Some(DrawVictims::Nodes(hosts.collect(), max))
         }
-        Aim::Isolation(_) | Aim::Unknown(_) => None,
+        FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => None,
     }
 }
 
 /// Groups the selected pods into one set per key.
-fn each(inventory: &Inventory, target: &Target, sets: &Sets, (most, view): (u32, View)) -> Whom {
+fn per_set_victims(
+    inventory: &Inventory,
+    target: &Target,
+    sets: &SetGrouping,
+    max: u32,
+    view: SelectionTime,
+) -> DrawVictims {
     let found = inventory.select(&target.selection, view);
     let keys = |id: &PodId| {
         let pod = inventory.pod(*id);
         match (sets, &pod.owner) {
-            (Sets::Labels(labels), _) => {
+            (SetGrouping::Labels(labels), _) => {
                 let value = |label: &String| pod.label(label).to_owned();
                 labels.iter().map(value).collect()
             }
-            (Sets::Owners, Some(owner)) if owner.kind != "Deployment" => {
+            (SetGrouping::Owners, Some(owner)) if owner.kind != "Deployment" => {
                 vec![format!("{} {owner:?}", pod.namespace)]
             }
-            (Sets::Owners, _) => vec![format!("{id:?}")],
+            (SetGrouping::Owners, _) => vec![format!("{id:?}")],
         }
     };
     let all: Vec<(String, PodId)> = found
@@ -316,29 +339,29 @@ fn each(inventory: &Inventory, target: &Target, sets: &Sets, (most, view): (u32,
             .collect();
         Choice {
             among: set(&members),
-            most: self::most(target.mode, members.len() + repeats),
+            max: self::max_draws(target.mode, members.len() + repeats),
         }
     };
-    Whom::Each(names.into_iter().map(set_of).collect(), most)
+    DrawVictims::Each(names.into_iter().map(set_of).collect(), max)
 }
 
 /// Returns the number of entries that `mode` draws from a list, rounded as the tool does.
-fn most(mode: Mode, listed: usize) -> u32 {
+fn max_draws(mode: Mode, listed: usize) -> u32 {
     let listed = u32::try_from(listed).unwrap();
     let percent = |percent: u32| listed * percent;
     match mode {
         Mode::One => listed.min(1),
         Mode::All => listed,
         Mode::Fixed(count) => listed.min(u32::try_from(count).unwrap()),
-        Mode::Percent(share) | Mode::UpToPercent(share) => percent(share).div_ceil(100),
-        Mode::AtLeastOne(share) => (percent(share) / 100).max(1).min(listed),
+        Mode::Percent(pct) | Mode::UpToPercent(pct) => percent(pct).div_ceil(100),
+        Mode::AtLeastOne(pct) => (percent(pct) / 100).max(1).min(listed),
         Mode::Nearest {
-            percent: share,
-            most,
+            percent: pct,
+            most: max,
         } => {
-            let (whole, rest) = (percent(share) / 100, percent(share) % 100);
-            let up = u32::from(rest >= 50);
-            listed.min(whole + up).min(u32::try_from(most).unwrap())
+            let (quotient, remainder) = (percent(pct) / 100, percent(pct) % 100);
+            let up = u32::from(remainder >= 50);
+            listed.min(quotient + up).min(u32::try_from(max).unwrap())
         }
     }
 }

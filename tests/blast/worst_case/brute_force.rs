@@ -26,15 +26,15 @@ fn subsets_up_to(choice: &Choice) -> Vec<u8> {
 /// Returns the union of every pair of sets from `ones` and `others`.
 fn join(ones: Outcomes, others: Outcomes) -> Outcomes {
     let mut unions = 0;
-    for one in each(ones) {
-        for other in each(others) {
+    for one in pod_sets(ones) {
+        for other in pod_sets(others) {
             unions |= 1 << (one | other);
         }
     }
     unions
 }
 
-pub(super) fn each(outcomes: Outcomes) -> impl Iterator<Item = Pods> + Clone {
+pub(super) fn pod_sets(outcomes: Outcomes) -> impl Iterator<Item = Pods> + Clone {
     (0..64).filter(move |set| outcomes >> set & 1 == 1)
 }
 
@@ -54,14 +54,16 @@ impl Case {
                 let hosted = |nodes| set(members(nodes).iter().flat_map(|n| self.pods_on(*n)));
                 subsets(choice).into_iter().map(hosted).collect()
             }
-            Victims::Each { sets, most } => {
+            Victims::Each { sets, most: max } => {
                 let one = |choice| {
                     subsets_up_to(choice)
                         .into_iter()
                         .fold(0, |all, set| all | 1 << set)
                 };
                 let all = sets.iter().map(one).fold(1, join);
-                each(all).filter(|set| set.count_ones() <= *most).collect()
+                pod_sets(all)
+                    .filter(|set| set.count_ones() <= *max)
+                    .collect()
             }
             Victims::Cut { from, to } => {
                 let (from, to) = (subsets(from), subsets(to));

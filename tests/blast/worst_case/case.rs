@@ -42,12 +42,15 @@ fn random_set(rng: &mut Rng, of: Pods) -> Pods {
 
 fn random_choice(rng: &mut Rng, below: u32) -> Choice {
     let candidates = members(random_set(rng, set(0..below)));
-    let most = if rng.u8(..8) == 0 {
+    let max = if rng.u8(..8) == 0 {
         u32::MAX
     } else {
         rng.u32(0..=3)
     };
-    Choice { candidates, most }
+    Choice {
+        candidates,
+        most: max,
+    }
 }
 
 fn random_draw(rng: &mut Rng) -> Draw {
@@ -76,14 +79,14 @@ fn random_sets(rng: &mut Rng) -> Victims {
             set.most = u32::MAX;
         }
     }
-    let most = if bounded { rng.u32(..4) } else { u32::MAX };
-    Victims::Each { sets, most }
+    let max = if bounded { rng.u32(..4) } else { u32::MAX };
+    Victims::Each { sets, most: max }
 }
 
 pub(super) fn random_case(rng: &mut Rng, draws: RangeInclusive<usize>) -> Case {
-    let most_pods = rng.u32(1..=PODS);
-    let everyone = set(0..most_pods);
-    let members = random_set(rng, everyone) | random_set(rng, everyone);
+    let pod_count = rng.u32(1..=PODS);
+    let all_pods = set(0..pod_count);
+    let members = random_set(rng, all_pods) | random_set(rng, all_pods);
     Case {
         draws: (0..rng.usize(draws)).map(|_| random_draw(rng)).collect(),
         node_of: std::array::from_fn(|_| rng.u32(..NODES)),
@@ -99,38 +102,38 @@ pub(super) fn random_case(rng: &mut Rng, draws: RangeInclusive<usize>) -> Case {
 pub(super) fn simpler(case: &Case) -> Vec<Case> {
     let mut all = Vec::new();
     for at in 0..case.draws.len() {
-        let mut less = case.clone();
-        less.draws.remove(at);
-        all.push(less);
+        let mut smaller = case.clone();
+        smaller.draws.remove(at);
+        all.push(smaller);
         for draw in simpler_draws(&case.draws[at]) {
-            let mut less = case.clone();
-            less.draws[at] = draw;
-            all.push(less);
+            let mut smaller = case.clone();
+            smaller.draws[at] = draw;
+            all.push(smaller);
         }
     }
     for pod in members(case.members) {
-        let keep = !(1 << pod);
+        let mask = !(1 << pod);
         all.push(Case {
-            members: case.members & keep,
-            healthy: case.healthy & keep,
-            writers: case.writers & keep,
-            standbys: case.standbys & keep,
+            members: case.members & mask,
+            healthy: case.healthy & mask,
+            writers: case.writers & mask,
+            standbys: case.standbys & mask,
             ..case.clone()
         });
         all.push(Case {
-            writers: case.writers & keep,
+            writers: case.writers & mask,
             ..case.clone()
         });
         all.push(Case {
-            standbys: case.standbys & keep,
+            standbys: case.standbys & mask,
             ..case.clone()
         });
         all.push(Case {
-            healthy: case.healthy & keep,
+            healthy: case.healthy & mask,
             ..case.clone()
         });
     }
-    all.retain(|less| less != case);
+    all.retain(|smaller| smaller != case);
     all
 }
 
@@ -141,16 +144,16 @@ fn simpler_draws(draw: &Draw) -> Vec<Draw> {
     };
     let mut all: Vec<Draw> = match &draw.victims {
         Victims::Pods(choice) => simpler_choices(choice)
-            .map(|less| with(Victims::Pods(less)))
+            .map(|smaller| with(Victims::Pods(smaller)))
             .collect(),
         Victims::Nodes(choice) => simpler_choices(choice)
-            .map(|less| with(Victims::Nodes(less)))
+            .map(|smaller| with(Victims::Nodes(smaller)))
             .collect(),
-        Victims::Each { sets, most } => {
+        Victims::Each { sets, most: max } => {
             let fewer = (0..sets.len()).map(|at| {
                 let mut sets = sets.clone();
                 sets.remove(at);
-                with(Victims::Each { sets, most: *most })
+                with(Victims::Each { sets, most: *max })
             });
             fewer.collect()
         }
@@ -161,8 +164,8 @@ fn simpler_draws(draw: &Draw) -> Vec<Draw> {
                     to: to.clone(),
                 })
             };
-            let left = simpler_choices(from).map(|less| cut(&less, to));
-            left.chain(simpler_choices(to).map(|less| cut(from, &less)))
+            let left = simpler_choices(from).map(|smaller| cut(&smaller, to));
+            left.chain(simpler_choices(to).map(|smaller| cut(from, &smaller)))
                 .collect()
         }
     };
@@ -176,9 +179,9 @@ fn simpler_draws(draw: &Draw) -> Vec<Draw> {
 
 fn simpler_choices(choice: &Choice) -> impl Iterator<Item = Choice> {
     let without = (0..choice.candidates.len()).map(|at| {
-        let mut less = choice.clone();
-        less.candidates.remove(at);
-        less
+        let mut smaller = choice.clone();
+        smaller.candidates.remove(at);
+        smaller
     });
     let fewer = choice.most.min(PODS).saturating_sub(1);
     without.chain([Choice {

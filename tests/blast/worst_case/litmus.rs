@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use fastrand::Rng;
 use firebreak::blast::measure;
-use firebreak::fault::{self, Surroundings};
+use firebreak::fault::{self, ReferencedObjects};
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::object::Object;
 use serde_json::{Value, json};
@@ -26,7 +26,7 @@ const NODES: [(&str, &str); 3] = [("n1", "a"), ("n2", "a"), ("n3", "b")];
 
 /// Pods that an engine targets.
 #[derive(Debug, Clone)]
-enum Aim {
+enum EngineTarget {
     /// `TARGET_PODS`, in this namespace.
     Named(&'static str, Vec<String>),
     /// Labels, each of which is listed separately.
@@ -34,13 +34,13 @@ enum Aim {
     /// The pods of one StatefulSet.
     Workload(&'static str, &'static str),
     /// Every pod of a namespace.
-    Everyone(&'static str),
+    Namespace(&'static str),
 }
 
 /// Parameters of a ChaosEngine.
 #[derive(Debug, Clone)]
 struct Engine {
-    aim: Aim,
+    target: EngineTarget,
     percent: &'static str,
     /// Required value of the `zone` label on the victims' nodes.
     zone: Option<&'static str>,
@@ -55,7 +55,7 @@ enum Fault {
     Loss(&'static str),
 }
 
-fn one<T: Copy>(rng: &mut Rng, of: &[T]) -> T {
+fn one_of<T: Copy>(rng: &mut Rng, of: &[T]) -> T {
     of[rng.usize(..of.len())]
 }
 
@@ -67,8 +67,11 @@ fn cluster(rng: &mut Rng) -> Vec<Pod> {
             namespace,
             name: format!("{owner}-{index}"),
             owner,
-            labels: BTreeMap::from([("app", owner), ("role", one(rng, &["primary", "standby"]))]),
-            node: one(rng, &NODES).0,
+            labels: BTreeMap::from([
+                ("app", owner),
+                ("role", one_of(rng, &["primary", "standby"])),
+            ]),
+            node: one_of(rng, &NODES).0,
         });
         pods.collect::<Vec<_>>()
     });
@@ -76,9 +79,9 @@ fn cluster(rng: &mut Rng) -> Vec<Pod> {
 }
 
 fn engine(rng: &mut Rng, pods: &[Pod]) -> Engine {
-    let namespace = one(rng, &["db", "web"]);
+    let namespace = one_of(rng, &["db", "web"]);
     let label = |rng: &mut Rng| {
-        one(
+        one_of(
             rng,
             &[
                 ("app", "pg"),
@@ -88,25 +91,25 @@ fn engine(rng: &mut Rng, pods: &[Pod]) -> Engine {
             ],
         )
     };
-    let aim = match rng.u8(..4) {
+    let target = match rng.u8(..4) {
         0 => {
             let here = pods.iter().filter(|pod| pod.namespace == namespace);
             let named = here.filter(|_| rng.bool()).map(|pod| pod.name.clone());
-            Aim::Named(namespace, named.collect())
+            EngineTarget::Named(namespace, named.collect())
         }
         1 => {
             let count = rng.usize(1..=2);
-            Aim::Labels(namespace, (0..count).map(|_| label(rng)).collect())
+            EngineTarget::Labels(namespace, (0..count).map(|_| label(rng)).collect())
         }
-        2 => Aim::Workload(namespace, one(rng, &["pg", "my"])),
-        _ => Aim::Everyone(namespace),
+        2 => EngineTarget::Workload(namespace, one_of(rng, &["pg", "my"])),
+        _ => EngineTarget::Namespace(namespace),
     };
     Engine {
-        aim,
-        percent: one(rng, &["", "0", "1", "33", "34", "50", "67", "99", "100"]),
-        zone: one(rng, &[None, None, Some("a"), Some("b")]),
+        target,
+        percent: one_of(rng, &["", "0", "1", "33", "34", "50", "67", "99", "100"]),
+        zone: one_of(rng, &[None, None, Some("a"), Some("b")]),
         fault: match rng.u8(..3) {
-            0 => Fault::Loss(one(rng, &["parallel", "serial", "random", "SERIAL"])),
+            0 => Fault::Loss(one_of(rng, &["parallel", "serial", "random", "SERIAL"])),
             _ => Fault::Delete(rng.u32(1..=30), rng.u32(5..=20)),
         },
     }
@@ -115,39 +118,39 @@ fn engine(rng: &mut Rng, pods: &[Pod]) -> Engine {
 /// Returns the candidates in the order in which Litmus lists them.
 fn candidates<'p>(engine: &Engine, pods: &'p [Pod]) -> Vec<&'p Pod> {
     let within = |namespace: &'static str| pods.iter().filter(move |it| it.namespace == namespace);
-    let mut list: Vec<&Pod> = match &engine.aim {
+    let mut list: Vec<&Pod> = match &engine.target {
         // Named pods are not filtered by node.
-        Aim::Named(namespace, names) => {
+        EngineTarget::Named(namespace, names) => {
             return within(namespace)
                 .filter(|pod| names.contains(&pod.name))
                 .collect();
         }
-        Aim::Labels(namespace, labels) => {
+        EngineTarget::Labels(namespace, labels) => {
             let each = labels.iter();
             each.flat_map(|(key, value)| {
                 within(namespace).filter(move |pod| pod.labels.get(key) == Some(value))
             })
             .collect()
         }
-        Aim::Workload(namespace, owner) => within(namespace)
+        EngineTarget::Workload(namespace, owner) => within(namespace)
             .filter(|pod| pod.owner == *owner)
             .collect(),
-        Aim::Everyone(namespace) => within(namespace).collect(),
+        EngineTarget::Namespace(namespace) => within(namespace).collect(),
     };
     if let Some(zone) = engine.zone {
         list.retain(|pod| NODES.contains(&(pod.node, zone)));
     }
-    let mut seen = BTreeSet::new();
-    list.retain(|pod| seen.insert(&pod.name));
+    let mut unique = BTreeSet::new();
+    list.retain(|pod| unique.insert(&pod.name));
     list
 }
 
 /// Returns the sets of pods that one round may hit: a window of the list at every offset.
 fn rounds<'p>(engine: &Engine, list: &[&'p Pod]) -> Vec<BTreeSet<&'p str>> {
     let percent: usize = engine.percent.parse().unwrap_or(0);
-    let named = matches!(engine.aim, Aim::Named(..));
-    let share = percent.min(100) * list.len() / 100;
-    let taken = if named { list.len() } else { share.max(1) };
+    let named = matches!(engine.target, EngineTarget::Named(..));
+    let count = percent.min(100) * list.len() / 100;
+    let taken = if named { list.len() } else { count.max(1) };
     let window = |start: usize| {
         let taken = (0..taken).map(|step| list[(start + step) % list.len()]);
         taken.map(|pod| pod.name.as_str()).collect()
@@ -156,7 +159,7 @@ fn rounds<'p>(engine: &Engine, list: &[&'p Pod]) -> Vec<BTreeSet<&'p str>> {
 }
 
 /// Returns the maximum number of pods that are down or isolated at once, over all possible runs.
-fn most(engine: &Engine, list: &[&Pod]) -> usize {
+fn max_hits(engine: &Engine, list: &[&Pod]) -> usize {
     let once = rounds(engine, list);
     let single = once.iter().map(BTreeSet::len).max().unwrap_or(0);
     match engine.fault {
@@ -196,23 +199,23 @@ impl Engine {
         if let Some(zone) = self.zone {
             env["NODE_LABEL"] = json!(format!("zone={zone}"));
         }
-        match &self.aim {
-            Aim::Named(namespace, names) => {
+        match &self.target {
+            EngineTarget::Named(namespace, names) => {
                 env["TARGET_PODS"] = json!(names.join(","));
                 spec["appinfo"] = json!({"appns": namespace, "applabel": "app=x",
                                          "appkind": "statefulset"});
             }
-            Aim::Labels(namespace, labels) => {
+            EngineTarget::Labels(namespace, labels) => {
                 let labels: Vec<String> = labels.iter().map(|(k, v)| format!("{k}={v}")).collect();
                 spec["appinfo"] = json!({"appns": namespace, "applabel": labels.join(","),
                                          "appkind": "statefulset"});
             }
-            Aim::Workload(namespace, owner) => {
+            EngineTarget::Workload(namespace, owner) => {
                 let workload =
                     json!({"kind": "statefulset", "namespace": namespace, "names": owner});
                 spec["selectors"] = json!({"workloads": [workload]});
             }
-            Aim::Everyone(namespace) => spec["appinfo"] = json!({"appns": namespace}),
+            EngineTarget::Namespace(namespace) => spec["appinfo"] = json!({"appns": namespace}),
         }
         let env = env.as_object().into_iter().flatten();
         let env: Vec<Value> = env
@@ -257,17 +260,19 @@ fn inventory(pods: &[Pod]) -> Inventory {
 fn compare(rng: &mut Rng) -> Result<bool, String> {
     let pods = cluster(rng);
     let engine = engine(rng, &pods);
-    let told = |what: String| format!("{what}\n{engine:#?}\n{pods:#?}");
+    let with_context = |message: String| format!("{message}\n{engine:#?}\n{pods:#?}");
     let list = candidates(&engine, &pods);
     let inventory = inventory(&pods);
-    let experiment = match fault::read(&engine.object(), Surroundings::NONE) {
-        Ok(experiment) => experiment.ok_or_else(|| told("not a chaos object".to_owned()))?,
+    let experiment = match fault::read(&engine.object(), ReferencedObjects::NONE) {
+        Ok(experiment) => {
+            experiment.ok_or_else(|| with_context("not a chaos object".to_owned()))?
+        }
         // An empty list of names counts as unset, so the engine has no target.
         Err(_) if list.is_empty() => return Ok(false),
-        Err(error) => return Err(told(error.to_string())),
+        Err(error) => return Err(with_context(error.to_string())),
     };
-    let named_nobody = matches!(&engine.aim, Aim::Named(_, names) if names.is_empty());
-    if named_nobody {
+    let has_no_names = matches!(&engine.target, EngineTarget::Named(_, names) if names.is_empty());
+    if has_no_names {
         return Ok(false);
     }
     let blast = measure(&experiment, &inventory);
@@ -280,19 +285,21 @@ fn compare(rng: &mut Rng) -> Result<bool, String> {
     // Rounds run later, and by then a pod may be on another node.
     let moved = engine.zone.is_some() && experiment.faults.iter().any(|fault| fault.later);
     if !(reached == expected || moved && reached.is_superset(&expected)) {
-        return Err(told(format!(
+        return Err(with_context(format!(
             "candidates are {reached:?}, Litmus has {expected:?}"
         )));
     }
-    let (found, most) = (blast.pods as usize, most(&engine, &list));
-    if !(found == most || moved && found >= most) {
-        return Err(told(format!("hits {found} pods, Litmus hits {most}")));
+    let (found, max) = (blast.pods as usize, max_hits(&engine, &list));
+    if !(found == max || moved && found >= max) {
+        return Err(with_context(format!(
+            "hits {found} pods, Litmus hits {max}"
+        )));
     }
-    Ok(most > 0)
+    Ok(max > 0)
 }
 
 #[test]
-fn engines_hit_what_the_tools_own_steps_would() {
+fn blast_radius_of_engines_matches_simulated_litmus() {
     let cases = super::cases() / 10;
     let mut hitting = 0;
     for seed in super::seeds(cases) {

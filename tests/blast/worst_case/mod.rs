@@ -11,25 +11,29 @@ mod litmus;
 use std::ops::RangeInclusive;
 
 use fastrand::Rng;
-use firebreak::blast::worst_case::{Choice, Draw, Loss, Problem, Victims, most_classes, most_hit};
+use firebreak::blast::worst_case::{
+    Choice, Draw, Loss, Problem, Victims, max_classes_hit, max_pods_hit,
+};
 
-use brute_force::each;
+use brute_force::pod_sets;
 use case::{Case, Pods, members, random_case, set, simpler};
 
 /// Checks that a result equals brute force if it is exact, and is not below it if it is a bound.
-fn agree(
-    what: &str,
+fn check_loss(
+    label: &str,
     found: &Loss,
     sets: &(impl Iterator<Item = Pods> + Clone),
 ) -> Result<(), String> {
-    let most = sets.clone().map(Pods::count_ones).max().unwrap_or(0);
+    let max = sets.clone().map(Pods::count_ones).max().unwrap_or(0);
     let witness = set(found.witness.iter().copied());
-    if found.lost < most || found.is_exact() && found.lost != most {
-        return Err(format!("{what}: found {found:?}, brute force {most}"));
+    if found.lost < max || found.is_exact() && found.lost != max {
+        return Err(format!("{label}: found {found:?}, brute force {max}"));
     }
     let distinct = witness.count_ones() as usize == found.witness.len();
     if !distinct || !sets.clone().any(|set| set & witness == witness) {
-        return Err(format!("{what}: no draw contains the witness of {found:?}"));
+        return Err(format!(
+            "{label}: no draw contains the witness of {found:?}"
+        ));
     }
     Ok(())
 }
@@ -51,14 +55,18 @@ fn check(case: &Case, effort: Option<usize>) -> Result<(), String> {
     let hits = case.hits();
     let loss = problem.loss(|pod| case.healthy >> pod & 1 == 1);
     let classes = touched.loss(|_| true);
-    agree("loss", &loss, &each(losses).map(|lost| lost & case.healthy))?;
-    let touched = each(hits).map(|hit| case.classes(hit));
-    agree("classes", &classes, &touched)?;
-    let hit = most_hit(&case.draws, |n| case.pods_on(n));
-    agree("hit", &hit, &each(hits))?;
+    check_loss(
+        "loss",
+        &loss,
+        &pod_sets(losses).map(|lost| lost & case.healthy),
+    )?;
+    let touched = pod_sets(hits).map(|hit| case.classes(hit));
+    check_loss("classes", &classes, &touched)?;
+    let hit = max_pods_hit(&case.draws, |n| case.pods_on(n));
+    check_loss("hit", &hit, &pod_sets(hits))?;
 
     let found = problem.standbys_left(&members(case.writers), &members(case.standbys));
-    let expected = each(losses)
+    let expected = pod_sets(losses)
         .filter(|lost| lost & case.writers != 0)
         .map(|lost| (case.standbys & !lost).count_ones())
         .min();
@@ -77,13 +85,13 @@ fn check(case: &Case, effort: Option<usize>) -> Result<(), String> {
 
 /// Shrinks the case by removing one element at a time for as long as it still fails.
 fn shrink(mut case: Case, fails: impl Fn(&Case) -> bool) -> Case {
-    while let Some(less) = simpler(&case).into_iter().find(|less| fails(less)) {
-        case = less;
+    while let Some(smaller) = simpler(&case).into_iter().find(|smaller| fails(smaller)) {
+        case = smaller;
     }
     case
 }
 
-fn number(variable: &str) -> Option<u64> {
+fn env_number(variable: &str) -> Option<u64> {
     let text = std::env::var(variable).ok()?;
     Some(
         text.parse()
@@ -97,7 +105,7 @@ fn number(variable: &str) -> Option<u64> {
     reason = "the seed is needed to reproduce a failure"
 )]
 pub(crate) fn seeds(count: u64) -> impl Iterator<Item = u64> {
-    let first = number("FIREBREAK_SEED").unwrap_or(20_260_101);
+    let first = env_number("FIREBREAK_SEED").unwrap_or(20_260_101);
     println!("{count} seeds starting at {first}");
     (0..count).map(move |at| first.wrapping_add(at))
 }
@@ -116,48 +124,48 @@ fn check_random(cases: u64, draws: RangeInclusive<usize>, effort: Option<usize>)
 
 /// Returns the number of random cases to generate.
 pub(crate) fn cases() -> u64 {
-    number("FIREBREAK_CASES").unwrap_or(100_000)
+    env_number("FIREBREAK_CASES").unwrap_or(100_000)
 }
 
 #[test]
-fn the_worst_case_is_what_brute_force_finds() {
+fn worst_case_matches_brute_force() {
     check_random(cases(), 0..=3, None);
 }
 
 #[test]
-fn the_worst_case_of_many_faults_is_what_brute_force_finds() {
+fn worst_case_of_many_faults_matches_brute_force() {
     check_random(cases() / 20, 4..=7, None);
 }
 
 #[test]
-fn a_bound_is_never_below_what_brute_force_finds() {
+fn bound_is_never_below_brute_force() {
     check_random(cases() / 2, 0..=5, Some(0));
 }
 
 #[test]
-fn a_bound_on_more_faults_than_can_be_tried_is_never_below_brute_force() {
+fn bound_is_never_below_brute_force_when_effort_runs_out() {
     check_random(cases() / 100, 15..=30, Some(1000));
 }
 
 // ── examples ─────────────────────────────────────────────────────────────────────────────────
 
-fn choice(candidates: impl IntoIterator<Item = u32>, most: u32) -> Choice {
+fn choice(candidates: impl IntoIterator<Item = u32>, max: u32) -> Choice {
     Choice {
         candidates: candidates.into_iter().collect(),
-        most,
+        most: max,
     }
 }
 
-fn pods(candidates: impl IntoIterator<Item = u32>, most: u32) -> Draw {
+fn pods(candidates: impl IntoIterator<Item = u32>, max: u32) -> Draw {
     Draw {
-        victims: Victims::Pods(choice(candidates, most)),
+        victims: Victims::Pods(choice(candidates, max)),
         copies: 1,
     }
 }
 
-fn nodes(candidates: impl IntoIterator<Item = u32>, most: u32) -> Draw {
+fn nodes(candidates: impl IntoIterator<Item = u32>, max: u32) -> Draw {
     Draw {
-        victims: Victims::Nodes(choice(candidates, most)),
+        victims: Victims::Nodes(choice(candidates, max)),
         copies: 1,
     }
 }
@@ -199,11 +207,11 @@ fn a_pod_that_two_draws_hit_is_lost_once() {
 }
 
 #[test]
-fn sets_are_drawn_from_each_by_itself_and_no_more_than_so_many_in_all() {
-    let each = |most, copies| Draw {
+fn sets_are_drawn_separately_up_to_a_total_limit() {
+    let each = |max, copies| Draw {
         victims: Victims::Each {
             sets: vec![choice([1, 2, 3], 1), choice([4, 5], 1), choice([6], 1)],
-            most,
+            most: max,
         },
         copies,
     };
@@ -246,7 +254,7 @@ fn an_unhealthy_member_cannot_be_lost() {
 }
 
 #[test]
-fn a_drawn_node_costs_every_member_on_it() {
+fn drawn_node_loses_every_member_on_it() {
     let on = |pod: u32| Some(pod / 10);
     let members = [10, 11, 20, 21, 22, 30];
     let worst = |draws: &[Draw]| Problem::of_group(&members, draws, on).loss(|_| true).lost;
@@ -256,7 +264,7 @@ fn a_drawn_node_costs_every_member_on_it() {
 }
 
 #[test]
-fn a_partition_costs_its_larger_side_and_only_inside_the_group() {
+fn partition_loses_its_larger_side_only_within_the_group() {
     let members = [1, 2, 3, 4, 5];
     assert_eq!(
         lost(&members, &[cut(choice([1, 2], 9), choice([3, 4, 5], 9))]),
@@ -285,7 +293,7 @@ fn a_partition_hits_both_its_sides() {
 }
 
 #[test]
-fn one_draw_never_takes_the_writer_and_a_standby() {
+fn single_pod_draw_cannot_hit_both_primary_and_standby() {
     let members = [0, 1, 2];
     let left = |draws: &[Draw]| group(&members, draws).standbys_left(&[0], &[1, 2]);
     assert_eq!(left(&[pods([0, 1, 2], 1)]), Some(2));
@@ -313,7 +321,7 @@ fn on_nodes(members: &[u32], draws: &[Draw]) -> Problem {
 }
 
 #[test]
-fn nodes_are_tried_as_long_as_the_effort_lasts_and_those_without_a_healthy_member_never() {
+fn node_search_is_bounded_and_skips_nodes_without_healthy_members() {
     // The fullest node hosts only pods that the other draw takes anyway.
     let draws = [nodes([1, 2, 3], 1), pods([10, 11], 2)];
     let loss = |steps| {
@@ -327,19 +335,22 @@ fn nodes_are_tried_as_long_as_the_effort_lasts_and_those_without_a_healthy_membe
 }
 
 #[test]
-fn of_draws_that_take_as_many_the_one_of_the_fullest_nodes_is_shown() {
+fn witness_prefers_the_fullest_nodes_on_a_tie() {
     let draws = [nodes([1, 2], 1), pods([10], 1)];
     let loss = on_nodes(&[10, 11, 20], &draws).loss(|_| true);
     assert_eq!((loss.lost, loss.witness), (2, vec![10, 11]));
 }
 
 #[test]
-fn the_most_classes_one_draw_may_touch_are_counted() {
+fn maximum_number_of_classes_hit_is_counted() {
     let zone = |pod: u32| pod % 3;
-    let nobody = |_| Vec::new();
-    assert_eq!(most_classes(&[pods(0..100, 2)], zone, nobody).lost, 2);
-    assert_eq!(most_classes(&[pods(0..100, 7)], zone, nobody).lost, 3);
-    assert_eq!(most_classes(&[pods([0, 3, 6], 3)], zone, nobody).lost, 1);
+    let no_pods = |_| Vec::new();
+    assert_eq!(max_classes_hit(&[pods(0..100, 2)], zone, no_pods).lost, 2);
+    assert_eq!(max_classes_hit(&[pods(0..100, 7)], zone, no_pods).lost, 3);
+    assert_eq!(
+        max_classes_hit(&[pods([0, 3, 6], 3)], zone, no_pods).lost,
+        1
+    );
     let rack = |node: u32| vec![node, node + 1];
-    assert_eq!(most_classes(&[nodes([0, 1], 1)], zone, rack).lost, 2);
+    assert_eq!(max_classes_hit(&[nodes([0, 1], 1)], zone, rack).lost, 2);
 }

@@ -2,22 +2,22 @@
 //! the same locations, and escapes hostile names. `UPDATE=1` rewrites the golden files. This file
 //! covers `firebreak check`.
 
-mod others;
-mod people;
-mod readers;
+mod review_and_test;
+mod text_output;
+mod parsers;
 mod schema;
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
 
-use firebreak::object::on_one_line;
+use firebreak::object::escape_to_one_line;
 use serde_json::{Value, json};
 
-use crate::support::command::{Ended, Folder};
-use crate::support::shop::{LEDGER, POLICY, assert_ends, failure, half, one};
+use crate::support::command::{CommandOutput, TempDir};
+use crate::support::shop::{LEDGER, POLICY, assert_output, kill_half, kill_one, pod_failure};
 use crate::support::source::{root, source};
-use readers::{Command, Element, command, markdown, xml};
+use parsers::{Element, WorkflowCommand, command, markdown, xml};
 use schema::Schema;
 
 /// Each format, with the suffix of its golden file.
@@ -30,7 +30,7 @@ const FORMATS: [(&str, &str); 5] = [
 ];
 
 /// A policy that warns if more than one pod is hit.
-const TRIAL: &str = "apiVersion: firebreak.dev/v1alpha1
+const WARN_POLICY: &str = "apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: trial}
 spec: {enforcement: Warn, limits: {maxPods: 1}}
@@ -60,13 +60,13 @@ spec:
 
 /// Creates inputs for a denial, a warning, an exemption, an allowed object, an unreadable file, a
 /// database without backups, and a file that is not a Kubernetes object.
-fn examples() -> Folder {
-    let (half, one) = (half(), one());
-    let two = failure("kill-two", "mode: fixed\n  value: \"2\"");
-    let drill = failure("drill", "mode: all");
-    Folder::with(&[
+fn examples() -> TempDir {
+    let (half, one) = (kill_half(), kill_one());
+    let two = pod_failure("kill-two", "mode: fixed\n  value: \"2\"");
+    let drill = pod_failure("drill", "mode: all");
+    TempDir::with(&[
         ("policies/production.yaml", POLICY),
-        ("policies/trial.yaml", TRIAL),
+        ("policies/trial.yaml", WARN_POLICY),
         ("policies/november.yaml", EXEMPTION),
         ("shop/ledger.yaml", LEDGER),
         ("shop/orders.yaml", ORDERS),
@@ -79,52 +79,52 @@ fn examples() -> Folder {
     ])
 }
 
-fn check(folder: &Folder, format: &str, more: &[&str]) -> Ended {
+fn check(folder: &TempDir, format: &str, extra_args: &[&str]) -> CommandOutput {
     let arguments = ["check", "chaos", "shop", "--policy", "policies"];
     let now = ["--now", "2026-11-21T10:00:00Z", "--format", format];
-    folder.run(&[&arguments[..], &now, more].concat())
+    folder.run(&[&arguments[..], &now, extra_args].concat())
 }
 
 #[test]
-fn each_format_is_written_as_expected() {
+fn each_format_matches_its_golden_file() {
     let folder = examples();
-    for (format, ending) in FORMATS {
+    for (format, suffix) in FORMATS {
         let ended = check(&folder, format, &[]);
         assert_eq!((ended.code, ended.err.as_str()), (Some(2), ""), "{format}");
-        is_expected(&format!("check.{ending}"), &ended.out);
+        assert_golden(&format!("check.{suffix}"), &ended.out);
     }
 }
 
 /// Asserts that the output equals the golden file `name`.
-fn is_expected(name: &str, written: &str) {
+fn assert_golden(name: &str, actual: &str) {
     let path = format!("tests/data/formats/{name}");
     if std::env::var_os("UPDATE").is_some() {
-        fs::write(root().join(&path), written).unwrap();
+        fs::write(root().join(&path), actual).unwrap();
     }
     assert_eq!(
         source(&path).text,
-        written,
+        actual,
         "{path} differs; run with UPDATE=1 to regenerate it"
     );
 }
 
 #[test]
-fn the_exit_code_is_that_of_the_text() {
+fn exit_code_does_not_depend_on_the_format() {
     let folder = examples();
     for (file, code) in [("chaos/one.yaml", 0), ("chaos/half.yaml", 1), ("chaos", 2)] {
         for (format, _) in FORMATS.into_iter().chain([("text", "")]) {
             let ended = folder.run(&["check", file, "shop/ledger.yaml", "--format", format]);
-            assert_eq!(ended.code, Some(code), "{format}: {}", ended.told());
+            assert_eq!(ended.code, Some(code), "{format}: {}", ended.describe());
         }
     }
 }
 
-fn sarif(folder: &Folder, more: &[&str]) -> Value {
-    sound(&check(folder, "sarif", more).json())
+fn sarif(folder: &TempDir, extra_args: &[&str]) -> Value {
+    validated_sarif_run(&check(folder, "sarif", extra_args).json())
 }
 
 /// Validates a log against the SARIF schema and returns its first run.
-fn sound(log: &Value) -> Value {
+fn validated_sarif_run(log: &Value) -> Value {
     let schema = source("tests/data/formats/sarif-2.1.0.schema.json").text;
     let problems = Schema(serde_json::from_str(&schema).unwrap()).problems(log);
     assert!(problems.is_empty(), "{}", problems.join("\n"));
@@ -142,26 +142,26 @@ fn sound(log: &Value) -> Value {
 fn results(run: &Value) -> Vec<(String, String, String, u64, usize)> {
     let results = run["results"].as_array().unwrap().iter();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
-    let told = results.map(|it| {
-        let place = &it["locations"][0]["physicalLocation"];
+    let rows = results.map(|it| {
+        let location = &it["locations"][0]["physicalLocation"];
         (
             text(&it["ruleId"]),
             text(&it["level"]),
-            text(&place["artifactLocation"]["uri"]),
-            place["region"]["startLine"].as_u64().unwrap(),
+            text(&location["artifactLocation"]["uri"]),
+            location["region"]["startLine"].as_u64().unwrap(),
             it["suppressions"].as_array().unwrap().len(),
         )
     });
-    told.collect()
+    rows.collect()
 }
 
 #[test]
-fn sarif_keeps_its_schema_and_points_at_the_field_that_is_wrong() {
+fn sarif_is_valid_and_points_at_the_offending_field() {
     let folder = examples();
     let run = sarif(&folder, &[]);
     let found = results(&run);
-    let has = |rule: &str, level: &str, place: (&str, u64), lifted| {
-        let (file, line) = place;
+    let has = |rule: &str, level: &str, location: (&str, u64), lifted| {
+        let (file, line) = location;
         let wanted = (
             rule.to_owned(),
             level.to_owned(),
@@ -184,13 +184,13 @@ fn sarif_keeps_its_schema_and_points_at_the_field_that_is_wrong() {
 }
 
 #[test]
-fn the_schema_refuses_what_is_no_sarif() {
+fn schema_validator_rejects_invalid_sarif() {
     let log = check(&examples(), "sarif", &[]).json();
     let schema = source("tests/data/formats/sarif-2.1.0.schema.json").text;
     let schema = Schema(serde_json::from_str(&schema).unwrap());
     assert!(schema.problems(&log).is_empty());
     let result = "/runs/0/results/0";
-    let wrong = [
+    let corruptions = [
         ("/version", json!("2.0.0")),
         (&*format!("{result}/level"), json!("fatal")),
         (
@@ -207,7 +207,7 @@ fn the_schema_refuses_what_is_no_sarif() {
             json!("not an address"),
         ),
     ];
-    for (pointer, value) in wrong {
+    for (pointer, value) in corruptions {
         let mut log = log.clone();
         let (parent, key) = pointer.rsplit_once('/').unwrap();
         log.pointer_mut(parent).unwrap()[key] = value;
@@ -216,25 +216,25 @@ fn the_schema_refuses_what_is_no_sarif() {
 }
 
 #[test]
-fn fingerprints_stay_while_lines_move_and_figures_change() {
+fn fingerprints_survive_line_and_value_changes() {
     let folder = examples();
-    let prints = |run: &Value| -> Vec<String> {
+    let fingerprints = |run: &Value| -> Vec<String> {
         let results = run["results"].as_array().unwrap().iter();
-        let prints = results.map(|it| it["partialFingerprints"]["firebreak/v1"].to_string());
-        prints.collect()
+        let fingerprints = results.map(|it| it["partialFingerprints"]["firebreak/v1"].to_string());
+        fingerprints.collect()
     };
     let before = sarif(&folder, &[]);
-    let moved = half().replace("60", "70");
+    let moved = kill_half().replace("60", "70");
     folder.add("chaos/half.yaml", &format!("# It was\n# moved.\n{moved}"));
     let after = sarif(&folder, &[]);
-    assert_eq!(prints(&before), prints(&after));
+    assert_eq!(fingerprints(&before), fingerprints(&after));
     assert_ne!(results(&before), results(&after));
-    let different: BTreeSet<String> = prints(&before).into_iter().collect();
-    assert_eq!(different.len(), prints(&before).len());
+    let different: BTreeSet<String> = fingerprints(&before).into_iter().collect();
+    assert_eq!(different.len(), fingerprints(&before).len());
 }
 
 #[test]
-fn links_lead_to_where_the_documentation_can_be_read() {
+fn docs_flag_sets_the_base_url_of_links() {
     let folder = examples();
     let docs = [
         "--docs",
@@ -246,8 +246,8 @@ fn links_lead_to_where_the_documentation_can_be_read() {
     assert!(rules.iter().any(|it| it["helpUri"] == link), "{rules:#?}");
     let comment = markdown(&check(&folder, "markdown", &docs).out);
     assert!(comment.links.iter().any(|it| it == link), "{comment:#?}");
-    let refused = check(&folder, "sarif", &["--docs", "docs"]);
-    assert_ends(&refused, 2, &["invalid value 'docs' for '--docs <URL>'"]);
+    let failed = check(&folder, "sarif", &["--docs", "docs"]);
+    assert_output(&failed, 2, &["invalid value 'docs' for '--docs <URL>'"]);
 }
 
 /// Parses a JUnit report, asserts the structure that common consumers expect, and returns its root.
@@ -269,9 +269,9 @@ fn junit(text: &str) -> Element {
     for case in root.all("testcase") {
         assert!(!case.attributes["classname"].is_empty() && !case.attributes["name"].is_empty());
         assert!(case.attributes.contains_key("time"));
-        let below = case.children.iter().map(|it| it.name.as_str());
+        let children = case.children.iter().map(|it| it.name.as_str());
         let (outcomes, others): (Vec<&str>, Vec<&str>) =
-            below.partition(|it| outcomes.iter().any(|(_, name)| name == it));
+            children.partition(|it| outcomes.iter().any(|(_, name)| name == it));
         assert!(outcomes.len() <= 1, "{case:?}");
         assert!(others.iter().all(|it| *it == "system-out"), "{case:?}");
     }
@@ -279,7 +279,7 @@ fn junit(text: &str) -> Element {
 }
 
 #[test]
-fn junit_has_a_suite_a_file_and_a_case_an_object() {
+fn junit_has_one_suite_per_file_and_one_case_per_object() {
     let folder = examples();
     let report = junit(&check(&folder, "junit", &[]).out);
     let suites = report.all("testsuite");
@@ -297,8 +297,8 @@ fn junit_has_a_suite_a_file_and_a_case_an_object() {
     assert_eq!(files, expected);
     let denied = report.all("failure");
     assert_eq!(denied.len(), 1);
-    let said = check(&folder, "text", &[]).out;
-    let (_, denial) = said
+    let text_output = check(&folder, "text", &[]).out;
+    let (_, denial) = text_output
         .split_once("kill-half is denied")
         .expect("text output has the denial");
     let (denial, _) = denial
@@ -309,20 +309,23 @@ fn junit_has_a_suite_a_file_and_a_case_an_object() {
 
 /// Returns the workflow commands that the GitHub runner would find in a log, and the number of
 /// other lines. Asserts that all commands are annotations.
-fn annotations(log: &str) -> (Vec<Command>, usize) {
-    let commands: Vec<Command> = log.lines().filter_map(command).collect();
+fn annotations(log: &str) -> (Vec<WorkflowCommand>, usize) {
+    let commands: Vec<WorkflowCommand> = log.lines().filter_map(command).collect();
     for kind in ["error", "warning", "notice"] {
         let shown = commands.iter().filter(|it| it.name == kind);
         assert!(shown.count() <= 10, "more {kind}s than GitHub displays");
     }
-    let known = ["col", "file", "line", "title"];
+    let allowed_properties = ["col", "file", "line", "title"];
     for command in &commands {
         assert!(
             ["error", "warning", "notice"].contains(&&*command.name),
             "{command:?}"
         );
         assert!(
-            command.properties.keys().all(|it| known.contains(&&**it)),
+            command
+                .properties
+                .keys()
+                .all(|it| allowed_properties.contains(&&**it)),
             "{command:?}"
         );
     }
@@ -331,7 +334,7 @@ fn annotations(log: &str) -> (Vec<Command>, usize) {
 }
 
 #[test]
-fn github_gets_what_weighs_most_first() {
+fn github_annotations_are_sorted_by_severity() {
     let folder = examples();
     let (commands, others) = annotations(&check(&folder, "github", &[]).out);
     let kinds: Vec<&str> = commands.iter().map(|it| &*it.name).collect();
@@ -349,10 +352,10 @@ fn github_gets_what_weighs_most_first() {
 }
 
 #[test]
-fn more_than_github_shows_is_told_in_the_log() {
+fn findings_over_the_github_limit_go_to_the_log() {
     let folder = examples();
     for number in 0..30 {
-        let chaos = failure(&format!("all-{number}"), "mode: all");
+        let chaos = pod_failure(&format!("all-{number}"), "mode: all");
         folder.add(&format!("chaos/all-{number}.yaml"), &chaos);
     }
     let (commands, others) = annotations(&check(&folder, "github", &[]).out);
@@ -368,9 +371,9 @@ fn more_than_github_shows_is_told_in_the_log() {
 }
 
 /// Returns the issues of a GitLab report, and asserts that each has the required fields.
-fn gitlab(ended: &Ended) -> Vec<Value> {
+fn gitlab(ended: &CommandOutput) -> Vec<Value> {
     let issues = ended.json().as_array().unwrap().clone();
-    let mut prints = BTreeSet::new();
+    let mut fingerprints = BTreeSet::new();
     for issue in &issues {
         for field in ["description", "check_name", "fingerprint", "severity"] {
             assert!(
@@ -390,7 +393,7 @@ fn gitlab(ended: &Ended) -> Vec<Value> {
             "{issue}"
         );
         assert!(
-            prints.insert(issue["fingerprint"].to_string()),
+            fingerprints.insert(issue["fingerprint"].to_string()),
             "duplicate fingerprint: {issue}"
         );
     }
@@ -398,21 +401,21 @@ fn gitlab(ended: &Ended) -> Vec<Value> {
 }
 
 #[test]
-fn gitlab_gets_all_that_counts() {
+fn gitlab_reports_every_unsuppressed_finding() {
     let folder = examples();
     let issues = gitlab(&check(&folder, "gitlab", &[]));
     let all = results(&sarif(&folder, &[]));
-    let counting = all.iter().filter(|it| it.4 == 0).count();
-    assert!(counting < all.len());
-    assert_eq!(issues.len(), counting);
+    let unsuppressed = all.iter().filter(|it| it.4 == 0).count();
+    assert!(unsuppressed < all.len());
+    assert_eq!(issues.len(), unsuppressed);
 }
 
 #[test]
-fn a_comment_has_a_row_and_an_explanation_for_each_object() {
+fn markdown_has_a_row_and_details_for_each_object() {
     let comment = markdown(&check(&examples(), "markdown", &[]).out);
     let (head, rows) = comment.rows.split_first().expect("comment has a table");
     assert_eq!(head.len(), 4);
-    let words: Vec<&str> = rows.iter().map(|it| &*it[0]).collect();
+    let decisions: Vec<&str> = rows.iter().map(|it| &*it[0]).collect();
     let expected = [
         "unreadable",
         "denied",
@@ -420,7 +423,7 @@ fn a_comment_has_a_row_and_an_explanation_for_each_object() {
         "not judged",
         "allowed",
     ];
-    assert_eq!(words, expected);
+    assert_eq!(decisions, expected);
     // One for each row, and one for the policies.
     assert_eq!(comment.blocks.len(), rows.len() + 1);
     let lifted = "BudgetExceeded, MaxShareExceeded, MaxPodsExceeded (lifted by november)";
@@ -428,14 +431,14 @@ fn a_comment_has_a_row_and_an_explanation_for_each_object() {
 }
 
 #[test]
-fn a_comment_is_never_too_long_and_says_what_is_left_out() {
+fn long_markdown_is_truncated_with_a_notice() {
     let folder = examples();
     let mut many = String::new();
     for number in 0..2_000 {
         let _ = write!(
             many,
             "---\n{}",
-            failure(&format!("all-{number}"), "mode: all")
+            pod_failure(&format!("all-{number}"), "mode: all")
         );
     }
     folder.add("chaos/many.yaml", &many);
@@ -443,11 +446,11 @@ fn a_comment_is_never_too_long_and_says_what_is_left_out() {
     let length = text.chars().count();
     assert!((50_000..=60_000).contains(&length), "{length}");
     let comment = markdown(&text);
-    for left in [
+    for notice in [
         "more rows omitted for length",
         "more explanations omitted for length",
     ] {
-        assert!(comment.text.contains(left), "{left}");
+        assert!(comment.text.contains(notice), "{notice}");
     }
     let count = |tag: &str| comment.tags.iter().filter(|it| *it == tag).count();
     assert_eq!(count("details"), count("/details"));
@@ -455,60 +458,70 @@ fn a_comment_is_never_too_long_and_says_what_is_left_out() {
 }
 
 #[test]
-fn files_are_named_from_the_root_of_their_repository() {
+fn paths_are_relative_to_the_repository_root() {
     let folder = examples();
     folder.add(".git/HEAD", "ref: refs/heads/main\n");
-    folder.add("chaos/deeper/half.yaml", &half());
-    let from = |place: &str, file: &str| {
-        let mut command = crate::support::command::program(&["check", file, "--format", "gitlab"]);
-        let command = command.current_dir(folder.path().join(place));
-        let ended = Ended::from(command.output().unwrap());
+    folder.add("chaos/deeper/half.yaml", &kill_half());
+    let path_from = |directory: &str, file: &str| {
+        let mut command =
+            crate::support::command::firebreak_command(&["check", file, "--format", "gitlab"]);
+        let command = command.current_dir(folder.path().join(directory));
+        let ended = CommandOutput::from(command.output().unwrap());
         gitlab(&ended)[0]["location"]["path"].clone()
     };
-    assert_eq!(from("chaos", "broken.yaml"), "chaos/broken.yaml");
-    assert_eq!(from("chaos/deeper", "../broken.yaml"), "chaos/broken.yaml");
-    assert_eq!(from("shop", "./../chaos/broken.yaml"), "chaos/broken.yaml");
-    let whole = folder
+    assert_eq!(path_from("chaos", "broken.yaml"), "chaos/broken.yaml");
+    assert_eq!(
+        path_from("chaos/deeper", "../broken.yaml"),
+        "chaos/broken.yaml"
+    );
+    assert_eq!(
+        path_from("shop", "./../chaos/broken.yaml"),
+        "chaos/broken.yaml"
+    );
+    let absolute = folder
         .path()
         .join("chaos/broken.yaml")
         .display()
         .to_string();
-    assert_eq!(from("shop", &whole), "chaos/broken.yaml");
+    assert_eq!(path_from("shop", &absolute), "chaos/broken.yaml");
 }
 
 /// Contains every sequence that has a special meaning in one of the formats.
-const NASTY: &str = "a\"b'c\nd %0A e%::error::f,g=<b> ]]> h|i `j` ```k \u{1b}[31m é☃\u{202e} @dba #1 \
+const HOSTILE_NAME: &str = "a\"b'c\nd %0A e%::error::f,g=<b> ]]> h|i `j` ```k \u{1b}[31m é☃\u{202e} @dba #1 \
      [l](m) </code></details> ##[error]n {0} &amp; *o* \\";
 
 #[test]
-fn no_name_breaks_a_form() {
-    let seen = on_one_line(NASTY);
+fn hostile_names_are_escaped_in_every_format() {
+    let escaped = escape_to_one_line(HOSTILE_NAME);
     let file = "chaos/it's 50%, a:b|`é`\n<x>&.json";
     let chaos = json!({
         "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
-        "metadata": {"name": NASTY, "namespace": "payments"},
+        "metadata": {"name": HOSTILE_NAME, "namespace": "payments"},
         "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["payments"]}},
     });
     let ledger = LEDGER.replace("name: ledger, namespace", "name: \"l|`<x>\", namespace");
-    let folder = Folder::with(&[
+    let folder = TempDir::with(&[
         (file, &chaos.to_string()),
         ("shop/ledger.yaml", &ledger),
         ("policies/production.yaml", POLICY),
     ]);
-    let object = format!("PodChaos payments/{seen}");
+    let object = format!("PodChaos payments/{escaped}");
     let run = sarif(&folder, &[]);
-    let place = &run["results"][0]["locations"][0];
-    assert_eq!(place["logicalLocations"][0]["fullyQualifiedName"], object);
-    let address = place["physicalLocation"]["artifactLocation"]["uri"].as_str();
+    let location = &run["results"][0]["locations"][0];
+    assert_eq!(
+        location["logicalLocations"][0]["fullyQualifiedName"],
+        object
+    );
+    let uri = location["physicalLocation"]["artifactLocation"]["uri"].as_str();
     let expected = "chaos/it%27s%2050%25%2C%20a%3Ab%7C%60%C3%A9%60%0A%3Cx%3E%26.json";
-    assert_eq!(address, Some(expected));
+    assert_eq!(uri, Some(expected));
     let report = junit(&check(&folder, "junit", &[]).out);
     let case = report.all("testcase")[0];
     assert_eq!(
         (&*case.attributes["name"], &*case.attributes["classname"]),
         (&*object, file)
     );
-    assert!(report.all("failure")[0].text.contains(&seen));
+    assert!(report.all("failure")[0].text.contains(&escaped));
     let (commands, _) = annotations(&check(&folder, "github", &[]).out);
     assert!(
         commands[0].properties["title"].starts_with(&object),
@@ -525,7 +538,7 @@ fn no_name_breaks_a_form() {
     assert_eq!(comment.rows.len(), 2, "{comment:#?}");
     assert_eq!(comment.rows[1].len(), 4);
     assert_eq!(comment.rows[1][1], object);
-    let shown = seen.replace("##[", "# #[");
+    let shown = escaped.replace("##[", "# #[");
     assert!(comment.blocks[0].contains(&shown), "{comment:#?}");
     assert!(comment.links.is_empty());
     let tags = [
@@ -545,32 +558,32 @@ fn no_name_breaks_a_form() {
 }
 
 #[test]
-fn a_name_is_no_order_to_a_pipeline_that_prints_what_is_for_machines() {
+fn names_cannot_inject_pipeline_logging_commands() {
     let name = "'a ##vso[task.setvariable variable=b]c ##[error]d'";
-    let folder = Folder::with(&[
-        ("chaos/half.yaml", &half().replace("kill-half", name)),
+    let folder = TempDir::with(&[
+        ("chaos/half.yaml", &kill_half().replace("kill-half", name)),
         ("shop/ledger.yaml", LEDGER),
         ("policies/production.yaml", POLICY),
     ]);
     for format in ["text", "json", "sarif", "gitlab", "junit", "markdown"] {
         let ended = check(&folder, format, &[]);
-        assert_eq!(ended.code, Some(1), "{format}: {}", ended.told());
+        assert_eq!(ended.code, Some(1), "{format}: {}", ended.describe());
         assert!(ended.out.contains("task.setvariable"), "{format}");
         assert!(!ended.out.contains("##"), "{format}: {}", ended.out);
     }
 }
 
 #[test]
-fn more_nasty_names_than_github_shows_are_no_commands_either() {
+fn names_over_the_github_limit_cannot_inject_commands() {
     let chaos = (0..40).map(|number| {
         json!({
             "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
-            "metadata": {"name": format!("{number}{NASTY}"), "namespace": "payments"},
+            "metadata": {"name": format!("{number}{HOSTILE_NAME}"), "namespace": "payments"},
             "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["payments"]}},
         })
     });
     let list = json!({"apiVersion": "v1", "kind": "List", "items": chaos.collect::<Vec<_>>()});
-    let folder = Folder::with(&[
+    let folder = TempDir::with(&[
         ("chaos/list.json", &list.to_string()),
         ("shop/ledger.yaml", LEDGER),
         ("policies/production.yaml", POLICY),
@@ -580,27 +593,31 @@ fn more_nasty_names_than_github_shows_are_no_commands_either() {
 }
 
 #[test]
-fn no_form_tells_what_else_is_in_an_object() {
+fn no_format_leaks_other_fields_of_an_object() {
     let folder = examples();
     let secret =
         "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {password: hunter2}\n";
     folder.add("shop/secret.yaml", secret);
     let env = "image: ledger, env: [{name: PASSWORD, value: hunter2}]";
     folder.add("shop/ledger.yaml", &LEDGER.replace("image: ledger", env));
-    let notes = "annotations: {kubectl.kubernetes.io/last-applied-configuration: hunter2}, name: ";
-    folder.add("shop/orders.yaml", &ORDERS.replace("name: ", notes));
-    folder.add("chaos/half.yaml", &half().replace("name: ", notes));
+    let annotation =
+        "annotations: {kubectl.kubernetes.io/last-applied-configuration: hunter2}, name: ";
+    folder.add("shop/orders.yaml", &ORDERS.replace("name: ", annotation));
+    folder.add(
+        "chaos/half.yaml",
+        &kill_half().replace("name: ", annotation),
+    );
     for (format, _) in FORMATS {
         let ended = check(&folder, format, &[]);
         assert!(
             ended.out.contains("kill-half"),
             "{format}: {}",
-            ended.told()
+            ended.describe()
         );
         assert!(
-            !ended.told().contains("hunter2"),
+            !ended.describe().contains("hunter2"),
             "{format}: {}",
-            ended.told()
+            ended.describe()
         );
     }
 }

@@ -5,24 +5,24 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use super::authority::Issued;
+use super::ca::IssuedCert;
 
 /// Credential that authenticates a client.
-pub(crate) enum Proof<'a> {
-    Certificate(&'a Issued),
+pub(crate) enum Credential<'a> {
+    Certificate(&'a IssuedCert),
     Token(&'a str),
 }
 
 /// URL and CA certificate of an API server.
 #[derive(Clone)]
-pub(crate) struct Door {
+pub(crate) struct ApiEndpoint {
     pub(crate) url: String,
-    pub(crate) authority: String,
+    pub(crate) ca: String,
 }
 
-impl Door {
+impl ApiEndpoint {
     /// Returns a JSON kubeconfig that connects with this credential.
-    pub(crate) fn kubeconfig(&self, proof: &Proof<'_>) -> Value {
+    pub(crate) fn kubeconfig(&self, credential: &Credential<'_>) -> Value {
         json!({
             "apiVersion": "v1",
             "kind": "Config",
@@ -30,27 +30,27 @@ impl Door {
             "contexts": [{"name": "bed", "context": {"cluster": "bed", "user": "bed"}}],
             "clusters": [{"name": "bed", "cluster": {
                 "server": self.url,
-                "certificate-authority-data": base64(&self.authority),
+                "certificate-authority-data": base64(&self.ca),
             }}],
-            "users": [{"name": "bed", "user": user(proof)}],
+            "users": [{"name": "bed", "user": kubeconfig_user(credential)}],
         })
     }
 }
 
 /// Returns the `user` entry of a kubeconfig.
-pub(crate) fn user(proof: &Proof<'_>) -> Value {
-    match proof {
-        Proof::Certificate(issued) => json!({
-            "client-certificate-data": base64(&issued.certificate),
-            "client-key-data": base64(&issued.key),
+pub(crate) fn kubeconfig_user(credential: &Credential<'_>) -> Value {
+    match credential {
+        Credential::Certificate(cert) => json!({
+            "client-certificate-data": base64(&cert.certificate),
+            "client-key-data": base64(&cert.key),
         }),
-        Proof::Token(token) => json!({"token": token}),
+        Credential::Token(token) => json!({"token": token}),
     }
 }
 
 /// Writes a file into `dir` and returns its path.
-pub(crate) fn file(folder: &Path, name: &str, text: impl AsRef<[u8]>) -> PathBuf {
-    let path = folder.join(name);
+pub(crate) fn write_file(dir: &Path, name: &str, text: impl AsRef<[u8]>) -> PathBuf {
+    let path = dir.join(name);
     fs::write(&path, text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     path
 }

@@ -9,56 +9,63 @@ use serde_json::Value;
 use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
-use super::{Bed, patiently, until};
+use super::{TestCluster, retry_timeouts, until};
 
-const PATIENCE: Duration = Duration::from_secs(90);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Sends a request to the API server. Returns the response body or the error message.
-pub(crate) async fn ask(
+pub(crate) async fn api_request(
     client: &Client,
-    (method, path): (&str, &str),
+    method: &str,
+    path: &str,
     body: Option<&Value>,
 ) -> Result<Value, String> {
-    let kind = match method {
+    let content_type = match method {
         "PATCH" => "application/merge-patch+json",
         _ => "application/json",
     };
     let bytes = body.map(|it| it.to_string().into_bytes());
     let request = Request::builder().method(method).uri(path);
-    let request = request.header("content-type", kind);
+    let request = request.header("content-type", content_type);
     let request = request
         .body(bytes.unwrap_or_default())
         .expect("the request should be valid");
-    let answer: Result<Value, kube::Error> = client.request(request).await;
-    answer.map_err(|error| error.to_string())
+    let response: Result<Value, kube::Error> = client.request(request).await;
+    response.map_err(|error| error.to_string())
 }
 
 /// A background task that is aborted on drop.
-pub(crate) struct Beside(JoinHandle<()>);
+pub(crate) struct BackgroundTask(JoinHandle<()>);
 
-impl Drop for Beside {
+impl Drop for BackgroundTask {
     fn drop(&mut self) {
         self.0.abort();
     }
 }
 
-impl Bed {
+impl TestCluster {
     /// Sends a request as admin. Returns the response body or the error message.
     pub(crate) fn request(
         &self,
-        (method, path): (&str, &str),
+        method: &str,
+        path: &str,
         body: Option<&Value>,
     ) -> Result<Value, String> {
         let client = self.api.get_or_init(|| self.admin_client());
-        let answer = async { timeout(PATIENCE, ask(client, (method, path), body)).await };
-        let late = |_| Err(format!("{method} {path}: no response within {PATIENCE:?}"));
-        self.wait(answer).unwrap_or_else(late)
+        let response =
+            async { timeout(REQUEST_TIMEOUT, api_request(client, method, path, body)).await };
+        let timed_out = |_| {
+            Err(format!(
+                "{method} {path}: no response within {REQUEST_TIMEOUT:?}"
+            ))
+        };
+        self.block_on(response).unwrap_or_else(timed_out)
     }
 
     /// Gets the object at `path`, with retries: the first request after an API server outage may
     /// still fail.
     pub(crate) fn get(&self, path: &str) -> Value {
-        until(path, || self.request(("GET", path), None))
+        until(path, || self.request("GET", path, None))
     }
 
     /// Returns the items of the list at `path`.
@@ -69,35 +76,35 @@ impl Bed {
 
     /// Creates an object. `plural` is the name of its resource.
     pub(crate) fn create(&self, object: &Value, plural: &str) -> Result<Value, String> {
-        let path = collection(object, plural);
+        let path = collection_path(object, plural);
         let name = object["metadata"]["name"].as_str().unwrap_or_default();
-        let (own, mut again) = (format!("{path}/{name}"), false);
-        patiently(|| match self.request(("POST", &path), Some(object)) {
+        let (object_path, mut is_retry) = (format!("{path}/{name}"), false);
+        retry_timeouts(|| match self.request("POST", &path, Some(object)) {
             // An earlier attempt timed out but did create the object.
-            Err(why) if again && why.contains("already exists") => {
-                self.request(("GET", &own), None)
+            Err(error) if is_retry && error.contains("already exists") => {
+                self.request("GET", &object_path, None)
             }
-            answer => {
-                again = true;
-                answer
+            response => {
+                is_retry = true;
+                response
             }
         })
     }
 
     /// Runs a task in the background until the returned handle is dropped.
-    pub(crate) fn beside(&self, work: impl Future<Output = ()> + Send + 'static) -> Beside {
-        Beside(self.runtime.spawn(work))
+    pub(crate) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) -> BackgroundTask {
+        BackgroundTask(self.runtime.spawn(task))
     }
 }
 
 /// Returns the collection path for an object's kind and namespace.
-fn collection(object: &Value, plural: &str) -> String {
+fn collection_path(object: &Value, plural: &str) -> String {
     let version = object["apiVersion"]
         .as_str()
         .expect("the object should have an apiVersion");
     let root = if version.contains('/') { "apis" } else { "api" };
     match object["metadata"]["namespace"].as_str() {
-        Some(place) => format!("/{root}/{version}/namespaces/{place}/{plural}"),
+        Some(namespace) => format!("/{root}/{version}/namespaces/{namespace}/{plural}"),
         None => format!("/{root}/{version}/{plural}"),
     }
 }

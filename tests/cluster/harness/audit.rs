@@ -7,7 +7,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::Bed;
+use super::TestCluster;
 use super::control_plane::lock;
 
 /// Username of the guard's ServiceAccount.
@@ -18,8 +18,8 @@ pub(crate) const VIEWER: &str = "system:serviceaccount:firebreak:viewer";
 
 /// One request in the audit log.
 #[derive(Clone)]
-pub(crate) struct Asked {
-    pub(crate) by: String,
+pub(crate) struct AuditEvent {
+    pub(crate) user: String,
     pub(crate) verb: String,
     pub(crate) group: String,
     /// Resource including its subresource, such as `pods/eviction`.
@@ -29,30 +29,30 @@ pub(crate) struct Asked {
     /// Whether authorization denied the request.
     pub(crate) forbidden: bool,
     /// Whether the request was a dry run.
-    pub(crate) dry: bool,
+    pub(crate) dry_run: bool,
     /// UID precondition of the request, if the guard deleted a pod.
     pub(crate) uid: String,
     /// Audit annotations added by the guard.
-    pub(crate) said: BTreeMap<String, String>,
+    pub(crate) annotations: BTreeMap<String, String>,
 }
 
-impl Asked {
-    pub(crate) fn writes(&self) -> bool {
+impl AuditEvent {
+    pub(crate) fn is_write(&self) -> bool {
         !["get", "list", "watch"].contains(&self.verb.as_str())
     }
 }
 
 /// The events read so far. The log is read incrementally, because it grows large and tests poll it.
 #[derive(Default)]
-pub(super) struct Noted {
-    read: u64,
-    asked: Vec<Asked>,
+pub(super) struct AuditLog {
+    offset: u64,
+    events: Vec<AuditEvent>,
 }
 
-impl Noted {
-    fn go_on(&mut self, log: &Path) -> std::io::Result<()> {
+impl AuditLog {
+    fn read_new_events(&mut self, log: &Path) -> std::io::Result<()> {
         let mut log = File::open(log)?;
-        log.seek(SeekFrom::Start(self.read))?;
+        log.seek(SeekFrom::Start(self.offset))?;
         let mut log = BufReader::new(log);
         let mut line = Vec::new();
         while log.read_until(b'\n', &mut line)? > 0 {
@@ -60,56 +60,59 @@ impl Noted {
             if !line.ends_with(b"\n") {
                 break;
             }
-            self.read += u64::try_from(line.len()).expect("the line length should fit in u64");
+            self.offset += u64::try_from(line.len()).expect("the line length should fit in u64");
             let event = serde_json::from_slice(&line).ok();
-            self.asked.extend(event.map(|it| asked(&it)));
+            self.events.extend(event.map(|it| parse_event(&it)));
             line.clear();
         }
         Ok(())
     }
 }
 
-impl Bed {
+impl TestCluster {
     /// Returns every write, and every request of [`ACCOUNT`] and [`VIEWER`], in order.
-    pub(crate) fn asked(&self) -> Vec<Asked> {
-        let mut noted = lock(&self.noted);
-        let log = self.folder().join("audit.log");
-        noted.go_on(&log).expect("the audit log should be readable");
-        noted.asked.clone()
+    pub(crate) fn audit_events(&self) -> Vec<AuditEvent> {
+        let mut audit_log = lock(&self.audit_log);
+        let log = self.dir().join("audit.log");
+        audit_log
+            .read_new_events(&log)
+            .expect("the audit log should be readable");
+        audit_log.events.clone()
     }
 }
 
-fn asked(event: &Value) -> Asked {
+fn parse_event(event: &Value) -> AuditEvent {
     let text = |pointer: &str| {
         let text = event.pointer(pointer).and_then(Value::as_str);
         text.unwrap_or_default().to_owned()
     };
     let mut resource = text("/objectRef/resource");
-    let part = text("/objectRef/subresource");
-    if !part.is_empty() {
-        resource = format!("{resource}/{part}");
+    let subresource = text("/objectRef/subresource");
+    if !subresource.is_empty() {
+        resource = format!("{resource}/{subresource}");
     }
-    Asked {
-        by: text("/user/username"),
+    AuditEvent {
+        user: text("/user/username"),
         verb: text("/verb"),
         group: text("/objectRef/apiGroup"),
         resource,
         name: text("/objectRef/name"),
         code: event["responseStatus"]["code"].as_u64().unwrap_or_default(),
         forbidden: event["annotations"]["authorization.k8s.io/decision"] == "forbid",
-        dry: text("/requestURI").contains("dryRun=") || event["requestObject"]["dryRun"].is_array(),
+        dry_run: text("/requestURI").contains("dryRun=")
+            || event["requestObject"]["dryRun"].is_array(),
         uid: text("/requestObject/preconditions/uid"),
-        said: said(&event["annotations"]),
+        annotations: webhook_annotations(&event["annotations"]),
     }
 }
 
 /// Returns the audit annotations of firebreak's webhooks, without the webhook name prefix.
-fn said(annotations: &Value) -> BTreeMap<String, String> {
+fn webhook_annotations(annotations: &Value) -> BTreeMap<String, String> {
     let all = annotations.as_object().into_iter().flatten();
-    let own = all.filter_map(|(key, text)| {
+    let selected = all.filter_map(|(key, text)| {
         let (webhook, key) = key.split_once('/')?;
-        let ours = webhook.ends_with(".firebreak.dev");
-        ours.then(|| (key.to_owned(), text.as_str().unwrap_or_default().to_owned()))
+        let is_firebreak = webhook.ends_with(".firebreak.dev");
+        is_firebreak.then(|| (key.to_owned(), text.as_str().unwrap_or_default().to_owned()))
     });
-    own.collect()
+    selected.collect()
 }

@@ -12,7 +12,7 @@ use std::time::Duration;
 use super::control_plane::lock;
 
 /// Timeout of probes and other plain HTTP requests. A backend that is down fails immediately.
-const PATIENCE: Duration = Duration::from_secs(20);
+const HTTP_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A server behind the balancer.
 #[derive(Clone)]
@@ -43,8 +43,8 @@ struct Shared {
     changed: Condvar,
     /// Client sides of the open connections, by connection number.
     open: Mutex<BTreeMap<usize, TcpStream>>,
-    turn: AtomicUsize,
-    taken: AtomicUsize,
+    next_backend: AtomicUsize,
+    accepted: AtomicUsize,
 }
 
 /// A listening port and the backends that it forwards to.
@@ -67,13 +67,13 @@ impl Balancer {
             mode: Mutex::new(Mode::Pass),
             changed: Condvar::new(),
             open: Mutex::default(),
-            turn: AtomicUsize::new(0),
-            taken: AtomicUsize::new(0),
+            next_backend: AtomicUsize::new(0),
+            accepted: AtomicUsize::new(0),
         });
-        let own = Arc::clone(&shared);
+        let acceptor = Arc::clone(&shared);
         thread::spawn(move || {
             for stream in listener.incoming().map_while(Result::ok) {
-                own.take(stream);
+                acceptor.accept(stream);
             }
         });
         Self { port, shared }
@@ -84,7 +84,7 @@ impl Balancer {
     }
 
     /// Replaces the backends for new connections.
-    pub(crate) fn set(&self, backends: Vec<Backend>) {
+    pub(crate) fn set_backends(&self, backends: Vec<Backend>) {
         *lock(&self.shared.backends) = backends;
     }
 
@@ -103,8 +103,8 @@ impl Balancer {
     }
 
     /// Returns the number of connections accepted so far.
-    pub(crate) fn taken(&self) -> usize {
-        self.shared.taken.load(Ordering::SeqCst)
+    pub(crate) fn accepted(&self) -> usize {
+        self.shared.accepted.load(Ordering::SeqCst)
     }
 }
 
@@ -116,39 +116,41 @@ impl Drop for Balancer {
 }
 
 impl Shared {
-    fn take(self: &Arc<Self>, here: TcpStream) {
-        let number = self.taken.fetch_add(1, Ordering::SeqCst);
+    fn accept(self: &Arc<Self>, client: TcpStream) {
+        let number = self.accepted.fetch_add(1, Ordering::SeqCst);
         let mode = *lock(&self.mode);
-        let there = match mode {
+        let upstream = match mode {
             Mode::Refuse => return,
             Mode::Hold => {
-                lock(&self.open).insert(number, here);
+                lock(&self.open).insert(number, client);
                 return;
             }
-            Mode::Pass | Mode::Mute => self.ready(),
+            Mode::Pass | Mode::Mute => self.next_ready(),
         };
-        let there = there.and_then(|it| TcpStream::connect(it.address).ok());
-        let Some((there, (asked, answered))) =
-            there.zip(here.try_clone().ok().zip(here.try_clone().ok()))
+        let upstream = upstream.and_then(|it| TcpStream::connect(it.address).ok());
+        let Some((upstream, (client_reader, client_writer))) =
+            upstream.zip(client.try_clone().ok().zip(client.try_clone().ok()))
         else {
             return;
         };
-        let Ok(back) = there.try_clone() else { return };
+        let Ok(upstream_reader) = upstream.try_clone() else {
+            return;
+        };
         // Messages are small, and the client is waiting for them.
-        for side in [&here, &there] {
+        for side in [&client, &upstream] {
             drop(side.set_nodelay(true));
         }
-        lock(&self.open).insert(number, here);
-        let (asking, answering) = (Arc::clone(self), Arc::clone(self));
-        thread::spawn(move || asking.copy(number, [asked, there], false));
-        thread::spawn(move || answering.copy(number, [back, answered], true));
+        lock(&self.open).insert(number, client);
+        let (for_requests, for_responses) = (Arc::clone(self), Arc::clone(self));
+        thread::spawn(move || for_requests.copy(number, [client_reader, upstream], false));
+        thread::spawn(move || for_responses.copy(number, [upstream_reader, client_writer], true));
     }
 
     /// Copies from one stream to the other until either closes, then closes both.
-    fn copy(&self, number: usize, [mut from, mut to]: [TcpStream; 2], answers: bool) {
+    fn copy(&self, number: usize, [mut from, mut to]: [TcpStream; 2], is_response: bool) {
         let mut buffer = vec![0; 16 << 10];
         while let Ok(length @ 1..) = from.read(&mut buffer) {
-            if answers && !self.may_answer() {
+            if is_response && !self.may_respond() {
                 break;
             }
             if to.write_all(&buffer[..length]).is_err() {
@@ -163,20 +165,20 @@ impl Shared {
 
     /// Blocks while responses are held back, then returns whether to forward them. If the new mode
     /// closes connections, a held response must not get through before they are closed.
-    fn may_answer(&self) -> bool {
+    fn may_respond(&self) -> bool {
         let mode = lock(&self.mode);
-        let told = self.changed.wait_while(mode, |mode| *mode == Mode::Mute);
-        let mode = told.unwrap_or_else(std::sync::PoisonError::into_inner);
+        let waited = self.changed.wait_while(mode, |mode| *mode == Mode::Mute);
+        let mode = waited.unwrap_or_else(std::sync::PoisonError::into_inner);
         *mode == Mode::Pass
     }
 
     /// Returns the next ready backend.
-    fn ready(&self) -> Option<Backend> {
+    fn next_ready(&self) -> Option<Backend> {
         let backends = lock(&self.backends).clone();
-        let turn = self.turn.fetch_add(1, Ordering::SeqCst);
-        let from = turn.checked_rem(backends.len())?;
-        let mut in_turn = backends.iter().cycle().skip(from).take(backends.len());
-        in_turn
+        let counter = self.next_backend.fetch_add(1, Ordering::SeqCst);
+        let from = counter.checked_rem(backends.len())?;
+        let mut rotation = backends.iter().cycle().skip(from).take(backends.len());
+        rotation
             .find(|backend| backend.probe.is_none_or(is_ready))
             .cloned()
     }
@@ -184,7 +186,7 @@ impl Shared {
 
 /// Whether `GET /readyz` returns 200.
 pub(crate) fn is_ready(probe: SocketAddr) -> bool {
-    get(probe, "/readyz").is_ok_and(|answer| answer.starts_with("HTTP/1.1 200"))
+    get(probe, "/readyz").is_ok_and(|response| response.starts_with("HTTP/1.1 200"))
 }
 
 /// Sends a plain HTTP `GET` and returns the raw response, including headers.
@@ -206,10 +208,10 @@ pub(crate) fn post(address: SocketAddr, path: &str, body: &str) -> io::Result<St
 }
 
 fn request(address: SocketAddr, text: &str) -> io::Result<String> {
-    let mut stream = TcpStream::connect_timeout(&address, PATIENCE)?;
-    stream.set_read_timeout(Some(PATIENCE))?;
+    let mut stream = TcpStream::connect_timeout(&address, HTTP_TIMEOUT)?;
+    stream.set_read_timeout(Some(HTTP_TIMEOUT))?;
     stream.write_all(text.as_bytes())?;
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer)?;
-    Ok(answer)
+    let mut response = String::new();
+    stream.read_to_string(&mut response)?;
+    Ok(response)
 }

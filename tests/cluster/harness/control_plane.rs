@@ -8,11 +8,11 @@ use std::sync::{Mutex, MutexGuard};
 
 use serde_json::{Value, json};
 
-use super::access::{Door, Proof, file, user};
-use super::authority::{Authority, key_pair};
+use super::access::{ApiEndpoint, Credential, kubeconfig_user, write_file};
+use super::binaries::Binaries;
+use super::ca::{TestCa, key_pair};
 use super::ports;
 use super::process::Process;
-use super::programs::Programs;
 
 /// Ports of a control plane, which stay the same across restarts.
 struct Ports {
@@ -25,14 +25,14 @@ struct Ports {
 
 /// The processes and files of one control plane.
 pub(crate) struct ControlPlane {
-    folder: PathBuf,
-    programs: Programs,
+    dir: PathBuf,
+    binaries: Binaries,
     ports: Ports,
     /// CA that issues client certificates for the API server.
-    clients: Authority,
+    client_ca: TestCa,
     /// CA that issues the client certificate which the API server presents to webhooks.
-    callers: Authority,
-    door: Door,
+    webhook_client_ca: TestCa,
+    endpoint: ApiEndpoint,
     running: Mutex<BTreeMap<&'static str, Process>>,
 }
 
@@ -41,12 +41,12 @@ const WORKERS: [&str; 3] = ["kube-controller-manager", "kube-scheduler", "kwok"]
 
 impl ControlPlane {
     /// Starts etcd and the API server, without waiting for them to be ready.
-    pub(crate) fn start(folder: &Path, programs: Programs) -> Self {
+    pub(crate) fn start(dir: &Path, binaries: Binaries) -> Self {
         let [etcd, peer, api, controllers, scheduler] = ports::free();
-        let servers = Authority::new("firebreak test: servers");
+        let server_ca = TestCa::new("firebreak test: servers");
         let this = Self {
-            folder: folder.to_owned(),
-            programs,
+            dir: dir.to_owned(),
+            binaries,
             ports: Ports {
                 etcd,
                 peer,
@@ -54,15 +54,15 @@ impl ControlPlane {
                 controllers,
                 scheduler,
             },
-            clients: Authority::new("firebreak test: clients"),
-            callers: Authority::new("firebreak test: webhook clients"),
-            door: Door {
+            client_ca: TestCa::new("firebreak test: clients"),
+            webhook_client_ca: TestCa::new("firebreak test: webhook clients"),
+            endpoint: ApiEndpoint {
                 url: format!("https://127.0.0.1:{api}"),
-                authority: servers.pem(),
+                ca: server_ca.pem(),
             },
             running: Mutex::default(),
         };
-        this.write_files(&servers);
+        this.write_files(&server_ca);
         this.launch("etcd");
         this.launch("kube-apiserver");
         this
@@ -75,20 +75,20 @@ impl ControlPlane {
         }
     }
 
-    pub(super) fn programs(&self) -> &Programs {
-        &self.programs
+    pub(super) fn binaries(&self) -> &Binaries {
+        &self.binaries
     }
 
     /// Starts a component, with the same ports and data as before.
     pub(crate) fn launch(&self, name: &'static str) {
         let arguments = match name {
-            "etcd" => self.etcd(),
-            "kube-apiserver" => self.api(),
-            "kube-controller-manager" => self.controllers(),
-            "kube-scheduler" => self.scheduler(),
-            _ => self.kwok(),
+            "etcd" => self.etcd_flags(),
+            "kube-apiserver" => self.api_server_flags(),
+            "kube-controller-manager" => self.controller_manager_flags(),
+            "kube-scheduler" => self.scheduler_flags(),
+            _ => self.kwok_flags(),
         };
-        let process = Process::start(name, &self.folder, self.programs.path(name), arguments);
+        let process = Process::start(name, &self.dir, self.binaries.path(name), arguments);
         lock(&self.running).insert(name, process);
     }
 
@@ -105,13 +105,13 @@ impl ControlPlane {
     }
 
     /// Returns the URL and CA certificate of the API server.
-    pub(crate) fn door(&self) -> &Door {
-        &self.door
+    pub(crate) fn endpoint(&self) -> &ApiEndpoint {
+        &self.endpoint
     }
 
     /// Returns the path of a binary.
-    pub(crate) fn program(&self, name: &str) -> &Path {
-        self.programs.path(name)
+    pub(crate) fn binary(&self, name: &str) -> &Path {
+        self.binaries.path(name)
     }
 
     /// Returns the address of the API server.
@@ -125,44 +125,43 @@ impl ControlPlane {
     }
 
     /// Returns a kubeconfig with a client certificate for a user and, optionally, a group.
-    pub(crate) fn certified(&self, name: &str, group: Option<&str>) -> Value {
-        let issued = self.clients.client(name, group);
-        self.door.kubeconfig(&Proof::Certificate(&issued))
+    pub(crate) fn cert_kubeconfig(&self, name: &str, group: Option<&str>) -> Value {
+        let cert = self.client_ca.issue_client(name, group);
+        self.endpoint.kubeconfig(&Credential::Certificate(&cert))
     }
 
     /// Returns the CA certificate, in PEM, that signs the API server's client certificate for
     /// webhooks. That certificate is issued to `kube-apiserver`.
-    pub(crate) fn webhook_client_authority(&self) -> String {
-        self.callers.pem()
+    pub(crate) fn webhook_client_ca_pem(&self) -> String {
+        self.webhook_client_ca.pem()
     }
 
     /// Panics with the tail of the log if a started component has exited.
-    pub(crate) fn must_run(&self) {
-        lock(&self.running).values_mut().for_each(Process::must_run);
+    pub(crate) fn assert_running(&self) {
+        lock(&self.running)
+            .values_mut()
+            .for_each(Process::assert_running);
     }
 
     /// Kills all processes.
-    pub(crate) fn end(&self) {
+    pub(crate) fn shutdown(&self) {
         lock(&self.running).clear();
     }
 
-    fn write_files(&self, servers: &Authority) {
-        let write = |name: &str, text: &str| file(&self.folder, name, text);
-        let server = servers.server(&["localhost"]);
-        write("servers.crt", &servers.pem());
+    fn write_files(&self, server_ca: &TestCa) {
+        let write = |name: &str, text: &str| write_file(&self.dir, name, text);
+        let server = server_ca.issue_server(&["localhost"]);
+        write("servers.crt", &server_ca.pem());
         write("api.crt", &server.certificate);
         write("api.key", &server.key);
         let (private, public) = key_pair();
         write("accounts.key", &private);
         write("accounts.pub", &public);
-        write("clients.crt", &self.clients.pem());
+        write("clients.crt", &self.client_ca.pem());
         // Newer API servers refuse to start if the client CA and the request header CA are the
         // same.
-        write(
-            "proxies.crt",
-            &Authority::new("firebreak test: proxies").pem(),
-        );
-        let accounts = [
+        write("proxies.crt", &TestCa::new("firebreak test: proxies").pem());
+        let identities = [
             (
                 "kube-controller-manager",
                 "system:kube-controller-manager",
@@ -171,21 +170,21 @@ impl ControlPlane {
             ("kube-scheduler", "system:kube-scheduler", None),
             ("kwok", "system:node:kwok", Some("system:masters")),
         ];
-        for (program, name, group) in accounts {
-            let config = self.certified(name, group);
-            write(&format!("{program}.kubeconfig"), &config.to_string());
+        for (component, name, group) in identities {
+            let config = self.cert_kubeconfig(name, group);
+            write(&format!("{component}.kubeconfig"), &config.to_string());
         }
-        let caller = self.callers.client("kube-apiserver", None);
-        let users = json!([{"name": "*", "user": user(&Proof::Certificate(&caller))}]);
+        let webhook_client = self.webhook_client_ca.issue_client("kube-apiserver", None);
+        let users = json!([{"name": "*", "user": kubeconfig_user(&Credential::Certificate(&webhook_client))}]);
         let config = json!({"apiVersion": "v1", "kind": "Config", "users": users});
         write("webhooks.kubeconfig", &config.to_string());
-        write("admission.yaml", &self.admission().to_string());
-        write("audit.yaml", &audit().to_string());
+        write("admission.yaml", &self.admission_config().to_string());
+        write("audit.yaml", &audit_policy().to_string());
     }
 
     /// Returns the AdmissionConfiguration that gives the API server a client certificate for
     /// webhooks.
-    fn admission(&self) -> Value {
+    fn admission_config(&self) -> Value {
         let plugin = |name: &str| {
             json!({"name": name, "configuration": {
                 "apiVersion": "apiserver.config.k8s.io/v1",
@@ -200,7 +199,7 @@ impl ControlPlane {
         })
     }
 
-    fn etcd(&self) -> Vec<String> {
+    fn etcd_flags(&self) -> Vec<String> {
         let client = format!("http://127.0.0.1:{}", self.ports.etcd);
         let peer = format!("http://127.0.0.1:{}", self.ports.peer);
         flags(&[
@@ -216,7 +215,7 @@ impl ControlPlane {
         ])
     }
 
-    fn api(&self) -> Vec<String> {
+    fn api_server_flags(&self) -> Vec<String> {
         flags(&[
             (
                 "etcd-servers",
@@ -230,7 +229,7 @@ impl ControlPlane {
             ("tls-private-key-file", &self.path("api.key")),
             ("client-ca-file", &self.path("clients.crt")),
             ("requestheader-client-ca-file", &self.path("proxies.crt")),
-            ("service-account-issuer", &self.door.url),
+            ("service-account-issuer", &self.endpoint.url),
             ("service-account-key-file", &self.path("accounts.pub")),
             (
                 "service-account-signing-key-file",
@@ -252,7 +251,7 @@ impl ControlPlane {
         ])
     }
 
-    fn controllers(&self) -> Vec<String> {
+    fn controller_manager_flags(&self) -> Vec<String> {
         flags(&[
             (
                 "kubeconfig",
@@ -273,7 +272,7 @@ impl ControlPlane {
         ])
     }
 
-    fn scheduler(&self) -> Vec<String> {
+    fn scheduler_flags(&self) -> Vec<String> {
         flags(&[
             ("kubeconfig", &self.path("kube-scheduler.kubeconfig")),
             ("bind-address", "127.0.0.1"),
@@ -283,7 +282,7 @@ impl ControlPlane {
         ])
     }
 
-    fn kwok(&self) -> Vec<String> {
+    fn kwok_flags(&self) -> Vec<String> {
         flags(&[
             ("kubeconfig", &self.path("kwok.kubeconfig")),
             ("manage-all-nodes", "true"),
@@ -292,20 +291,20 @@ impl ControlPlane {
             // KWOK completes the pods of Jobs immediately, unless they have this annotation.
             (
                 "disregard-status-with-annotation-selector",
-                &format!("{}=true", super::nodes::TAKES_ITS_TIME),
+                &format!("{}=true", super::nodes::IGNORED_BY_KWOK),
             ),
         ])
     }
 
     fn path(&self, name: &str) -> String {
-        self.folder.join(name).display().to_string()
+        self.dir.join(name).display().to_string()
     }
 }
 
 /// Returns the audit policy. It logs every write with its user and webhook annotations, every
 /// request of the guard and the viewer, and the body of the guard's pod deletions, which has the
 /// UID.
-fn audit() -> Value {
+fn audit_policy() -> Value {
     let pods = json!([{"group": "", "resources": ["pods"]}]);
     json!({
         "apiVersion": "audit.k8s.io/v1",

@@ -7,10 +7,10 @@ use std::time::Instant;
 
 use serde_json::Value;
 
-use super::{LONGEST, is_late};
+use super::{WAIT_TIMEOUT, is_timeout};
 
 /// Commands that may succeed despite a timeout, each with the error that a retry then gets.
-const DONE: [(&str, &str); 2] = [
+const ALREADY_APPLIED: [(&str, &str); 2] = [
     ("kubectl create", "(AlreadyExists)"),
     ("kubectl delete", "(NotFound)"),
 ];
@@ -18,21 +18,21 @@ const DONE: [(&str, &str); 2] = [
 /// Builder of a `kubectl` command.
 pub(crate) struct Kubectl {
     command: Command,
-    shown: String,
+    command_line: String,
     input: String,
 }
 
 /// Exit code and output of a `kubectl` command.
-pub(crate) struct Ended {
+pub(crate) struct KubectlOutput {
     pub(crate) code: Option<i32>,
-    pub(crate) out: String,
-    pub(crate) err: String,
-    shown: String,
+    pub(crate) stdout: String,
+    pub(crate) stderr: String,
+    command_line: String,
 }
 
 impl Kubectl {
-    pub(crate) fn new(program: &Path, kubeconfig: &Path, arguments: &[&str]) -> Self {
-        let mut command = Command::new(program);
+    pub(crate) fn new(binary: &Path, kubeconfig: &Path, arguments: &[&str]) -> Self {
+        let mut command = Command::new(binary);
         command
             .env_remove("KUBECONFIG")
             // The process is short-lived, and would spend a quarter of its time on garbage
@@ -43,19 +43,19 @@ impl Kubectl {
             .args(arguments);
         Self {
             command,
-            shown: format!("kubectl {}", arguments.join(" ")),
+            command_line: format!("kubectl {}", arguments.join(" ")),
             input: String::new(),
         }
     }
 
     /// Impersonates a user, or `system:serviceaccount:<namespace>:<name>`.
-    pub(crate) fn by(mut self, user: &str) -> Self {
+    pub(crate) fn as_user(mut self, user: &str) -> Self {
         self.command.args(["--as", user]);
         self
     }
 
     /// Impersonates a group. Set the user with `as_user`.
-    pub(crate) fn of_group(mut self, group: &str) -> Self {
+    pub(crate) fn as_group(mut self, group: &str) -> Self {
         self.command.args(["--as-group", group]);
         self
     }
@@ -67,26 +67,29 @@ impl Kubectl {
     }
 
     /// Runs the command, and retries after timeouts.
-    pub(crate) fn run(mut self) -> Ended {
-        let (begun, mut ended) = (Instant::now(), self.once());
-        while ended.code != Some(0) && is_late(&ended.err) && begun.elapsed() < LONGEST {
-            ended = self.once();
-            let is_done = |(call, said): &(&str, &str)| {
-                self.shown.starts_with(call) && ended.err.contains(said)
+    pub(crate) fn run(mut self) -> KubectlOutput {
+        let (started, mut result) = (Instant::now(), self.execute());
+        while result.code != Some(0)
+            && is_timeout(&result.stderr)
+            && started.elapsed() < WAIT_TIMEOUT
+        {
+            result = self.execute();
+            let already_applied = |(call, error): &(&str, &str)| {
+                self.command_line.starts_with(call) && result.stderr.contains(error)
             };
-            if DONE.iter().any(is_done) {
-                ended.code = Some(0);
+            if ALREADY_APPLIED.iter().any(already_applied) {
+                result.code = Some(0);
             }
         }
-        ended
+        result
     }
 
     /// Runs the command without retries, for tests that expect a timeout.
-    pub(crate) fn at_once(mut self) -> Ended {
-        self.once()
+    pub(crate) fn run_once(mut self) -> KubectlOutput {
+        self.execute()
     }
 
-    fn once(&mut self) -> Ended {
+    fn execute(&mut self) -> KubectlOutput {
         let streams = self.command.stdin(Stdio::piped());
         let streams = streams.stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = streams.spawn().expect("kubectl should start");
@@ -98,21 +101,21 @@ impl Kubectl {
         });
         let output = child.wait_with_output().expect("kubectl should exit");
         writer.join().expect("the stdin writer should not panic");
-        Ended::new(self.shown.clone(), &output)
+        KubectlOutput::new(self.command_line.clone(), &output)
     }
 
     /// Runs the command, asserts that it succeeds, and returns its stdout.
     pub(crate) fn succeeds(self) -> String {
-        let ended = self.run();
-        assert_eq!(ended.code, Some(0), "{}", ended.told());
-        ended.out
+        let result = self.run();
+        assert_eq!(result.code, Some(0), "{}", result.describe());
+        result.stdout
     }
 
     /// Runs the command, asserts that it fails, and returns its stderr.
     pub(crate) fn fails(self) -> String {
-        let ended = self.run();
-        assert_ne!(ended.code, Some(0), "{}", ended.told());
-        ended.err
+        let result = self.run();
+        assert_ne!(result.code, Some(0), "{}", result.describe());
+        result.stderr
     }
 
     /// Runs the command with `-o json` and parses the output.
@@ -123,18 +126,21 @@ impl Kubectl {
     }
 }
 
-impl Ended {
-    fn new(shown: String, output: &Output) -> Self {
+impl KubectlOutput {
+    fn new(command_line: String, output: &Output) -> Self {
         Self {
             code: output.status.code(),
-            out: String::from_utf8_lossy(&output.stdout).into_owned(),
-            err: String::from_utf8_lossy(&output.stderr).into_owned(),
-            shown,
+            stdout: String::from_utf8_lossy(&output.stdout).into_owned(),
+            stderr: String::from_utf8_lossy(&output.stderr).into_owned(),
+            command_line,
         }
     }
 
     /// Formats the command, its exit code and both streams for assertion messages.
-    pub(crate) fn told(&self) -> String {
-        format!("{}: {:?}\n{}{}", self.shown, self.code, self.out, self.err)
+    pub(crate) fn describe(&self) -> String {
+        format!(
+            "{}: {:?}\n{}{}",
+            self.command_line, self.code, self.stdout, self.stderr
+        )
     }
 }

@@ -23,25 +23,25 @@ use tokio_rustls::TlsConnector;
 
 use super::control_plane::lock;
 use super::webhook::HOST;
-use super::{Bed, is_late, within};
+use super::{TestCluster, is_timeout, within};
 
 /// Number of concurrent clients.
-const ASKERS: usize = 8;
+const CLIENTS: usize = 8;
 /// Number of requests that a client sends on one connection.
-const A_CONNECTION: usize = 25;
+const REQUESTS_PER_CONNECTION: usize = 25;
 /// Number of wrong or failed responses after which the load stops.
-const ENOUGH: usize = 20;
+const MAX_ERRORS: usize = 20;
 /// Time limit for the remaining requests.
-const LONGEST: Duration = Duration::from_mins(20);
+const LOAD_TIMEOUT: Duration = Duration::from_mins(20);
 /// Longest accepted time without a correct response.
-const NONE: Duration = Duration::from_mins(5);
+const STALL_TIMEOUT: Duration = Duration::from_mins(5);
 /// Substring of a response that denies the request.
 const DENIED: &str = "\"allowed\":false";
 /// Correct responses required for each denial caused by a timeout of the ledger in the API server.
-const FEW: usize = 50;
+const CORRECT_PER_TIMEOUT: usize = 50;
 
 /// An AdmissionReview and its expected verdict.
-pub(crate) struct Question {
+pub(crate) struct ReviewCase {
     pub(crate) review: Value,
     /// Expected reason for the denial, or `None` if the request should be allowed.
     pub(crate) denied: Option<&'static str>,
@@ -50,9 +50,9 @@ pub(crate) struct Question {
 /// Outcomes of the requests.
 #[derive(Default)]
 pub(crate) struct Tally {
-    pub(crate) right: usize,
+    pub(crate) correct: usize,
     /// Number of denials caused by a timeout of the ledger in the API server.
-    pub(crate) late: usize,
+    pub(crate) timed_out: usize,
     /// Responses with an unexpected verdict.
     pub(crate) wrong: Vec<String>,
     /// Requests that got no verdict.
@@ -60,17 +60,17 @@ pub(crate) struct Tally {
 }
 
 struct Shared {
-    door: SocketAddr,
-    questions: Vec<Question>,
-    trusted: Mutex<Arc<ClientConfig>>,
-    ended: AtomicBool,
+    address: SocketAddr,
+    cases: Vec<ReviewCase>,
+    tls_config: Mutex<Arc<ClientConfig>>,
+    stopped: AtomicBool,
     tally: Mutex<Tally>,
 }
 
 /// A running load generator.
 pub(crate) struct Load {
     shared: Arc<Shared>,
-    askers: Vec<JoinHandle<()>>,
+    clients: Vec<JoinHandle<()>>,
 }
 
 /// A connection and the number of requests sent on it.
@@ -79,47 +79,48 @@ struct Connection {
     used: usize,
 }
 
-impl Bed {
+impl TestCluster {
     /// Starts sending requests to a local port. The server must have a certificate from `ca`.
-    pub(crate) fn ask(&self, port: u16, questions: Vec<Question>, authority: &str) -> Load {
+    pub(crate) fn start_load(&self, port: u16, cases: Vec<ReviewCase>, ca: &str) -> Load {
         let shared = Arc::new(Shared {
-            door: (Ipv4Addr::LOCALHOST, port).into(),
-            questions,
-            trusted: Mutex::new(trusting(authority)),
-            ended: AtomicBool::new(false),
+            address: (Ipv4Addr::LOCALHOST, port).into(),
+            cases,
+            tls_config: Mutex::new(client_config(ca)),
+            stopped: AtomicBool::new(false),
             tally: Mutex::default(),
         });
-        let asker = |at: usize| self.runtime.spawn(asker(Arc::clone(&shared), at));
-        let askers = (0..ASKERS).map(asker).collect();
-        Load { shared, askers }
+        let client = |index: usize| self.runtime.spawn(run_client(Arc::clone(&shared), index));
+        let clients = (0..CLIENTS).map(client).collect();
+        Load { shared, clients }
     }
 
     /// Waits for `at_least` correct responses or too many errors, then stops the load.
-    pub(crate) fn answered(&self, load: Load, at_least: usize) -> Tally {
+    pub(crate) fn finish_load(&self, load: Load, at_least: usize) -> Tally {
         let mut last = (0, Instant::now());
         within(
-            LONGEST,
+            LOAD_TIMEOUT,
             "enough admission requests get a correct response",
             || {
                 let tally = lock(&load.shared.tally);
-                if tally.right > last.0 {
-                    last = (tally.right, Instant::now());
+                if tally.correct > last.0 {
+                    last = (tally.correct, Instant::now());
                 }
                 assert!(
-                    last.1.elapsed() < NONE,
+                    last.1.elapsed() < STALL_TIMEOUT,
                     "no more correct responses after the first {}",
                     last.0
                 );
-                if tally.right >= at_least || tally.is_enough() {
+                if tally.correct >= at_least || tally.has_too_many_errors() {
                     Ok(())
                 } else {
-                    Err(tally.right)
+                    Err(tally.correct)
                 }
             },
         );
-        load.shared.ended.store(true, Ordering::SeqCst);
-        for asker in load.askers {
-            self.wait(asker).expect("the client task should not panic");
+        load.shared.stopped.store(true, Ordering::SeqCst);
+        for client in load.clients {
+            self.block_on(client)
+                .expect("the client task should not panic");
         }
         std::mem::take(&mut lock(&load.shared.tally))
     }
@@ -127,77 +128,79 @@ impl Bed {
 
 impl Load {
     /// Trusts only these CA certificates on new connections.
-    pub(crate) fn trust(&self, authorities: &str) {
-        *lock(&self.shared.trusted) = trusting(authorities);
+    pub(crate) fn trust(&self, cas: &str) {
+        *lock(&self.shared.tls_config) = client_config(cas);
     }
 }
 
 impl Tally {
-    fn is_enough(&self) -> bool {
-        self.wrong.len() + self.failed.len() >= ENOUGH
+    fn has_too_many_errors(&self) -> bool {
+        self.wrong.len() + self.failed.len() >= MAX_ERRORS
     }
 
     /// Asserts that every request got the expected verdict, apart from a few timeouts.
-    pub(crate) fn must_be_right(&self) {
+    pub(crate) fn assert_correct(&self) {
         let (wrong, failed) = (&self.wrong, &self.failed);
         println!(
             "{} correct responses, {} ledger timeouts",
-            self.right, self.late
+            self.correct, self.timed_out
         );
         assert!(
-            self.late * FEW <= self.right,
+            self.timed_out * CORRECT_PER_TIMEOUT <= self.correct,
             "too many ledger timeouts: {}",
-            self.late
+            self.timed_out
         );
         assert!(
             failed.is_empty(),
             "{} responses were correct, but these requests failed: {failed:#?}",
-            self.right
+            self.correct
         );
         assert!(
             wrong.is_empty(),
             "{} responses were correct, but these were wrong: {wrong:#?}",
-            self.right
+            self.correct
         );
     }
 }
 
-impl Question {
+impl ReviewCase {
     /// Describes the response if it is not the expected one.
-    fn differs(&self, answer: &str) -> Option<String> {
-        let answer: Value = serde_json::from_str(answer).unwrap_or_default();
-        let response = &answer["response"];
+    fn mismatch(&self, body: &str) -> Option<String> {
+        let body: Value = serde_json::from_str(body).unwrap_or_default();
+        let response = &body["response"];
         let denied = response["status"]["message"].as_str().unwrap_or_default();
-        let right = match self.denied {
+        let is_expected = match self.denied {
             None => response["allowed"] == true,
-            Some(why) => response["allowed"] == false && denied.contains(why),
+            Some(reason) => response["allowed"] == false && denied.contains(reason),
         };
-        let right = right && response["uid"] == self.review["request"]["uid"];
-        (!right).then(|| format!("{:?}: {answer}", self.denied))
+        let is_expected = is_expected && response["uid"] == self.review["request"]["uid"];
+        (!is_expected).then(|| format!("{:?}: {body}", self.denied))
     }
 }
 
-fn trusting(authorities: &str) -> Arc<ClientConfig> {
-    let mut config = tls::client(authorities).expect("certificates");
+fn client_config(cas: &str) -> Arc<ClientConfig> {
+    let mut config = tls::client_config_with_ca(cas).expect("certificates");
     config.resumption = Resumption::disabled();
     Arc::new(config)
 }
 
-async fn asker(shared: Arc<Shared>, first: usize) {
-    let mut kept = None;
-    for question in shared.questions.iter().cycle().skip(first) {
-        if shared.ended.load(Ordering::SeqCst) {
+async fn run_client(shared: Arc<Shared>, first: usize) {
+    let mut cached = None;
+    for case in shared.cases.iter().cycle().skip(first) {
+        if shared.stopped.load(Ordering::SeqCst) {
             return;
         }
-        let answer = shared.answer(&mut kept, question).await;
+        let response = shared.send(&mut cached, case).await;
         let mut tally = lock(&shared.tally);
-        match answer.map(|answer| question.differs(&answer)) {
-            Ok(None) => tally.right += 1,
-            Ok(Some(wrong)) if wrong.contains(DENIED) && is_late(&wrong) => tally.late += 1,
-            Ok(Some(wrong)) => tally.wrong.push(wrong),
-            Err(failed) => tally.failed.push(failed),
+        match response.map(|response| case.mismatch(&response)) {
+            Ok(None) => tally.correct += 1,
+            Ok(Some(mismatch)) if mismatch.contains(DENIED) && is_timeout(&mismatch) => {
+                tally.timed_out += 1
+            }
+            Ok(Some(mismatch)) => tally.wrong.push(mismatch),
+            Err(error) => tally.failed.push(error),
         }
-        if tally.is_enough() {
+        if tally.has_too_many_errors() {
             return;
         }
     }
@@ -206,16 +209,16 @@ async fn asker(shared: Arc<Shared>, first: usize) {
 impl Shared {
     /// Sends a request and returns the response body. Reuses the cached connection while it is
     /// open.
-    async fn answer(
+    async fn send(
         &self,
-        kept: &mut Option<Connection>,
-        question: &Question,
+        cached: &mut Option<Connection>,
+        case: &ReviewCase,
     ) -> Result<String, String> {
-        let body = question.review.to_string();
+        let body = case.review.to_string();
         loop {
-            let open = kept
+            let open = cached
                 .take()
-                .filter(|it| it.used < A_CONNECTION && !it.sender.is_closed());
+                .filter(|it| it.used < REQUESTS_PER_CONNECTION && !it.sender.is_closed());
             let mut connection = match open {
                 Some(open) => open,
                 None => self.connect().await?,
@@ -230,10 +233,10 @@ impl Shared {
             match connection.sender.try_send_request(request).await {
                 Ok(response) => {
                     let close = response.headers().get(header::CONNECTION);
-                    let stays = close.is_none_or(|it| it != "close");
-                    let answer = read(response).await;
-                    *kept = stays.then_some(connection);
-                    return answer;
+                    let keep_alive = close.is_none_or(|it| it != "close");
+                    let result = read_body(response).await;
+                    *cached = keep_alive.then_some(connection);
+                    return result;
                 }
                 Err(mut error) => {
                     // The connection closed before anything was sent. The API server retries in
@@ -248,9 +251,9 @@ impl Shared {
     }
 
     async fn connect(&self) -> Result<Connection, String> {
-        let stream = TcpStream::connect(self.door).await;
+        let stream = TcpStream::connect(self.address).await;
         let stream = stream.map_err(|error| format!("connect: {error}"))?;
-        let connector = TlsConnector::from(Arc::clone(&lock(&self.trusted)));
+        let connector = TlsConnector::from(Arc::clone(&lock(&self.tls_config)));
         let name = ServerName::try_from(HOST).expect("the host name should be valid");
         let stream = connector.connect(name, stream).await;
         let stream = stream.map_err(|error| format!("handshake: {error}"))?;
@@ -262,7 +265,7 @@ impl Shared {
     }
 }
 
-async fn read(response: Response<Incoming>) -> Result<String, String> {
+async fn read_body(response: Response<Incoming>) -> Result<String, String> {
     let status = response.status();
     let body = response.into_body().collect().await;
     let body = body

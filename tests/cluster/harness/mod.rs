@@ -7,7 +7,7 @@
 mod access;
 mod api;
 pub(crate) mod audit;
-pub(crate) mod authority;
+pub(crate) mod ca;
 pub(crate) mod balancer;
 mod control_plane;
 pub(crate) mod crds;
@@ -17,7 +17,7 @@ pub(crate) mod nodes;
 #[path = "../../support/ports.rs"]
 mod ports;
 mod process;
-mod programs;
+mod binaries;
 pub(crate) mod replicas;
 mod until;
 pub(crate) mod webhook;
@@ -35,93 +35,93 @@ use serde_json::Value;
 use tokio::runtime::Runtime;
 use tokio::signal::unix::{SignalKind, signal};
 
-pub(crate) use api::{Beside, ask};
+pub(crate) use api::{BackgroundTask, api_request};
+pub(crate) use binaries::{Binaries, firebreak, helm};
 pub(crate) use control_plane::{ControlPlane, lock};
-pub(crate) use kubectl::{Ended, Kubectl};
+pub(crate) use kubectl::{Kubectl, KubectlOutput};
 pub(crate) use process::Process;
-pub(crate) use programs::{Programs, firebreak, helm};
-pub(crate) use until::{LONGEST, is_late, patiently, stays, until, within};
+pub(crate) use until::{WAIT_TIMEOUT, assert_stays, is_timeout, retry_timeouts, until, within};
 
 /// Number of the temporary cluster that a single test may start. Pooled clusters have lower
 /// numbers.
-const ANOTHER: usize = 99;
+const TEMPORARY_NUMBER: usize = 99;
 
 /// A running control plane, with helpers for tests.
-pub(crate) struct Bed {
-    folder: PathBuf,
+pub(crate) struct TestCluster {
+    dir: PathBuf,
     control_plane: ControlPlane,
-    admin: PathBuf,
+    admin_kubeconfig: PathBuf,
     /// Guards the installation of third-party CRDs, which is slow enough to do only once.
-    kinds: Once,
+    third_party_crds: Once,
     /// Revisions of firebreak's own CRDs after they were last applied.
-    ours: Mutex<Vec<String>>,
+    own_crds: Mutex<Vec<String>>,
     /// The part of the API server's audit log that has been read.
-    noted: Mutex<audit::Noted>,
+    audit_log: Mutex<audit::AuditLog>,
     /// Cached admin client.
     api: OnceLock<kube::Client>,
     runtime: Runtime,
 }
 
-impl Bed {
+impl TestCluster {
     /// Starts a cluster and waits until it is ready. `number` distinguishes the clusters of one
     /// test run.
-    pub(crate) fn start(programs: Programs, number: usize) -> Self {
-        let begun = Instant::now();
-        let folder = run_folder(number);
-        let control_plane = ControlPlane::start(&folder, programs);
-        let admin = control_plane.certified("admin", Some("system:masters"));
-        let bed = Self {
-            admin: access::file(&folder, "admin.kubeconfig", admin.to_string()),
-            folder,
+    pub(crate) fn start(binaries: Binaries, number: usize) -> Self {
+        let started = Instant::now();
+        let dir = create_cluster_dir(number);
+        let control_plane = ControlPlane::start(&dir, binaries);
+        let admin = control_plane.cert_kubeconfig("admin", Some("system:masters"));
+        let cluster = Self {
+            admin_kubeconfig: access::write_file(&dir, "admin.kubeconfig", admin.to_string()),
+            dir,
             control_plane,
-            kinds: Once::new(),
-            ours: Mutex::default(),
-            noted: Mutex::default(),
+            third_party_crds: Once::new(),
+            own_crds: Mutex::default(),
+            audit_log: Mutex::default(),
             api: OnceLock::new(),
             runtime: Runtime::new().expect("the Tokio runtime should start"),
         };
-        bed.ready();
-        bed.control_plane.start_workers();
+        cluster.wait_ready();
+        cluster.control_plane.start_workers();
         until("the `default` ServiceAccount exists", || {
-            bed.control_plane.must_run();
+            cluster.control_plane.assert_running();
             let account = ["get", "serviceaccount", "default", "--namespace=default"];
-            bed.answer(&account)
+            cluster.kubectl_output(&account)
         });
-        let version = bed.version();
-        println!("control plane {version} ready in {:.1?}", begun.elapsed());
-        bed
+        let version = cluster.version();
+        println!("control plane {version} ready in {:.1?}", started.elapsed());
+        cluster
     }
 
     /// Runs `test` on a new cluster, which is then discarded with everything in it. Starting a
     /// cluster is faster than cleaning up a full one.
-    pub(crate) fn leaving_another(&self, done: impl FnOnce(&Self)) {
-        let another = Self::start(self.control_plane.programs().clone(), ANOTHER);
-        let ended = catch_unwind(AssertUnwindSafe(|| done(&another)));
-        another.end(ended.is_err());
-        if let Err(failure) = ended {
+    pub(crate) fn with_temporary_cluster(&self, test: impl FnOnce(&Self)) {
+        let temporary = Self::start(self.control_plane.binaries().clone(), TEMPORARY_NUMBER);
+        let result = catch_unwind(AssertUnwindSafe(|| test(&temporary)));
+        temporary.shutdown(result.is_err());
+        if let Err(failure) = result {
             resume_unwind(failure);
         }
     }
 
     /// Waits until the API server is ready.
-    pub(crate) fn ready(&self) {
+    pub(crate) fn wait_ready(&self) {
         until("the API server is ready", || {
-            self.control_plane.must_run();
-            self.answer(&["get", "--raw", "/readyz"])
+            self.control_plane.assert_running();
+            self.kubectl_output(&["get", "--raw", "/readyz"])
         });
     }
 
     /// Creates an admin client.
     pub(crate) fn admin_client(&self) -> kube::Client {
-        let text = fs::read_to_string(&self.admin).expect("the kubeconfig should exist");
+        let text = fs::read_to_string(&self.admin_kubeconfig).expect("the kubeconfig should exist");
         self.client(&serde_json::from_str(&text).expect("the kubeconfig should be JSON"))
     }
 
-    fn answer(&self, arguments: &[&str]) -> Result<String, String> {
-        let ended = self.kubectl(arguments).run();
-        match ended.code {
-            Some(0) => Ok(ended.out),
-            _ => Err(ended.told()),
+    fn kubectl_output(&self, arguments: &[&str]) -> Result<String, String> {
+        let result = self.kubectl(arguments).run();
+        match result.code {
+            Some(0) => Ok(result.stdout),
+            _ => Err(result.describe()),
         }
     }
 
@@ -132,8 +132,8 @@ impl Bed {
     }
 
     /// Directory that holds the cluster's files, including logs.
-    pub(crate) fn folder(&self) -> &Path {
-        &self.folder
+    pub(crate) fn dir(&self) -> &Path {
+        &self.dir
     }
 
     /// The control plane processes.
@@ -143,13 +143,13 @@ impl Bed {
 
     /// Path of the admin kubeconfig.
     pub(crate) fn kubeconfig(&self) -> &Path {
-        &self.admin
+        &self.admin_kubeconfig
     }
 
     /// Builds a `kubectl` command that runs as admin.
     pub(crate) fn kubectl(&self, arguments: &[&str]) -> Kubectl {
-        let program = self.control_plane.program("kubectl");
-        Kubectl::new(program, &self.admin, arguments)
+        let binary = self.control_plane.binary("kubectl");
+        Kubectl::new(binary, &self.admin_kubeconfig, arguments)
     }
 
     /// Applies manifests as admin.
@@ -159,7 +159,7 @@ impl Bed {
     }
 
     /// Grants a user all RBAC permissions.
-    pub(crate) fn may_do_everything(&self, user: &str) {
+    pub(crate) fn grant_cluster_admin(&self, user: &str) {
         self.apply(format!(
             "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRoleBinding\n\
              metadata: {{name: everything-{user}}}\n\
@@ -169,7 +169,7 @@ impl Bed {
     }
 
     /// Deletes a namespace and everything in it.
-    pub(crate) fn forget(&self, namespace: &str) {
+    pub(crate) fn delete_namespace(&self, namespace: &str) {
         let delete = [
             "delete",
             "namespace",
@@ -181,16 +181,19 @@ impl Bed {
     }
 
     /// Compacts etcd up to the current revision, as otherwise happens every few minutes.
-    pub(crate) fn compact(&self) {
+    pub(crate) fn compact_etcd(&self) {
         let etcd = self.control_plane.etcd_address();
         let range = balancer::post(etcd, "/v3/kv/range", r#"{"key": "AA=="}"#).expect("etcd");
         let revision = range
             .split_once("\"revision\":")
             .expect("the etcd response should have a revision")
             .1;
-        let compaction = format!("{{\"revision\": {}, \"physical\": true}}", quoted(revision));
-        let answer = balancer::post(etcd, "/v3/kv/compaction", &compaction).expect("etcd");
-        assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
+        let compaction = format!(
+            "{{\"revision\": {}, \"physical\": true}}",
+            first_quoted(revision)
+        );
+        let response = balancer::post(etcd, "/v3/kv/compaction", &compaction).expect("etcd");
+        assert!(response.starts_with("HTTP/1.1 200"), "{response}");
     }
 
     /// Applies several objects as admin, as YAML documents. A `List` would make kubectl fetch the
@@ -203,24 +206,24 @@ impl Bed {
 
     /// Returns a kubeconfig with a new token for a ServiceAccount, which is created if it does not
     /// exist.
-    pub(crate) fn account(&self, namespace: &str, name: &str) -> Value {
+    pub(crate) fn service_account_kubeconfig(&self, namespace: &str, name: &str) -> Value {
         self.apply(format!(
             "apiVersion: v1\nkind: Namespace\nmetadata: {{name: {namespace}}}\n---\n\
              apiVersion: v1\nkind: ServiceAccount\nmetadata: {{name: {name}, namespace: {namespace}}}\n"
         ));
-        let place = format!("--namespace={namespace}");
+        let namespace_flag = format!("--namespace={namespace}");
         // The longest test outlasts the default of one hour.
-        let create = ["create", "token", name, &place, "--duration=24h"];
+        let create = ["create", "token", name, &namespace_flag, "--duration=24h"];
         let token = self.kubectl(&create).succeeds();
-        let proof = access::Proof::Token(token.trim());
-        self.control_plane.door().kubeconfig(&proof)
+        let credential = access::Credential::Token(token.trim());
+        self.control_plane.endpoint().kubeconfig(&credential)
     }
 
     /// Creates a client from a kubeconfig.
     pub(crate) fn client(&self, kubeconfig: &Value) -> kube::Client {
         let kubeconfig: Kubeconfig =
             serde_json::from_value(kubeconfig.clone()).expect("the kubeconfig should parse");
-        self.wait(async {
+        self.block_on(async {
             let options = KubeConfigOptions::default();
             let config = kube::Config::from_custom_kubeconfig(kubeconfig, &options);
             kube::Client::try_from(config.await.expect("the kubeconfig should be valid"))
@@ -229,7 +232,7 @@ impl Bed {
     }
 
     /// Runs a future to completion.
-    pub(crate) fn wait<T>(&self, future: impl Future<Output = T>) -> T {
+    pub(crate) fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
         self.runtime.block_on(future)
     }
 
@@ -244,35 +247,35 @@ impl Bed {
     }
 
     /// On Ctrl-C or SIGTERM, calls `cleanup` and exits the process.
-    pub(crate) fn when_interrupted(&self, end: impl FnOnce() + Send + 'static) {
+    pub(crate) fn on_interrupt(&self, cleanup: impl FnOnce() + Send + 'static) {
         self.runtime.spawn(async {
             Self::interrupted().await;
-            end();
+            cleanup();
             std::process::exit(130);
         });
     }
 
     /// Kills all processes. Removes the cluster's directory unless a test failed.
-    pub(crate) fn end(&self, failed: bool) {
-        self.control_plane.end();
+    pub(crate) fn shutdown(&self, failed: bool) {
+        self.control_plane.shutdown();
         if failed {
-            println!("control plane logs: {}", self.folder.display());
+            println!("control plane logs: {}", self.dir.display());
         } else {
-            drop(fs::remove_dir_all(&self.folder));
+            drop(fs::remove_dir_all(&self.dir));
         }
     }
 }
 
 /// Creates an empty directory for one cluster of this test run.
-fn run_folder(number: usize) -> PathBuf {
+fn create_cluster_dir(number: usize) -> PathBuf {
     let name = format!("cluster-{}-{number}", std::process::id());
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    drop(fs::remove_dir_all(&folder));
-    fs::create_dir_all(&folder).expect("the cluster directory should be created");
-    folder
+    let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    drop(fs::remove_dir_all(&dir));
+    fs::create_dir_all(&dir).expect("the cluster directory should be created");
+    dir
 }
 
 /// Returns the first double-quoted substring.
-fn quoted(text: &str) -> &str {
+fn first_quoted(text: &str) -> &str {
     text.split('"').nth(1).unwrap_or_default()
 }

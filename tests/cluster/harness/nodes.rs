@@ -3,12 +3,12 @@
 use kube::Client;
 use serde_json::{Value, json};
 
-use super::{Bed, ask, until};
+use super::{TestCluster, api_request, until};
 use crate::support::runs::text;
 
 /// Annotation for pods that KWOK must ignore. KWOK would otherwise complete the pods of Jobs
 /// immediately.
-pub(crate) const TAKES_ITS_TIME: &str = "takes-its-time";
+pub(crate) const IGNORED_BY_KWOK: &str = "takes-its-time";
 
 /// Name and zone of each node. There is one node per zone.
 pub(crate) const NODES: [(&str, &str); 3] = [
@@ -17,17 +17,17 @@ pub(crate) const NODES: [(&str, &str); 3] = [
     ("worker-1d", "us-east-1d"),
 ];
 
-impl Bed {
+impl TestCluster {
     /// Ensures that three nodes in three zones exist and are ready. Idempotent.
-    pub(crate) fn nodes(&self) {
-        let there = self.list("/api/v1/nodes");
-        let stands = |(name, zone): &(&str, &str)| {
-            let mut there = there.iter().map(|it| (&it["metadata"], is_ready(it)));
-            there.any(|(it, ready)| {
+    pub(crate) fn ensure_nodes(&self) {
+        let existing = self.list("/api/v1/nodes");
+        let exists = |(name, zone): &(&str, &str)| {
+            let mut existing = existing.iter().map(|it| (&it["metadata"], is_ready(it)));
+            existing.any(|(it, ready)| {
                 ready && it["name"] == *name && it["labels"]["topology.kubernetes.io/zone"] == *zone
             })
         };
-        if NODES.iter().all(stands) {
+        if NODES.iter().all(exists) {
             return;
         }
         self.apply_all(NODES.map(|(name, zone)| node(name, zone)));
@@ -42,18 +42,18 @@ impl Bed {
     }
 
     /// Creates a StatefulSet with pods labelled `app=<name>`, and waits until they are ready.
-    pub(crate) fn stateful_set(&self, namespace: &str, name: &str, replicas: usize) {
-        self.namespace(namespace);
+    pub(crate) fn create_stateful_set(&self, namespace: &str, name: &str, replicas: usize) {
+        self.ensure_namespace(namespace);
         self.apply(stateful_set(namespace, name, replicas).to_string());
-        self.all_ready(namespace, name, replicas);
+        self.wait_pods_ready(namespace, name, replicas);
     }
 
     /// Waits until exactly `replicas` pods labelled `app=<name>` are ready and not terminating.
-    pub(crate) fn all_ready(&self, namespace: &str, name: &str, replicas: usize) {
+    pub(crate) fn wait_pods_ready(&self, namespace: &str, name: &str, replicas: usize) {
         until(
             &format!("{replicas} pods of {namespace}/{name} are ready"),
             || {
-                let ready = self.pods(namespace, &format!("app={name}")).len();
+                let ready = self.ready_pods(namespace, &format!("app={name}")).len();
                 if ready == replicas {
                     Ok(())
                 } else {
@@ -65,7 +65,7 @@ impl Bed {
 
     /// Returns the name and UID of each pod that matches the selector, is ready and is not
     /// terminating.
-    pub(crate) fn pods(&self, namespace: &str, selector: &str) -> Vec<(String, String)> {
+    pub(crate) fn ready_pods(&self, namespace: &str, selector: &str) -> Vec<(String, String)> {
         let list = self.list(&format!(
             "/api/v1/namespaces/{namespace}/pods?labelSelector={selector}"
         ));
@@ -82,13 +82,13 @@ impl Bed {
     }
 
     /// Ensures that a namespace exists. Idempotent.
-    pub(crate) fn namespace(&self, name: &str) {
+    pub(crate) fn ensure_namespace(&self, name: &str) {
         let metadata = json!({"name": name});
         let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata});
         until(&format!("namespace {name} exists"), || {
-            let made = self.request(("POST", "/api/v1/namespaces"), Some(&namespace));
-            match made {
-                Err(why) if !why.contains("already exists") => Err(why),
+            let created = self.request("POST", "/api/v1/namespaces", Some(&namespace));
+            match created {
+                Err(error) if !error.contains("already exists") => Err(error),
                 Ok(_) | Err(_) => Ok(()),
             }
         });
@@ -139,22 +139,23 @@ fn is_ready(pod: &Value) -> bool {
 }
 
 /// Starts and terminates the pods that KWOK ignores, as a kubelet would.
-pub(crate) async fn slow_pods(client: &Client) -> Result<(), String> {
-    let pods = ask(client, ("GET", "/api/v1/pods"), None).await?;
+pub(crate) async fn sync_ignored_pods(client: &Client) -> Result<(), String> {
+    let pods = api_request(client, "GET", "/api/v1/pods", None).await?;
     let pods = pods["items"].as_array().into_iter().flatten();
-    let slow = |it: &&Value| it["metadata"]["annotations"][TAKES_ITS_TIME].is_string();
-    for pod in pods.filter(slow) {
-        let [place, name] =
+    let is_ignored = |it: &&Value| it["metadata"]["annotations"][IGNORED_BY_KWOK].is_string();
+    for pod in pods.filter(is_ignored) {
+        let [namespace, name] =
             ["namespace", "name"].map(|it| text(&pod["metadata"], &format!("/{it}")));
-        let path = format!("/api/v1/namespaces/{place}/pods/{name}");
-        let waits = pod["status"]["phase"] == "Pending" && pod["spec"]["nodeName"].is_string();
+        let path = format!("/api/v1/namespaces/{namespace}/pods/{name}");
+        let is_scheduled =
+            pod["status"]["phase"] == "Pending" && pod["spec"]["nodeName"].is_string();
         if pod["metadata"]["deletionTimestamp"].is_string() {
-            let now = format!("{path}?gracePeriodSeconds=0");
-            ask(client, ("DELETE", &now), None).await?;
-        } else if waits {
+            let forced_path = format!("{path}?gracePeriodSeconds=0");
+            api_request(client, "DELETE", &forced_path, None).await?;
+        } else if is_scheduled {
             let ready = json!([{"type": "Ready", "status": "True"}]);
             let status = json!({"status": {"phase": "Running", "conditions": ready}});
-            ask(client, ("PATCH", &format!("{path}/status")), Some(&status)).await?;
+            api_request(client, "PATCH", &format!("{path}/status"), Some(&status)).await?;
         }
     }
     Ok(())

@@ -36,8 +36,8 @@ impl Process {
     /// Starts `binary` and appends its output to `<dir>/<name>.log`.
     pub(crate) fn start<A: AsRef<OsStr>>(
         name: &str,
-        folder: &Path,
-        program: &Path,
+        dir: &Path,
+        binary: &Path,
         arguments: impl IntoIterator<Item = A>,
     ) -> Self {
         let mut command = Command::new("sh");
@@ -46,13 +46,13 @@ impl Process {
             // CPU-bound.
             .env("GOGC", "200")
             .args(["-c", SUPERVISOR, "sh"])
-            .arg(program)
+            .arg(binary)
             .args(arguments);
-        Self::spawn(name, folder, command)
+        Self::spawn(name, dir, command)
     }
 
-    fn spawn(name: &str, folder: &Path, mut command: Command) -> Self {
-        let log = folder.join(format!("{name}.log"));
+    fn spawn(name: &str, dir: &Path, mut command: Command) -> Self {
+        let log = dir.join(format!("{name}.log"));
         let writer = File::options().create(true).append(true).open(&log);
         let writer = writer.unwrap_or_else(|error| panic!("{}: {error}", log.display()));
         let supervisor = command
@@ -85,25 +85,25 @@ impl Process {
     }
 
     /// Returns the exit status, or `None` while the process is running.
-    pub(crate) fn ended(&mut self) -> Option<ExitStatus> {
+    pub(crate) fn exit_status(&mut self) -> Option<ExitStatus> {
         self.supervisor
             .try_wait()
             .expect("the supervisor should be our child")
     }
 
     /// Returns the peak resident memory in KiB, if `/proc` reports it.
-    pub(crate) fn most_memory(&self) -> Option<u64> {
-        self.told("VmHWM:")
+    pub(crate) fn peak_memory(&self) -> Option<u64> {
+        self.status_kib("VmHWM:")
     }
 
     /// Returns the current resident memory in KiB, if `/proc` reports it.
     pub(crate) fn memory(&self) -> Option<u64> {
-        self.told("VmRSS:")
+        self.status_kib("VmRSS:")
     }
 
     /// Returns the CPU time used so far, if `/proc` reports it.
-    pub(crate) fn processor_time(&self) -> Option<Duration> {
-        let hundredths = self.most("stat", |stat| {
+    pub(crate) fn cpu_time(&self) -> Option<Duration> {
+        let hundredths = self.proc_value("stat", |stat| {
             // User and system time are the 12th and 13th fields after the process name.
             let times = stat.rsplit_once(") ")?.1.split(' ').skip(11).take(2);
             times.map(|it| it.parse::<u64>().ok()).sum()
@@ -111,20 +111,21 @@ impl Process {
         Some(Duration::from_millis(hundredths * 10))
     }
 
-    fn told(&self, what: &str) -> Option<u64> {
-        self.most("status", |status| {
-            let most = status.lines().find_map(|line| line.strip_prefix(what));
-            most?.trim().strip_suffix(" kB")?.parse().ok()
+    fn status_kib(&self, key: &str) -> Option<u64> {
+        self.proc_value("status", |status| {
+            let value = status.lines().find_map(|line| line.strip_prefix(key));
+            value?.trim().strip_suffix(" kB")?.parse().ok()
         })
     }
 
     /// Parses a value from a `/proc` file of the process. Takes the maximum over the supervisor's
     /// children, because the other child, a shell, has the smaller value.
-    fn most(&self, file: &str, figure: impl Fn(&str) -> Option<u64>) -> Option<u64> {
+    fn proc_value(&self, file: &str, parse: impl Fn(&str) -> Option<u64>) -> Option<u64> {
         let id = self.supervisor.id();
         let children = std::fs::read_to_string(format!("/proc/{id}/task/{id}/children")).ok()?;
-        let of = |child| figure(&std::fs::read_to_string(format!("/proc/{child}/{file}")).ok()?);
-        children.split_whitespace().filter_map(of).max()
+        let value_of =
+            |child| parse(&std::fs::read_to_string(format!("/proc/{child}/{file}")).ok()?);
+        children.split_whitespace().filter_map(value_of).max()
     }
 
     /// Returns the output logged so far.
@@ -134,16 +135,16 @@ impl Process {
     }
 
     /// Panics with the tail of the log if the process has exited.
-    pub(crate) fn must_run(&mut self) {
-        if let Some(status) = self.ended() {
+    pub(crate) fn assert_running(&mut self) {
+        if let Some(status) = self.exit_status() {
             let log = self.log();
             let lines: Vec<&str> = log.lines().rev().take(15).collect();
-            let end: Vec<&str> = lines.into_iter().rev().collect();
+            let tail: Vec<&str> = lines.into_iter().rev().collect();
             panic!(
                 "{} exited with {status}; tail of {}:\n{}",
                 self.name,
                 self.log.display(),
-                end.join("\n")
+                tail.join("\n")
             );
         }
     }

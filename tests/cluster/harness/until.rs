@@ -5,49 +5,49 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// Default timeout of a wait. It is long because a busy host sometimes stalls.
-pub(crate) const LONGEST: Duration = Duration::from_mins(5);
-const EVERY: Duration = Duration::from_millis(50);
+pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_mins(5);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Polls until `poll` returns `Ok`. Panics with the last error after [`WAIT_TIMEOUT`].
-pub(crate) fn until<T, E: Display>(what: &str, look: impl FnMut() -> Result<T, E>) -> T {
-    within(LONGEST, what, look)
+pub(crate) fn until<T, E: Display>(condition: &str, poll: impl FnMut() -> Result<T, E>) -> T {
+    within(WAIT_TIMEOUT, condition, poll)
 }
 
 /// Like [`until`], but with an explicit timeout.
 pub(crate) fn within<T, E: Display>(
-    longest: Duration,
-    what: &str,
-    mut look: impl FnMut() -> Result<T, E>,
+    timeout: Duration,
+    condition: &str,
+    mut poll: impl FnMut() -> Result<T, E>,
 ) -> T {
-    let begun = Instant::now();
+    let started = Instant::now();
     loop {
-        match look() {
-            Ok(found) => return found,
-            Err(seen) if begun.elapsed() > longest => {
-                panic!("timed out after {longest:?} waiting for: {what}; last result: {seen}")
+        match poll() {
+            Ok(value) => return value,
+            Err(error) if started.elapsed() > timeout => {
+                panic!("timed out after {timeout:?} waiting for: {condition}; last result: {error}")
             }
-            Err(_) => thread::sleep(EVERY),
+            Err(_) => thread::sleep(POLL_INTERVAL),
         }
     }
 }
 
 /// Polls for `duration`, and panics as soon as `poll` returns an error.
-pub(crate) fn stays(span: Duration, mut look: impl FnMut() -> Result<(), String>) {
-    let begun = Instant::now();
-    while begun.elapsed() < span {
-        look().unwrap_or_else(|seen| {
+pub(crate) fn assert_stays(duration: Duration, mut poll: impl FnMut() -> Result<(), String>) {
+    let started = Instant::now();
+    while started.elapsed() < duration {
+        poll().unwrap_or_else(|error| {
             panic!(
-                "condition stopped holding after {:?}: {seen}",
-                begun.elapsed()
+                "condition stopped holding after {:?}: {error}",
+                started.elapsed()
             )
         });
-        thread::sleep(EVERY);
+        thread::sleep(POLL_INTERVAL);
     }
 }
 
 /// Substrings of timeout errors from Go clients, etcd, firebreak and this harness. A retry may
 /// succeed.
-const LATE: [&str; 9] = [
+const TIMEOUT_ERRORS: [&str; 9] = [
     "deadline exceeded",
     "Client.Timeout",
     "TLS handshake timeout",
@@ -61,17 +61,21 @@ const LATE: [&str; 9] = [
 
 /// Whether an error is only a timeout. Failed webhook calls do not count, because tests assert on
 /// them.
-pub(crate) fn is_late(told: &str) -> bool {
-    !told.contains("failed calling webhook") && LATE.iter().any(|it| told.contains(it))
+pub(crate) fn is_timeout(error: &str) -> bool {
+    !error.contains("failed calling webhook") && TIMEOUT_ERRORS.iter().any(|it| error.contains(it))
 }
 
 /// Calls `request` until it returns something other than a timeout, for at most [`WAIT_TIMEOUT`].
-pub(crate) fn patiently<T>(mut ask: impl FnMut() -> Result<T, String>) -> Result<T, String> {
-    let begun = Instant::now();
+pub(crate) fn retry_timeouts<T>(
+    mut request: impl FnMut() -> Result<T, String>,
+) -> Result<T, String> {
+    let started = Instant::now();
     loop {
-        match ask() {
-            Err(told) if is_late(&told) && begun.elapsed() < LONGEST => thread::sleep(EVERY),
-            answer => return answer,
+        match request() {
+            Err(error) if is_timeout(&error) && started.elapsed() < WAIT_TIMEOUT => {
+                thread::sleep(POLL_INTERVAL)
+            }
+            result => return result,
         }
     }
 }

@@ -5,66 +5,66 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use firebreak::cli::inputs::manifest::Reader;
-use firebreak::tls::Throwaway;
+use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::tls::EphemeralCa;
 use firebreak::webhook::handlers;
-use firebreak::webhook::handlers::Guard;
-use firebreak::webhook::listener::{Bounds, Listener, Phase};
+use firebreak::webhook::handlers::ValidatingWebhook;
+use firebreak::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
 use serde_json::{Value, json};
 use tokio::sync::watch;
 
 use super::balancer::{Backend, Balancer};
-use super::{Bed, access};
+use super::{TestCluster, access};
 
 /// Host name for which the API server verifies the webhook's certificate.
 pub(crate) const HOST: &str = "firebreak.firebreak.svc";
 
 /// Start of the warning that the guard returns when there is no policy.
-pub(crate) const UNPROTECTED: &str = "no BlastRadiusPolicy is in effect";
+pub(crate) const NO_POLICY_WARNING: &str = "no BlastRadiusPolicy is in effect";
 
 /// Largest `timeoutSeconds` that the API server accepts for a webhook.
-const LONGEST: u64 = 30;
+const MAX_TIMEOUT_SECONDS: u64 = 30;
 
 /// A guard in this process, behind a balancer.
-pub(crate) struct StandIn {
+pub(crate) struct InProcessGuard {
     pub(crate) balancer: Balancer,
     /// CA of the serving certificate, in PEM.
-    pub(crate) authority: String,
+    pub(crate) ca: String,
     /// Dropping this stops the server.
-    _phase: watch::Sender<Phase>,
+    _phase: watch::Sender<ListenerPhase>,
 }
 
 /// Webhook configurations that are deleted on drop.
-pub(crate) struct Registered<'a> {
-    bed: &'a Bed,
+pub(crate) struct WebhookRegistration<'a> {
+    cluster: &'a TestCluster,
     configurations: Vec<Value>,
 }
 
-impl Bed {
+impl TestCluster {
     /// Serves a guard that the test has configured, in this process.
-    pub(crate) fn stand_in(&self, guard: Guard) -> StandIn {
-        let certificate = Throwaway::new(&[HOST]).expect("the certificate should be generated");
-        let live = Some(Arc::clone(&certificate.live));
-        let bounds = Bounds {
+    pub(crate) fn start_in_process_guard(&self, guard: ValidatingWebhook) -> InProcessGuard {
+        let certificate = EphemeralCa::new(&[HOST]).expect("the certificate should be generated");
+        let serving_cert = Some(Arc::clone(&certificate.live));
+        let bounds = ConnectionLimits {
             handshake: Duration::from_mins(1),
-            ..Bounds::default()
+            ..ConnectionLimits::default()
         };
         let webhook =
-            Listener::bind("127.0.0.1:0", live, bounds).expect("the listener should bind");
+            Listener::bind("127.0.0.1:0", serving_cert, bounds).expect("the listener should bind");
         let address = webhook
             .address()
             .expect("the listener should have an address");
-        let (phase, phases) = watch::channel(Phase::Serving);
-        let routes = handlers::router(Arc::new(guard));
+        let (phase, phases) = watch::channel(ListenerPhase::Serving);
+        let routes = handlers::validate_router(Arc::new(guard));
         self.runtime
             .spawn(webhook.serve(routes, phases, Duration::ZERO));
         let backend = Backend {
             address,
             probe: None,
         };
-        StandIn {
+        InProcessGuard {
             balancer: Balancer::new(vec![backend]),
-            authority: certificate.authority,
+            ca: certificate.authority,
             _phase: phase,
         }
     }
@@ -76,9 +76,9 @@ impl Bed {
         &self,
         configurations: Vec<Value>,
         port: u16,
-        authority: Option<&str>,
-    ) -> Registered<'_> {
-        self.namespace("firebreak");
+        ca: Option<&str>,
+    ) -> WebhookRegistration<'_> {
+        self.ensure_namespace("firebreak");
         self.apply(service().to_string());
         let mut configurations = configurations;
         for configuration in &mut configurations {
@@ -86,34 +86,34 @@ impl Bed {
                 // Give fail-closed webhooks the maximum timeout, so that a busy host causes no
                 // denials.
                 if webhook["failurePolicy"] == "Fail" {
-                    webhook["timeoutSeconds"] = json!(LONGEST);
+                    webhook["timeoutSeconds"] = json!(MAX_TIMEOUT_SECONDS);
                 }
                 let client = &mut webhook["clientConfig"];
                 client["service"]["port"] = json!(port);
-                if let Some(authority) = authority {
-                    client["caBundle"] = access::base64(authority).into();
+                if let Some(ca) = ca {
+                    client["caBundle"] = access::base64(ca).into();
                 }
             }
         }
-        let registered = Registered {
-            bed: self,
+        let registration = WebhookRegistration {
+            cluster: self,
             configurations,
         };
-        registered.again();
-        registered.in_force();
-        registered
+        registration.reapply();
+        registration.wait_in_effect();
+        registration
     }
 }
 
-impl Registered<'_> {
+impl WebhookRegistration<'_> {
     /// Applies the configurations again.
-    pub(crate) fn again(&self) {
-        self.bed.apply_all(self.configurations.iter().cloned());
+    pub(crate) fn reapply(&self) {
+        self.cluster.apply_all(self.configurations.iter().cloned());
     }
 
     /// Waits until the API server calls the webhook. It picks up a configuration with a delay, and
     /// does not report when it has.
-    fn in_force(&self) {
+    fn wait_in_effect(&self) {
         let probe = json!({
             "apiVersion": "chaos-mesh.org/v1alpha1",
             "kind": "PodChaos",
@@ -122,15 +122,19 @@ impl Registered<'_> {
         });
         super::until("the API server calls the webhook", || {
             let create = ["create", "--dry-run=server", "-f", "-"];
-            let ended = self.bed.kubectl(&create).input(probe.to_string()).run();
-            let told = ended.told();
-            let asked = told.contains("firebreak") || told.contains(UNPROTECTED);
-            if asked { Ok(()) } else { Err(ended.told()) }
+            let output = self.cluster.kubectl(&create).input(probe.to_string()).run();
+            let text = output.describe();
+            let was_called = text.contains("firebreak") || text.contains(NO_POLICY_WARNING);
+            if was_called {
+                Ok(())
+            } else {
+                Err(output.describe())
+            }
         });
     }
 }
 
-impl Drop for Registered<'_> {
+impl Drop for WebhookRegistration<'_> {
     fn drop(&mut self) {
         for configuration in &self.configurations {
             let name = configuration["metadata"]["name"].as_str();
@@ -139,9 +143,9 @@ impl Drop for Registered<'_> {
                 .as_str()
                 .expect("the configuration should have a kind");
             let delete = ["delete", "--ignore-not-found", kind, name];
-            let ended = self.bed.kubectl(&delete).run();
-            if ended.code != Some(0) {
-                println!("{}", ended.told());
+            let output = self.cluster.kubectl(&delete).run();
+            if output.code != Some(0) {
+                println!("{}", output.describe());
             }
         }
     }
@@ -159,12 +163,12 @@ fn service() -> Value {
 }
 
 /// Reads shipped webhook configurations from `manifests/`.
-pub(crate) fn registrations(file: &str) -> Vec<Value> {
+pub(crate) fn webhook_configurations(file: &str) -> Vec<Value> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("manifests")
         .join(file);
     let text = std::fs::read_to_string(&path).expect("the manifest should be readable");
-    let reading = Reader::default().read_text(file, &text);
+    let reading = ManifestReader::default().read_text(file, &text);
     assert!(reading.failures.is_empty(), "{:?}", reading.failures);
     let objects = reading.manifests.into_iter();
     objects
@@ -174,13 +178,13 @@ pub(crate) fn registrations(file: &str) -> Vec<Value> {
 
 /// Like [`webhook_configurations`], but with the maximum timeout on every webhook. For tests that
 /// need every verdict, including those of fail-open webhooks.
-pub(crate) fn patient(file: &str) -> Vec<Value> {
-    let mut all = registrations(file);
-    let webhooks = all
+pub(crate) fn with_max_timeouts(file: &str) -> Vec<Value> {
+    let mut configurations = webhook_configurations(file);
+    let webhooks = configurations
         .iter_mut()
         .filter_map(|it| it["webhooks"].as_array_mut());
     for webhook in webhooks.flatten() {
-        webhook["timeoutSeconds"] = json!(LONGEST);
+        webhook["timeoutSeconds"] = json!(MAX_TIMEOUT_SECONDS);
     }
-    all
+    configurations
 }

@@ -8,10 +8,10 @@ use kube::core::GroupVersionKind;
 use kube::discovery::{ApiCapabilities, ApiResource, Scope, pinned_kind, verbs};
 use serde_json::{Value, json};
 
-use super::{Bed, until};
+use super::{TestCluster, until};
 
 /// Metadata fields that were set by the API server of the recording.
-const RECORDED: [&str; 6] = [
+const SERVER_FIELDS: [&str; 6] = [
     "creationTimestamp",
     "generation",
     "managedFields",
@@ -25,71 +25,72 @@ type Key = (String, String, String, String);
 
 struct Loader {
     client: kube::Client,
-    served: BTreeMap<(String, String), (ApiResource, ApiCapabilities)>,
+    resources: BTreeMap<(String, String), (ApiResource, ApiCapabilities)>,
     uids: BTreeMap<Key, String>,
 }
 
-impl Bed {
+impl TestCluster {
     /// Creates the objects, owners before their dependents, and then writes their statuses.
-    pub(crate) fn load(&self, objects: &[Value]) {
+    pub(crate) fn load_world(&self, objects: &[Value]) {
         let mut loader = Loader {
             client: self.admin_client(),
-            served: BTreeMap::new(),
+            resources: BTreeMap::new(),
             uids: BTreeMap::new(),
         };
         let mut objects: Vec<Value> = objects.to_vec();
-        let whole = objects.clone();
-        objects.sort_by_key(|object| rank(object, &whole));
+        let all = objects.clone();
+        objects.sort_by_key(|object| creation_order(object, &all));
         // Controllers would otherwise reconcile the partly loaded state.
         self.control_plane.kill("kube-controller-manager");
         for object in &objects {
-            let ready = shaped(object, &whole);
-            self.wait(loader.create(ready));
+            let adapted = adapt(object, &all);
+            self.block_on(loader.create(adapted));
         }
         for object in objects.iter().filter(|object| object["status"].is_object()) {
             if kind(object) == "Pod" {
-                self.started(object);
+                self.wait_pod_started(object);
             }
-            self.wait(loader.status(object));
+            self.block_on(loader.write_status(object));
         }
         self.control_plane.launch("kube-controller-manager");
     }
 
     /// Deletes the namespaces of these objects. Built-in namespaces are kept, but the workloads in
     /// `default` and `kube-system` are deleted.
-    pub(crate) fn forget_world(&self, objects: &[Value]) {
+    pub(crate) fn delete_world(&self, objects: &[Value]) {
         let mut delete = vec!["delete", "--ignore-not-found", "--timeout=5m"];
-        let whole = |name: &&str| *name != "default" && !name.starts_with("kube-");
+        let is_deletable = |name: &&str| *name != "default" && !name.starts_with("kube-");
         let names = objects.iter().filter(|object| kind(object) == "Namespace");
         let names: Vec<String> = names.map(|it| text(&it["metadata"]["name"])).collect();
         let arguments: Vec<String> = names
             .iter()
             .map(String::as_str)
-            .filter(whole)
+            .filter(is_deletable)
             .map(|name| format!("namespace/{name}"))
             .collect();
         delete.extend(arguments.iter().map(String::as_str));
         self.kubectl(&delete).succeeds();
-        for place in ["default", "kube-system"] {
-            let place = format!("--namespace={place}");
+        for namespace in ["default", "kube-system"] {
+            let namespace = format!("--namespace={namespace}");
             let kinds = "statefulset,deployment,replicaset,daemonset,cronjob,job,pod,poddisruptionbudget,persistentvolumeclaim";
-            self.kubectl(&["delete", kinds, "--all", &place]).succeeds();
+            self.kubectl(&["delete", kinds, "--all", &namespace])
+                .succeeds();
         }
     }
 
     /// Waits until KWOK has written a pod's status, so that the recorded status can replace it.
-    fn started(&self, pod: &Value) {
+    fn wait_pod_started(&self, pod: &Value) {
         let name = text(&pod["metadata"]["name"]);
         let path = format!("/api/v1/namespaces/{}/pods/{name}", namespace(pod));
         // A pod on the host network has no IP address of its own.
-        let told = match pod["spec"]["hostNetwork"].as_bool() {
+        let field = match pod["spec"]["hostNetwork"].as_bool() {
             Some(true) => "phase",
             Some(false) | None => "podIP",
         };
-        until(&format!("pod {name} has status.{told}"), || {
-            let now = self.get(&path);
-            if ["", "Pending"].contains(&text(&now["status"][told]).as_str()) {
-                Err(now["status"].to_string())
+        until(&format!("pod {name} has status.{field}"), || {
+            let current = self.get(&path);
+            if ["", "Pending"].contains(&text(&current["status"][field]).as_str()) {
+                Err(current["status"].to_string())
             } else {
                 Ok(())
             }
@@ -100,18 +101,18 @@ impl Bed {
 impl Loader {
     async fn create(&mut self, mut object: Value) {
         let owners = object["metadata"]["ownerReferences"].take();
-        let place = namespace(&object);
+        let owner_namespace = namespace(&object);
         let owners = owners.as_array().into_iter().flatten();
-        let owned: Vec<Value> = owners
-            .filter_map(|owner| self.owner(owner, &place))
+        let references: Vec<Value> = owners
+            .filter_map(|owner| self.remap_owner(owner, &owner_namespace))
             .collect();
-        if owned.is_empty() {
+        if references.is_empty() {
             object["metadata"]
                 .as_object_mut()
                 .expect("metadata")
                 .remove("ownerReferences");
         } else {
-            object["metadata"]["ownerReferences"] = owned.into();
+            object["metadata"]["ownerReferences"] = references.into();
         }
         let api = self.api(&object).await;
         let name = text(&object["metadata"]["name"]);
@@ -124,45 +125,49 @@ impl Loader {
 
     /// Returns the owner reference with the UID in this cluster. Returns `None` if the owner was
     /// not recorded, because the garbage collector would treat it as deleted.
-    fn owner(&self, owner: &Value, place: &str) -> Option<Value> {
+    fn remap_owner(&self, owner: &Value, owner_namespace: &str) -> Option<Value> {
         let group = group(&text(&owner["apiVersion"]));
-        let named = |place: &str| {
+        let uid_in = |owner_namespace: &str| {
             let name = text(&owner["name"]);
-            self.uids
-                .get(&(group.clone(), text(&owner["kind"]), place.to_owned(), name))
+            self.uids.get(&(
+                group.clone(),
+                text(&owner["kind"]),
+                owner_namespace.to_owned(),
+                name,
+            ))
         };
-        let uid = named(place).or_else(|| named(""))?;
+        let uid = uid_in(owner_namespace).or_else(|| uid_in(""))?;
         let mut owner = owner.clone();
         owner["uid"] = json!(uid);
         Some(owner)
     }
 
-    async fn status(&mut self, object: &Value) {
+    async fn write_status(&mut self, object: &Value) {
         let api = self.api(object).await;
         let name = text(&object["metadata"]["name"]);
-        let patch = Patch::Merge(json!({"status": whole(&object["status"])}));
+        let patch = Patch::Merge(json!({"status": complete_status(&object["status"])}));
         let params = PatchParams::default();
-        let capabilities = &self.served[&self::served(object)].1;
+        let capabilities = &self.resources[&self::type_key(object)].1;
         let has_status = |(resource, _): &(ApiResource, _)| resource.plural == "status";
-        let done = if capabilities.subresources.iter().any(has_status) {
+        let patched = if capabilities.subresources.iter().any(has_status) {
             api.patch_status(&name, &params, &patch).await
         } else {
             api.patch(&name, &params, &patch).await
         };
-        done.unwrap_or_else(|error| panic!("failed to write the status of {name}: {error}"));
+        patched.unwrap_or_else(|error| panic!("failed to write the status of {name}: {error}"));
     }
 
     async fn api(&mut self, object: &Value) -> Api<DynamicObject> {
-        let (api_version, kind) = served(object);
+        let (api_version, kind) = type_key(object);
         let (group, version) = api_version.rsplit_once('/').unwrap_or(("", &api_version));
         let kind = GroupVersionKind::gvk(group, version, &kind);
-        if !self.served.contains_key(&served(object)) {
-            let found = pinned_kind(&self.client, &kind).await;
-            let found = found.unwrap_or_else(|error| panic!("{kind:?}: {error}"));
-            assert!(found.1.supports_operation(verbs::PATCH), "{kind:?}");
-            self.served.insert(served(object), found);
+        if !self.resources.contains_key(&type_key(object)) {
+            let discovered = pinned_kind(&self.client, &kind).await;
+            let discovered = discovered.unwrap_or_else(|error| panic!("{kind:?}: {error}"));
+            assert!(discovered.1.supports_operation(verbs::PATCH), "{kind:?}");
+            self.resources.insert(type_key(object), discovered);
         }
-        let (resource, capabilities) = &self.served[&served(object)];
+        let (resource, capabilities) = &self.resources[&type_key(object)];
         match capabilities.scope {
             Scope::Cluster => Api::all_with(self.client.clone(), resource),
             Scope::Namespaced => {
@@ -173,23 +178,23 @@ impl Loader {
 }
 
 /// Returns the creation order: namespaces, nodes, objects without an owner, then their dependents.
-fn rank(object: &Value, all: &[Value]) -> usize {
+fn creation_order(object: &Value, all: &[Value]) -> usize {
     match kind(object).as_str() {
         "Namespace" => 0,
         "Node" => 1,
-        _ => 2 + depth(object, all, 0),
+        _ => 2 + owner_depth(object, all, 0),
     }
 }
 
 /// Returns the length of an object's owner chain.
-fn depth(object: &Value, all: &[Value], so_far: usize) -> usize {
-    match owner(object, all) {
-        Some(owner) if so_far < 5 => depth(owner, all, so_far + 1),
-        _ => so_far,
+fn owner_depth(object: &Value, all: &[Value], level: usize) -> usize {
+    match find_owner(object, all) {
+        Some(owner) if level < 5 => owner_depth(owner, all, level + 1),
+        _ => level,
     }
 }
 
-fn owner<'a>(object: &Value, all: &'a [Value]) -> Option<&'a Value> {
+fn find_owner<'a>(object: &Value, all: &'a [Value]) -> Option<&'a Value> {
     let reference = object["metadata"]["ownerReferences"].get(0)?;
     all.iter().find(|other| {
         kind(other) == text(&reference["kind"])
@@ -200,10 +205,10 @@ fn owner<'a>(object: &Value, all: &'a [Value]) -> Option<&'a Value> {
 
 /// Adapts a recorded object so that this API server and its controllers accept it, without changing
 /// its meaning.
-fn shaped(object: &Value, all: &[Value]) -> Value {
+fn adapt(object: &Value, all: &[Value]) -> Value {
     let mut object = object.clone();
     let metadata = object["metadata"].as_object_mut().expect("metadata");
-    metadata.retain(|field, _| !RECORDED.contains(&field.as_str()));
+    metadata.retain(|field, _| !SERVER_FIELDS.contains(&field.as_str()));
     object
         .as_object_mut()
         .expect("the manifest should be an object")
@@ -211,11 +216,12 @@ fn shaped(object: &Value, all: &[Value]) -> Value {
     match kind(&object).as_str() {
         // Handwritten recordings omit the template of a ReplicaSet.
         "ReplicaSet" if object["spec"]["template"].is_null() => {
-            if let Some(deployment) = owner(&object, all) {
+            if let Some(deployment) = find_owner(&object, all) {
                 let mut template = deployment["spec"]["template"].clone();
                 let labels = object["spec"]["selector"]["matchLabels"].as_object();
-                let own = template["metadata"]["labels"].as_object_mut();
-                own.expect("labels")
+                let template_labels = template["metadata"]["labels"].as_object_mut();
+                template_labels
+                    .expect("labels")
                     .extend(labels.cloned().unwrap_or_default());
                 object["spec"]["template"] = template;
             }
@@ -243,7 +249,7 @@ fn shaped(object: &Value, all: &[Value]) -> Value {
 }
 
 /// Adds the condition fields that CRDs require and handwritten recordings omit.
-fn whole(status: &Value) -> Value {
+fn complete_status(status: &Value) -> Value {
     let mut status = status.clone();
     let conditions = status["conditions"].as_array_mut().into_iter().flatten();
     for condition in conditions.filter_map(Value::as_object_mut) {
@@ -255,17 +261,17 @@ fn whole(status: &Value) -> Value {
     status
 }
 
-fn served(object: &Value) -> (String, String) {
+fn type_key(object: &Value) -> (String, String) {
     (text(&object["apiVersion"]), kind(object))
 }
 
 fn key(object: &Value) -> Key {
     let name = text(&object["metadata"]["name"]);
-    let place = text(&object["metadata"]["namespace"]);
+    let namespace = text(&object["metadata"]["namespace"]);
     (
         group(&text(&object["apiVersion"])),
         kind(object),
-        place,
+        namespace,
         name,
     )
 }

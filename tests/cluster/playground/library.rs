@@ -11,27 +11,27 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 
 use super::of_kind;
-use crate::harness::Bed;
-use crate::support::runs::{LONGEST, recovery, text};
+use crate::harness::TestCluster;
+use crate::support::runs::{RUN_TIMEOUT, recovery, text};
 
 /// Number of experiments in the library.
 const SCENARIOS: usize = 69;
 /// Number of dry runs that run sequentially in one lane. Running all at once causes timeouts on a
 /// small host.
-const TRIED_IN_A_ROW: usize = 3;
+const DRY_RUNS_PER_LANE: usize = 3;
 /// Time after which a lane with a failure skips its remaining experiments, each of which could run
 /// into its timeout.
-const PATIENCE: Duration = Duration::from_mins(2);
-const LOOK: Duration = Duration::from_millis(500);
+const FAILED_LANE_TIMEOUT: Duration = Duration::from_mins(2);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// Duration of faults in this test.
-const LASTS: &str = "10s";
+const FAULT_DURATION: &str = "10s";
 /// Label that names an experiment's database engine. `ANY` is its value for experiments that apply
 /// to any engine.
-const ENGINE: &str = "firebreak.dev/engine";
+const ENGINE_LABEL: &str = "firebreak.dev/engine";
 const ANY: &str = "Any";
 
 /// Shortens the durations of an experiment to seconds.
-pub(super) fn hurried(mut experiment: Value) -> Value {
+pub(super) fn shorten(mut experiment: Value) -> Value {
     let spec = &mut experiment["spec"];
     spec["preflight"]["stableFor"] = json!("1s");
     for (field, value) in recovery("1s").as_object().into_iter().flatten() {
@@ -39,7 +39,7 @@ pub(super) fn hurried(mut experiment: Value) -> Value {
     }
     for fault in ["/template/spec", "/native/drain", "/native/partition"] {
         if let Some(duration) = spec.pointer_mut(&format!("{fault}/duration")) {
-            *duration = json!(LASTS);
+            *duration = json!(FAULT_DURATION);
         }
     }
     let variables = spec.pointer_mut("/template/spec/experiments/0/spec/components/env");
@@ -48,7 +48,7 @@ pub(super) fn hurried(mut experiment: Value) -> Value {
         .into_iter()
         .flatten();
     for variable in variables.filter(|it| text(it, "/name") == "TOTAL_CHAOS_DURATION") {
-        variable["value"] = json!(LASTS.trim_end_matches('s'));
+        variable["value"] = json!(FAULT_DURATION.trim_end_matches('s'));
     }
     experiment
 }
@@ -57,110 +57,116 @@ pub(super) fn hurried(mut experiment: Value) -> Value {
 type Entry<'e> = (&'e Value, bool);
 
 /// Asserts that each experiment ends as its file declares: denied, or injected and recovered.
-pub(super) fn does_as_it_says(bed: &Bed, experiments: &[Value]) {
-    let all_whole = std::env::var("FIREBREAK_LIBRARY").is_ok_and(|it| it == "whole");
-    let mut done = BTreeSet::new();
+pub(super) fn assert_declared_outcomes(cluster: &TestCluster, experiments: &[Value]) {
+    let all_full = std::env::var("FIREBREAK_LIBRARY").is_ok_and(|it| it == "whole");
+    let mut mechanisms = BTreeSet::new();
     let jobs = of_kind("Job");
     let library = experiments.iter().chain(&jobs);
-    let library = library.filter(|it| !expected(it).is_empty());
-    let (whole, tried): (Vec<&Value>, Vec<&Value>) = library.partition(|it| {
-        let is_first = !expected(it).starts_with("Deny") && done.insert(does(it));
-        all_whole || is_first || it["kind"] == "Job"
+    let library = library.filter(|it| !expected_verdict(it).is_empty());
+    let (full_runs, dry_runs): (Vec<&Value>, Vec<&Value>) = library.partition(|it| {
+        let is_first =
+            !expected_verdict(it).starts_with("Deny") && mechanisms.insert(mechanism(it));
+        all_full || is_first || it["kind"] == "Job"
     });
-    assert_eq!(whole.len() + tried.len(), SCENARIOS);
-    let tried: Vec<Entry> = tried.into_iter().map(|it| (it, true)).collect();
-    let mut wrong = beside_each_other(bed, tried.chunks(TRIED_IN_A_ROW).map(<[Entry]>::to_vec));
+    assert_eq!(full_runs.len() + dry_runs.len(), SCENARIOS);
+    let dry_runs: Vec<Entry> = dry_runs.into_iter().map(|it| (it, true)).collect();
+    let mut failures = run_lanes(
+        cluster,
+        dry_runs.chunks(DRY_RUNS_PER_LANE).map(<[Entry]>::to_vec),
+    );
     let mut lanes: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
-    for experiment in whole {
-        let engine = experiment["metadata"]["labels"][ENGINE].as_str();
+    for experiment in full_runs {
+        let engine = experiment["metadata"]["labels"][ENGINE_LABEL].as_str();
         let lane = lanes.entry(engine.unwrap_or(ANY)).or_default();
         lane.push((experiment, false));
     }
     // These may overlap with any other lane, and a fault that ends before the guard observes it
     // keeps its reservation for a while.
-    wrong.extend(beside_each_other(bed, lanes.remove(ANY)));
-    if wrong.is_empty() {
-        wrong = beside_each_other(bed, lanes.into_values());
+    failures.extend(run_lanes(cluster, lanes.remove(ANY)));
+    if failures.is_empty() {
+        failures = run_lanes(cluster, lanes.into_values());
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// Runs lanes concurrently, each in order, and returns their failures.
-fn beside_each_other<'e>(
-    bed: &Bed,
+fn run_lanes<'e>(
+    cluster: &TestCluster,
     lanes: impl IntoIterator<Item = Vec<Entry<'e>>>,
 ) -> Vec<String> {
     thread::scope(|scope| {
         let lanes = lanes.into_iter();
-        let each = lanes.map(|lane| scope.spawn(|| wrong_of(bed, lane)));
-        let each: Vec<_> = each.collect();
-        let each = each.into_iter();
-        each.flat_map(|it| it.join().expect("the lane should not panic"))
+        let handles = lanes.map(|lane| scope.spawn(|| run_lane(cluster, lane)));
+        let handles: Vec<_> = handles.collect();
+        let handles = handles.into_iter();
+        handles
+            .flat_map(|it| it.join().expect("the lane should not panic"))
             .collect()
     })
 }
 
 /// Runs one lane and returns its failures. After a failure, stops once [`FAILED_LANE_TIMEOUT`] has
 /// passed.
-fn wrong_of(bed: &Bed, lane: Vec<Entry<'_>>) -> Vec<String> {
-    let (begun, mut all) = (Instant::now(), Vec::new());
+fn run_lane(cluster: &TestCluster, lane: Vec<Entry<'_>>) -> Vec<String> {
+    let (started, mut failures) = (Instant::now(), Vec::new());
     for entry in lane {
-        if !all.is_empty() && begun.elapsed() > PATIENCE {
+        if !failures.is_empty() && started.elapsed() > FAILED_LANE_TIMEOUT {
             break;
         }
-        all.extend(wrong(bed, entry));
+        failures.extend(check_outcome(cluster, entry));
     }
-    all
+    failures
 }
 
 /// Returns the injection mechanism: the kind of a chaos object, or a native fault.
-fn does(experiment: &Value) -> String {
+fn mechanism(experiment: &Value) -> String {
     let native = experiment["spec"]["native"]
         .as_object()
         .into_iter()
         .flatten();
-    let native: Vec<&str> = native.map(|(what, _)| what.as_str()).collect();
+    let native: Vec<&str> = native.map(|(fault, _)| fault.as_str()).collect();
     text(experiment, "/spec/template/kind").to_owned() + &native.concat()
 }
 
 /// Returns the verdict that a library experiment declares, or an empty string for other
 /// experiments.
-fn expected(experiment: &Value) -> &str {
+fn expected_verdict(experiment: &Value) -> &str {
     let expects = &experiment["metadata"]["annotations"]["firebreak.dev/expects"];
     expects.as_str().unwrap_or_default()
 }
 
 /// Runs an experiment, and describes the outcome if it is not the declared one.
-fn wrong(bed: &Bed, (experiment, only_tried): Entry<'_>) -> Option<String> {
+fn check_outcome(cluster: &TestCluster, (experiment, dry_run): Entry<'_>) -> Option<String> {
     let name = text(experiment, "/metadata/name");
-    let expects = expected(experiment);
-    let became = match text(experiment, "/kind") {
-        "Job" => job(bed, experiment),
-        _ => run(bed, experiment, only_tried),
+    let expects = expected_verdict(experiment);
+    let outcome = match text(experiment, "/kind") {
+        "Job" => run_job(cluster, experiment),
+        _ => run_experiment(cluster, experiment, dry_run),
     };
     let denied = expects.starts_with("Deny");
-    let right = if denied { "Denied" } else { "Passed" };
-    (!became.starts_with(right)).then(|| format!("{name}, expected {expects}: {became}"))
+    let expected_prefix = if denied { "Denied" } else { "Passed" };
+    (!outcome.starts_with(expected_prefix))
+        .then(|| format!("{name}, expected {expects}: {outcome}"))
 }
 
 /// Creates a run of an experiment and returns its outcome.
-fn run(bed: &Bed, experiment: &Value, only_tried: bool) -> String {
+fn run_experiment(cluster: &TestCluster, experiment: &Value, dry_run: bool) -> String {
     let metadata = &experiment["metadata"];
-    let (place, name) = (text(metadata, "/namespace"), text(metadata, "/name"));
+    let (namespace, name) = (text(metadata, "/namespace"), text(metadata, "/name"));
     let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
-        "metadata": {"name": name, "namespace": place},
-        "spec": {"experiment": name, "approvedBy": "test user", "dryRun": only_tried}});
-    if let Err(why) = bed.create(&run, "experimentruns") {
-        return why;
+        "metadata": {"name": name, "namespace": namespace},
+        "spec": {"experiment": name, "approvedBy": "test user", "dryRun": dry_run}});
+    if let Err(error) = cluster.create(&run, "experimentruns") {
+        return error;
     }
-    let path = format!("/apis/firebreak.dev/v1alpha1/namespaces/{place}/experimentruns/{name}");
-    let run = looked_at(bed, &path, |it| {
+    let path = format!("/apis/firebreak.dev/v1alpha1/namespaces/{namespace}/experimentruns/{name}");
+    let run = poll_until(cluster, &path, |it| {
         text(it, "/status/phase") == "Closed" && it["metadata"]["finalizers"].is_null()
     });
     let [outcome, reason, message] =
         ["outcome", "reason", "message"].map(|it| text(&run["status"], &format!("/{it}")));
     let outcome = match reason {
-        "DryRun" if only_tried => "Passed",
+        "DryRun" if dry_run => "Passed",
         // The run is skipped in both cases.
         "Denied" | "WouldBreachMinimum" => "Denied",
         _ => outcome,
@@ -169,20 +175,20 @@ fn run(bed: &Bed, experiment: &Value, only_tried: bool) -> String {
 }
 
 /// Creates a Job, which its file declares as suspended, resumes it, and returns its outcome.
-fn job(bed: &Bed, job: &Value) -> String {
-    if let Err(why) = bed.create(job, "jobs") {
-        return format!("Denied: {why}");
+fn run_job(cluster: &TestCluster, job: &Value) -> String {
+    if let Err(error) = cluster.create(job, "jobs") {
+        return format!("Denied: {error}");
     }
     let metadata = &job["metadata"];
-    let (place, name) = (text(metadata, "/namespace"), text(metadata, "/name"));
-    let path = format!("/apis/batch/v1/namespaces/{place}/jobs/{name}");
-    let begun = bed.request(("PATCH", &path), Some(&json!({"spec": {"suspend": false}})));
-    if let Err(why) = begun {
-        return format!("Denied: {why}");
+    let (namespace, name) = (text(metadata, "/namespace"), text(metadata, "/name"));
+    let path = format!("/apis/batch/v1/namespaces/{namespace}/jobs/{name}");
+    let resumed = cluster.request("PATCH", &path, Some(&json!({"spec": {"suspend": false}})));
+    if let Err(error) = resumed {
+        return format!("Denied: {error}");
     }
-    let done = looked_at(bed, &path, |it| it["status"]["succeeded"] == 1);
+    let done = poll_until(cluster, &path, |it| it["status"]["succeeded"] == 1);
     let deletion = json!({"propagationPolicy": "Background"});
-    let deleted = bed.request(("DELETE", &path), Some(&deletion));
+    let deleted = cluster.request("DELETE", &path, Some(&deletion));
     if done["status"]["succeeded"] == 1 && deleted.is_ok() {
         "Passed".to_owned()
     } else {
@@ -191,13 +197,13 @@ fn job(bed: &Bed, job: &Value) -> String {
 }
 
 /// Polls the object at `path` until `is_done` or a timeout, and returns its last state.
-fn looked_at(bed: &Bed, path: &str, is_over: impl Fn(&Value) -> bool) -> Value {
-    let begun = Instant::now();
+fn poll_until(cluster: &TestCluster, path: &str, is_done: impl Fn(&Value) -> bool) -> Value {
+    let started = Instant::now();
     loop {
-        let object = bed.get(path);
-        if is_over(&object) || begun.elapsed() > LONGEST {
+        let object = cluster.get(path);
+        if is_done(&object) || started.elapsed() > RUN_TIMEOUT {
             return object;
         }
-        thread::sleep(LOOK);
+        thread::sleep(POLL_INTERVAL);
     }
 }

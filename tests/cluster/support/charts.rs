@@ -2,14 +2,14 @@
 
 use serde_json::{Value, json};
 
-use crate::harness::{Bed, until};
+use crate::harness::{TestCluster, until};
 
 const TABLE: &str = include_str!("../../data/controllers/rbac.tsv");
 const RBAC: &str = "rbac.authorization.k8s.io";
 
 /// A ServiceAccount and a client that uses its token. Dropping it removes its roles.
 pub(crate) struct Account<'a> {
-    bed: &'a Bed,
+    cluster: &'a TestCluster,
     pub(crate) user: String,
     pub(crate) client: kube::Client,
     rbac: Vec<Value>,
@@ -17,23 +17,23 @@ pub(crate) struct Account<'a> {
 
 impl<'a> Account<'a> {
     /// Creates the ServiceAccount of a chart's controller.
-    pub(crate) fn of_chart(bed: &'a Bed, chart: &str) -> Self {
+    pub(crate) fn of_chart(cluster: &'a TestCluster, chart: &str) -> Self {
         let rows = TABLE.lines().map(|it| it.split('\t').collect::<Vec<_>>());
         let rows: Vec<_> = rows.filter(|row| row[0] == chart).collect();
         let grants: Vec<_> = rows.iter().map(|it| [it[2], it[3], it[4]]).collect();
-        Self::new(bed, rows[0][1], &grants)
+        Self::new(cluster, rows[0][1], &grants)
     }
 
     /// Creates `namespace/name`. A grant is a scope (`cluster` or a namespace), `resource.group`, and verbs.
-    pub(crate) fn new(bed: &'a Bed, account: &str, grants: &[[&str; 3]]) -> Self {
+    pub(crate) fn new(cluster: &'a TestCluster, account: &str, grants: &[[&str; 3]]) -> Self {
         let (namespace, name) = account.split_once('/').unwrap();
-        let client = bed.client(&bed.account(namespace, name));
+        let client = cluster.client(&cluster.service_account_kubeconfig(namespace, name));
         let user = format!("system:serviceaccount:{namespace}:{name}");
         let role = |(index, grant)| role(&format!("{namespace}-{name}-{index}"), grant, &user);
         let rbac: Vec<Value> = grants.iter().enumerate().flat_map(role).collect();
-        bed.apply_all(rbac.iter().cloned());
+        cluster.apply_all(rbac.iter().cloned());
         let account = Self {
-            bed,
+            cluster,
             user,
             client,
             rbac,
@@ -51,8 +51,8 @@ impl<'a> Account<'a> {
         path: &str,
         body: Option<&Value>,
     ) -> Result<Value, String> {
-        let request = crate::harness::ask(&self.client, (method, path), body);
-        self.bed.wait(request)
+        let request = crate::harness::api_request(&self.client, method, path, body);
+        self.cluster.block_on(request)
     }
 
     /// Waits until the API server's authorizer has seen a grant.
@@ -64,7 +64,7 @@ impl<'a> Account<'a> {
             "group": group, "resource": resource, "subresource": subresource}}});
         let path = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
         until("the role is in effect", || {
-            let status = self.bed.request(("POST", path), Some(&review))?["status"].take();
+            let status = self.cluster.request("POST", path, Some(&review))?["status"].take();
             let is_allowed = status["allowed"] == true;
             is_allowed.then_some(()).ok_or_else(|| status.to_string())
         });
@@ -74,7 +74,7 @@ impl<'a> Account<'a> {
 impl Drop for Account<'_> {
     fn drop(&mut self) {
         let documents: Vec<String> = self.rbac.iter().map(Value::to_string).collect();
-        let delete = self.bed.kubectl(&["delete", "-f", "-"]);
+        let delete = self.cluster.kubectl(&["delete", "-f", "-"]);
         drop(
             delete
                 .input(format!("---\n{}", documents.join("\n---\n")))

@@ -6,40 +6,40 @@ use std::panic::resume_unwind;
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
-use crate::harness::{Bed, lock};
-use crate::support::guarded::PLACE;
-use crate::support::runs::Runs;
+use crate::harness::{TestCluster, lock};
+use crate::support::guarded::GUARDED_NAMESPACE;
+use crate::support::runs::RunFixture;
 
 /// Name and function of a concurrent test.
-pub(crate) type Shared = (&'static str, fn(&Runs<'_>));
+pub(crate) type ConcurrentTest = (&'static str, fn(&RunFixture<'_>));
 
 /// Number of guard replicas that the tests share.
-const GUARDS: usize = 2;
+const REPLICAS: usize = 2;
 
 /// The selected concurrent tests and their threads.
-pub(crate) struct Together {
-    wanted: Vec<Shared>,
-    begun: Mutex<Option<BTreeMap<&'static str, JoinHandle<()>>>>,
+pub(crate) struct ConcurrentTests {
+    selected: Vec<ConcurrentTest>,
+    threads: Mutex<Option<BTreeMap<&'static str, JoinHandle<()>>>>,
 }
 
-impl Together {
-    pub(crate) fn new(wanted: Vec<Shared>) -> Self {
+impl ConcurrentTests {
+    pub(crate) fn new(selected: Vec<ConcurrentTest>) -> Self {
         Self {
-            wanted,
-            begun: Mutex::default(),
+            selected,
+            threads: Mutex::default(),
         }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
-        self.wanted.is_empty()
+        self.selected.is_empty()
     }
 
     /// Waits for one test and propagates its panic. The first call starts all tests. Their shared
     /// fixture is dropped when the last one ends.
-    pub(crate) fn wait(&self, name: &str, bed: &'static Bed) {
-        let mut begun = lock(&self.begun);
-        let begun = begun.get_or_insert_with(|| self.begin(bed));
-        let test = begun
+    pub(crate) fn wait(&self, name: &str, cluster: &'static TestCluster) {
+        let mut threads = lock(&self.threads);
+        let threads = threads.get_or_insert_with(|| self.spawn_all(cluster));
+        let test = threads
             .remove(name)
             .expect("the test should have been started");
         if let Err(failure) = test.join() {
@@ -47,9 +47,13 @@ impl Together {
         }
     }
 
-    fn begin(&self, bed: &'static Bed) -> BTreeMap<&'static str, JoinHandle<()>> {
-        let runs = Arc::new(Runs::start(bed, GUARDS, Some(PLACE)));
-        let begin = |(name, test): &Shared| {
+    fn spawn_all(&self, cluster: &'static TestCluster) -> BTreeMap<&'static str, JoinHandle<()>> {
+        let runs = Arc::new(RunFixture::start(
+            cluster,
+            REPLICAS,
+            Some(GUARDED_NAMESPACE),
+        ));
+        let spawn = |(name, test): &ConcurrentTest| {
             let (runs, test) = (Arc::clone(&runs), *test);
             let thread = thread::Builder::new().name((*name).to_owned());
             (
@@ -59,6 +63,6 @@ impl Together {
                     .expect("the test thread should spawn"),
             )
         };
-        self.wanted.iter().map(begin).collect()
+        self.selected.iter().map(spawn).collect()
     }
 }

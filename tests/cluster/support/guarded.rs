@@ -5,15 +5,15 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::harness::authority::Authority;
 use crate::harness::balancer::Balancer;
-use crate::harness::load::Question;
-use crate::harness::replicas::{Replicas, Settings};
-use crate::harness::webhook::{Registered, registrations};
-use crate::harness::{Bed, Ended, until, within};
+use crate::harness::ca::TestCa;
+use crate::harness::load::ReviewCase;
+use crate::harness::replicas::{ReplicaSettings, Replicas};
+use crate::harness::webhook::{WebhookRegistration, webhook_configurations};
+use crate::harness::{KubectlOutput, TestCluster, until, within};
 
 /// Namespace of the protected workload.
-pub(crate) const PLACE: &str = "guarded";
+pub(crate) const GUARDED_NAMESPACE: &str = "guarded";
 
 /// Number of pods in the StatefulSet. The policy requires two to stay healthy.
 pub(crate) const PODS: usize = 3;
@@ -28,14 +28,14 @@ spec:
 ";
 
 /// Time limit for verdicts to reflect the state of the cluster.
-pub(crate) const LONG: Duration = Duration::from_mins(5);
+pub(crate) const SYNC_TIMEOUT: Duration = Duration::from_mins(5);
 
 /// Returns a `pod-failure` PodChaos for `pods` pods.
 pub(crate) fn chaos(name: &str, pods: usize) -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
-        "metadata": {"name": name, "namespace": PLACE},
+        "metadata": {"name": name, "namespace": GUARDED_NAMESPACE},
         "spec": {"action": "pod-failure", "mode": "fixed", "value": pods.to_string(), "duration": "5m",
-            "selector": {"namespaces": [PLACE], "labelSelectors": {"app": "ledger"}}}})
+            "selector": {"namespaces": [GUARDED_NAMESPACE], "labelSelectors": {"app": "ledger"}}}})
 }
 
 /// Returns the AdmissionReview for a dry-run create of an object.
@@ -49,7 +49,7 @@ pub(crate) fn review(object: &Value) -> Value {
 }
 
 /// Returns a mix of allowed and denied requests. Pods in other namespaces are unprotected.
-pub(crate) fn questions() -> Vec<Question> {
+pub(crate) fn review_cases() -> Vec<ReviewCase> {
     let mut elsewhere = chaos("elsewhere", PODS);
     elsewhere["spec"]["selector"]["namespaces"] = json!(["default"]);
     let rows = [
@@ -59,62 +59,72 @@ pub(crate) fn questions() -> Vec<Question> {
         (chaos("all", PODS), Some("MinHealthyBreached")),
         (chaos("again", 2), Some("MinHealthyBreached")),
     ];
-    let question = |(object, denied): (Value, _)| Question {
+    let case = |(object, denied): (Value, _)| ReviewCase {
         review: review(&object),
         denied,
     };
-    rows.map(question).into()
+    rows.map(case).into()
 }
 
 /// A cluster with a protected StatefulSet and guard replicas.
-pub(crate) struct Guarded<'a> {
-    pub(crate) bed: &'a Bed,
+pub(crate) struct GuardedCluster<'a> {
+    pub(crate) cluster: &'a TestCluster,
     pub(crate) guards: Replicas,
-    pub(crate) registered: Registered<'a>,
+    pub(crate) registration: WebhookRegistration<'a>,
 }
 
-impl<'a> Guarded<'a> {
+impl<'a> GuardedCluster<'a> {
     /// Sets up the fixture with `count` replicas.
-    pub(crate) fn start(bed: &'a Bed, count: usize, settings: &Settings<'_>) -> Self {
-        bed.define_kinds();
-        bed.nodes();
-        bed.stateful_set(PLACE, "ledger", PODS);
-        bed.apply(POLICY);
+    pub(crate) fn start(
+        cluster: &'a TestCluster,
+        count: usize,
+        settings: &ReplicaSettings<'_>,
+    ) -> Self {
+        cluster.install_crds();
+        cluster.ensure_nodes();
+        cluster.create_stateful_set(GUARDED_NAMESPACE, "ledger", PODS);
+        cluster.apply(POLICY);
         let balancer = Balancer::new(Vec::new());
-        let (files, port) = (registrations("webhooks.yaml"), balancer.port());
-        let authority = settings.servers.map(Authority::pem);
-        let registered = bed.register(files, port, authority.as_deref());
+        let (configurations, port) = (webhook_configurations("webhooks.yaml"), balancer.port());
+        let ca = settings.server_ca.map(TestCa::pem);
+        let registration = cluster.register(configurations, port, ca.as_deref());
         Self {
-            guards: bed.serve_behind(balancer, count, settings),
-            bed,
-            registered,
+            guards: cluster.serve_behind(balancer, count, settings),
+            cluster,
+            registration,
         }
     }
 
     /// Creates an object as a server-side dry run.
-    pub(crate) fn tried(&self, object: &Value) -> Ended {
+    pub(crate) fn dry_run(&self, object: &Value) -> KubectlOutput {
         let create = ["create", "--dry-run=server", "-f", "-"];
-        self.bed.kubectl(&create).input(object.to_string()).run()
+        self.cluster
+            .kubectl(&create)
+            .input(object.to_string())
+            .run()
     }
 
     pub(crate) fn create(&self, name: &str, pods: usize) -> Result<String, String> {
-        let create = self.bed.kubectl(&["create", "-f", "-"]);
-        let ended = create.input(chaos(name, pods).to_string()).run();
-        match ended.code {
-            Some(0) => Ok(ended.out),
-            _ => Err(ended.told()),
+        let create = self.cluster.kubectl(&["create", "-f", "-"]);
+        let output = create.input(chaos(name, pods).to_string()).run();
+        match output.code {
+            Some(0) => Ok(output.stdout),
+            _ => Err(output.describe()),
         }
     }
 
     /// Waits until the guard's cache is in sync: chaos on one pod is allowed, and on two is denied.
-    pub(crate) fn judges(&self) {
-        within(LONG, "verdicts reflect the cluster state", || {
-            let (one, two) = (self.tried(&chaos("dry", 1)), self.tried(&chaos("dry", 2)));
-            let denied = two.code != Some(0) && two.err.contains("MinHealthyBreached");
+    pub(crate) fn wait_synced(&self) {
+        within(SYNC_TIMEOUT, "verdicts reflect the cluster state", || {
+            let (one, two) = (
+                self.dry_run(&chaos("dry", 1)),
+                self.dry_run(&chaos("dry", 2)),
+            );
+            let denied = two.code != Some(0) && two.stderr.contains("MinHealthyBreached");
             if one.code == Some(0) && denied {
                 Ok(())
             } else {
-                Err(format!("{}\n{}", one.told(), two.told()))
+                Err(format!("{}\n{}", one.describe(), two.describe()))
             }
         });
     }
@@ -122,11 +132,11 @@ impl<'a> Guarded<'a> {
     /// Returns the BlastLedgers, which hold the reservations.
     pub(crate) fn ledgers(&self) -> Value {
         let path = "/apis/firebreak.dev/v1alpha1/namespaces/firebreak/blastledgers";
-        self.bed.get(path)["items"].clone()
+        self.cluster.get(path)["items"].clone()
     }
 
     /// Waits until the leader has observed the object of the first reservation.
-    pub(crate) fn is_seen(&self) {
+    pub(crate) fn wait_confirmed(&self) {
         until("the reservation is confirmed", || {
             let ledgers = self.ledgers();
             let state = ledgers.pointer("/0/spec/reservations/0/state");
@@ -139,31 +149,43 @@ impl<'a> Guarded<'a> {
     }
 
     /// Deletes all PodChaos objects and waits until nothing is reserved.
-    pub(crate) fn forget(&self) {
-        let delete = ["delete", "podchaos", "--all", "--namespace", PLACE];
-        self.bed.kubectl(&delete).succeeds();
+    pub(crate) fn delete_chaos(&self) {
+        let delete = [
+            "delete",
+            "podchaos",
+            "--all",
+            "--namespace",
+            GUARDED_NAMESPACE,
+        ];
+        self.cluster.kubectl(&delete).succeeds();
         until("the ledger is empty", || {
-            let left = self.ledgers();
-            if left.as_array().is_some_and(Vec::is_empty) {
+            let remaining = self.ledgers();
+            if remaining.as_array().is_some_and(Vec::is_empty) {
                 Ok(())
             } else {
-                Err(left.to_string())
+                Err(remaining.to_string())
             }
         });
     }
 }
 
-impl Drop for Guarded<'_> {
+impl Drop for GuardedCluster<'_> {
     fn drop(&mut self) {
-        self.guards.each.clear();
-        let ours = "/apis/firebreak.dev/v1alpha1";
-        let policy = format!("{ours}/blastradiuspolicies/guarded");
-        drop(self.bed.request(("DELETE", &policy), None));
+        self.guards.all.clear();
+        let group_path = "/apis/firebreak.dev/v1alpha1";
+        let policy = format!("{group_path}/blastradiuspolicies/guarded");
+        drop(self.cluster.request("DELETE", &policy, None));
         // This waits for the controller to remove its finalizer.
-        let chaos = ["delete", "podchaos", "--all", "--namespace", PLACE];
-        drop(self.bed.kubectl(&chaos).run());
-        let ledgers = format!("{ours}/namespaces/firebreak/blastledgers");
-        drop(self.bed.request(("DELETE", &ledgers), None));
-        self.bed.forget_leader();
+        let chaos = [
+            "delete",
+            "podchaos",
+            "--all",
+            "--namespace",
+            GUARDED_NAMESPACE,
+        ];
+        drop(self.cluster.kubectl(&chaos).run());
+        let ledgers = format!("{group_path}/namespaces/firebreak/blastledgers");
+        drop(self.cluster.request("DELETE", &ledgers, None));
+        self.cluster.delete_leader_state();
     }
 }

@@ -9,22 +9,22 @@ use kube::Client;
 use kube::api::{Api, ListParams, PostParams};
 use serde_json::{Value, json};
 
-use crate::backup_dependencies::bare;
+use crate::backup_dependencies::minimal_database;
 use crate::harness::nodes::stateful_set;
-use crate::harness::{Bed, Beside, ask};
-use crate::support::guarded::PLACE;
-use crate::support::runs::Runs;
+use crate::harness::{BackgroundTask, TestCluster, api_request};
+use crate::support::guarded::GUARDED_NAMESPACE;
+use crate::support::runs::RunFixture;
 
 /// Number of members of each database.
 const SIZE: usize = 3;
 
-const LOOK: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Time that a member takes to join the others after its pod is ready.
-const JOINS: SignedDuration = SignedDuration::from_secs(8);
+const JOIN_DELAY: SignedDuration = SignedDuration::from_secs(8);
 
 /// Description of one operator's databases.
-pub(crate) struct Operator {
+pub(crate) struct FakeOperator {
     pub(crate) kind: &'static str,
     /// Resource name of the kind.
     plural: &'static str,
@@ -33,9 +33,9 @@ pub(crate) struct Operator {
     /// Pod labels. `{}` stands for the database name.
     labels: &'static [(&'static str, &'static str)],
     /// Ordinal of the first pod.
-    first: usize,
+    first_ordinal: usize,
     /// Whether the operator creates each pod itself instead of using a StatefulSet.
-    alone: bool,
+    creates_pods: bool,
     /// Key of the role label, and its values for the primary and for the other members.
     role: Option<(&'static str, &'static str, &'static str)>,
     /// Returns the status for a given number of joined members.
@@ -43,8 +43,8 @@ pub(crate) struct Operator {
 }
 
 /// Percona XtraDB Cluster, CloudNativePG and Oracle's InnoDB Cluster.
-pub(crate) const OPERATORS: [Operator; 3] = [
-    Operator {
+pub(crate) const OPERATORS: [FakeOperator; 3] = [
+    FakeOperator {
         kind: "PerconaXtraDBCluster",
         plural: "perconaxtradbclusters",
         suffix: "-pxc",
@@ -58,8 +58,8 @@ pub(crate) const OPERATORS: [Operator; 3] = [
             ),
             ("app.kubernetes.io/part-of", "percona-xtradb-cluster"),
         ],
-        first: 0,
-        alone: false,
+        first_ordinal: 0,
+        creates_pods: false,
         role: None,
         status: |resource, ready| {
             let state = if ready == SIZE {
@@ -71,7 +71,7 @@ pub(crate) const OPERATORS: [Operator; 3] = [
                 "size": SIZE, "ready": ready, "pxc": {"size": SIZE, "ready": ready, "status": state}})
         },
     },
-    Operator {
+    FakeOperator {
         kind: "Cluster",
         plural: "clusters",
         suffix: "",
@@ -80,8 +80,8 @@ pub(crate) const OPERATORS: [Operator; 3] = [
             ("cnpg.io/cluster", "{}"),
             ("cnpg.io/podRole", "instance"),
         ],
-        first: 1,
-        alone: true,
+        first_ordinal: 1,
+        creates_pods: true,
         role: Some(("cnpg.io/instanceRole", "primary", "replica")),
         status: |resource, ready| {
             let primary = format!(
@@ -99,7 +99,7 @@ pub(crate) const OPERATORS: [Operator; 3] = [
                     "lastTransitionTime": "2026-01-01T00:00:00Z"}]})
         },
     },
-    Operator {
+    FakeOperator {
         kind: "InnoDBCluster",
         plural: "innodbclusters",
         suffix: "",
@@ -109,8 +109,8 @@ pub(crate) const OPERATORS: [Operator; 3] = [
             ("mysql.oracle.com/cluster", "{}"),
             ("mysql.oracle.com/instance-type", "group-member"),
         ],
-        first: 0,
-        alone: false,
+        first_ordinal: 0,
+        creates_pods: false,
         role: Some(("mysql.oracle.com/cluster-role", "PRIMARY", "SECONDARY")),
         status: |_, ready| {
             let state = if ready == SIZE {
@@ -125,38 +125,42 @@ pub(crate) const OPERATORS: [Operator; 3] = [
 
 /// Creates a Percona XtraDB Cluster with backup storage, and keeps it running until the returned
 /// handle is dropped. No backups are taken.
-pub(crate) fn with_storage(runs: &Runs<'_>, name: &str) -> Beside {
+pub(crate) fn with_storage(runs: &RunFixture<'_>, name: &str) -> BackgroundTask {
     let [xtradb, ..] = &OPERATORS;
-    let operator = xtradb.runs(runs.bed(), name);
-    let path = format!("pxc.percona.com/v1/namespaces/{PLACE}/perconaxtradbclusters/{name}");
+    let operator = xtradb.start(runs.cluster(), name);
+    let path =
+        format!("pxc.percona.com/v1/namespaces/{GUARDED_NAMESPACE}/perconaxtradbclusters/{name}");
     let store = json!({"type": "s3", "s3": {"bucket": "backups", "credentialsSecret": "backups"}});
     let backup = json!({"image": "percona/percona-xtrabackup:8.4", "storages": {"store": store}});
     runs.patch(&path, &json!({"spec": {"backup": backup}}));
     operator
 }
 
-impl Operator {
+impl FakeOperator {
     /// Creates a database, and keeps it running until the returned handle is dropped.
-    pub(crate) fn runs(&'static self, bed: &Bed, name: &str) -> Beside {
-        let mut resource = bare(self.kind, name);
-        resource["metadata"]["namespace"] = json!(PLACE);
-        let made = bed.create(&resource, self.plural);
-        let made = made.unwrap_or_else(|why| panic!("{name}: {why}"));
-        if !self.alone {
-            let set = bed.create(&self.set(&made), "statefulsets");
-            set.unwrap_or_else(|why| panic!("{name}: {why}"));
+    pub(crate) fn start(&'static self, cluster: &TestCluster, name: &str) -> BackgroundTask {
+        let mut resource = minimal_database(self.kind, name);
+        resource["metadata"]["namespace"] = json!(GUARDED_NAMESPACE);
+        let created = cluster.create(&resource, self.plural);
+        let created = created.unwrap_or_else(|error| panic!("{name}: {error}"));
+        if !self.creates_pods {
+            let set = cluster.create(&self.stateful_set(&created), "statefulsets");
+            set.unwrap_or_else(|error| panic!("{name}: {error}"));
         }
-        let client = bed.admin_client();
-        let version = made["apiVersion"]
+        let client = cluster.admin_client();
+        let version = created["apiVersion"]
             .as_str()
             .expect("the database should have an apiVersion")
             .to_owned();
-        let path = format!("/apis/{version}/namespaces/{PLACE}/{}/{name}", self.plural);
-        bed.beside(async move {
+        let path = format!(
+            "/apis/{version}/namespaces/{GUARDED_NAMESPACE}/{}/{name}",
+            self.plural
+        );
+        cluster.spawn(async move {
             loop {
                 // Conflicts are retried on the next pass.
                 drop(self.reconcile(&client, &path).await);
-                tokio::time::sleep(LOOK).await;
+                tokio::time::sleep(POLL_INTERVAL).await;
             }
         })
     }
@@ -173,8 +177,8 @@ impl Operator {
         self.role.map(|_| self.pod(name, 0))
     }
 
-    fn pod(&self, name: &str, at: usize) -> String {
-        format!("{name}{}-{}", self.suffix, self.first + at)
+    fn pod(&self, name: &str, index: usize) -> String {
+        format!("{name}{}-{}", self.suffix, self.first_ordinal + index)
     }
 
     fn labels(&self, name: &str) -> Value {
@@ -183,11 +187,11 @@ impl Operator {
         Value::Object(self.labels.iter().map(label).collect())
     }
 
-    fn set(&self, resource: &Value) -> Value {
+    fn stateful_set(&self, resource: &Value) -> Value {
         let name = resource["metadata"]["name"]
             .as_str()
             .expect("the database should have a name");
-        let mut set = stateful_set(PLACE, &format!("{name}{}", self.suffix), SIZE);
+        let mut set = stateful_set(GUARDED_NAMESPACE, &format!("{name}{}", self.suffix), SIZE);
         let labels = self.labels(name);
         set["metadata"]["ownerReferences"] = json!([owner(resource)]);
         set["spec"]["selector"]["matchLabels"] = labels.clone();
@@ -198,62 +202,67 @@ impl Operator {
     /// Creates missing pods, labels each with its role, and writes the number of joined members to
     /// the status.
     async fn reconcile(&self, client: &Client, path: &str) -> Result<(), String> {
-        let resource = ask(client, ("GET", path), None).await?;
+        let resource = api_request(client, "GET", path, None).await?;
         let name = resource["metadata"]["name"].as_str().unwrap_or_default();
-        let pods: Api<Pod> = Api::namespaced(client.clone(), PLACE);
-        let own = ListParams::default().labels(&self.selector(name));
-        let there = pods.list(&own).await.map_err(|it| it.to_string())?.items;
-        for at in 0..SIZE {
-            let pod = self.pod(name, at);
-            let found = there
+        let pods: Api<Pod> = Api::namespaced(client.clone(), GUARDED_NAMESPACE);
+        let params = ListParams::default().labels(&self.selector(name));
+        let existing = pods.list(&params).await.map_err(|it| it.to_string())?.items;
+        for index in 0..SIZE {
+            let pod = self.pod(name, index);
+            let found = existing
                 .iter()
                 .find(|it| it.metadata.name.as_ref() == Some(&pod));
             match found {
-                None if self.alone => {
-                    let made = self.instance(&resource, &pod);
-                    let made =
-                        serde_json::from_value(made).expect("the manifest should be a valid Pod");
-                    let created = pods.create(&PostParams::default(), &made).await;
+                None if self.creates_pods => {
+                    let manifest = self.instance(&resource, &pod);
+                    let manifest = serde_json::from_value(manifest)
+                        .expect("the manifest should be a valid Pod");
+                    let created = pods.create(&PostParams::default(), &manifest).await;
                     created.map_err(|it| it.to_string())?;
                 }
                 None => {}
-                Some(found) => self.tell_role(client, (found, &pod), at == 0).await?,
+                Some(found) => self.label_role(client, found, &pod, index == 0).await?,
             }
         }
-        let joined = there.iter().filter(|it| has_joined(it)).count();
+        let joined = existing.iter().filter(|it| has_joined(it)).count();
         let status = (self.status)(&resource, joined);
         if resource["status"] == status {
             return Ok(());
         }
         let path = format!("{path}/status");
-        let told = json!({"status": status});
-        ask(client, ("PATCH", &path), Some(&told)).await.map(drop)
+        let patch = json!({"status": status});
+        api_request(client, "PATCH", &path, Some(&patch))
+            .await
+            .map(drop)
     }
 
-    async fn tell_role(
+    async fn label_role(
         &self,
         client: &Client,
-        (found, pod): (&Pod, &str),
-        leads: bool,
+        found: &Pod,
+        pod: &str,
+        is_primary: bool,
     ) -> Result<(), String> {
         let Some((key, primary, other)) = self.role else {
             return Ok(());
         };
-        let role = if leads { primary } else { other };
+        let role = if is_primary { primary } else { other };
         let labels = found.metadata.labels.as_ref();
         if labels.is_some_and(|it| it.get(key).is_some_and(|it| it == role)) {
             return Ok(());
         }
-        let path = format!("/api/v1/namespaces/{PLACE}/pods/{pod}");
-        let told = json!({"metadata": {"labels": {key: role}}});
-        ask(client, ("PATCH", &path), Some(&told)).await.map(drop)
+        let path = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods/{pod}");
+        let patch = json!({"metadata": {"labels": {key: role}}});
+        api_request(client, "PATCH", &path, Some(&patch))
+            .await
+            .map(drop)
     }
 
     /// Returns a pod that the operator creates directly.
     fn instance(&self, resource: &Value, pod: &str) -> Value {
         let name = resource["metadata"]["name"].as_str().unwrap_or_default();
         json!({"apiVersion": "v1", "kind": "Pod",
-            "metadata": {"name": pod, "namespace": PLACE, "labels": self.labels(name),
+            "metadata": {"name": pod, "namespace": GUARDED_NAMESPACE, "labels": self.labels(name),
                 "ownerReferences": [owner(resource)]},
             "spec": {"terminationGracePeriodSeconds": 0,
                 "containers": [{"name": "postgres", "image": "cloudnative-pg/postgresql:17.6"}]}})
@@ -271,5 +280,5 @@ fn has_joined(pod: &Pod) -> bool {
     let since = ready.find(|it| it.status == "True");
     let since = since.and_then(|it| it.last_transition_time.as_ref());
     let leaving = pod.metadata.deletion_timestamp.is_some();
-    !leaving && since.is_some_and(|it| Timestamp::now().duration_since(it.0) >= JOINS)
+    !leaving && since.is_some_and(|it| Timestamp::now().duration_since(it.0) >= JOIN_DELAY)
 }

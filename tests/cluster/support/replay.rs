@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::harness::{Bed, within};
+use crate::harness::{TestCluster, within};
 use crate::support::charts::Account;
 use crate::support::installation::path;
 
@@ -22,7 +22,7 @@ const SERVER_FIELDS: [&str; 6] = [
 
 /// A replay in progress.
 pub(crate) struct Replay<'a> {
-    bed: &'a Bed,
+    cluster: &'a TestCluster,
     controller: &'a Account<'a>,
     /// The uid of each created object, by its recorded uid.
     uids: BTreeMap<String, Value>,
@@ -31,9 +31,9 @@ pub(crate) struct Replay<'a> {
 }
 
 impl<'a> Replay<'a> {
-    pub(crate) fn new(bed: &'a Bed, controller: &'a Account<'a>) -> Self {
+    pub(crate) fn new(cluster: &'a TestCluster, controller: &'a Account<'a>) -> Self {
         Self {
-            bed,
+            cluster,
             controller,
             uids: BTreeMap::new(),
             admitted: 0,
@@ -76,14 +76,14 @@ impl<'a> Replay<'a> {
         let collection = format!("/{root}/namespaces/{}/{plural}", text("/namespace"));
         // The deletion of a collection has no name, and one request for each object.
         let item = format!("{collection}/{}", text("/oldObject/metadata/name"));
-        let (bed, controller) = (self.bed, self.controller);
+        let (cluster, controller) = (self.cluster, self.controller);
         let send = |method, path: &str, body: Option<&Value>| {
             if is_controller {
                 controller.request(method, path, body)
             } else {
                 // firebreak may not have seen what the user created just before.
                 Ok(within(Duration::from_secs(30), path, || {
-                    bed.request((method, path), body)
+                    cluster.request(method, path, body)
                 }))
             }
         };
@@ -96,7 +96,7 @@ impl<'a> Replay<'a> {
             }
             "UPDATE" => {
                 let mut object = self.localize(request);
-                let mut stored = bed.request(("GET", &item), None)?;
+                let mut stored = cluster.request("GET", &item, None)?;
                 object["metadata"]["resourceVersion"] =
                     stored["metadata"]["resourceVersion"].take();
                 let path = format!("{item}/{}", text("/subResource"));
@@ -119,7 +119,7 @@ impl<'a> Replay<'a> {
             owner["uid"] = if owner["kind"] == "Pod" {
                 let [namespace, name] =
                     [&request["namespace"], &owner["name"]].map(|it| it.as_str().unwrap());
-                self.bed
+                self.cluster
                     .get(&format!("/api/v1/namespaces/{namespace}/pods/{name}"))["metadata"]["uid"]
                     .take()
             } else {

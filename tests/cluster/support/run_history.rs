@@ -11,30 +11,30 @@ use kube::api::{Api, ApiResource, DynamicObject, ListParams, WatchEvent, WatchPa
 use kube::core::GroupVersionKind;
 use serde_json::Value;
 
-use crate::harness::{Bed, Beside, lock};
+use crate::harness::{BackgroundTask, TestCluster, lock};
 
 /// Timeout of one watch request, after which the watch is restarted.
-const WATCH: u32 = 240;
+const WATCH_TIMEOUT_SECONDS: u32 = 240;
 /// Delay before the watch is restarted.
-const AGAIN: Duration = Duration::from_millis(200);
+const RETRY_DELAY: Duration = Duration::from_millis(200);
 
 /// The observed history of one run.
 #[derive(Clone, Default)]
-pub(crate) struct Story {
+pub(crate) struct RunHistory {
     /// The last stored version.
     pub(crate) run: Value,
     /// The phases that were stored, in order.
     pub(crate) phases: Vec<String>,
     /// Whether the run has been deleted.
-    pub(crate) gone: bool,
+    pub(crate) deleted: bool,
 }
 
-impl Story {
+impl RunHistory {
     pub(crate) fn has_been(&self, phase: &str) -> bool {
         self.phases.iter().any(|it| it == phase)
     }
 
-    fn goes_on(&mut self, run: Value) {
+    fn update(&mut self, run: Value) {
         if self.run["metadata"]["uid"] != run["metadata"]["uid"] {
             *self = Self::default();
         }
@@ -48,49 +48,52 @@ impl Story {
 
 /// Histories of all current and deleted runs, by name.
 #[derive(Default)]
-pub(crate) struct Followed {
-    stories: Mutex<BTreeMap<String, Story>>,
+pub(crate) struct RunWatcher {
+    histories: Mutex<BTreeMap<String, RunHistory>>,
     changed: Condvar,
 }
 
-impl Followed {
+impl RunWatcher {
     /// Watches the runs in all namespaces until the returned task is dropped.
-    pub(crate) fn start(bed: &Bed) -> (Arc<Self>, Beside) {
+    pub(crate) fn start(cluster: &TestCluster) -> (Arc<Self>, BackgroundTask) {
         let kind = GroupVersionKind::gvk("firebreak.dev", "v1alpha1", "ExperimentRun");
         let resource = ApiResource::from_gvk_with_plural(&kind, "experimentruns");
-        let runs = Api::all_with(bed.admin_client(), &resource);
-        let followed = Arc::new(Self::default());
-        let own = Arc::clone(&followed);
-        let work = bed.beside(async move {
+        let runs = Api::all_with(cluster.admin_client(), &resource);
+        let watcher = Arc::new(Self::default());
+        let shared = Arc::clone(&watcher);
+        let task = cluster.spawn(async move {
             let mut version = String::new();
             loop {
                 // Resume from the last resourceVersion, or relist if it has expired.
-                if let Err(kube::Error::Api(_)) = own.follow(&runs, &mut version).await {
+                if let Err(kube::Error::Api(_)) = shared.watch(&runs, &mut version).await {
                     version.clear();
                 }
-                tokio::time::sleep(AGAIN).await;
+                tokio::time::sleep(RETRY_DELAY).await;
             }
         });
-        (followed, work)
+        (watcher, task)
     }
 
-    async fn follow(&self, runs: &Api<DynamicObject>, version: &mut String) -> kube::Result<()> {
+    async fn watch(&self, runs: &Api<DynamicObject>, version: &mut String) -> kube::Result<()> {
         if version.is_empty() {
             let list = runs.list(&ListParams::default()).await?;
-            self.keep(&list.items);
+            self.mark_missing_deleted(&list.items);
             for run in &list.items {
-                self.see(run, false);
+                self.record(run, false);
             }
             *version = list.metadata.resource_version.unwrap_or_default();
         }
-        let (params, from) = (WatchParams::default().timeout(WATCH), version.clone());
+        let (params, from) = (
+            WatchParams::default().timeout(WATCH_TIMEOUT_SECONDS),
+            version.clone(),
+        );
         let mut events = pin!(runs.watch(&params, &from).await?);
         while let Some(event) = events.next().await {
-            let (run, gone) = match event? {
+            let (run, deleted) = match event? {
                 WatchEvent::Added(run) | WatchEvent::Modified(run) => (run, false),
                 WatchEvent::Deleted(run) => (run, true),
-                WatchEvent::Bookmark(told) => {
-                    *version = told.metadata.resource_version;
+                WatchEvent::Bookmark(bookmark) => {
+                    *version = bookmark.metadata.resource_version;
                     continue;
                 }
                 WatchEvent::Error(_) => {
@@ -98,59 +101,60 @@ impl Followed {
                     break;
                 }
             };
-            self.see(&run, gone);
+            self.record(&run, deleted);
             *version = run.metadata.resource_version.unwrap_or_default();
         }
         Ok(())
     }
 
     /// Marks runs that are not in the list as deleted.
-    fn keep(&self, there: &[DynamicObject]) {
-        let names = || there.iter().filter_map(|it| it.metadata.name.as_ref());
-        for (name, story) in lock(&self.stories).iter_mut() {
-            story.gone |= names().all(|it| it != name);
+    fn mark_missing_deleted(&self, listed: &[DynamicObject]) {
+        let names = || listed.iter().filter_map(|it| it.metadata.name.as_ref());
+        for (name, history) in lock(&self.histories).iter_mut() {
+            history.deleted |= names().all(|it| it != name);
         }
     }
 
-    fn see(&self, run: &DynamicObject, gone: bool) {
+    fn record(&self, run: &DynamicObject, deleted: bool) {
         let name = run.metadata.name.clone().unwrap_or_default();
         let run = serde_json::to_value(run).expect("the run should serialize");
-        let mut stories = lock(&self.stories);
-        let story = stories.entry(name).or_default();
-        story.goes_on(run);
-        story.gone = gone;
-        drop(stories);
+        let mut histories = lock(&self.histories);
+        let history = histories.entry(name).or_default();
+        history.update(run);
+        history.deleted = deleted;
+        drop(histories);
         self.changed.notify_all();
     }
 
     /// Returns all histories, by run name.
-    pub(crate) fn all(&self) -> BTreeMap<String, Story> {
-        lock(&self.stories).clone()
+    pub(crate) fn all(&self) -> BTreeMap<String, RunHistory> {
+        lock(&self.histories).clone()
     }
 
     /// Waits until a run's history satisfies `predicate`, and returns it.
     pub(crate) fn until(
         &self,
-        (name, what): (&str, &str),
-        longest: Duration,
-        look: impl Fn(&Story) -> bool,
-    ) -> Story {
-        let begun = Instant::now();
-        let mut stories = lock(&self.stories);
+        name: &str,
+        condition: &str,
+        timeout: Duration,
+        predicate: impl Fn(&RunHistory) -> bool,
+    ) -> RunHistory {
+        let started = Instant::now();
+        let mut histories = lock(&self.histories);
         loop {
-            let story = stories.get(name);
-            if let Some(found) = story.filter(|it| look(it)) {
+            let history = histories.get(name);
+            if let Some(found) = history.filter(|it| predicate(it)) {
                 return found.clone();
             }
-            let Some(left) = longest.checked_sub(begun.elapsed()) else {
-                let seen = story.map(|it| (it.phases.clone(), it.run["status"].to_string()));
-                drop(stories);
+            let Some(remaining) = timeout.checked_sub(started.elapsed()) else {
+                let state = history.map(|it| (it.phases.clone(), it.run["status"].to_string()));
+                drop(histories);
                 panic!(
-                    "timed out after {longest:?} waiting for: {name} {what}; last state: {seen:?}"
+                    "timed out after {timeout:?} waiting for: {name} {condition}; last state: {state:?}"
                 );
             };
-            let waited = self.changed.wait_timeout(stories, left);
-            stories = waited.unwrap_or_else(PoisonError::into_inner).0;
+            let waited = self.changed.wait_timeout(histories, remaining);
+            histories = waited.unwrap_or_else(PoisonError::into_inner).0;
         }
     }
 }

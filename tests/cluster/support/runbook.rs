@@ -3,39 +3,44 @@
 use std::path::Path;
 use std::process::Command;
 
-use crate::harness::{Bed, firebreak};
+use crate::harness::{TestCluster, firebreak};
 
 /// Commands that cannot work in the test cluster, each with its expected error. For example,
 /// simulated pods have no logs.
-const ELSEWHERE: [(&str, &str); 2] = [
+const EXPECTED_ERRORS: [(&str, &str); 2] = [
     ("get certificates", "doesn't have a resource type"),
     ("logs --selector", "no preferred addresses"),
 ];
 
 /// Runs each command under `Diagnosis` in every runbook page, and asserts that it succeeds.
 /// Placeholders are replaced by the namespace, experiment and name of a run.
-pub(crate) fn is_followed(bed: &Bed, (place, experiment, run): (&str, &str, &str)) {
+pub(crate) fn assert_diagnosis_commands(
+    cluster: &TestCluster,
+    namespace: &str,
+    experiment: &str,
+    run: &str,
+) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let pages = root
         .join("docs/runbook")
         .read_dir()
         .expect("docs/runbook should be readable");
-    let (mut count, mut wrong) = (0, Vec::new());
+    let (mut count, mut failures) = (0, Vec::new());
     for page in pages {
         let page =
             std::fs::read_to_string(page.expect("the directory entry should be readable").path())
                 .expect("the page should be UTF-8");
         for command in commands(&page, "Diagnosis") {
             let command = command
-                .replace("NAMESPACE", place)
+                .replace("NAMESPACE", namespace)
                 .replace("EXPERIMENT", experiment)
                 .replace("RUN", run);
             count += 1;
-            wrong.extend(tried(bed, &command));
+            failures.extend(unexpected_error(cluster, &command));
         }
     }
     assert!(count > 30, "found only {count} commands");
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// Returns the shell commands under a heading of a Markdown page, one per line.
@@ -51,35 +56,36 @@ pub(crate) fn commands<'p>(page: &'p str, heading: &str) -> Vec<&'p str> {
 
 /// Runs a command in bash, as a user at a terminal would. Returns its output, as an error if it
 /// fails.
-pub(crate) fn called(bed: &Bed, command: &str) -> Result<String, String> {
-    let programs = [bed.control_plane().program("kubectl"), &firebreak()];
-    let folders = programs.map(|it| {
+pub(crate) fn run_shell(cluster: &TestCluster, command: &str) -> Result<String, String> {
+    let binaries = [cluster.control_plane().binary("kubectl"), &firebreak()];
+    let dirs = binaries.map(|it| {
         it.parent()
             .expect("the binary should be in a directory")
             .display()
             .to_string()
     });
     let path = std::env::var("PATH").unwrap_or_default();
-    let ended = Command::new("bash")
+    let result = Command::new("bash")
         .args(["-euc", command])
         .current_dir(env!("CARGO_MANIFEST_DIR"))
-        .env("KUBECONFIG", bed.kubeconfig())
-        .env("PATH", format!("{}:{path}", folders.join(":")))
+        .env("KUBECONFIG", cluster.kubeconfig())
+        .env("PATH", format!("{}:{path}", dirs.join(":")))
         .output()
         .expect("bash");
-    let told = [ended.stdout, ended.stderr].concat();
-    let told = String::from_utf8_lossy(&told).into_owned();
-    if ended.status.success() {
-        Ok(told)
+    let output = [result.stdout, result.stderr].concat();
+    let output = String::from_utf8_lossy(&output).into_owned();
+    if result.status.success() {
+        Ok(output)
     } else {
-        Err(format!("{command}: {}\n{told}", ended.status))
+        Err(format!("{command}: {}\n{output}", result.status))
     }
 }
 
 /// Runs a command and returns its error, unless the error is expected.
-fn tried(bed: &Bed, command: &str) -> Option<String> {
-    let told = called(bed, command).err()?;
-    let mut elsewhere = ELSEWHERE.iter();
-    let elsewhere = elsewhere.any(|(asks, says)| command.contains(asks) && told.contains(says));
-    (!elsewhere).then_some(told)
+fn unexpected_error(cluster: &TestCluster, command: &str) -> Option<String> {
+    let output = run_shell(cluster, command).err()?;
+    let mut expected = EXPECTED_ERRORS.iter();
+    let expected =
+        expected.any(|(fragment, error)| command.contains(fragment) && output.contains(error));
+    (!expected).then_some(output)
 }

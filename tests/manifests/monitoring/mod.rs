@@ -18,22 +18,22 @@ use crate::support::source::source;
 /// Finds a binary of Debian's `prometheus` package. If it is not installed, prints a notice and
 /// returns `None`.
 #[expect(clippy::print_stdout, reason = "a skipped test prints a notice")]
-fn program(name: &str) -> Option<PathBuf> {
+fn find_binary(name: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    let mut programs = std::env::split_paths(&path).map(|folder| folder.join(name));
-    let found = programs.find(|it| it.is_file());
+    let mut candidates = std::env::split_paths(&path).map(|dir| dir.join(name));
+    let found = candidates.find(|it| it.is_file());
     if found.is_none() {
-        let told = format!("skipped: {name} is not installed (apt-get install prometheus)");
-        let must = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
-        assert!(!must, "{told}");
-        println!("{told}");
+        let message = format!("skipped: {name} is not installed (apt-get install prometheus)");
+        let required = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
+        assert!(!required, "{message}");
+        println!("{message}");
     }
     found
 }
 
 /// Returns the only YAML document of a file in the repository.
 fn document(path: &str) -> Value {
-    let documents = yaml::read(&source(path).text, yaml::LARGEST);
+    let documents = yaml::read(&source(path).text, yaml::MAX_DOCUMENT_BYTES);
     let mut documents = documents.into_iter().map(|it| it.unwrap().value);
     let document = documents.next().unwrap();
     assert!(
@@ -50,7 +50,7 @@ fn rules_of(path: &str) -> Vec<Value> {
     rules.cloned().collect()
 }
 
-fn text<'v>(value: &'v Value, key: &str) -> &'v str {
+fn string_field<'v>(value: &'v Value, key: &str) -> &'v str {
     value[key]
         .as_str()
         .unwrap_or_else(|| panic!("no {key} in {value}"))

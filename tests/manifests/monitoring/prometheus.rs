@@ -9,17 +9,17 @@ use std::sync::Arc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use firebreak::telemetry::metrics::{Format, Metrics};
+use firebreak::telemetry::metrics::{ExpositionFormat, Metrics};
 use serde_json::Value;
 
-use super::program;
+use super::find_binary;
 use crate::support::ports;
 use crate::support::source::root;
 
 /// Parent of the Prometheus data directory.
-const TEMPORARY: &str = env!("CARGO_TARGET_TMPDIR");
+const TMP_DIR: &str = env!("CARGO_TARGET_TMPDIR");
 /// Maximum time to wait for a query to return data.
-const PATIENCE: Duration = Duration::from_mins(5);
+const WAIT_TIMEOUT: Duration = Duration::from_mins(5);
 
 /// A Prometheus process, killed on drop.
 pub(super) struct Prometheus {
@@ -30,14 +30,14 @@ pub(super) struct Prometheus {
 impl Prometheus {
     /// Starts Prometheus with the script that developers use, scraping `metrics_port`. Returns
     /// `None` if it is not installed.
-    pub(super) fn start(page: u16) -> Option<Self> {
-        program("prometheus")?;
+    pub(super) fn start(metrics_port: u16) -> Option<Self> {
+        find_binary("prometheus")?;
         let [port] = ports::free();
         let child = Command::new(root().join("tests/manifests/monitoring/prometheus"))
-            .arg(page.to_string())
+            .arg(metrics_port.to_string())
             .env("PROMETHEUS_PORT", port.to_string())
             .env("EVERY", "250ms")
-            .env("TMPDIR", TEMPORARY)
+            .env("TMPDIR", TMP_DIR)
             .stdout(Stdio::null())
             .spawn()
             .unwrap();
@@ -48,26 +48,26 @@ impl Prometheus {
     ///
     /// # Errors
     /// Returns the I/O error, or the response if it has no result.
-    pub(super) fn ask(&self, query: &str) -> Result<Vec<Value>, String> {
-        let path = format!("/api/v1/query?query={}", encoded(query));
-        let answer = self.get(&path).map_err(|error| error.to_string())?;
-        match answer["data"]["result"].as_array() {
-            Some(found) => Ok(found.clone()),
-            None => Err(answer.to_string()),
+    pub(super) fn query(&self, query: &str) -> Result<Vec<Value>, String> {
+        let path = format!("/api/v1/query?query={}", percent_encode(query));
+        let response = self.get(&path).map_err(|error| error.to_string())?;
+        match response["data"]["result"].as_array() {
+            Some(result) => Ok(result.clone()),
+            None => Err(response.to_string()),
         }
     }
 
     /// Waits until a query returns data.
-    pub(super) fn until(&mut self, query: &str) {
-        let begun = Instant::now();
+    pub(super) fn wait_for_data(&mut self, query: &str) {
+        let start = Instant::now();
         loop {
-            let found = self.ask(query);
-            if found.as_ref().is_ok_and(|found| !found.is_empty()) {
+            let result = self.query(query);
+            if result.as_ref().is_ok_and(|result| !result.is_empty()) {
                 return;
             }
-            let ended = self.child.try_wait().unwrap();
-            let waits = ended.is_none() && begun.elapsed() < PATIENCE;
-            assert!(waits, "{query}: {found:?}, {ended:?}");
+            let exit_status = self.child.try_wait().unwrap();
+            let keep_waiting = exit_status.is_none() && start.elapsed() < WAIT_TIMEOUT;
+            assert!(keep_waiting, "{query}: {result:?}, {exit_status:?}");
             thread::sleep(Duration::from_millis(50));
         }
     }
@@ -75,9 +75,9 @@ impl Prometheus {
     pub(super) fn get(&self, path: &str) -> std::io::Result<Value> {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port))?;
         write!(stream, "GET {path} HTTP/1.0\r\nhost: localhost\r\n\r\n")?;
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer)?;
-        let body = answer.split_once("\r\n\r\n").map_or("", |(_, body)| body);
+        let mut response = String::new();
+        stream.read_to_string(&mut response)?;
+        let body = response.split_once("\r\n\r\n").map_or("", |(_, body)| body);
         Ok(serde_json::from_str(body).unwrap_or_default())
     }
 }
@@ -86,47 +86,47 @@ impl Drop for Prometheus {
     fn drop(&mut self) {
         let _ = self.child.kill();
         let _ = self.child.wait();
-        let folder = format!("firebreak-prometheus-{}", self.port);
-        let _ = std::fs::remove_dir_all(Path::new(TEMPORARY).join(folder));
+        let dir = format!("firebreak-prometheus-{}", self.port);
+        let _ = std::fs::remove_dir_all(Path::new(TMP_DIR).join(dir));
     }
 }
 
-fn encoded(query: &str) -> String {
+fn percent_encode(query: &str) -> String {
     let bytes = query.bytes().map(|byte| format!("%{byte:02X}"));
     bytes.collect()
 }
 
 /// Serves the current metrics as firebreak does, and returns the port.
-pub(super) fn serve(metrics: &Arc<Metrics>) -> u16 {
+pub(super) fn serve_metrics(metrics: &Arc<Metrics>) -> u16 {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     let metrics = Arc::clone(metrics);
     thread::spawn(move || {
         for stream in listener.incoming() {
             // Ignore clients that have disconnected.
-            let _ = answer(stream.unwrap(), &metrics);
+            let _ = respond(stream.unwrap(), &metrics);
         }
     });
     port
 }
 
-fn answer(mut stream: TcpStream, metrics: &Metrics) -> std::io::Result<()> {
+fn respond(mut stream: TcpStream, metrics: &Metrics) -> std::io::Result<()> {
     let mut request = Vec::new();
-    let mut part = [0; 1024];
+    let mut buffer = [0; 1024];
     while !request.ends_with(b"\r\n\r\n") {
-        let read = stream.read(&mut part)?;
+        let read = stream.read(&mut buffer)?;
         if read == 0 {
             return Ok(());
         }
-        request.extend_from_slice(&part[..read]);
+        request.extend_from_slice(&buffer[..read]);
     }
     let request = String::from_utf8_lossy(&request).to_lowercase();
     let accept = request.lines().find_map(|it| it.strip_prefix("accept:"));
-    let format = Format::accepted(accept.unwrap_or_default());
-    let page = metrics.page_as(format);
-    let (kind, length) = (format.content_type(), page.len());
+    let format = ExpositionFormat::negotiate(accept.unwrap_or_default());
+    let body = metrics.encode_as(format);
+    let (content_type, length) = (format.content_type(), body.len());
     write!(
         stream,
-        "HTTP/1.1 200 OK\r\ncontent-type: {kind}\r\ncontent-length: {length}\r\nconnection: close\r\n\r\n{page}"
+        "HTTP/1.1 200 OK\r\ncontent-type: {content_type}\r\ncontent-length: {length}\r\nconnection: close\r\n\r\n{body}"
     )
 }

@@ -6,16 +6,16 @@ use std::fmt::Write as _;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use super::{document, program, rules_of, text};
+use super::{document, find_binary, rules_of, string_field};
 use crate::docs::readme::words;
-use crate::manifests::webhook_config::is_as_generated;
+use crate::manifests::webhook_config::assert_up_to_date;
 use crate::support::source::{root, source, sources};
 
-const FOLDER: &str = "manifests/monitoring";
+const MONITORING_DIR: &str = "manifests/monitoring";
 const RULES: &str = "manifests/monitoring/rules.yaml";
-const FORMER: &str = "manifests/monitoring/former-names.yaml";
-const TRIED: &str = "tests/manifests/monitoring/rules.test.yaml";
-const PAGES: &str = "docs/runbook/";
+const FORMER_NAMES: &str = "manifests/monitoring/former-names.yaml";
+const RULE_TESTS: &str = "tests/manifests/monitoring/rules.test.yaml";
+const RUNBOOK_DIR: &str = "docs/runbook/";
 
 /// Required headings of every runbook.
 const HEADINGS: [&str; 4] = ["## Meaning", "## Diagnosis", "## Mitigation", "## Harmless when"];
@@ -24,12 +24,12 @@ fn alerts() -> BTreeSet<String> {
     let rules = rules_of(RULES);
     rules
         .iter()
-        .map(|it| text(it, "alert").to_owned())
+        .map(|it| string_field(it, "alert").to_owned())
         .collect()
 }
 
 /// Wraps a rule file in a PrometheusRule for the Prometheus Operator.
-fn for_operator(name: &str, rules: &str) -> String {
+fn to_prometheus_rule(name: &str, rules: &str) -> String {
     let mut object = format!(
         "# Generated from the rule file in this directory; do not edit.\napiVersion: \
          monitoring.coreos.com/v1\nkind: PrometheusRule\nmetadata:\n  name: {name}\n  \
@@ -44,46 +44,55 @@ fn for_operator(name: &str, rules: &str) -> String {
 }
 
 #[test]
-fn the_operator_gets_the_same_rules() {
-    for (name, path) in [("firebreak", RULES), ("firebreak-former-names", FORMER)] {
+fn prometheus_rule_objects_match_the_rule_files() {
+    for (name, path) in [
+        ("firebreak", RULES),
+        ("firebreak-former-names", FORMER_NAMES),
+    ] {
         let file = path.replace(".yaml", "-prometheusrule.yaml");
-        let generated = for_operator(name, &source(path).text);
-        is_as_generated(&file, &generated);
+        let generated = to_prometheus_rule(name, &source(path).text);
+        assert_up_to_date(&file, &generated);
         assert_eq!(document(&file)["spec"], document(path));
     }
 }
 
 #[test]
-fn every_alert_has_a_page_and_every_page_an_alert() {
-    let pages = sources(PAGES.trim_end_matches('/'));
-    let named = |path: &str| {
-        let name = path.strip_prefix(PAGES)?.strip_suffix(".md")?;
+fn alerts_and_runbooks_correspond() {
+    let runbooks = sources(RUNBOOK_DIR.trim_end_matches('/'));
+    let alert_name = |path: &str| {
+        let name = path.strip_prefix(RUNBOOK_DIR)?.strip_suffix(".md")?;
         (name != "README").then(|| name.to_owned())
     };
-    let names: BTreeSet<String> = pages.iter().filter_map(|it| named(&it.path)).collect();
+    let names: BTreeSet<String> = runbooks
+        .iter()
+        .filter_map(|it| alert_name(&it.path))
+        .collect();
     assert_eq!(names, alerts());
     for rule in rules_of(RULES) {
-        let alert = text(&rule, "alert");
+        let alert = string_field(&rule, "alert");
         let annotations = &rule["annotations"];
         assert_eq!(
-            text(annotations, "runbook_url"),
-            format!("{PAGES}{alert}.md")
+            string_field(annotations, "runbook_url"),
+            format!("{RUNBOOK_DIR}{alert}.md")
         );
-        assert!(text(annotations, "summary").len() < 120, "{alert}");
-        assert!(text(annotations, "description").ends_with('.'), "{alert}");
-        let severity = text(&rule["labels"], "severity");
-        let known = ["critical", "warning", "info", "none"].contains(&severity);
-        assert!(known, "{alert}: {severity}");
-    }
-    for page in pages.iter().filter(|it| named(&it.path).is_some()) {
-        let title = format!("# {}\n", named(&page.path).unwrap());
-        assert!(page.text.starts_with(&title), "{}", page.path);
-        let places = HEADINGS.map(|it| page.text.find(&format!("\n{it}\n")));
-        let there = places.iter().all(Option::is_some) && places.is_sorted();
+        assert!(string_field(annotations, "summary").len() < 120, "{alert}");
         assert!(
-            there,
+            string_field(annotations, "description").ends_with('.'),
+            "{alert}"
+        );
+        let severity = string_field(&rule["labels"], "severity");
+        let valid = ["critical", "warning", "info", "none"].contains(&severity);
+        assert!(valid, "{alert}: {severity}");
+    }
+    for runbook in runbooks.iter().filter(|it| alert_name(&it.path).is_some()) {
+        let title = format!("# {}\n", alert_name(&runbook.path).unwrap());
+        assert!(runbook.text.starts_with(&title), "{}", runbook.path);
+        let positions = HEADINGS.map(|it| runbook.text.find(&format!("\n{it}\n")));
+        let in_order = positions.iter().all(Option::is_some) && positions.is_sorted();
+        assert!(
+            in_order,
             "{}: expected the headings {HEADINGS:?}, in this order",
-            page.path
+            runbook.path
         );
     }
     let index = source("docs/runbook/README.md").text;
@@ -93,14 +102,14 @@ fn every_alert_has_a_page_and_every_page_an_alert() {
 }
 
 #[test]
-fn every_alert_is_tried_where_it_fires_and_where_it_does_not() {
+fn every_alert_is_tested_firing_and_not_firing() {
     let (mut fires, mut silent) = (BTreeSet::new(), BTreeSet::new());
-    for test in document(TRIED)["tests"].as_array().unwrap() {
-        for tried in test["alert_rule_test"].as_array().into_iter().flatten() {
-            let expected = tried["exp_alerts"].as_array();
+    for test in document(RULE_TESTS)["tests"].as_array().unwrap() {
+        for case in test["alert_rule_test"].as_array().into_iter().flatten() {
+            let expected = case["exp_alerts"].as_array();
             let any = expected.is_some_and(|it| !it.is_empty());
-            let to = if any { &mut fires } else { &mut silent };
-            to.insert(text(tried, "alertname").to_owned());
+            let set = if any { &mut fires } else { &mut silent };
+            set.insert(string_field(case, "alertname").to_owned());
         }
     }
     assert_eq!(
@@ -118,26 +127,26 @@ fn every_alert_is_tried_where_it_fires_and_where_it_does_not() {
 /// Upper-case words are placeholders for the reader's own names. `--help` keeps the commands from
 /// running.
 #[test]
-fn every_command_of_ours_on_the_pages_is_one() {
-    let pages = sources(PAGES.trim_end_matches('/'));
-    let parts = pages.iter().flat_map(|it| it.text.split(['`', '\n']));
+fn firebreak_commands_in_runbooks_are_valid() {
+    let runbooks = sources(RUNBOOK_DIR.trim_end_matches('/'));
+    let parts = runbooks.iter().flat_map(|it| it.text.split(['`', '\n']));
     let commands = parts.filter_map(|it| it.trim().strip_prefix("firebreak "));
     let commands: BTreeSet<&str> = commands.collect();
     assert!(commands.len() > 5, "{commands:?}");
     for command in commands {
-        let ended = Command::new(env!("CARGO_BIN_EXE_firebreak"))
+        let output = Command::new(env!("CARGO_BIN_EXE_firebreak"))
             .args(words(command))
             .arg("--help")
             .output()
             .unwrap();
-        let told = String::from_utf8_lossy(&ended.stderr);
-        assert!(ended.status.success(), "firebreak {command}: {told}");
+        let printed = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success(), "firebreak {command}: {printed}");
     }
 }
 
 /// Runs `promtool` and asserts that it succeeds.
 pub(super) fn promtool(arguments: &[&str], input: &str) {
-    let Some(promtool) = program("promtool") else {
+    let Some(promtool) = find_binary("promtool") else {
         return;
     };
     let mut child = Command::new(promtool)
@@ -151,24 +160,28 @@ pub(super) fn promtool(arguments: &[&str], input: &str) {
     let mut stdin = child.stdin.take().unwrap();
     stdin.write_all(input.as_bytes()).unwrap();
     drop(stdin);
-    let ended = child.wait_with_output().unwrap();
-    let told = [ended.stdout, ended.stderr].concat();
-    assert!(ended.status.success(), "{}", String::from_utf8_lossy(&told));
+    let output = child.wait_with_output().unwrap();
+    let printed = [output.stdout, output.stderr].concat();
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&printed)
+    );
 }
 
 #[test]
 fn promtool_accepts_the_rules() {
-    promtool(&["check", "rules", "--lint=all", RULES, FORMER], "");
+    promtool(&["check", "rules", "--lint=all", RULES, FORMER_NAMES], "");
 }
 
 #[test]
-fn the_alerts_do_as_they_are_told() {
-    promtool(&["test", "rules", TRIED], "");
+fn alert_unit_tests_pass() {
+    promtool(&["test", "rules", RULE_TESTS], "");
 }
 
 #[test]
-fn what_is_applied_by_itself_is_whole() {
-    for file in sources(FOLDER) {
+fn standalone_manifests_parse_and_honor_labels() {
+    for file in sources(MONITORING_DIR) {
         if file.text.starts_with('#') {
             assert!(document(&file.path).is_object(), "{}", file.path);
         }

@@ -16,12 +16,12 @@ pub(super) struct Pod {
 }
 
 /// The node that has the label `disk: ssd`.
-pub(super) const SSD: &str = "node-0";
+pub(super) const SSD_NODE: &str = "node-0";
 const NODES: [&str; 3] = ["node-0", "node-1", "node-2"];
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Drawn {
+struct ChaosSpec {
     selector: Selector,
     mode: String,
     #[serde(default)]
@@ -56,26 +56,30 @@ struct Expression {
 
 /// Returns the indexes of the pods that a fault draws from, and the maximum number it draws.
 /// Returns `None` if Chaos Mesh rejects the object or its selection fails.
-pub(super) fn drawn(spec: &Value, own: &str, pods: &[Pod]) -> Option<(Vec<usize>, usize)> {
-    let drawn = Drawn::deserialize(spec).ok()?;
-    let mut list = drawn.selector.list(own, pods)?;
-    if drawn.is_over() {
+pub(super) fn select(
+    spec: &Value,
+    own_namespace: &str,
+    pods: &[Pod],
+) -> Option<(Vec<usize>, usize)> {
+    let chaos = ChaosSpec::deserialize(spec).ok()?;
+    let mut list = chaos.selector.list(own_namespace, pods)?;
+    if chaos.is_expired() {
         list.clear();
     }
-    let most = most(&drawn.mode, drawn.value.as_deref(), list.len())?;
-    Some((list, most))
+    let max = max_draws(&chaos.mode, chaos.value.as_deref(), list.len())?;
+    Some((list, max))
 }
 
-impl Drawn {
+impl ChaosSpec {
     /// Whether the duration has elapsed before the fault starts. Kill actions ignore the duration.
-    fn is_over(&self) -> bool {
+    fn is_expired(&self) -> bool {
         let kills = self.action.as_ref().is_some_and(|it| it.ends_with("-kill"));
         let over = |it: &String| it == "0" || it.starts_with('-');
         !kills && self.duration.as_ref().is_some_and(over)
     }
 }
 
-fn most(mode: &str, value: Option<&str>, count: usize) -> Option<usize> {
+fn max_draws(mode: &str, value: Option<&str>, count: usize) -> Option<usize> {
     let number = || value?.parse::<i64>().ok().filter(|it| *it > 0);
     let percent = || {
         let percent = usize::try_from(number()?).ok().filter(|it| *it <= 100)?;
@@ -91,7 +95,7 @@ fn most(mode: &str, value: Option<&str>, count: usize) -> Option<usize> {
 }
 
 impl Selector {
-    fn list(&self, own: &str, pods: &[Pod]) -> Option<Vec<usize>> {
+    fn list(&self, own_namespace: &str, pods: &[Pod]) -> Option<Vec<usize>> {
         let mut list = Vec::new();
         if !self.pods.is_empty() {
             for (namespace, names) in &self.pods {
@@ -107,22 +111,27 @@ impl Selector {
         if self.fails() {
             return None;
         }
-        let own = [own.to_owned()];
-        let places = if self.namespaces.is_empty() {
-            &own[..]
+        let own_namespace = [own_namespace.to_owned()];
+        let namespaces = if self.namespaces.is_empty() {
+            &own_namespace[..]
         } else {
             &self.namespaces
         };
-        for place in places {
-            let fits = |(_, pod): &(usize, &Pod)| pod.namespace == place && self.fits(pod);
-            list.extend(pods.iter().enumerate().filter(fits).map(|(at, _)| at));
+        for ns in namespaces {
+            let is_selected = |(_, pod): &(usize, &Pod)| pod.namespace == ns && self.matches(pod);
+            list.extend(
+                pods.iter()
+                    .enumerate()
+                    .filter(is_selected)
+                    .map(|(at, _)| at),
+            );
         }
         Some(list)
     }
 
     /// Whether the selection fails in Chaos Mesh.
     fn fails(&self) -> bool {
-        let known = [
+        let supported = [
             "metadata.name",
             "metadata.namespace",
             "spec.nodeName",
@@ -133,7 +142,7 @@ impl Selector {
             || self
                 .field_selectors
                 .keys()
-                .any(|it| !known.contains(&it.as_str()))
+                .any(|it| !supported.contains(&it.as_str()))
             || expressions.any(|it| match it.operator.as_str() {
                 "In" | "NotIn" => it.values.is_empty(),
                 "Exists" | "DoesNotExist" => !it.values.is_empty(),
@@ -141,7 +150,7 @@ impl Selector {
             })
     }
 
-    fn fits(&self, pod: &Pod) -> bool {
+    fn matches(&self, pod: &Pod) -> bool {
         let label = |key: &str| pod.labels.iter().find(|it| it.0 == key).map(|it| it.1);
         let field = |key: &str| match key {
             "metadata.name" => pod.name,
@@ -149,7 +158,7 @@ impl Selector {
             "spec.nodeName" => pod.node,
             _ => pod.phase,
         };
-        let said = |it: &Expression| {
+        let matches_expression = |it: &Expression| {
             let found = label(&it.key);
             let listed = found.is_some_and(|found| it.values.iter().any(|value| value == found));
             match it.operator.as_str() {
@@ -160,33 +169,34 @@ impl Selector {
             }
         };
         self.label_selectors.iter().all(|(key, value)| label(key) == Some(value))
-            && self.expression_selectors.iter().all(said)
+            && self.expression_selectors.iter().all(matches_expression)
             // No pod has annotations.
             && self.annotation_selectors.is_empty()
             && self.field_selectors.iter().all(|(key, value)| field(key) == value)
-            && self.is_on(pod.node)
-            && self.is_in(pod.phase)
+            && self.matches_node(pod.node)
+            && self.matches_phase(pod.phase)
     }
 
-    fn is_on(&self, node: &str) -> bool {
-        let has = |(key, value): (&String, &String)| key == "disk" && value == "ssd" && node == SSD;
+    fn matches_node(&self, node: &str) -> bool {
+        let has =
+            |(key, value): (&String, &String)| key == "disk" && value == "ssd" && node == SSD_NODE;
         let labelled = !self.node_selectors.is_empty() && self.node_selectors.iter().all(has);
         self.nodes.is_empty() && self.node_selectors.is_empty()
             || labelled
             || self.nodes.iter().any(|it| it == node)
     }
 
-    fn is_in(&self, phase: &str) -> bool {
-        let mut left_out = self
+    fn matches_phase(&self, phase: &str) -> bool {
+        let mut excluded = self
             .pod_phase_selectors
             .iter()
             .filter_map(|it| it.strip_prefix('!'));
-        let mut taken = self
+        let mut included = self
             .pod_phase_selectors
             .iter()
             .filter(|it| !it.starts_with('!'))
             .peekable();
-        let any = taken.peek().is_none();
-        !left_out.any(|it| it == phase) && (any || taken.any(|it| it == phase))
+        let any = included.peek().is_none();
+        !excluded.any(|it| it == phase) && (any || included.any(|it| it == phase))
     }
 }

@@ -5,7 +5,7 @@
 //! prints the seed of its object.
 
 mod literal;
-mod made;
+mod generator;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
@@ -21,22 +21,23 @@ use serde_json::{Value, json};
 use crate::blast::worst_case::{cases, seeds};
 use crate::inventory::facts::policies;
 use crate::support::source::root;
-use literal::{Pod, SSD, drawn};
-use made::Kind;
+use generator::Kind;
+use literal::{Pod, SSD_NODE, select};
 
 /// Directories with the tools' CRDs.
-const DEFINED: [&str; 2] = [
+const CRD_DIRS: [&str; 2] = [
     "../shared/upstream/chaos-mesh/crds",
     "../shared/upstream/litmus/crds",
 ];
 /// Name suffixes of the kinds that can inject faults.
-const ACTING: [&str; 5] = ["Chaos", "Schedule", "Workflow", "WorkflowNode", "Engine"];
+const ACTIVE_KIND_SUFFIXES: [&str; 5] = ["Chaos", "Schedule", "Workflow", "WorkflowNode", "Engine"];
 
 /// Time limit for one verdict in a release build.
-const LONGEST: Duration = Duration::from_millis(10);
+const MAX_VERDICT_TIME: Duration = Duration::from_millis(10);
 
 const fn pod(
-    (namespace, name): (&'static str, &'static str),
+    namespace: &'static str,
+    name: &'static str,
     labels: [(&'static str, &'static str); 2],
     node: &'static str,
 ) -> Pod {
@@ -51,48 +52,24 @@ const fn pod(
 
 /// A database, its clients, and its last backup, which has completed.
 const PODS: [Pod; 6] = [
-    pod(
-        ("db", "pg-0"),
-        [("app", "pg"), ("role", "primary")],
-        "node-0",
-    ),
-    pod(
-        ("db", "pg-1"),
-        [("app", "pg"), ("role", "replica")],
-        "node-1",
-    ),
-    pod(
-        ("db", "pg-2"),
-        [("app", "pg"), ("role", "replica")],
-        "node-2",
-    ),
-    pod(
-        ("web", "api-0"),
-        [("app", "api"), ("tier", "web")],
-        "node-0",
-    ),
-    pod(
-        ("web", "api-1"),
-        [("app", "api"), ("tier", "web")],
-        "node-1",
-    ),
+    pod("db", "pg-0", [("app", "pg"), ("role", "primary")], "node-0"),
+    pod("db", "pg-1", [("app", "pg"), ("role", "replica")], "node-1"),
+    pod("db", "pg-2", [("app", "pg"), ("role", "replica")], "node-2"),
+    pod("web", "api-0", [("app", "api"), ("tier", "web")], "node-0"),
+    pod("web", "api-1", [("app", "api"), ("tier", "web")], "node-1"),
     Pod {
         phase: "Succeeded",
-        ..pod(
-            ("db", "job-0"),
-            [("app", "job"), ("tier", "batch")],
-            "node-1",
-        )
+        ..pod("db", "job-0", [("app", "job"), ("tier", "batch")], "node-1")
     },
 ];
 
 fn world() -> Inventory {
     let nodes = ["node-0", "node-1", "node-2"].map(|name| {
-        let disk = if name == SSD { "ssd" } else { "hdd" };
+        let disk = if name == SSD_NODE { "ssd" } else { "hdd" };
         json!({"apiVersion": "v1", "kind": "Node",
             "metadata": {"name": name, "labels": {"disk": disk}}})
     });
-    let places = ["db", "web"]
+    let namespaces = ["db", "web"]
         .map(|name| json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}));
     let set = |namespace: &str, name: &str, replicas: usize| {
         json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
@@ -110,7 +87,7 @@ fn world() -> Inventory {
             "status": {"phase": pod.phase, "conditions": [{"type": "Ready", "status": "True"}]}})
     });
     let sets = [set("db", "pg", 3), set("web", "api", 2)];
-    let all = nodes.into_iter().chain(places).chain(sets).chain(pods);
+    let all = nodes.into_iter().chain(namespaces).chain(sets).chain(pods);
     let objects: Vec<Object> = all.map(|it| Object::new(it).unwrap()).collect();
     Inventory::from_objects(&objects, Origin::Recorded)
 }
@@ -119,32 +96,36 @@ fn world() -> Inventory {
 #[expect(clippy::print_stdout, reason = "reports that the test was skipped")]
 fn kinds() -> Vec<Kind> {
     let mut kinds = Vec::new();
-    for folder in DEFINED {
-        let Ok(files) = root().join(folder).read_dir() else {
+    for dir in CRD_DIRS {
+        let Ok(files) = root().join(dir).read_dir() else {
             println!("skipped: ../shared/upstream is not here");
             return Vec::new();
         };
         let mut files: Vec<_> = files.map(|it| it.unwrap().path()).collect();
         files.retain(|it| it.extension().is_some_and(|it| it == "yaml"));
         files.sort();
-        let texts = files.iter().map(|it| std::fs::read_to_string(it).unwrap());
-        let defined = texts.flat_map(|it| Kind::read(&it));
-        kinds.extend(defined.filter(|it| ACTING.iter().any(|ending| it.name.ends_with(ending))));
+        let contents = files.iter().map(|it| std::fs::read_to_string(it).unwrap());
+        let defined = contents.flat_map(|it| Kind::read(&it));
+        kinds.extend(defined.filter(|it| {
+            ACTIVE_KIND_SUFFIXES
+                .iter()
+                .any(|suffix| it.name.ends_with(suffix))
+        }));
     }
     kinds
 }
 
 /// Checks that the verdict reports at least as many hits per workload as a draw from these pods can
 /// cause. Returns the number of workloads that may be hit.
-fn sound(
+fn check_soundness(
     verdict: &Verdict,
-    (list, most): &(Vec<usize>, usize),
+    (list, max): &(Vec<usize>, usize),
     world: &Inventory,
 ) -> Result<usize, String> {
     let assessment = verdict.assessment.as_ref();
     // An unknown blast radius exceeds every limit.
-    let known = assessment.is_some_and(|it| it.blast.unknown.is_empty());
-    if verdict.decision == Decision::Deny && !known {
+    let is_bounded = assessment.is_some_and(|it| it.blast.unknown.is_empty());
+    if verdict.decision == Decision::Deny && !is_bounded {
         return Ok(0);
     }
     let number = |id: &PodId| {
@@ -159,15 +140,15 @@ fn sound(
             .copied()
             .filter(|it| members.contains(it))
             .collect();
-        let hits = drawn.len().min(*most);
+        let hits = drawn.len().min(*max);
         let impacts = assessment.into_iter().flat_map(|it| &it.blast.impacts);
-        let told = impacts
+        let reported = impacts
             .filter(|it| it.group == id)
             .map(|it| it.hits as usize);
-        let told = told.sum::<usize>();
-        if told < hits {
+        let reported = reported.sum::<usize>();
+        if reported < hits {
             return Err(format!(
-                "{group}: {hits} pods may be hit, but the verdict reports {told}"
+                "{group}: {hits} pods may be hit, but the verdict reports {reported}"
             ));
         }
         hit += usize::from(hits > 0);
@@ -177,9 +158,11 @@ fn sound(
 
 /// Returns the part of an object that selects pods: its spec, or the chaos spec embedded in a
 /// Schedule.
-fn selecting(made: &Value) -> &Value {
-    let spec = &made["spec"];
-    let kind = spec["type"].as_str().filter(|_| made["kind"] == "Schedule");
+fn selecting_spec(manifest: &Value) -> &Value {
+    let spec = &manifest["spec"];
+    let kind = spec["type"]
+        .as_str()
+        .filter(|_| manifest["kind"] == "Schedule");
     match kind.and_then(|it| it.strip_suffix("Chaos")) {
         Some(kind) => &spec[kind.to_lowercase() + "Chaos"],
         None => spec,
@@ -188,55 +171,61 @@ fn selecting(made: &Value) -> &Value {
 
 /// Returns a verdict and the time it took. The machine may be busy, so in release builds, where the
 /// limit applies, a slow verdict is timed ten times and the fastest time counts.
-fn timed(judged: impl Fn() -> Verdict) -> (Verdict, Duration) {
+fn timed(evaluate: impl Fn() -> Verdict) -> (Verdict, Duration) {
     let once = || {
-        let begun = Instant::now();
-        let verdict = judged();
-        (verdict, begun.elapsed())
+        let start = Instant::now();
+        let verdict = evaluate();
+        (verdict, start.elapsed())
     };
     let (verdict, first) = once();
     let counts = !cfg!(debug_assertions);
-    let more = if counts && first > LONGEST { 9 } else { 0 };
-    let took = (0..more).map(|_| once().1).fold(first, Duration::min);
-    (verdict, took)
+    let more = if counts && first > MAX_VERDICT_TIME {
+        9
+    } else {
+        0
+    };
+    let elapsed = (0..more).map(|_| once().1).fold(first, Duration::min);
+    (verdict, elapsed)
 }
 
 #[test]
-fn whatever_a_definition_allows_gets_a_verdict_that_tells_no_less_than_may_happen() {
+fn verdict_never_underestimates_generated_objects() {
     let (kinds, world, policies) = (kinds(), world(), policies());
     if kinds.is_empty() {
         return;
     }
     let (mut compared, mut hitting, mut slowest) = (0, 0, (Duration::ZERO, 0));
-    let mut wrong = BTreeMap::new();
+    let mut failures = BTreeMap::new();
     let cases = cases();
     for seed in seeds(cases) {
         let mut rng = Rng::with_seed(seed);
-        let made = kinds[rng.usize(..kinds.len())].make(&mut rng);
-        let Ok(object) = Object::new(made) else {
+        let manifest = kinds[rng.usize(..kinds.len())].generate(&mut rng);
+        let Ok(object) = Object::new(manifest) else {
             continue;
         };
-        let place = object.reference().namespace.clone();
+        let namespace = object.reference().namespace.clone();
         let request = Request::create(object, User::named("jane"));
-        let (verdict, took) = timed(|| judge(&world, &policies, &request, now()));
-        slowest = slowest.max((took, seed));
-        let made = request.object.as_ref().unwrap().value();
-        let Some(drawn) = drawn(selecting(made), &place, &PODS) else {
+        let (verdict, elapsed) = timed(|| judge(&world, &policies, &request, now()));
+        slowest = slowest.max((elapsed, seed));
+        let manifest = request.object.as_ref().unwrap().value();
+        let Some(drawn) = select(selecting_spec(manifest), &namespace, &PODS) else {
             continue;
         };
         compared += 1;
-        let sound = sound(&verdict, &drawn, &world);
-        hitting += u64::from(sound.as_ref().is_ok_and(|hit| *hit > 0));
-        if let Err(why) = sound {
-            let kind = made["kind"].as_str().unwrap_or_default().to_owned();
-            let told = || {
+        let result = check_soundness(&verdict, &drawn, &world);
+        hitting += u64::from(result.as_ref().is_ok_and(|hit| *hit > 0));
+        if let Err(error) = result {
+            let kind = manifest["kind"].as_str().unwrap_or_default().to_owned();
+            let describe = || {
                 format!(
-                    "seed {seed}: {why}\n{}\n{}",
-                    made["spec"],
+                    "seed {seed}: {error}\n{}\n{}",
+                    manifest["spec"],
                     verdict.explain()
                 )
             };
-            wrong.entry((kind, why.clone())).or_insert_with(told);
+            failures
+                .entry((kind, error.clone()))
+                .or_insert_with(describe);
         }
     }
     println!(
@@ -245,12 +234,12 @@ fn whatever_a_definition_allows_gets_a_verdict_that_tells_no_less_than_may_happe
     );
     assert!(compared > cases / 10 && hitting >= compared / 100);
     assert!(
-        cfg!(debug_assertions) || slowest.0 <= LONGEST,
+        cfg!(debug_assertions) || slowest.0 <= MAX_VERDICT_TIME,
         "{slowest:?}"
     );
     assert!(
-        wrong.is_empty(),
+        failures.is_empty(),
         "{}",
-        wrong.into_values().collect::<Vec<_>>().join("\n")
+        failures.into_values().collect::<Vec<_>>().join("\n")
     );
 }

@@ -2,19 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::fault::Surroundings;
+use firebreak::fault::ReferencedObjects;
 use firebreak::object::Object;
-use firebreak::run::sanctioned::{KIND, Sanctioned};
+use firebreak::run::sanctioned::{CompiledExperiment, KIND};
 use firebreak::yaml;
 use serde_json::Value;
 
 use crate::support::source::{source, sources};
 
 /// Directory of the library.
-pub(super) const FOLDER: &str = "manifests/experiments/";
+pub(super) const LIBRARY_DIR: &str = "manifests/experiments/";
 
 /// Files in the directory that are not experiments.
-const BESIDE: [&str; 2] = ["policy.yaml", "exemptions.yaml"];
+const SUPPORT_FILES: [&str; 2] = ["policy.yaml", "exemptions.yaml"];
 
 /// Components of an installation that an experiment can exercise.
 pub(super) const COMPONENTS: [&str; 7] = [
@@ -36,23 +36,23 @@ pub(super) struct Entry {
     /// Expected verdict.
     pub(super) expects: Expectation,
     /// The compiled experiment. `None` if the object is not a SanctionedExperiment.
-    pub(super) sanctioned: Option<Sanctioned>,
+    pub(super) sanctioned: Option<CompiledExperiment>,
 }
 
 /// Verdict that the webhook is expected to return.
 pub(super) struct Expectation {
     /// `Allow`, `AllowWithBackup`, `Exempt` or `Deny`.
-    pub(super) word: String,
+    pub(super) verdict: String,
     /// Reasons for the denial, if any.
     pub(super) reasons: BTreeSet<String>,
 }
 
 impl Expectation {
     fn read(text: &str) -> Self {
-        let (word, reasons) = text.split_once(' ').unwrap_or((text, ""));
+        let (verdict, reasons) = text.split_once(' ').unwrap_or((text, ""));
         let reasons = reasons.split(", ").filter(|it| !it.is_empty());
         Self {
-            word: word.to_owned(),
+            verdict: verdict.to_owned(),
             reasons: reasons.map(str::to_owned).collect(),
         }
     }
@@ -64,8 +64,8 @@ impl Entry {
         let expects =
             expects.unwrap_or_else(|| panic!("{file} has no firebreak.dev/expects annotation"));
         let expects = Expectation::read(expects);
-        let run = object.reference().kind == KIND;
-        let sanctioned = run.then(|| compiled(file, &object));
+        let is_sanctioned = object.reference().kind == KIND;
+        let sanctioned = is_sanctioned.then(|| compile(file, &object));
         Self {
             file: file.to_owned(),
             object,
@@ -74,7 +74,7 @@ impl Entry {
         }
     }
 
-    fn annotated(&self, name: &str) -> Option<&str> {
+    fn annotation(&self, name: &str) -> Option<&str> {
         self.object.annotation(&format!("firebreak.dev/{name}"))
     }
 
@@ -92,12 +92,12 @@ impl Entry {
 
     /// Returns the name of the Exemption that admits the experiment.
     pub(super) fn exemption(&self) -> Option<&str> {
-        self.annotated("exemption")
+        self.annotation("exemption")
     }
 
     /// Returns the components that the experiment exercises.
     pub(super) fn components(&self) -> impl Iterator<Item = &str> {
-        let listed = self.annotated("components").unwrap_or_default();
+        let listed = self.annotation("components").unwrap_or_default();
         listed.split(", ").filter(|it| !it.is_empty())
     }
 
@@ -105,29 +105,29 @@ impl Entry {
     pub(super) fn hypothesis(&self) -> &str {
         match &self.sanctioned {
             Some(sanctioned) => &sanctioned.spec.hypothesis,
-            None => self.annotated("hypothesis").unwrap_or_default(),
+            None => self.annotation("hypothesis").unwrap_or_default(),
         }
     }
 
     /// Returns the recovery deadline.
     pub(super) fn deadline(&self) -> &str {
-        let written = &self.object.value()["spec"]["recovery"]["deadline"];
-        let written = written.as_str().or_else(|| self.annotated("deadline"));
-        written.unwrap_or_default()
+        let deadline = &self.object.value()["spec"]["recovery"]["deadline"];
+        let deadline = deadline.as_str().or_else(|| self.annotation("deadline"));
+        deadline.unwrap_or_default()
     }
 }
 
-fn compiled(file: &str, object: &Object) -> Sanctioned {
-    Sanctioned::compile(object, Surroundings::NONE).unwrap_or_else(|wrong| {
-        let wrong: Vec<String> = wrong.iter().map(ToString::to_string).collect();
-        panic!("{file}: {}", wrong.join("\n"))
+fn compile(file: &str, object: &Object) -> CompiledExperiment {
+    CompiledExperiment::compile(object, ReferencedObjects::NONE).unwrap_or_else(|errors| {
+        let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
+        panic!("{file}: {}", errors.join("\n"))
     })
 }
 
 /// Returns all objects in a YAML file.
 pub(super) fn objects(path: &str) -> Vec<Object> {
     let text = source(path).text;
-    let values = yaml::read(&text, yaml::LARGEST).into_iter();
+    let values = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
     let values = values.map(|document| document.unwrap().value);
     values
         .filter(|value| *value != Value::Null)
@@ -137,20 +137,20 @@ pub(super) fn objects(path: &str) -> Vec<Object> {
 
 /// Returns all entries in the order of `docs/experiments.md`: by database, then by ID.
 pub(super) fn entries() -> Vec<Entry> {
-    let files = sources(FOLDER).into_iter().map(|file| file.path);
-    let names = files.filter_map(|path| path.strip_prefix(FOLDER).map(str::to_owned));
-    let own = names.filter(|name| !BESIDE.contains(&name.as_str()));
-    let mut all: Vec<Entry> = own
+    let files = sources(LIBRARY_DIR).into_iter().map(|file| file.path);
+    let names = files.filter_map(|path| path.strip_prefix(LIBRARY_DIR).map(str::to_owned));
+    let experiments = names.filter(|name| !SUPPORT_FILES.contains(&name.as_str()));
+    let mut all: Vec<Entry> = experiments
         .map(|name| {
-            let mut found = objects(&format!("{FOLDER}{name}"));
+            let mut found = objects(&format!("{LIBRARY_DIR}{name}"));
             assert_eq!(found.len(), 1, "{name} must contain exactly one object");
             Entry::read(&name, found.remove(0))
         })
         .collect();
     all.sort_by_key(|entry| {
         let (letter, number) = entry.id().split_at(1);
-        let place = "PCMX".find(letter);
-        (place, number.to_owned())
+        let rank = "PCMX".find(letter);
+        (rank, number.to_owned())
     });
     all
 }

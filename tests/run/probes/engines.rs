@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use firebreak::tls::ca::{Issued, Span, authority, sign};
+use firebreak::tls::ca::{IssuedCert, Validity, generate_ca, issue_serving_cert};
 use jiff::Timestamp;
 
 use crate::support::ports;
@@ -17,7 +17,7 @@ use crate::support::ports;
 /// UID and GID of the user `nobody`.
 const NOBODY: u32 = 65534;
 /// Maximum time for a server to start.
-const PATIENCE: Duration = Duration::from_mins(5);
+const STARTUP_TIMEOUT: Duration = Duration::from_mins(5);
 
 pub(super) const USER: &str = "app-of-the-shop";
 pub(super) const PASSWORD: &str = "a password that must not leak";
@@ -30,30 +30,30 @@ pub(super) enum Engine {
 }
 
 /// A database server process.
-pub(super) struct Server {
+pub(super) struct DatabaseServer {
     engine: Engine,
-    programs: Programs,
-    folder: PathBuf,
+    binaries: Binaries,
+    dir: PathBuf,
     pub(super) port: u16,
-    pub(super) authority: String,
+    pub(super) ca: String,
     child: Option<Child>,
 }
 
 /// Paths of the binaries that initialize and run a database.
-struct Programs {
+struct Binaries {
     install: PathBuf,
     serve: PathBuf,
 }
 
 impl Engine {
-    fn programs(self) -> Option<Programs> {
+    fn programs(self) -> Option<Binaries> {
         let (install, serve) = match self {
             Self::PostgreSQL => ("initdb", "postgres"),
             Self::MariaDB => ("mariadb-install-db", "mariadbd"),
         };
-        Some(Programs {
-            install: program(install)?,
-            serve: program(serve)?,
+        Some(Binaries {
+            install: find_binary(install)?,
+            serve: find_binary(serve)?,
         })
     }
 
@@ -66,21 +66,18 @@ impl Engine {
 }
 
 /// Finds a binary in `PATH` or in the directories that Debian uses.
-fn program(name: &str) -> Option<PathBuf> {
+fn find_binary(name: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    let mut folders: Vec<PathBuf> = std::env::split_paths(&path).collect();
-    folders.push("/usr/sbin".into());
+    let mut dirs: Vec<PathBuf> = std::env::split_paths(&path).collect();
+    dirs.push("/usr/sbin".into());
     let versions = std::fs::read_dir("/usr/lib/postgresql")
         .into_iter()
         .flatten();
-    folders.extend(versions.flatten().map(|it| it.path().join("bin")));
-    folders
-        .iter()
-        .map(|it| it.join(name))
-        .find(|it| it.is_file())
+    dirs.extend(versions.flatten().map(|it| it.path().join("bin")));
+    dirs.iter().map(|it| it.join(name)).find(|it| it.is_file())
 }
 
-impl Server {
+impl DatabaseServer {
     /// Starts a server with an empty database (`shop` on MariaDB). If the binaries are not
     /// installed, prints a notice and returns `None`, or fails if `CI` is set.
     #[expect(
@@ -88,72 +85,74 @@ impl Server {
         reason = "a skipped test reports that it did not run"
     )]
     pub(super) fn start(engine: Engine, name: &str) -> Option<Self> {
-        let Some(programs) = engine.programs() else {
+        let Some(binaries) = engine.programs() else {
             let package = engine.package();
-            let told = format!("skipped: {engine:?} is not installed (apt-get install {package})");
-            let must = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
-            assert!(!must, "{told}");
-            println!("{told}");
+            let notice =
+                format!("skipped: {engine:?} is not installed (apt-get install {package})");
+            let is_ci = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
+            assert!(!is_ci, "{notice}");
+            println!("{notice}");
             return None;
         };
-        let folder = format!("firebreak-{}-{name}", std::process::id());
-        let folder = std::env::temp_dir().join(folder);
-        drop(std::fs::remove_dir_all(&folder));
-        std::fs::create_dir_all(&folder).unwrap();
+        let dir = format!("firebreak-{}-{name}", std::process::id());
+        let dir = std::env::temp_dir().join(dir);
+        drop(std::fs::remove_dir_all(&dir));
+        std::fs::create_dir_all(&dir).unwrap();
         let [port] = ports::free();
         let mut server = Self {
             engine,
-            programs,
-            folder,
+            binaries,
+            dir,
             port,
-            authority: String::new(),
+            ca: String::new(),
             child: None,
         };
-        server.certify();
-        own(&server.folder);
+        server.issue_certificate();
+        chown_to_server_user(&server.dir);
         server.install();
         server.serve();
         Some(server)
     }
 
     /// Returns the certificate of an unrelated CA.
-    pub(super) fn stranger() -> String {
+    pub(super) fn unrelated_ca() -> String {
         let now = Timestamp::now();
-        let span = Span {
+        let validity = Validity {
             now,
             until: now + Duration::from_hours(24),
         };
-        authority(span).unwrap().certificate
+        generate_ca(validity).unwrap().certificate
     }
 
-    fn data(&self) -> PathBuf {
-        self.folder.join("data")
+    fn data_dir(&self) -> PathBuf {
+        self.dir.join("data")
     }
 
     /// Creates a CA, and a serving certificate for the loopback address.
-    fn certify(&mut self) {
+    fn issue_certificate(&mut self) {
         let now = Timestamp::now();
-        let span = Span {
+        let validity = Validity {
             now,
             until: now + Duration::from_hours(24),
         };
-        let issuer = authority(span).unwrap();
-        let Issued { certificate, key } = sign(&issuer, &["127.0.0.1".to_owned()], span).unwrap();
+        let issuer = generate_ca(validity).unwrap();
+        let IssuedCert { certificate, key } =
+            issue_serving_cert(&issuer, &["127.0.0.1".to_owned()], validity).unwrap();
         for (name, text) in [("tls.crt", &certificate), ("tls.key", &key)] {
-            let path = self.folder.join(name);
+            let path = self.dir.join(name);
             std::fs::write(&path, text).unwrap();
             std::fs::set_permissions(&path, PermissionsExt::from_mode(0o600)).unwrap();
-            own(&path);
+            chown_to_server_user(&path);
         }
-        self.authority = issuer.certificate;
+        self.ca = issuer.certificate;
     }
 
-    fn command(&self, program: &Path) -> Command {
-        let mut command = Command::new(program);
-        command.current_dir(&self.folder).env("HOME", &self.folder);
+    fn command(&self, binary: &Path) -> Command {
+        let mut command = Command::new(binary);
+        command.current_dir(&self.dir).env("HOME", &self.dir);
         command.env("LC_ALL", "C").stdin(Stdio::null());
         let mut log = std::fs::File::options();
-        let log = log.create(true).append(true).open(self.folder.join("log"));
+        let log = log.create(true).append(true).open(self.dir.join("log"));
         let log = log.unwrap();
         command.stdout(log.try_clone().unwrap()).stderr(log);
         if is_root() {
@@ -163,17 +162,17 @@ impl Server {
     }
 
     fn log(&self) -> String {
-        std::fs::read_to_string(self.folder.join("log")).unwrap_or_default()
+        std::fs::read_to_string(self.dir.join("log")).unwrap_or_default()
     }
 
     fn install(&self) {
-        let mut command = self.command(&self.programs.install);
-        let data = self.data();
+        let mut command = self.command(&self.binaries.install);
+        let data = self.data_dir();
         match self.engine {
             Engine::PostgreSQL => {
-                let password = self.folder.join("password");
+                let password = self.dir.join("password");
                 std::fs::write(&password, PASSWORD).unwrap();
-                own(&password);
+                chown_to_server_user(&password);
                 command
                     .arg("-D")
                     .arg(data)
@@ -187,9 +186,9 @@ impl Server {
                      CREATE USER IF NOT EXISTS '{USER}'@'%' IDENTIFIED BY '{PASSWORD}';\n\
                      GRANT ALL ON shop.* TO '{USER}'@'%';\n"
                 );
-                let file = self.folder.join("created.sql");
+                let file = self.dir.join("created.sql");
                 std::fs::write(&file, created).unwrap();
-                own(&file);
+                chown_to_server_user(&file);
                 command.args(["--no-defaults", "--skip-test-db"]);
                 command.arg("--auth-root-authentication-method=normal");
                 command.arg(format!("--datadir={}", data.display()));
@@ -206,9 +205,9 @@ impl Server {
 
     /// Starts the server on its existing data directory.
     pub(super) fn serve(&mut self) {
-        let mut command = self.command(&self.programs.serve);
-        let data = self.data();
-        let file = |name: &str| self.folder.join(name).display().to_string();
+        let mut command = self.command(&self.binaries.serve);
+        let data = self.data_dir();
+        let file = |name: &str| self.dir.join(name).display().to_string();
         let port = self.port.to_string();
         match self.engine {
             Engine::PostgreSQL => {
@@ -245,12 +244,12 @@ impl Server {
     }
 
     fn await_port(&mut self) {
-        let begun = Instant::now();
+        let started = Instant::now();
         while TcpStream::connect(("127.0.0.1", self.port)).is_err() {
-            let ended = self.child.as_mut().and_then(|it| it.try_wait().unwrap());
+            let exit_status = self.child.as_mut().and_then(|it| it.try_wait().unwrap());
             assert!(
-                ended.is_none() && begun.elapsed() < PATIENCE,
-                "{ended:?}\n{}",
+                exit_status.is_none() && started.elapsed() < STARTUP_TIMEOUT,
+                "{exit_status:?}\n{}",
                 self.log()
             );
             std::thread::sleep(Duration::from_millis(20));
@@ -285,7 +284,7 @@ impl Server {
     }
 
     /// Copies the data directory. The server must be stopped.
-    pub(super) fn keep(&self) {
+    pub(super) fn snapshot(&self) {
         self.copy("data", "kept");
     }
 
@@ -295,7 +294,7 @@ impl Server {
     }
 
     fn copy(&self, from: &str, to: &str) {
-        drop(std::fs::remove_dir_all(self.folder.join(to)));
+        drop(std::fs::remove_dir_all(self.dir.join(to)));
         let mut copy = self.command(Path::new("cp"));
         assert!(
             copy.args(["-a", from, to]).status().unwrap().success(),
@@ -306,13 +305,13 @@ impl Server {
 }
 
 /// Changes the owner of a file to the user that the server runs as.
-fn own(path: &Path) {
+fn chown_to_server_user(path: &Path) {
     if is_root() {
         chown(path, Some(NOBODY), Some(NOBODY)).unwrap();
     }
 }
 
-impl Drop for Server {
+impl Drop for DatabaseServer {
     #[expect(
         clippy::print_stdout,
         reason = "the server log helps to explain a failure"
@@ -322,7 +321,7 @@ impl Drop for Server {
         if std::thread::panicking() {
             println!("{:?} log:\n{}", self.engine, self.log());
         }
-        drop(std::fs::remove_dir_all(&self.folder));
+        drop(std::fs::remove_dir_all(&self.dir));
     }
 }
 

@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 
 use firebreak::run::observed::Member;
-use firebreak::run::spec::status::ResultWord;
+use firebreak::run::spec::status::CheckOutcome;
 use futures::{SinkExt as _, StreamExt as _};
 use kube::{Client, Config};
 use serde_json::{Value, json};
@@ -14,10 +14,10 @@ use tokio_tungstenite::tungstenite::handshake::server::{
     Callback, ErrorResponse, Request, Response,
 };
 
-use super::{Asked, probe};
+use super::{ProbeHarness, probe};
 use crate::support::fake_api::FakeApi;
 
-fn put(api: &FakeApi, status: &str, reason: &str) {
+fn put_cluster(api: &FakeApi, status: &str, reason: &str) {
     let condition = json!({"type": "Ready", "status": status, "reason": reason});
     let object = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
         "metadata": {"name": "pg", "namespace": "shop"}, "status": {"conditions": [condition]}});
@@ -26,13 +26,13 @@ fn put(api: &FakeApi, status: &str, reason: &str) {
 }
 
 #[tokio::test]
-async fn a_condition_of_any_kind_is_looked_at() {
+async fn condition_probe_reads_any_kind() {
     let api = FakeApi::default();
     let spec = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "type": "Ready"});
-    let asked = Asked::new(&api, &[probe("condition", spec)]);
-    asked
-        .seen(
-            ResultWord::Bad,
+    let harness = ProbeHarness::new(&api, &[probe("condition", spec)]);
+    harness
+        .wait_for_message(
+            CheckOutcome::Bad,
             "failed to discover postgresql.cnpg.io/v1 Cluster: 404 NotFound",
         )
         .await;
@@ -42,41 +42,49 @@ async fn a_condition_of_any_kind_is_looked_at() {
     let list = json!({"kind": "APIResourceList", "apiVersion": "v1",
         "groupVersion": "postgresql.cnpg.io/v1", "resources": [resource]});
     api.put("/apis/postgresql.cnpg.io/v1", Some(list));
-    let unread = |seen: &str| seen.contains("failed to get Cluster \"pg\": 404 NotFound");
-    asked.once(|it| unread(&it.seen)).await;
+    let is_get_error =
+        |message: &str| message.contains("failed to get Cluster \"pg\": 404 NotFound");
+    harness.wait_until(|it| is_get_error(&it.seen)).await;
 
-    put(&api, "True", "");
-    asked.prober.anew("0b5c");
-    assert_eq!(asked.until(ResultWord::Good).await.seen, "Ready is True");
-    put(&api, "False", "Failover");
-    asked
-        .seen(ResultWord::Bad, "Ready is False: Failover")
+    put_cluster(&api, "True", "");
+    harness.prober.reset("0b5c");
+    assert_eq!(
+        harness.wait_for_result(CheckOutcome::Good).await.seen,
+        "Ready is True"
+    );
+    put_cluster(&api, "False", "Failover");
+    harness
+        .wait_for_message(CheckOutcome::Bad, "Ready is False: Failover")
         .await;
 }
 
 /// Fake API server for `pods/exec`. Records the request URIs, and returns a configurable exit
 /// status.
-struct Pods {
+struct ExecServer {
     url: String,
-    asked: Arc<Mutex<Vec<String>>>,
+    requests: Arc<Mutex<Vec<String>>>,
     status: Arc<Mutex<Value>>,
 }
 
-impl Pods {
+impl ExecServer {
     async fn start() -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
-        let asked = Arc::new(Mutex::new(Vec::new()));
+        let requests = Arc::new(Mutex::new(Vec::new()));
         let status = Arc::new(Mutex::new(json!({"status": "Success"})));
-        let shared = (asked.clone(), status.clone());
+        let shared = (requests.clone(), status.clone());
         tokio::spawn(async move {
             loop {
                 let (stream, _) = listener.accept().await.unwrap();
-                let (asked, status) = shared.clone();
-                tokio::spawn(run(stream, asked, status));
+                let (requests, status) = shared.clone();
+                tokio::spawn(serve_exec(stream, requests, status));
             }
         });
-        Self { url, asked, status }
+        Self {
+            url,
+            requests,
+            status,
+        }
     }
 
     fn client(&self) -> Client {
@@ -85,9 +93,9 @@ impl Pods {
 }
 
 /// WebSocket handshake callback that records the URI and selects the exec subprotocol.
-struct Doorman(Arc<Mutex<Vec<String>>>);
+struct ExecHandshake(Arc<Mutex<Vec<String>>>);
 
-impl Callback for Doorman {
+impl Callback for ExecHandshake {
     fn on_request(
         self,
         request: &Request,
@@ -103,17 +111,21 @@ impl Callback for Doorman {
 }
 
 /// Simulates a command that prints more output than the probe retains, then exits with `status`.
-async fn run(stream: TcpStream, asked: Arc<Mutex<Vec<String>>>, status: Arc<Mutex<Value>>) {
-    let Ok(mut socket) = accept_hdr_async(stream, Doorman(asked)).await else {
+async fn serve_exec(
+    stream: TcpStream,
+    requests: Arc<Mutex<Vec<String>>>,
+    status: Arc<Mutex<Value>>,
+) {
+    let Ok(mut socket) = accept_hdr_async(stream, ExecHandshake(requests)).await else {
         return;
     };
     for channel in [1_u8, 2] {
-        let printed = [vec![channel], vec![b'x'; 5000]].concat();
-        socket.send(Message::binary(printed)).await.ok();
+        let output = [vec![channel], vec![b'x'; 5000]].concat();
+        socket.send(Message::binary(output)).await.ok();
     }
     let status = status.lock().unwrap().to_string();
-    let ended = [vec![3], status.into_bytes()].concat();
-    socket.send(Message::binary(ended)).await.ok();
+    let status_frame = [vec![3], status.into_bytes()].concat();
+    socket.send(Message::binary(status_frame)).await.ok();
     while let Some(Ok(_)) = socket.next().await {}
 }
 
@@ -128,29 +140,31 @@ fn member(name: &str, ready: bool, primary: bool) -> Member {
 }
 
 #[tokio::test]
-async fn a_command_in_a_pod_is_good_where_it_ends_with_zero() {
-    let pods = Pods::start().await;
+async fn exec_probe_succeeds_only_on_exit_code_zero() {
+    let server = ExecServer::start().await;
     let mut spec = probe(
         "exec",
         json!({"command": ["pg_isready", "-U", "postgres"], "container": "postgres"}),
     );
     // Each exec response takes several WebSocket messages.
     spec["interval"] = json!("500ms");
-    let mut asked = Asked::with(pods.client(), &[spec]);
-    asked.seen(ResultWord::Bad, "no replica is ready").await;
+    let mut harness = ProbeHarness::with_client(server.client(), &[spec]);
+    harness
+        .wait_for_message(CheckOutcome::Bad, "no replica is ready")
+        .await;
 
-    asked.members = vec![
+    harness.members = vec![
         member("pg-0", true, true),
         member("pg-2", true, false),
         member("pg-1", false, false),
     ];
-    asked.says().await;
-    asked.prober.anew("0b5c");
+    harness.results().await;
+    harness.prober.reset("0b5c");
     assert_eq!(
-        asked.until(ResultWord::Good).await.seen,
+        harness.wait_for_result(CheckOutcome::Good).await.seen,
         "exit code 0 in pg-2"
     );
-    let path = pods.asked.lock().unwrap()[0].clone();
+    let path = server.requests.lock().unwrap()[0].clone();
     assert!(
         path.starts_with("/api/v1/namespaces/db/pods/pg-2/exec?"),
         "{path}"
@@ -161,24 +175,24 @@ async fn a_command_in_a_pod_is_good_where_it_ends_with_zero() {
     );
     assert!(path.contains("container=postgres"), "{path}");
 
-    *pods.status.lock().unwrap() = json!({"status": "Failure", "reason": "NonZeroExitCode",
+    *server.status.lock().unwrap() = json!({"status": "Failure", "reason": "NonZeroExitCode",
         "details": {"causes": [{"reason": "ExitCode", "message": "2"}]}});
-    asked
-        .once(|it| it.seen.ends_with("exit code 2 in pg-2"))
+    harness
+        .wait_until(|it| it.seen.ends_with("exit code 2 in pg-2"))
         .await;
 }
 
 #[tokio::test]
-async fn a_command_runs_in_the_container_of_the_pod_where_none_is_named() {
-    let pods = Pods::start().await;
+async fn exec_probe_defaults_to_the_member_container() {
+    let server = ExecServer::start().await;
     let mut spec = probe("exec", json!({"command": ["true"], "member": "Any"}));
     spec["interval"] = json!("500ms");
-    let mut asked = Asked::with(pods.client(), &[spec]);
-    asked.members = vec![Member {
+    let mut harness = ProbeHarness::with_client(server.client(), &[spec]);
+    harness.members = vec![Member {
         container: "postgres".to_owned(),
         ..member("pg-0", true, true)
     }];
-    asked.until(ResultWord::Good).await;
-    let path = pods.asked.lock().unwrap()[0].clone();
+    harness.wait_for_result(CheckOutcome::Good).await;
+    let path = server.requests.lock().unwrap()[0].clone();
     assert!(path.contains("container=postgres"), "{path}");
 }

@@ -11,11 +11,11 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use firebreak::probe::{Probed, Prober, Stage};
-use firebreak::run::observed::{Answers, Member};
+use firebreak::probe::{FaultStage, Prober, RunProbes};
+use firebreak::run::observed::{Member, ProbeResult};
 use firebreak::run::spec::probe::{BreakerSpec, ProbeSpec};
-use firebreak::run::spec::status::ResultWord;
-use firebreak::telemetry::metrics::probes::Traffic;
+use firebreak::run::spec::status::CheckOutcome;
+use firebreak::telemetry::metrics::probes::ProbeTraffic;
 use jiff::Timestamp;
 use kube::Client;
 use serde_json::{Value, json};
@@ -24,22 +24,22 @@ use tokio::time::{Instant, sleep};
 use crate::support::fake_api::FakeApi;
 
 /// Maximum time to wait for an expected result.
-const PATIENCE: Duration = Duration::from_mins(5);
+const WAIT_TIMEOUT: Duration = Duration::from_mins(5);
 
 /// A run with its probes and the prober that executes them.
-struct Asked {
+struct ProbeHarness {
     prober: Prober,
     probes: Vec<ProbeSpec>,
     breakers: Vec<BreakerSpec>,
     members: Vec<Member>,
 }
 
-impl Asked {
+impl ProbeHarness {
     fn new(api: &FakeApi, probes: &[Value]) -> Self {
-        Self::with(api.client(), probes)
+        Self::with_client(api.client(), probes)
     }
 
-    fn with(client: Client, probes: &[Value]) -> Self {
+    fn with_client(client: Client, probes: &[Value]) -> Self {
         let probes = probes.iter().map(|it| serde_json::from_value(it.clone()));
         Self {
             prober: Prober::new(client, Arc::new(Timestamp::now)),
@@ -50,62 +50,62 @@ impl Asked {
     }
 
     /// Returns the current result of every probe.
-    async fn says(&self) -> Vec<Answers> {
-        let run = Probed {
+    async fn results(&self) -> Vec<ProbeResult> {
+        let run = RunProbes {
             uid: "0b5c",
             namespace: "shop",
             probes: self.probes.iter().collect(),
             breakers: self.breakers.iter().collect(),
             members: &self.members,
         };
-        self.prober.answers(&run).await
+        self.prober.results(&run).await
     }
 
     /// Waits until the first probe has the given result.
-    async fn until(&self, result: ResultWord) -> Answers {
-        self.once(|it| it.result == result).await
+    async fn wait_for_result(&self, result: CheckOutcome) -> ProbeResult {
+        self.wait_until(|it| it.result == result).await
     }
 
     /// Waits until the first probe has the given result, with a message that contains the given
     /// string.
-    async fn seen(&self, result: ResultWord, words: &str) -> Answers {
-        self.once(|it| it.result == result && it.seen.contains(words))
+    async fn wait_for_message(&self, result: CheckOutcome, substring: &str) -> ProbeResult {
+        self.wait_until(|it| it.result == result && it.seen.contains(substring))
             .await
     }
 
     /// Waits until the result of the first probe satisfies the predicate.
-    async fn once(&self, is: impl Fn(&Answers) -> bool) -> Answers {
-        let begun = Instant::now();
+    async fn wait_until(&self, predicate: impl Fn(&ProbeResult) -> bool) -> ProbeResult {
+        let started = Instant::now();
         loop {
-            let says = self.says().await.remove(0);
-            if is(&says) {
-                return says;
+            let latest = self.results().await.remove(0);
+            if predicate(&latest) {
+                return latest;
             }
             assert!(
-                begun.elapsed() < PATIENCE,
-                "timed out; last result: {says:?}"
+                started.elapsed() < WAIT_TIMEOUT,
+                "timed out; last result: {latest:?}"
             );
             sleep(Duration::from_millis(10)).await;
         }
     }
 
-    fn traffic(&self) -> Traffic {
+    fn traffic(&self) -> ProbeTraffic {
         self.prober.traffic("0b5c")
     }
 
     /// Waits until the traffic statistics satisfy the predicate.
-    async fn measured(&self, is: impl Fn(&Traffic) -> bool) -> Traffic {
-        let begun = Instant::now();
+    async fn wait_for_traffic(&self, predicate: impl Fn(&ProbeTraffic) -> bool) -> ProbeTraffic {
+        let started = Instant::now();
         loop {
             let traffic = self.traffic();
-            if is(&traffic) {
+            if predicate(&traffic) {
                 return traffic;
             }
             assert!(
-                begun.elapsed() < PATIENCE,
+                started.elapsed() < WAIT_TIMEOUT,
                 "timed out; last statistics: {traffic:?}"
             );
-            self.says().await;
+            self.results().await;
             sleep(Duration::from_millis(10)).await;
         }
     }
@@ -133,18 +133,27 @@ fn put_secret(api: &FakeApi, name: &str, values: &[(&str, &str)]) {
 }
 
 #[tokio::test]
-async fn who_takes_a_run_over_does_not_know_what_was_written_before() {
+async fn prober_that_takes_over_mid_run_marks_traffic_as_unobserved() {
     let rows = [
-        ([Stage::Before, Stage::During, Stage::After], false),
-        ([Stage::During, Stage::During, Stage::After], true),
-        ([Stage::After, Stage::After, Stage::After], true),
+        (
+            [FaultStage::Before, FaultStage::During, FaultStage::After],
+            false,
+        ),
+        (
+            [FaultStage::During, FaultStage::During, FaultStage::After],
+            true,
+        ),
+        (
+            [FaultStage::After, FaultStage::After, FaultStage::After],
+            true,
+        ),
     ];
-    for (stages, unseen) in rows {
-        let asked = Asked::new(&FakeApi::default(), &[]);
-        asked.says().await;
+    for (stages, unobserved) in rows {
+        let harness = ProbeHarness::new(&FakeApi::default(), &[]);
+        harness.results().await;
         for stage in stages {
-            asked.prober.enter("0b5c", stage);
+            harness.prober.enter_stage("0b5c", stage);
         }
-        assert_eq!(asked.traffic().unseen, unseen, "{stages:?}");
+        assert_eq!(harness.traffic().unseen, unobserved, "{stages:?}");
     }
 }

@@ -5,9 +5,9 @@
 //! the expected blocks. Each scenario is repeated with a crash after every step, and with a second
 //! leader at every step: the outcome must not change, and nothing may be injected twice.
 
-pub(crate) mod counted;
+pub(crate) mod metrics;
 pub(crate) mod drive;
-mod hindered;
+mod disruptions;
 mod random;
 pub(crate) mod world;
 
@@ -15,10 +15,10 @@ use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use firebreak::run::advance;
-use firebreak::run::spec::sanctioned::BackupWord;
-use firebreak::run::spec::status::{ExperimentRunStatus, OutcomeWord, PhaseWord};
+use firebreak::run::spec::sanctioned::PreRunBackup;
+use firebreak::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 
-use drive::{Crash, Event, drive, happen};
+use drive::{Crash, Event, apply_event, drive};
 use world::{Fault, World, seconds};
 
 use crate::judge::spec::{Section, sections};
@@ -29,13 +29,14 @@ struct Scenario {
     events: Vec<Event>,
 }
 
-fn phase(word: &str) -> PhaseWord {
-    serde_json::from_value(word.into()).unwrap_or_else(|_| panic!("unknown phase {word:?}"))
+fn parse_phase(phase_name: &str) -> RunPhase {
+    serde_json::from_value(phase_name.into())
+        .unwrap_or_else(|_| panic!("unknown phase {phase_name:?}"))
 }
 
-fn scenario(text: &str) -> Scenario {
+fn parse_scenario(text: &str) -> Scenario {
     let mut fault = Fault::Kill;
-    let mut backup = BackupWord::Never;
+    let mut backup = PreRunBackup::Never;
     let (mut first, mut events) = (Vec::new(), Vec::new());
     for line in text.lines().filter(|line| !line.trim().is_empty()) {
         let (key, value) = line.split_once(':').unwrap_or_else(|| panic!("{line:?}"));
@@ -49,22 +50,26 @@ fn scenario(text: &str) -> Scenario {
             }
             ["backup"] => backup = serde_json::from_value(value.into()).unwrap(),
             ["first"] => first.push(value.to_owned()),
-            ["when", word] => events.push((phase(word), 0, value.to_owned())),
-            ["when", word, after] => {
+            ["when", phase_name] => events.push((parse_phase(phase_name), 0, value.to_owned())),
+            ["when", phase_name, after] => {
                 let after = after.trim_start_matches('+').trim_end_matches('s');
-                events.push((phase(word), after.parse().unwrap(), value.to_owned()));
+                events.push((
+                    parse_phase(phase_name),
+                    after.parse().unwrap(),
+                    value.to_owned(),
+                ));
             }
             other => panic!("unknown scenario key {other:?}"),
         }
     }
     let mut world = World::new(fault, backup);
-    for what in first {
-        happen(&mut world, &what);
+    for action in first {
+        apply_event(&mut world, &action);
     }
-    let event = |(phase, after, what)| Event {
+    let event = |(phase, after, action)| Event {
         phase,
         after: seconds(after),
-        what,
+        action,
     };
     Scenario {
         world,
@@ -73,12 +78,12 @@ fn scenario(text: &str) -> Scenario {
 }
 
 /// Renders the timeline and outcome of the run.
-fn told(world: &World) -> String {
+fn render_status(world: &World) -> String {
     let status = &world.run.status;
-    let begun = world.run.created;
+    let started = world.run.created;
     let mut text = String::new();
     for it in &status.timeline {
-        let after = it.at.0.duration_since(begun).as_secs();
+        let after = it.at.0.duration_since(started).as_secs();
         writeln!(text, "{after:>5}s  {:?}: {}", it.phase, it.what).unwrap();
     }
     let outcome = status
@@ -92,70 +97,70 @@ fn told(world: &World) -> String {
     if let Some(score) = status.score {
         writeln!(text, "score {score}").unwrap();
     }
-    if !world.told.is_empty() {
-        writeln!(text, "notifications: {}", world.told.join(", ")).unwrap();
+    if !world.notifications.is_empty() {
+        writeln!(text, "notifications: {}", world.notifications.join(", ")).unwrap();
     }
     text
 }
 
-fn path() -> PathBuf {
+fn scenarios_path() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/run/state_machine/scenarios.md")
 }
 
-fn each(mut test: impl FnMut(&Section, Scenario, &str)) -> usize {
-    let text = std::fs::read_to_string(path()).unwrap();
+fn for_each_scenario(mut test: impl FnMut(&Section, Scenario, &str)) -> usize {
+    let text = std::fs::read_to_string(scenarios_path()).unwrap();
     let sections = sections(&text);
     let given = sections.iter().filter(|it| it.blocks.len() == 2);
     let mut count = 0;
     for section in given {
         let block = |at: usize| &text[section.blocks[at].range.clone()];
-        test(section, scenario(block(0)), block(1));
+        test(section, parse_scenario(block(0)), block(1));
         count += 1;
     }
     count
 }
 
 #[test]
-fn every_scenario_goes_as_it_is_told() {
+fn every_scenario_matches_its_expected_timeline() {
     let mut rewritten = Vec::new();
-    let mut wrong = Vec::new();
-    let count = each(|section, mut it, expected| {
+    let mut mismatches = Vec::new();
+    let count = for_each_scenario(|section, mut it, expected| {
         drive(&mut it.world, &it.events, Crash::Never);
-        let found = told(&it.world);
-        holds(&it.world, &section.name);
+        let found = render_status(&it.world);
+        assert_invariants(&it.world, &section.name);
         if found != expected {
-            wrong.push(format!("{}\n{found}", section.name));
+            mismatches.push(format!("{}\n{found}", section.name));
         }
         rewritten.push((section.blocks[1].range.clone(), found));
     });
     if std::env::var_os("UPDATE").is_some() {
-        let mut text = std::fs::read_to_string(path()).unwrap();
+        let mut text = std::fs::read_to_string(scenarios_path()).unwrap();
         for (range, found) in rewritten.iter().rev() {
             text.replace_range(range.clone(), found);
         }
-        std::fs::write(path(), text).unwrap();
+        std::fs::write(scenarios_path(), text).unwrap();
         return;
     }
     assert!(count > 30, "{count} scenarios");
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }
 
 #[test]
-fn who_ends_a_run_can_say_why() {
-    let mut world = World::new(Fault::Failure, BackupWord::Never);
+fn abort_reason_is_escaped_and_truncated_in_status() {
+    let mut world = World::new(Fault::Failure, PreRunBackup::Never);
     world.run.spec.abort = true;
-    let mut told = |reason: &str| {
+    let mut message_for = |reason: &str| {
         world.run.stop_reason = Some(reason.to_owned());
-        let step = advance(&world.run, &world.seen(), world.now);
+        let step = advance(&world.run, &world.observe(), world.now);
         step.status.message.unwrap()
     };
-    assert_eq!(told(" "), "aborted by a user");
-    assert_eq!(told("a\nfire"), "aborted by a user: a\\u{a}fire");
-    assert!(told(&"x".repeat(9_000)).len() < 300);
+    assert_eq!(message_for(" "), "aborted by a user");
+    assert_eq!(message_for("a\nfire"), "aborted by a user: a\\u{a}fire");
+    assert!(message_for(&"x".repeat(9_000)).len() < 300);
 }
 
 /// Asserts the invariants that hold for every run.
-fn holds(world: &World, name: &str) {
+fn assert_invariants(world: &World, name: &str) {
     let status = &world.run.status;
     assert!(
         world.injected <= 1,
@@ -164,20 +169,20 @@ fn holds(world: &World, name: &str) {
     );
     let forward = world.phases.is_sorted();
     assert!(forward, "{name}: {:?}", world.phases);
-    if status.phase == PhaseWord::Closed {
-        closed(world, status, name);
+    if status.phase == RunPhase::Closed {
+        assert_closed_cleanly(world, status, name);
     } else {
         // Once the fault is gone, the reservation may be released before cleanup has finished.
-        let cleared = status.phase == PhaseWord::Closing && !world.is_live();
+        let cleared = status.phase == RunPhase::Closing && !world.is_live();
         assert!(
-            world.injected == 0 || world.promised || cleared,
+            world.injected == 0 || world.reserved || cleared,
             "{name}: run is open but holds no reservation"
         );
     }
 }
 
 /// Asserts that a closed run left nothing behind, and that its status is accurate.
-fn closed(world: &World, status: &ExperimentRunStatus, name: &str) {
+fn assert_closed_cleanly(world: &World, status: &ExperimentRunStatus, name: &str) {
     assert!(
         !world.is_live(),
         "{name}: closed, but the fault is still active"
@@ -187,7 +192,7 @@ fn closed(world: &World, status: &ExperimentRunStatus, name: &str) {
         "{name}: closed, but the chaos object still exists"
     );
     assert!(
-        !world.promised,
+        !world.reserved,
         "{name}: closed, but the reservation is still held"
     );
     assert!(
@@ -195,103 +200,103 @@ fn closed(world: &World, status: &ExperimentRunStatus, name: &str) {
         "{name}: closed, but the finalizer is still set"
     );
     let outcome = status.outcome.unwrap();
-    let quiet = [OutcomeWord::Skipped, OutcomeWord::Error].contains(&outcome);
+    let expects_no_injection = [RunOutcome::Skipped, RunOutcome::Error].contains(&outcome);
     let tampered = status.reason.as_deref() == Some("StatusTampered");
     assert!(
-        world.injected == 0 || !quiet || tampered,
+        world.injected == 0 || !expects_no_injection || tampered,
         "{name}: {outcome:?}, but the fault was injected"
     );
     assert!(
-        world.injected == 1 || outcome != OutcomeWord::Passed,
+        world.injected == 1 || outcome != RunOutcome::Passed,
         "{name}: passed, but nothing was injected"
     );
     let lasts = world.run.plan.lasts.filter(|_| !world.run.plan.ends_itself);
-    if let (OutcomeWord::Passed, Some(lasts)) = (outcome, lasts) {
-        let (begun, ended) = (status.injected_at.unwrap(), status.revert.as_ref().unwrap());
-        let lasted = ended.requested_at.0.duration_since(begun.0);
+    if let (RunOutcome::Passed, Some(lasts)) = (outcome, lasts) {
+        let (started, ended) = (status.injected_at.unwrap(), status.revert.as_ref().unwrap());
+        let lasted = ended.requested_at.0.duration_since(started.0);
         let lasted = std::time::Duration::try_from(lasted).unwrap();
         assert!(lasted >= lasts, "{name}: passed after {lasted:?}");
     }
     let revert = status.revert.iter();
     let early = revert.clone().filter(|it| it.reason != "DurationOver");
     let stuck = revert.filter(|it| it.stuck_since.is_some());
-    let news = early.map(|it| it.reason.as_str());
-    for reason in news.chain(stuck.map(|_| "CleanupStuck")) {
-        let told = world.told.iter().any(|it| it == reason);
-        assert!(told, "{name}: no Event was emitted for {reason}");
+    let reasons = early.map(|it| it.reason.as_str());
+    for reason in reasons.chain(stuck.map(|_| "CleanupStuck")) {
+        let emitted = world.notifications.iter().any(|it| it == reason);
+        assert!(emitted, "{name}: no Event was emitted for {reason}");
     }
 }
 
 #[test]
-fn whatever_somebody_edits_away_the_fault_is_ended_and_the_run_closed() {
+fn tampered_status_reverts_fault_and_closes_run_in_any_phase() {
     let phases = [
-        PhaseWord::Preflight,
-        PhaseWord::Reserving,
-        PhaseWord::Injecting,
-        PhaseWord::Active,
-        PhaseWord::Reverting,
-        PhaseWord::Verifying,
-        PhaseWord::Closing,
+        RunPhase::Preflight,
+        RunPhase::Reserving,
+        RunPhase::Injecting,
+        RunPhase::Active,
+        RunPhase::Reverting,
+        RunPhase::Verifying,
+        RunPhase::Closing,
     ];
     for (fault, phase) in Fault::ALL
         .into_iter()
         .flat_map(|fault| phases.map(|phase| (fault, phase)))
     {
-        let mut world = World::new(fault, BackupWord::Never);
+        let mut world = World::new(fault, PreRunBackup::Never);
         let edited = Event {
             phase,
             after: seconds(0),
-            what: "status edited".to_owned(),
+            action: "status edited".to_owned(),
         };
         drive(&mut world, &[edited], Crash::Never);
-        let name = format!("{fault:?} {phase:?}: {}", told(&world));
-        holds(&world, &name);
+        let name = format!("{fault:?} {phase:?}: {}", render_status(&world));
+        assert_invariants(&world, &name);
         let status = &world.run.status;
         let ended = (status.phase, status.outcome, status.reason.as_deref());
         let tampered = Some("StatusTampered");
         assert_eq!(
             ended,
-            (PhaseWord::Closed, Some(OutcomeWord::Error), tampered),
+            (RunPhase::Closed, Some(RunOutcome::Error), tampered),
             "{name}"
         );
     }
 }
 
 #[test]
-fn a_fault_is_ended_also_where_somebody_writes_that_it_is_over() {
+fn fault_is_reverted_when_status_is_edited_to_skip_revert() {
     for fault in Fault::ALL {
-        let mut world = World::new(fault, BackupWord::Never);
+        let mut world = World::new(fault, PreRunBackup::Never);
         let edited = Event {
-            phase: PhaseWord::Active,
+            phase: RunPhase::Active,
             after: seconds(0),
-            what: "status phase advanced".to_owned(),
+            action: "status phase advanced".to_owned(),
         };
         drive(&mut world, &[edited], Crash::Never);
-        let name = format!("{fault:?}: {}", told(&world));
-        holds(&world, &name);
+        let name = format!("{fault:?}: {}", render_status(&world));
+        assert_invariants(&world, &name);
         let status = &world.run.status;
         let ended = (status.phase, status.reason.as_deref());
-        assert_eq!(ended, (PhaseWord::Closed, Some("StatusTampered")), "{name}");
+        assert_eq!(ended, (RunPhase::Closed, Some("StatusTampered")), "{name}");
     }
 }
 
 #[test]
-fn a_crash_after_any_step_changes_no_outcome_and_injects_nothing_twice() {
+fn crash_at_any_step_keeps_outcome_and_never_injects_twice() {
     let mut tried = 0;
-    each(|section, it, _| {
-        let mut plain = it.world.clone();
-        let steps = drive(&mut plain, &it.events, Crash::Never);
+    for_each_scenario(|section, it, _| {
+        let mut baseline = it.world.clone();
+        let steps = drive(&mut baseline, &it.events, Crash::Never);
         for at in 0..steps.min(200) {
             for crash in [Crash::Before(at), Crash::After(at, 1), Crash::Stale(at)] {
                 let mut world = it.world.clone();
                 drive(&mut world, &it.events, crash);
                 let name = format!("{} {crash:?}", section.name);
-                holds(&world, &name);
+                assert_invariants(&world, &name);
                 assert_eq!(
                     (world.run.status.phase, world.run.status.outcome),
-                    (plain.run.status.phase, plain.run.status.outcome),
+                    (baseline.run.status.phase, baseline.run.status.outcome),
                     "{name}: {}",
-                    told(&world)
+                    render_status(&world)
                 );
                 tried += 1;
             }

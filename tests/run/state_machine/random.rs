@@ -1,25 +1,25 @@
 //! Randomized tests in which any event can occur in any phase.
 
-use firebreak::run::spec::sanctioned::BackupWord;
-use firebreak::run::spec::status::PhaseWord;
+use firebreak::run::spec::sanctioned::PreRunBackup;
+use firebreak::run::spec::status::RunPhase;
 
-use super::drive::{Crash, Event, drive, happen};
-use super::world::{Fault, Tool, World, seconds};
-use super::{holds, told};
+use super::drive::{Crash, Event, apply_event, drive};
+use super::world::{Fault, ToolBehavior, World, seconds};
+use super::{assert_invariants, render_status};
 
-const PHASES: [PhaseWord; 9] = [
-    PhaseWord::Pending,
-    PhaseWord::Preflight,
-    PhaseWord::BackingUp,
-    PhaseWord::Reserving,
-    PhaseWord::Injecting,
-    PhaseWord::Active,
-    PhaseWord::Reverting,
-    PhaseWord::Verifying,
-    PhaseWord::Closing,
+const PHASES: [RunPhase; 9] = [
+    RunPhase::Pending,
+    RunPhase::Preflight,
+    RunPhase::BackingUp,
+    RunPhase::Reserving,
+    RunPhase::Injecting,
+    RunPhase::Active,
+    RunPhase::Reverting,
+    RunPhase::Verifying,
+    RunPhase::Closing,
 ];
 
-const HAPPENINGS: [&str; 48] = [
+const ACTIONS: [&str; 48] = [
     "tool healthy",
     "tool unavailable",
     "tool misreports",
@@ -74,23 +74,23 @@ const HAPPENINGS: [&str; 48] = [
 const CASES: usize = 5_000;
 
 #[test]
-fn whatever_happens_nothing_is_injected_twice_and_nothing_is_left() {
+fn random_events_never_inject_twice_or_leave_leftovers() {
     let cases = std::env::var("FIREBREAK_CASES").map_or(CASES, |it| it.parse().unwrap());
     let seed = std::env::var("FIREBREAK_SEED").map_or(11, |it| it.parse().unwrap());
     let mut random = fastrand::Rng::with_seed(seed);
     let mut outcomes = std::collections::BTreeMap::<String, usize>::new();
     for case in 0..cases {
-        let backup = random.choice([BackupWord::Never, BackupWord::Always]);
+        let backup = random.choice([PreRunBackup::Never, PreRunBackup::Always]);
         let fault = random.choice(Fault::ALL).unwrap();
         let mut world = World::new(fault, backup.unwrap());
-        world.tool = random.choice(Tool::ALL).unwrap();
+        world.tool = random.choice(ToolBehavior::ALL).unwrap();
         let count = random.usize(0..6);
         let events: Vec<Event> = (0..count)
             .map(|_| Event {
                 phase: random.choice(PHASES).unwrap(),
                 // Most phases are short.
                 after: seconds(random.u64(0..90) * random.u64(0..2)),
-                what: random.choice(HAPPENINGS).unwrap().to_owned(),
+                action: random.choice(ACTIONS).unwrap().to_owned(),
             })
             .collect();
         let at = random.usize(0..60);
@@ -103,9 +103,9 @@ fn whatever_happens_nothing_is_injected_twice_and_nothing_is_left() {
         let crash = crash.unwrap();
         let name = format!("seed {seed}, case {case}: {fault:?} {crash:?} {events:?}");
         drive(&mut world, &events, crash);
-        holds(&world, &name);
+        assert_invariants(&world, &name);
         // Once all failures are cleared, every run must close.
-        for what in [
+        for action in [
             "tool healthy",
             "API server available",
             "emergency stop released",
@@ -114,13 +114,18 @@ fn whatever_happens_nothing_is_injected_twice_and_nothing_is_left() {
             "pg-2 demoted",
             "ledgers available",
         ] {
-            happen(&mut world, what);
+            apply_event(&mut world, action);
         }
-        world.refuses = false;
+        world.denies_reservation = false;
         drive(&mut world, &[], Crash::Never);
-        holds(&world, &name);
+        assert_invariants(&world, &name);
         let end = (world.run.status.phase, world.run.held);
-        assert_eq!(end, (PhaseWord::Closed, false), "{name}\n{}", told(&world));
+        assert_eq!(
+            end,
+            (RunPhase::Closed, false),
+            "{name}\n{}",
+            render_status(&world)
+        );
         let outcome = format!("{:?}", world.run.status.outcome);
         *outcomes.entry(outcome).or_default() += 1;
     }

@@ -3,22 +3,22 @@
 
 use std::time::Duration;
 
-use firebreak::fault::{self, Experiment, Surroundings};
+use firebreak::fault::{self, Experiment, ReferencedObjects};
 use firebreak::object::Object;
-use firebreak::policy::spec::values::{Moment, Span};
-use firebreak::run::effect::Effect;
+use firebreak::policy::spec::values::{DurationString, Rfc3339Time};
+use firebreak::run::effect::RunEffect;
 use firebreak::run::observed::{
-    Answers, Backup, Check, Chosen, Closed, Member, Observed, Promise, Refused, Sight, Sighting,
-    Subject, ToolState,
+    BackupState, ChaosObjectState, Check, Member, Observation, Observed, ProbeResult,
+    RunReservation, RunSubject, SelectedTargets, TargetingError, ToolState, WindowClosure,
 };
-use firebreak::run::plan::{Evidence, Plan};
+use firebreak::run::plan::{InjectionEvidence, Plan};
 use firebreak::run::spec::native::NativeSpec;
 use firebreak::run::spec::run::ExperimentRunSpec;
 use firebreak::run::spec::sanctioned::{
-    BackupSpec, BackupWord, RecoverySpec, SanctionedExperimentSpec,
+    BackupSpec, PreRunBackup, RecoverySpec, SanctionedExperimentSpec,
 };
 use firebreak::run::spec::status::{
-    ChaosObject, ExperimentRunStatus, PhaseWord, ResultWord, UndoStatus, UndoWord,
+    ChaosObject, CheckOutcome, ExperimentRunStatus, RunPhase, UndoAction, UndoStatus,
 };
 use firebreak::run::state::Run;
 use jiff::{SignedDuration, Timestamp};
@@ -73,7 +73,7 @@ impl Fault {
             chaos["spec"][key] = value.clone();
         }
         let object = Object::new(chaos).unwrap();
-        let read = fault::read(&object, Surroundings::NONE);
+        let read = fault::read(&object, ReferencedObjects::NONE);
         read.unwrap().unwrap()
     }
 
@@ -98,8 +98,8 @@ impl Fault {
             done: false,
         };
         match self {
-            Self::Scale => vec![undo(UndoWord::Scale, "StatefulSet", Some(3))],
-            Self::Cordon => vec![undo(UndoWord::Uncordon, "Node", None)],
+            Self::Scale => vec![undo(UndoAction::Scale, "StatefulSet", Some(3))],
+            Self::Cordon => vec![undo(UndoAction::Uncordon, "Node", None)],
             Self::Kill | Self::Failure | Self::Delay | Self::Native | Self::Partition => Vec::new(),
         }
     }
@@ -107,7 +107,7 @@ impl Fault {
 
 /// Behaviour of the chaos tool.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Tool {
+pub(crate) enum ToolBehavior {
     /// Works correctly.
     Good,
     /// Is not running.
@@ -120,18 +120,18 @@ pub(crate) enum Tool {
     Fails,
 }
 
-impl Tool {
+impl ToolBehavior {
     pub(crate) const ALL: [Self; 5] = [Self::Good, Self::Away, Self::Lies, Self::Deaf, Self::Fails];
 }
 
 /// A simulated chaos object.
 #[derive(Debug, Clone)]
-struct Made {
+struct FakeChaosObject {
     uid: u32,
     fence: String,
     /// Current value of the fence annotation.
-    says: String,
-    begun: Option<Timestamp>,
+    fence_annotation: String,
+    started_at: Option<Timestamp>,
     acted: bool,
     stopped: bool,
     deleting: bool,
@@ -146,17 +146,17 @@ struct Made {
 pub(crate) struct World {
     pub(crate) now: Timestamp,
     /// Seconds by which the controller's clock is ahead.
-    pub(crate) ahead: i64,
+    pub(crate) clock_skew: i64,
     pub(crate) run: Run,
     pub(crate) version: u64,
     pub(crate) fault: Fault,
-    pub(crate) tool: Tool,
+    pub(crate) tool: ToolBehavior,
     pub(crate) members: Vec<Member>,
     /// Index of a member that was permanently removed.
-    pub(crate) away: Option<usize>,
-    back: Vec<Option<Timestamp>>,
+    pub(crate) removed_member: Option<usize>,
+    ready_at: Vec<Option<Timestamp>>,
     uids: u32,
-    object: Option<Made>,
+    object: Option<FakeChaosObject>,
     /// Whether the chaos object was paused externally.
     paused: bool,
     /// Whether a native change has not been reverted yet.
@@ -164,43 +164,43 @@ pub(crate) struct World {
     /// Number of injections: admitted chaos objects, pod deletions and native changes.
     pub(crate) injected: u32,
     /// Number of times that the fault hit a pod.
-    pub(crate) struck: u32,
-    pub(crate) promised: bool,
-    pub(crate) refuses: bool,
+    pub(crate) pod_hits: u32,
+    pub(crate) reserved: bool,
+    pub(crate) denies_reservation: bool,
     /// Whether ledger requests get no response.
-    pub(crate) silent: bool,
+    pub(crate) ledgers_unresponsive: bool,
     /// Whether the API server rejects creating objects and applying native changes.
-    pub(crate) makes_nothing: bool,
+    pub(crate) rejects_writes: bool,
     /// Reason why no target can be selected or hit.
-    pub(crate) refused: Option<Refused>,
+    pub(crate) refusal: Option<TargetingError>,
     pub(crate) forbidden: bool,
     /// Name and result of an additional pre-flight check.
-    pub(crate) check: (String, ResultWord),
+    pub(crate) check: (String, CheckOutcome),
     pub(crate) unhealthy: bool,
-    pub(crate) failing: bool,
+    pub(crate) other_node_failing: bool,
     pub(crate) lag: Option<Duration>,
     pub(crate) backup: Option<Timestamp>,
     /// Whether `backup` was requested by the run.
     backed_up: bool,
     /// Whether the primary is unknown.
-    pub(crate) untold: bool,
-    pub(crate) breaks_backup: bool,
+    pub(crate) primary_unknown: bool,
+    pub(crate) backup_fails: bool,
     pub(crate) stopped: bool,
-    pub(crate) closed: Option<Closed>,
-    pub(crate) blind: bool,
+    pub(crate) closed: Option<WindowClosure>,
+    pub(crate) api_unreachable: bool,
     /// Whether only the chaos object is unreadable.
-    pub(crate) hidden: bool,
+    pub(crate) object_unreadable: bool,
     pub(crate) busy: bool,
-    pub(crate) probe: ResultWord,
-    pub(crate) lost: bool,
+    pub(crate) probe: CheckOutcome,
+    pub(crate) rows_lost: bool,
     /// Whether the tool has started the fault a second time.
-    pub(crate) again: bool,
+    pub(crate) tool_restarted: bool,
     /// `metadata.generation` of the database.
     pub(crate) generation: i64,
     /// Time that a member takes to recover.
-    pub(crate) returns: Duration,
-    pub(crate) told: Vec<String>,
-    pub(crate) phases: Vec<PhaseWord>,
+    pub(crate) recovery_time: Duration,
+    pub(crate) notifications: Vec<String>,
+    pub(crate) phases: Vec<RunPhase>,
 }
 
 pub(crate) fn seconds(count: u64) -> Duration {
@@ -208,7 +208,7 @@ pub(crate) fn seconds(count: u64) -> Duration {
 }
 
 /// Returns a newly created run.
-fn run(fault: Fault, backup: BackupWord, now: Timestamp) -> Run {
+fn run(fault: Fault, backup: PreRunBackup, now: Timestamp) -> Run {
     let spec = SanctionedExperimentSpec {
         hypothesis: "the database recovers".to_owned(),
         native: fault.is_native().then(NativeSpec::default),
@@ -217,7 +217,7 @@ fn run(fault: Fault, backup: BackupWord, now: Timestamp) -> Run {
             ..BackupSpec::default()
         },
         recovery: RecoverySpec {
-            deadline: Some(Span(seconds(120))),
+            deadline: Some(DurationString(seconds(120))),
             ..RecoverySpec::default()
         },
         ..SanctionedExperimentSpec::default()
@@ -230,10 +230,10 @@ fn run(fault: Fault, backup: BackupWord, now: Timestamp) -> Run {
         deleting: false,
         stop_reason: None,
         held: false,
-        plan: Plan::of(&spec, &fault.experiment()),
+        plan: Plan::new(&spec, &fault.experiment()),
         spec: ExperimentRunSpec {
             experiment: "drill".to_owned(),
-            tick: Some(Moment(now)),
+            tick: Some(Rfc3339Time(now)),
             ..ExperimentRunSpec::default()
         },
         unapproved: false,
@@ -243,7 +243,7 @@ fn run(fault: Fault, backup: BackupWord, now: Timestamp) -> Run {
 }
 
 impl World {
-    pub(crate) fn new(fault: Fault, backup: BackupWord) -> Self {
+    pub(crate) fn new(fault: Fault, backup: PreRunBackup) -> Self {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
         let run = run(fault, backup, now);
         let member = |index: u32| Member {
@@ -259,80 +259,80 @@ impl World {
         };
         Self {
             now,
-            ahead: 0,
+            clock_skew: 0,
             run,
             version: 0,
             fault,
-            tool: Tool::Good,
+            tool: ToolBehavior::Good,
             members: (0..3).map(member).collect(),
-            away: None,
-            back: vec![None; 3],
+            removed_member: None,
+            ready_at: vec![None; 3],
             uids: 3,
             object: None,
             paused: false,
             changed: false,
             injected: 0,
-            struck: 0,
-            promised: false,
-            refuses: false,
-            silent: false,
-            makes_nothing: false,
-            refused: None,
+            pod_hits: 0,
+            reserved: false,
+            denies_reservation: false,
+            ledgers_unresponsive: false,
+            rejects_writes: false,
+            refusal: None,
             forbidden: false,
-            check: ("Engine".to_owned(), ResultWord::Good),
+            check: ("Engine".to_owned(), CheckOutcome::Good),
             unhealthy: false,
-            failing: false,
+            other_node_failing: false,
             lag: None,
             backup: None,
             backed_up: false,
-            untold: false,
-            breaks_backup: false,
+            primary_unknown: false,
+            backup_fails: false,
             stopped: false,
             closed: None,
-            blind: false,
-            hidden: false,
+            api_unreachable: false,
+            object_unreadable: false,
             busy: false,
-            probe: ResultWord::Good,
-            lost: false,
-            again: false,
+            probe: CheckOutcome::Good,
+            rows_lost: false,
+            tool_restarted: false,
             generation: 1,
-            returns: seconds(20),
-            told: Vec::new(),
+            recovery_time: seconds(20),
+            notifications: Vec::new(),
             phases: Vec::new(),
         }
     }
 
     /// Returns the time on the controller's clock.
     pub(crate) fn clock(&self) -> Timestamp {
-        self.now + SignedDuration::from_secs(self.ahead)
+        self.now + SignedDuration::from_secs(self.clock_skew)
     }
 
     /// Advances time, letting members recover and the tool act.
-    pub(crate) fn pass(&mut self, time: Duration) {
+    pub(crate) fn advance_time(&mut self, time: Duration) {
         self.now += time;
         for index in 0..self.members.len() {
-            if self.back[index].is_some_and(|at| self.now >= at) {
-                self.back[index] = None;
+            if self.ready_at[index].is_some_and(|at| self.now >= at) {
+                self.ready_at[index] = None;
                 self.members[index].ready = true;
             }
         }
-        self.tool_acts();
+        self.step_tool();
     }
 
-    fn tool_acts(&mut self) {
+    fn step_tool(&mut self) {
         let (tool, fault, now) = (self.tool, self.fault, self.now);
         let lasts = self.run.plan.lasts;
         let Some(object) = &mut self.object else {
             return;
         };
-        if tool == Tool::Away {
+        if tool == ToolBehavior::Away {
             return;
         }
         let ending = object.stopped || object.deleting;
-        if !ending && !object.acted && tool != Tool::Fails {
+        if !ending && !object.acted && tool != ToolBehavior::Fails {
             object.acted = true;
-            object.begun = Some(now);
-            if tool != Tool::Lies {
+            object.started_at = Some(now);
+            if tool != ToolBehavior::Lies {
                 match fault {
                     Fault::Kill => self.take_down(1, false),
                     Fault::Failure => self.take_down(1, true),
@@ -346,10 +346,10 @@ impl World {
             return;
         }
         let past = object
-            .begun
+            .started_at
             .zip(lasts)
-            .is_some_and(|(begun, lasts)| now >= begun + lasts);
-        if tool == Tool::Deaf && fault != Fault::Kill && !object.deleting {
+            .is_some_and(|(started, lasts)| now >= started + lasts);
+        if tool == ToolBehavior::Deaf && fault != Fault::Kill && !object.deleting {
             return;
         }
         if (past && fault != Fault::Partition) || ending {
@@ -357,7 +357,7 @@ impl World {
         }
         let (over, gone) = (object.stopped, object.deleting);
         if over {
-            self.let_go();
+            self.end_pod_failure();
         }
         if over && gone {
             self.object = None;
@@ -365,18 +365,18 @@ impl World {
     }
 
     /// Ends a pod failure, so that the pod starts to recover.
-    fn let_go(&mut self) {
+    fn end_pod_failure(&mut self) {
         if self.fault == Fault::Failure && self.members[1].restarts % 2 == 1 {
             self.members[1].restarts += 1;
-            self.back[1] = Some(self.now + self.returns);
+            self.ready_at[1] = Some(self.now + self.recovery_time);
         }
     }
 
     /// Takes a member down, either keeping the pod or replacing it.
-    fn take_down(&mut self, index: usize, stays: bool) {
-        self.struck += 1;
+    fn take_down(&mut self, index: usize, keeps_pod: bool) {
+        self.pod_hits += 1;
         self.members[index].ready = false;
-        if stays {
+        if keeps_pod {
             self.members[index].restarts += 1;
         } else {
             self.replace(index);
@@ -389,24 +389,26 @@ impl World {
         self.members[index].uid = format!("uid-{}", self.uids);
         self.members[index].ready = false;
         self.members[index].restarts = 0;
-        self.back[index] = Some(self.now + self.returns);
+        self.ready_at[index] = Some(self.now + self.recovery_time);
     }
 
     /// Whether any part of the fault is active.
     pub(crate) fn is_live(&self) -> bool {
-        let by_object = self.own().is_some_and(|object| {
-            !object.stopped && !matches!(self.tool, Tool::Fails) && self.tool != Tool::Away
+        let by_object = self.own_object().is_some_and(|object| {
+            !object.stopped
+                && !matches!(self.tool, ToolBehavior::Fails)
+                && self.tool != ToolBehavior::Away
         });
         self.changed || by_object && self.fault.has_object()
     }
 
     /// Whether the run's chaos object exists.
     pub(crate) fn has_object(&self) -> bool {
-        self.own().is_some()
+        self.own_object().is_some()
     }
 
     /// Returns the chaos object if it belongs to the run.
-    fn own(&self) -> Option<&Made> {
+    fn own_object(&self) -> Option<&FakeChaosObject> {
         let fence = self.run.status.fence.as_ref();
         self.object.as_ref().filter(|it| Some(&it.fence) == fence)
     }
@@ -414,15 +416,15 @@ impl World {
     /// Creates a foreign object with the name that the run uses, replacing the run's own if it
     /// exists.
     pub(crate) fn take_name(&mut self) {
-        if self.own().is_some() {
-            self.let_go();
+        if self.own_object().is_some() {
+            self.end_pod_failure();
         }
         self.uids += 1;
-        self.object = Some(Made {
+        self.object = Some(FakeChaosObject {
             uid: self.uids,
             fence: "another".to_owned(),
-            says: "another".to_owned(),
-            begun: Some(self.now),
+            fence_annotation: "another".to_owned(),
+            started_at: Some(self.now),
             acted: true,
             stopped: true,
             deleting: false,
@@ -430,16 +432,16 @@ impl World {
     }
 
     /// Deletes the chaos object externally. It terminates once the tool has stopped the fault.
-    pub(crate) fn lose_object(&mut self) {
+    pub(crate) fn delete_object(&mut self) {
         if let Some(object) = &mut self.object {
             object.deleting = true;
         }
     }
 
     /// Removes the fence that ties the chaos object to its run.
-    pub(crate) fn unmark_object(&mut self) {
+    pub(crate) fn clear_fence(&mut self) {
         if let Some(object) = &mut self.object {
-            object.says.clear();
+            object.fence_annotation.clear();
         }
     }
 
@@ -464,27 +466,31 @@ impl World {
     }
 
     /// Returns what the controller would observe.
-    pub(crate) fn seen(&self) -> Observed {
-        let blind = |what: &str| Err::<(), _>(format!("{what} is unreachable"));
-        let sight = |ok: bool, what: &str| if ok { Ok(()) } else { blind(what) };
-        let open = sight(!self.blind, "the API server");
-        let subject = match &open {
-            Ok(()) => Sight::Seen(self.subject()),
-            Err(why) => Sight::Blind(why.clone()),
+    pub(crate) fn observe(&self) -> Observed {
+        let failure = |resource: &str| Err::<(), _>(format!("{resource} is unreachable"));
+        let access = |ok: bool, resource: &str| if ok { Ok(()) } else { failure(resource) };
+        let api_access = access(!self.api_unreachable, "the API server");
+        let subject = match &api_access {
+            Ok(()) => Observation::Seen(self.subject()),
+            Err(error) => Observation::Blind(error.clone()),
         };
-        let object = match &open {
-            Ok(()) if self.hidden => Sight::Blind("failed to get the chaos object".to_owned()),
-            Ok(()) => Sight::Seen(self.object.as_ref().map(|it| self.sighting(it))),
-            Err(why) => Sight::Blind(why.clone()),
+        let object = match &api_access {
+            Ok(()) if self.object_unreadable => {
+                Observation::Blind("failed to get the chaos object".to_owned())
+            }
+            Ok(()) => Observation::Seen(self.object.as_ref().map(|it| self.object_state(it))),
+            Err(error) => Observation::Blind(error.clone()),
         };
-        let promise = match (&open, self.promised, self.refuses) {
-            (Err(why), ..) => Promise::Unknown(why.clone()),
-            _ if self.silent => Promise::Unknown("no response".to_owned()),
-            (Ok(()), true, _) => Promise::Held,
-            (Ok(()), false, true) => Promise::Refused("reserved by another experiment".to_owned()),
-            (Ok(()), false, false) => Promise::None,
+        let reservation = match (&api_access, self.reserved, self.denies_reservation) {
+            (Err(error), ..) => RunReservation::Unknown(error.clone()),
+            _ if self.ledgers_unresponsive => RunReservation::Unknown("no response".to_owned()),
+            (Ok(()), true, _) => RunReservation::Held,
+            (Ok(()), false, true) => {
+                RunReservation::Refused("reserved by another experiment".to_owned())
+            }
+            (Ok(()), false, false) => RunReservation::None,
         };
-        let choosing = self.run.status.phase == PhaseWord::Reserving && !self.blind;
+        let choosing = self.run.status.phase == RunPhase::Reserving && !self.api_unreachable;
         Observed {
             stopped: self.stopped.then(|| "an incident".to_owned()),
             closed: self.closed.clone(),
@@ -497,75 +503,77 @@ impl World {
                 result: self.check.1,
                 seen: "simulated".to_owned(),
             }],
-            probes: vec![Answers {
+            probes: vec![ProbeResult {
                 name: "writes".to_owned(),
                 result: self.probe,
                 seen: "simulated".to_owned(),
-                data: self.lost.then(|| "3 rows lost".to_owned()),
+                data: self.rows_lost.then(|| "3 rows lost".to_owned()),
             }],
-            backup: match (self.backup, self.breaks_backup) {
-                (None, _) => Backup::Never,
-                (Some(_), true) => Backup::Failed("no space left".to_owned()),
-                (Some(at), false) if self.now < at => Backup::Running,
-                (Some(finished), false) => Backup::At {
+            backup: match (self.backup, self.backup_fails) {
+                (None, _) => BackupState::Never,
+                (Some(_), true) => BackupState::Failed("no space left".to_owned()),
+                (Some(at), false) if self.now < at => BackupState::Running,
+                (Some(finished), false) => BackupState::At {
                     finished,
                     own: self.backed_up,
                 },
             },
-            promise,
+            promise: reservation,
             object,
-            put_back: self.put_back(),
-            leftovers: match open {
-                Ok(()) => Sight::Seen(false),
-                Err(why) => Sight::Blind(why),
+            put_back: self.undo_states(),
+            leftovers: match api_access {
+                Ok(()) => Observation::Seen(false),
+                Err(error) => Observation::Blind(error),
             },
             last_failure: None,
-            chosen: choosing.then(|| self.refused.clone().map_or_else(|| Ok(self.chosen()), Err)),
+            chosen: choosing.then(|| self.refusal.clone().map_or_else(|| Ok(self.chosen()), Err)),
         }
     }
 
     /// Returns, for each change made by the run, whether it has been reverted.
-    fn put_back(&self) -> Vec<Sight<bool>> {
-        let look = |_| {
-            if self.blind {
-                Sight::Blind("the API server is unreachable".to_owned())
+    fn undo_states(&self) -> Vec<Observation<bool>> {
+        let observe_undo = |_| {
+            if self.api_unreachable {
+                Observation::Blind("the API server is unreachable".to_owned())
             } else {
-                Sight::Seen(!self.changed)
+                Observation::Seen(!self.changed)
             }
         };
-        self.run.status.undo.iter().map(look).collect()
+        self.run.status.undo.iter().map(observe_undo).collect()
     }
 
     /// Returns the state of the database. Its operator reports being busy while a member is not
     /// ready.
-    fn subject(&self) -> Subject {
+    fn subject(&self) -> RunSubject {
         let mending = !self.busy && self.members.iter().any(|it| !it.ready);
-        let mended = || mending.then(|| "a member is recovering".to_owned());
+        let busy_reason = || mending.then(|| "a member is recovering".to_owned());
         let fewer = self.changed && self.fault == Fault::Scale;
-        let there = self.members.iter().enumerate();
-        let there = there.filter(|(index, _)| self.away != Some(*index));
-        let members = there.filter(|(index, _)| !fewer || *index != 1);
+        let present = self.members.iter().enumerate();
+        let present = present.filter(|(index, _)| self.removed_member != Some(*index));
+        let members = present.filter(|(index, _)| !fewer || *index != 1);
         let members: Vec<Member> = members.map(|(_, it)| it.clone()).collect();
-        Subject {
+        RunSubject {
             size: u32::try_from(members.len()).unwrap(),
             minimum: 2,
             members,
-            has_primary: !self.untold,
+            has_primary: !self.primary_unknown,
             unhealthy: self
                 .unhealthy
                 .then(|| "reported by the operator".to_owned()),
-            failing: self.failing.then(|| "node-2 is not ready".to_owned()),
+            failing: self
+                .other_node_failing
+                .then(|| "node-2 is not ready".to_owned()),
             busy: self
                 .busy
                 .then(|| "a backup is running".to_owned())
-                .or_else(mended),
+                .or_else(busy_reason),
             mending,
             lag: self.lag,
             generation: Some(self.generation),
         }
     }
 
-    fn sighting(&self, object: &Made) -> Sighting {
+    fn object_state(&self, object: &FakeChaosObject) -> ChaosObjectState {
         let over = object.stopped || (self.fault == Fault::Kill && object.acted);
         let state = if over && !object.acted {
             ToolState::Void
@@ -573,23 +581,23 @@ impl World {
             ToolState::Stopped
         } else if over {
             ToolState::Over
-        } else if self.tool == Tool::Fails {
+        } else if self.tool == ToolBehavior::Fails {
             ToolState::Failed("no such container".to_owned())
         } else if object.acted {
             ToolState::InEffect
         } else {
             ToolState::Beginning
         };
-        Sighting {
+        ChaosObjectState {
             uid: format!("object-{}", object.uid),
-            own: Some(&object.says) == self.run.status.fence.as_ref(),
+            own: Some(&object.fence_annotation) == self.run.status.fence.as_ref(),
             deleting: object.deleting,
             state,
-            again: self.again,
+            again: self.tool_restarted,
         }
     }
 
-    fn chosen(&self) -> Chosen {
+    fn chosen(&self) -> SelectedTargets {
         let object = self.fault.has_object().then(|| ChaosObject {
             api_version: "chaos-mesh.org/v1alpha1".to_owned(),
             kind: "PodChaos".to_owned(),
@@ -598,7 +606,7 @@ impl World {
             uid: None,
             object: Value::Null,
         });
-        Chosen {
+        SelectedTargets {
             members: vec![self.members[1].clone()],
             undo: self.fault.undo(),
             object,
@@ -621,62 +629,62 @@ impl World {
     }
 
     /// Executes an effect, subject to the checks of the API server and the webhook.
-    pub(crate) fn carry_out(&mut self, effect: &Effect) {
+    pub(crate) fn execute(&mut self, effect: &RunEffect) {
         match effect {
-            Effect::Hold => self.run.held = true,
-            Effect::LetGo => self.run.held = false,
-            Effect::BackUp(_) => {
+            RunEffect::Hold => self.run.held = true,
+            RunEffect::LetGo => self.run.held = false,
+            RunEffect::BackUp(_) => {
                 if !self.backed_up {
                     self.backed_up = true;
                     self.backup = Some(self.now + seconds(60));
                 }
             }
             // A denied request does not release an existing reservation.
-            Effect::Reserve => self.promised |= !self.refuses,
-            Effect::Release => self.promised = false,
-            Effect::Create(_) => self.create(),
-            Effect::Stop(object) => {
-                if let Some(it) = self.of_uid(object)
-                    && !matches!(self.tool, Tool::Away | Tool::Deaf)
+            RunEffect::Reserve => self.reserved |= !self.denies_reservation,
+            RunEffect::Release => self.reserved = false,
+            RunEffect::Create(_) => self.create(),
+            RunEffect::Stop(object) => {
+                if let Some(it) = self.matches_uid(object)
+                    && !matches!(self.tool, ToolBehavior::Away | ToolBehavior::Deaf)
                     && let Some(object) = &mut self.object
                 {
                     object.stopped = it;
                 }
             }
-            Effect::Delete(object) => {
-                if self.of_uid(object).is_some()
+            RunEffect::Delete(object) => {
+                if self.matches_uid(object).is_some()
                     && let Some(object) = &mut self.object
                 {
                     object.deleting = true;
                 }
             }
-            Effect::Force(object) => {
-                if self.of_uid(object).is_some() {
+            RunEffect::Force(object) => {
+                if self.matches_uid(object).is_some() {
                     self.object = None;
                 }
             }
             // The effect is repeated, but the EmergencyStop is created only once.
-            Effect::Halt { .. } if self.told.iter().any(|it| it == "Halt") => {}
-            Effect::Halt { .. } => {
+            RunEffect::Halt { .. } if self.notifications.iter().any(|it| it == "Halt") => {}
+            RunEffect::Halt { .. } => {
                 self.stopped = true;
-                self.told.push("Halt".to_owned());
+                self.notifications.push("Halt".to_owned());
             }
             // The effect is repeated, but the Event is emitted only once.
-            Effect::Tell { reason, .. } if self.told.contains(reason) => {}
-            Effect::Tell { reason, .. } => self.told.push(reason.clone()),
-            Effect::Apply if self.fault == Fault::Native => self.remove(),
-            Effect::Apply => self.change(),
-            Effect::PutBack(_) => self.change_back(),
-            Effect::Sweep => {}
+            RunEffect::Tell { reason, .. } if self.notifications.contains(reason) => {}
+            RunEffect::Tell { reason, .. } => self.notifications.push(reason.clone()),
+            RunEffect::Apply if self.fault == Fault::Native => self.delete_targets(),
+            RunEffect::Apply => self.apply_change(),
+            RunEffect::PutBack(_) => self.revert_change(),
+            RunEffect::Sweep => {}
         }
     }
 
     /// Deletes the pinned pods, if they still have the pinned UIDs.
-    fn remove(&mut self) {
+    fn delete_targets(&mut self) {
         let pinned = self.run.status.pinned.clone();
         for pod in pinned.into_iter().flatten() {
-            let there = self.members.iter().position(|it| it.uid == pod.uid);
-            if let Some(index) = there {
+            let position = self.members.iter().position(|it| it.uid == pod.uid);
+            if let Some(index) = position {
                 self.injected += 1;
                 self.take_down(index, false);
             }
@@ -685,25 +693,25 @@ impl World {
 
     /// Applies a change that must be reverted later, but only while the stored phase is still
     /// `Injecting`.
-    fn change(&mut self) {
-        let injecting = self.run.status.phase == PhaseWord::Injecting;
-        if self.changed || self.makes_nothing || !injecting {
+    fn apply_change(&mut self) {
+        let injecting = self.run.status.phase == RunPhase::Injecting;
+        if self.changed || self.rejects_writes || !injecting {
             return;
         }
         self.changed = true;
         self.injected += 1;
-        self.struck += 1;
+        self.pod_hits += 1;
     }
 
     /// Reverts the change, on behalf of the run or an external actor.
-    pub(crate) fn change_back(&mut self) {
+    pub(crate) fn revert_change(&mut self) {
         if self.changed && self.fault == Fault::Scale {
             self.replace(1);
         }
         self.changed = false;
     }
 
-    fn of_uid(&self, object: &ChaosObject) -> Option<bool> {
+    fn matches_uid(&self, object: &ChaosObject) -> Option<bool> {
         let uid = self.object.as_ref().map(|it| format!("object-{}", it.uid));
         (uid.is_some() && uid == object.uid).then_some(true)
     }
@@ -713,23 +721,23 @@ impl World {
     fn create(&mut self) {
         let status = &self.run.status;
         let recorded = status.chaos_object.as_ref().and_then(|it| it.uid.clone());
-        let taken = self.object.is_some() || self.makes_nothing;
-        if status.phase != PhaseWord::Injecting || recorded.is_some() || taken {
+        let taken = self.object.is_some() || self.rejects_writes;
+        if status.phase != RunPhase::Injecting || recorded.is_some() || taken {
             return;
         }
         self.injected += 1;
         let fence = status.fence.clone().unwrap();
-        self.object = Some(Made {
+        self.object = Some(FakeChaosObject {
             uid: self.injected,
-            says: fence.clone(),
+            fence_annotation: fence.clone(),
             fence,
-            begun: None,
+            started_at: None,
             acted: false,
             stopped: false,
             deleting: false,
         });
-        if self.run.plan.evidence == Evidence::ToolAlone {
-            self.struck += 1;
+        if self.run.plan.evidence == InjectionEvidence::ToolAlone {
+            self.pod_hits += 1;
         }
     }
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::{Body, Bytes};
 use axum::extract::State as Shared;
-use firebreak::k8s::watch::{Settings, Watch};
+use firebreak::k8s::watch::{Watch, WatchSettings};
 use firebreak::object::Object;
 use futures::FutureExt as _;
 use futures::channel::mpsc::{UnboundedSender, unbounded};
@@ -20,11 +20,11 @@ use serde_json::{Value, json};
 type Line = Result<Bytes, std::io::Error>;
 
 /// The group version whose discovery fails.
-const FALTERING: &str = "v0";
+const BROKEN_VERSION: &str = "v0";
 
 /// A served kind and its objects.
 #[derive(Default)]
-pub(crate) struct Served {
+pub(crate) struct FakeKind {
     pub(crate) group: String,
     pub(crate) version: String,
     pub(crate) kind: String,
@@ -36,13 +36,13 @@ pub(crate) struct Served {
     /// Oldest `resourceVersion` that has not expired.
     oldest: u64,
     /// Status code and message with which every request for this kind fails.
-    pub(crate) refused: Option<(u16, String)>,
+    pub(crate) error: Option<(u16, String)>,
     /// Number of requests for this kind that fail before one succeeds.
     pub(crate) failures: u32,
     /// The error that ends every watch, in a response that starts with 200.
-    pub(crate) objection: Option<Value>,
+    pub(crate) watch_error: Option<Value>,
     /// Delay between the start of a watch response and its error event.
-    pub(crate) ponders: Duration,
+    pub(crate) watch_error_delay: Duration,
     /// The error that ends a streaming list, in a response that starts with 200.
     pub(crate) stream_error: Option<Value>,
     /// Whether watches receive no events or bookmarks.
@@ -55,7 +55,7 @@ enum Health {
     #[default]
     Good,
     /// Just started, and has not loaded its CRDs yet.
-    Begins,
+    Starting,
     /// Delays the start of watches.
     Busy,
     /// Fails every request.
@@ -64,30 +64,30 @@ enum Health {
 
 #[derive(Default)]
 struct State {
-    kinds: Vec<Served>,
+    kinds: Vec<FakeKind>,
     version: u64,
     /// Whether streaming lists are supported.
-    streams: bool,
-    page: usize,
+    streaming_lists: bool,
+    page_size: usize,
     health: Health,
     /// The API group for which discovery of one version fails.
-    falters: String,
+    broken_group: String,
     /// Whether list pages after the first are held back.
-    held: bool,
+    pages_held: bool,
     requests: Vec<String>,
     callers: BTreeSet<String>,
 }
 
 /// A fake API server. Clones share their state.
 #[derive(Clone, Default)]
-pub(crate) struct Fake(Arc<Mutex<State>>);
+pub(crate) struct FakeWatchApi(Arc<Mutex<State>>);
 
 /// Returns a fake API server that contains `objects`.
-pub(crate) fn cluster_of(objects: &[Object]) -> Fake {
-    let fake = Fake::default();
-    fake.pages_of(500);
-    let definition = ("apiextensions.k8s.io/v1", "CustomResourceDefinition");
-    fake.serve(definition.0, definition.1, "customresourcedefinitions");
+pub(crate) fn cluster_of(objects: &[Object]) -> FakeWatchApi {
+    let fake = FakeWatchApi::default();
+    fake.set_page_size(500);
+    let crd = ("apiextensions.k8s.io/v1", "CustomResourceDefinition");
+    fake.serve(crd.0, crd.1, "customresourcedefinitions");
     fake.serve("v1", "Secret", "secrets");
     fake.put("Secret", "databases/root", json!({"data": {}}));
     for object in objects {
@@ -97,9 +97,9 @@ pub(crate) fn cluster_of(objects: &[Object]) -> Fake {
 }
 
 /// Returns a fake API server with one namespace, in which experiments may run.
-pub(crate) fn fake() -> Fake {
-    let fake = Fake::default();
-    fake.pages_of(500);
+pub(crate) fn fake() -> FakeWatchApi {
+    let fake = FakeWatchApi::default();
+    fake.set_page_size(500);
     for (api, kind, plural) in [
         (
             "apiextensions.k8s.io/v1",
@@ -125,7 +125,7 @@ pub(crate) fn fake() -> Fake {
     fake
 }
 
-impl Fake {
+impl FakeWatchApi {
     fn state(&self) -> MutexGuard<'_, State> {
         self.0.lock().unwrap()
     }
@@ -136,7 +136,7 @@ impl Fake {
         let service = tower::service_fn(move |request: Request<kube::client::Body>| {
             let fake = fake.clone();
             async move {
-                fake.answer(request.method(), &request.uri().to_string())
+                fake.handle(request.method(), &request.uri().to_string())
                     .await
             }
         });
@@ -145,13 +145,13 @@ impl Fake {
 
     /// Starts a `Watch` on this server, and sends a bookmark every minute.
     pub(crate) fn watch(&self) -> Arc<Watch> {
-        self.watch_with(Settings::default())
+        self.watch_with(WatchSettings::default())
     }
 
     /// Starts a `Watch` with `settings`, and sends a bookmark every minute.
-    pub(crate) fn watch_with(&self, settings: Settings) -> Arc<Watch> {
-        let (watch, work) = Watch::new(self.client(), settings);
-        tokio::spawn(work);
+    pub(crate) fn watch_with(&self, settings: WatchSettings) -> Arc<Watch> {
+        let (watch, task) = Watch::new(self.client(), settings);
+        tokio::spawn(task);
         let fake = self.clone();
         tokio::spawn(async move {
             loop {
@@ -167,7 +167,7 @@ impl Fake {
     pub(crate) async fn listen(&self) -> String {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let server = format!("http://{}", listener.local_addr().unwrap());
-        let routes = Router::new().fallback(heard).with_state(self.clone());
+        let routes = Router::new().fallback(handle_tcp).with_state(self.clone());
         tokio::spawn(async { axum::serve(listener, routes).await });
         let cluster =
             |name: &str, server: &str| json!({"name": name, "cluster": {"server": server}});
@@ -180,7 +180,7 @@ impl Fake {
         config.to_string()
     }
 
-    fn met(&self, headers: &HeaderMap) {
+    fn record_caller(&self, headers: &HeaderMap) {
         let header = |name: &str| -> Vec<&str> {
             let all = headers.get_all(name).iter();
             all.map(|it| it.to_str().unwrap()).collect()
@@ -201,11 +201,13 @@ impl Fake {
     fn load(&self, object: &Object) {
         let reference = object.reference();
         let (group, kind) = (&reference.group, &reference.kind);
-        let known = |it: &Served| it.group == *group && it.kind == *kind;
-        if !self.state().kinds.iter().any(known) {
+        let is_same_kind = |it: &FakeKind| it.group == *group && it.kind == *kind;
+        if !self.state().kinds.iter().any(is_same_kind) {
             let plural = match kind.to_lowercase() {
-                word if word.ends_with('y') => format!("{}ies", word.trim_end_matches('y')),
-                word => format!("{word}s"),
+                lowercase if lowercase.ends_with('y') => {
+                    format!("{}ies", lowercase.trim_end_matches('y'))
+                }
+                lowercase => format!("{lowercase}s"),
             };
             let api = object.value()["apiVersion"].as_str().unwrap();
             self.serve(api, kind, &plural);
@@ -214,19 +216,19 @@ impl Fake {
             "" => reference.name.clone(),
             namespace => format!("{namespace}/{}", reference.name),
         };
-        self.write(known, &name, object.value().clone());
+        self.write(is_same_kind, &name, object.value().clone());
     }
 
     pub(crate) fn serve(&self, api: &str, kind: &str, plural: &str) {
         let (group, version) = api.split_once('/').unwrap_or(("", api));
         let mut state = self.state();
         let name = format!("{plural}.{group}");
-        state.kinds.push(Served {
+        state.kinds.push(FakeKind {
             group: group.to_owned(),
             version: version.to_owned(),
             kind: kind.to_owned(),
             plural: plural.to_owned(),
-            ..Served::default()
+            ..FakeKind::default()
         });
         drop(state);
         if group.contains('.') && kind != "CustomResourceDefinition" {
@@ -235,62 +237,66 @@ impl Fake {
     }
 
     /// Stops serving a kind and deletes its CRD.
-    pub(crate) fn withdraw(&self, kind: &str) {
+    pub(crate) fn remove_kind(&self, kind: &str) {
         let mut state = self.state();
-        let at = state.kinds.iter().position(|it| it.kind == kind).unwrap();
-        let gone = state.kinds.remove(at);
+        let index = state.kinds.iter().position(|it| it.kind == kind).unwrap();
+        let removed = state.kinds.remove(index);
         drop(state);
-        let name = format!("{}.{}", gone.plural, gone.group);
+        let name = format!("{}.{}", removed.plural, removed.group);
         self.delete("CustomResourceDefinition", &name);
     }
 
     /// Changes how a kind is served.
-    pub(crate) fn with(&self, kind: &str, change: impl FnOnce(&mut Served)) {
+    pub(crate) fn configure_kind(&self, kind: &str, change: impl FnOnce(&mut FakeKind)) {
         let mut state = self.state();
         let kind = state.kinds.iter_mut().find(|it| it.kind == kind);
         change(kind.unwrap());
     }
 
-    pub(crate) fn streams(&self, granted: bool) {
-        self.state().streams = granted;
+    pub(crate) fn set_streaming_lists(&self, supported: bool) {
+        self.state().streaming_lists = supported;
     }
 
-    pub(crate) fn pages_of(&self, page: usize) {
-        self.state().page = page;
+    pub(crate) fn set_page_size(&self, page_size: usize) {
+        self.state().page_size = page_size;
     }
 
     pub(crate) fn hold_pages(&self, held: bool) {
-        self.state().held = held;
+        self.state().pages_held = held;
     }
 
     /// Sets whether the server is down and fails all requests. Resets all watch connections.
-    pub(crate) fn down(&self, down: bool) {
+    pub(crate) fn set_down(&self, down: bool) {
         self.state().health = if down { Health::Down } else { Health::Good };
-        self.cut();
+        self.reset_watches();
     }
 
     /// Sets whether discovery returns no groups, as during startup.
-    pub(crate) fn begins(&self, begins: bool) {
-        self.state().health = if begins { Health::Begins } else { Health::Good };
+    pub(crate) fn set_starting(&self, starting: bool) {
+        self.state().health = if starting {
+            Health::Starting
+        } else {
+            Health::Good
+        };
     }
 
     /// Sets whether new watches are held back. `false` releases those that are waiting.
-    pub(crate) fn busy(&self, busy: bool) {
+    pub(crate) fn set_busy(&self, busy: bool) {
         self.state().health = if busy { Health::Busy } else { Health::Good };
     }
 
     /// Makes discovery of one version of `group` fail. An empty name restores all groups.
-    pub(crate) fn falters(&self, group: &str) {
-        group.clone_into(&mut self.state().falters);
+    pub(crate) fn break_discovery(&self, group: &str) {
+        group.clone_into(&mut self.state().broken_group);
     }
 
     /// Resets the `resourceVersion` counter, as after an etcd restore.
-    pub(crate) fn rewind(&self) {
+    pub(crate) fn reset_resource_version(&self) {
         self.state().version = 0;
     }
 
     /// Resets the connection of every watch.
-    pub(crate) fn cut(&self) {
+    pub(crate) fn reset_watches(&self) {
         for kind in &mut self.state().kinds {
             for watcher in kind.watchers.drain(..) {
                 let reset = std::io::ErrorKind::ConnectionReset.into();
@@ -300,7 +306,7 @@ impl Fake {
     }
 
     /// Closes every watch cleanly, before its timeout.
-    pub(crate) fn hang_up(&self) {
+    pub(crate) fn close_watches(&self) {
         for kind in &mut self.state().kinds {
             for watcher in kind.watchers.drain(..) {
                 watcher.close_channel();
@@ -312,17 +318,18 @@ impl Fake {
     pub(crate) fn expire(&self, kind: &str) {
         self.state().version += 1;
         let now = self.state().version;
-        self.with(kind, |kind| {
+        self.configure_kind(kind, |kind| {
             kind.oldest = now;
             for watcher in kind.watchers.drain(..) {
-                let _ =
-                    watcher.unbounded_send(Ok(line(&json!({"type": "ERROR", "object": gone()}))));
+                let _ = watcher.unbounded_send(Ok(event_line(
+                    &json!({"type": "ERROR", "object": gone_status()}),
+                )));
             }
         });
     }
 
     /// Returns and clears the recorded request URIs.
-    pub(crate) fn requests(&self) -> Vec<String> {
+    pub(crate) fn take_requests(&self) -> Vec<String> {
         std::mem::take(&mut self.state().requests)
     }
 
@@ -332,12 +339,12 @@ impl Fake {
         self.write(|it| it.kind == kind, name, object);
     }
 
-    fn write(&self, of: impl Fn(&Served) -> bool, name: &str, mut object: Value) {
+    fn write(&self, is_kind: impl Fn(&FakeKind) -> bool, name: &str, mut object: Value) {
         let (namespace, name) = name.split_once('/').unwrap_or(("", name));
         let mut state = self.state();
         state.version += 1;
         let version = state.version;
-        let kind = state.kinds.iter_mut().find(|it| of(it)).unwrap();
+        let kind = state.kinds.iter_mut().find(|it| is_kind(it)).unwrap();
         object["metadata"]["name"] = json!(name);
         object["metadata"]["resourceVersion"] = json!(version.to_string());
         object["metadata"]["managedFields"] = json!([{"manager": "test"}]);
@@ -346,12 +353,12 @@ impl Fake {
         }
         let key = (namespace.to_owned(), name.to_owned());
         let before = kind.objects.insert(key, object.clone());
-        let word = if before.is_some() {
+        let event_type = if before.is_some() {
             "MODIFIED"
         } else {
             "ADDED"
         };
-        kind.happen(version, word, object);
+        kind.emit_event(version, event_type, object);
     }
 
     pub(crate) fn delete(&self, kind: &str, name: &str) {
@@ -363,31 +370,31 @@ impl Fake {
         let key = (namespace.to_owned(), name.to_owned());
         let mut object = kind.objects.remove(&key).unwrap();
         object["metadata"]["resourceVersion"] = json!(version.to_string());
-        kind.happen(version, "DELETED", object);
+        kind.emit_event(version, "DELETED", object);
     }
 
     /// Sends an event of an unknown type to the watchers of `kind`.
-    pub(crate) fn garble(&self, kind: &str) {
+    pub(crate) fn send_invalid_event(&self, kind: &str) {
         let mut state = self.state();
         state.version += 1;
         let version = state.version;
         let kind = state.kinds.iter_mut().find(|it| it.kind == kind).unwrap();
         let object = json!({"metadata": {"resourceVersion": version.to_string()}});
-        kind.happen(version, "GARBLED", object);
+        kind.emit_event(version, "GARBLED", object);
     }
 
     pub(crate) fn bookmark(&self) {
         let mut state = self.state();
         let version = state.version;
         for kind in state.kinds.iter_mut().filter(|kind| !kind.silent) {
-            let line = line(&kind.bookmark(version, false));
+            let line = event_line(&kind.bookmark(version, false));
             kind.watchers
                 .retain(|watcher| watcher.unbounded_send(Ok(line.clone())).is_ok());
         }
     }
 
     /// Handles a request.
-    pub(crate) async fn answer(
+    pub(crate) async fn handle(
         &self,
         method: &Method,
         uri: &str,
@@ -404,54 +411,54 @@ impl Fake {
         }
         let mut state = self.state();
         if state.health == Health::Down {
-            return Ok(refused(503, "the server is down"));
+            return Ok(status_response(503, "the server is down"));
         }
-        if state.health == Health::Begins && path.starts_with("/apis/") {
-            return Ok(refused(
+        if state.health == Health::Starting && path.starts_with("/apis/") {
+            return Ok(status_response(
                 503,
                 "not all API paths are installed yet, try again",
             ));
         }
-        if path == format!("/apis/{}/{FALTERING}", state.falters) {
-            return Ok(refused(503, "service unavailable"));
+        if path == format!("/apis/{}/{BROKEN_VERSION}", state.broken_group) {
+            return Ok(status_response(503, "service unavailable"));
         }
         if let Some(found) = state.discovery(path) {
             return Ok(found);
         }
         let State {
-            streams,
-            page,
+            streaming_lists: streams,
+            page_size: page,
             version,
             ..
         } = *state;
         let Some(kind) = state.kinds.iter_mut().find(|kind| kind.path() == path) else {
-            return Ok(refused(404, "page not found"));
+            return Ok(status_response(404, "page not found"));
         };
-        if let Some((code, message)) = &kind.refused {
-            return Ok(refused(*code, message));
+        if let Some((code, message)) = &kind.error {
+            return Ok(status_response(*code, message));
         }
-        if let Some(left) = kind.failures.checked_sub(1) {
-            kind.failures = left;
-            return Ok(refused(500, "internal error"));
+        if let Some(remaining) = kind.failures.checked_sub(1) {
+            kind.failures = remaining;
+            return Ok(status_response(500, "internal error"));
         }
-        let answer = match (query.get("watch"), query.get("sendInitialEvents")) {
+        let response = match (query.get("watch"), query.get("sendInitialEvents")) {
             (None, _) => match query.get("fieldSelector") {
-                Some(field) => kind.named(field.trim_start_matches("metadata.name%3D")),
+                Some(field) => kind.list_by_name(field.trim_start_matches("metadata.name%3D")),
                 None => kind.list(page, version, query.get("continue").copied()),
             },
             (Some(_), None) => kind.watch(query["resourceVersion"].parse().unwrap()),
             (Some(_), Some(_)) if streams => kind.stream(version),
-            (Some(_), Some(_)) => refused(422, "sendInitialEvents is forbidden"),
+            (Some(_), Some(_)) => status_response(422, "sendInitialEvents is forbidden"),
         };
-        if let (Some(lasting), Some(watcher)) = (query.get("timeoutSeconds"), kind.watchers.last())
+        if let (Some(timeout), Some(watcher)) = (query.get("timeoutSeconds"), kind.watchers.last())
         {
-            let (lasting, watcher) = (lasting.parse().unwrap(), watcher.clone());
+            let (timeout, watcher) = (timeout.parse().unwrap(), watcher.clone());
             tokio::spawn(async move {
-                tokio::time::sleep(Duration::from_secs(lasting)).await;
+                tokio::time::sleep(Duration::from_secs(timeout)).await;
                 watcher.close_channel();
             });
         }
-        Ok(answer)
+        Ok(response)
     }
 }
 
@@ -459,7 +466,7 @@ impl State {
     /// Whether a request with this query must wait.
     fn holds_back(&self, query: &BTreeMap<&str, &str>) -> bool {
         let is_busy = self.health == Health::Busy;
-        query.contains_key("continue") && self.held || query.contains_key("watch") && is_busy
+        query.contains_key("continue") && self.pages_held || query.contains_key("watch") && is_busy
     }
 
     fn discovery(&self, path: &str) -> Option<Response<Body>> {
@@ -471,26 +478,30 @@ impl State {
             let group = |(name, version): (&&String, &&String)| {
                 let version =
                     json!({"groupVersion": format!("{name}/{version}"), "version": version});
-                let more = (**name == self.falters).then(|| json!({"version": FALTERING}));
+                let more =
+                    (**name == self.broken_group).then(|| json!({"version": BROKEN_VERSION}));
                 let versions: Vec<Value> = [version.clone()].into_iter().chain(more).collect();
                 json!({"name": name, "versions": versions, "preferredVersion": version})
             };
-            let listed = groups.iter().filter(|_| self.health != Health::Begins);
+            let listed = groups.iter().filter(|_| self.health != Health::Starting);
             let groups: Vec<Value> = listed.map(group).collect();
-            return Some(answer(
+            return Some(json_response(
                 200,
                 &json!({"kind": "APIGroupList", "groups": groups}),
             ));
         }
-        let here = self.kinds.iter().filter(|kind| kind.folder() == path);
-        let resource = |kind: &Served| json!({"name": kind.plural, "kind": kind.kind, "verbs": ["get", "list", "watch"]});
+        let here = self
+            .kinds
+            .iter()
+            .filter(|kind| kind.group_version_path() == path);
+        let resource = |kind: &FakeKind| json!({"name": kind.plural, "kind": kind.kind, "verbs": ["get", "list", "watch"]});
         let resources: Vec<Value> = here.map(resource).collect();
-        (!resources.is_empty()).then(|| answer(200, &json!({"resources": resources})))
+        (!resources.is_empty()).then(|| json_response(200, &json!({"resources": resources})))
     }
 }
 
-impl Served {
-    fn folder(&self) -> String {
+impl FakeKind {
+    fn group_version_path(&self) -> String {
         match self.group.as_str() {
             "" => format!("/api/{}", self.version),
             group => format!("/apis/{group}/{}", self.version),
@@ -498,12 +509,12 @@ impl Served {
     }
 
     fn path(&self) -> String {
-        format!("{}/{}", self.folder(), self.plural)
+        format!("{}/{}", self.group_version_path(), self.plural)
     }
 
-    fn typed(&self, mut object: Value) -> Value {
+    fn with_type_meta(&self, mut object: Value) -> Value {
         object["apiVersion"] = json!(
-            self.folder()
+            self.group_version_path()
                 .trim_start_matches("/api/")
                 .trim_start_matches("/apis/")
         );
@@ -516,37 +527,37 @@ impl Served {
         if end {
             metadata["annotations"] = json!({"k8s.io/initial-events-end": "true"});
         }
-        json!({"type": "BOOKMARK", "object": self.typed(json!({"metadata": metadata}))})
+        json!({"type": "BOOKMARK", "object": self.with_type_meta(json!({"metadata": metadata}))})
     }
 
-    fn happen(&mut self, version: u64, word: &str, object: Value) {
-        let event = json!({"type": word, "object": self.typed(object)});
+    fn emit_event(&mut self, version: u64, event_type: &str, object: Value) {
+        let event = json!({"type": event_type, "object": self.with_type_meta(object)});
         self.events.push((version, event.clone()));
         if !self.silent {
             self.watchers
-                .retain(|watcher| watcher.unbounded_send(Ok(line(&event))).is_ok());
+                .retain(|watcher| watcher.unbounded_send(Ok(event_line(&event))).is_ok());
         }
     }
 
     /// Returns a list with only the object of this name.
-    fn named(&self, name: &str) -> Response<Body> {
+    fn list_by_name(&self, name: &str) -> Response<Body> {
         let all = self.objects.values();
         let items: Vec<&Value> = all.filter(|it| it["metadata"]["name"] == name).collect();
-        answer(
+        json_response(
             200,
             &json!({"kind": "List", "metadata": {}, "items": items}),
         )
     }
 
     /// Returns one page of a list. List items have no `apiVersion` or `kind`.
-    fn list(&self, page: usize, version: u64, from: Option<&str>) -> Response<Body> {
+    fn list(&self, page_size: usize, version: u64, from: Option<&str>) -> Response<Body> {
         let from: usize = from.map_or(0, |from| from.parse().unwrap());
-        let items: Vec<&Value> = self.objects.values().skip(from).take(page).collect();
+        let items: Vec<&Value> = self.objects.values().skip(from).take(page_size).collect();
         let mut metadata = json!({"resourceVersion": version.to_string()});
         if from + items.len() < self.objects.len() {
             metadata["continue"] = json!((from + items.len()).to_string());
         }
-        answer(
+        json_response(
             200,
             &json!({"kind": "List", "metadata": metadata, "items": items}),
         )
@@ -554,28 +565,32 @@ impl Served {
 
     fn stream(&mut self, version: u64) -> Response<Body> {
         if let Some(status) = &self.stream_error {
-            return answer(200, &json!({"type": "ERROR", "object": status}));
+            return json_response(200, &json!({"type": "ERROR", "object": status}));
         }
         let (sender, receiver) = unbounded();
-        let added = |object: &Value| json!({"type": "ADDED", "object": self.typed(object.clone())});
+        let added = |object: &Value| json!({"type": "ADDED", "object": self.with_type_meta(object.clone())});
         let lines = self.objects.values().map(added);
         for event in lines.chain([self.bookmark(version, true)]) {
-            sender.unbounded_send(Ok(line(&event))).unwrap();
+            sender.unbounded_send(Ok(event_line(&event))).unwrap();
         }
         self.watchers.push(sender);
         Response::new(Body::from_stream(receiver))
     }
 
     fn watch(&mut self, after: u64) -> Response<Body> {
-        let too_old = (after < self.oldest).then(gone);
-        if let Some(status) = too_old.or_else(|| self.objection.clone()) {
-            let objection = line(&json!({"type": "ERROR", "object": status}));
-            let late = tokio::time::sleep(self.ponders).map(|()| Line::Ok(objection));
+        let too_old = (after < self.oldest).then(gone_status);
+        if let Some(status) = too_old.or_else(|| self.watch_error.clone()) {
+            let error_event = event_line(&json!({"type": "ERROR", "object": status}));
+            let late = tokio::time::sleep(self.watch_error_delay).map(|()| Line::Ok(error_event));
             return Response::new(Body::from_stream(late.into_stream()));
         }
         let (sender, receiver) = unbounded();
-        for (_, event) in self.events.iter().filter(|(at, _)| *at > after) {
-            sender.unbounded_send(Ok(line(event))).unwrap();
+        for (_, event) in self
+            .events
+            .iter()
+            .filter(|(event_version, _)| *event_version > after)
+        {
+            sender.unbounded_send(Ok(event_line(event))).unwrap();
         }
         self.watchers.push(sender);
         Response::new(Body::from_stream(receiver))
@@ -583,30 +598,30 @@ impl Served {
 }
 
 /// Handles a request received over TCP.
-async fn heard(fake: Shared<Fake>, request: axum::extract::Request) -> Response<Body> {
-    fake.met(request.headers());
+async fn handle_tcp(fake: Shared<FakeWatchApi>, request: axum::extract::Request) -> Response<Body> {
+    fake.record_caller(request.headers());
     let (method, uri) = (request.method().clone(), request.uri().to_string());
     drop(request);
-    fake.answer(&method, &uri).await.unwrap()
+    fake.handle(&method, &uri).await.unwrap()
 }
 
-fn gone() -> Value {
+fn gone_status() -> Value {
     json!({"kind": "Status", "metadata": {}, "code": 410, "reason": "Expired",
         "message": "too old resource version"})
 }
 
-fn line(event: &Value) -> Bytes {
+fn event_line(event: &Value) -> Bytes {
     Bytes::from(format!("{event}\n"))
 }
 
-fn refused(code: u16, message: &str) -> Response<Body> {
-    answer(
+fn status_response(code: u16, message: &str) -> Response<Body> {
+    json_response(
         code,
         &json!({"kind": "Status", "code": code, "message": message}),
     )
 }
 
-fn answer(code: u16, body: &Value) -> Response<Body> {
+fn json_response(code: u16, body: &Value) -> Response<Body> {
     let mut response = Response::new(Body::from(format!("{body}\n")));
     *response.status_mut() = StatusCode::from_u16(code).unwrap();
     response

@@ -10,24 +10,25 @@ use tracing::{Dispatch, Event, Level, Metadata, Subscriber};
 
 /// Captured messages and their levels. Clones share their state.
 #[derive(Clone, Default)]
-pub(crate) struct Log(Arc<Mutex<Vec<(Level, String)>>>);
+pub(crate) struct LogCapture(Arc<Mutex<Vec<(Level, String)>>>);
 
 /// A second subscriber that receives nothing. With only one, the first thread to reach a callsite
 /// decides whether it is enabled for all, and most threads have no subscriber.
-static ANOTHER: LazyLock<Dispatch> = LazyLock::new(|| Dispatch::new(Log::default()));
+static SECOND_SUBSCRIBER: LazyLock<Dispatch> =
+    LazyLock::new(|| Dispatch::new(LogCapture::default()));
 
-impl Log {
+impl LogCapture {
     /// Captures events on this thread until the guard is dropped.
-    pub(crate) fn listen(&self) -> DefaultGuard {
-        LazyLock::force(&ANOTHER);
+    pub(crate) fn capture(&self) -> DefaultGuard {
+        LazyLock::force(&SECOND_SUBSCRIBER);
         tracing::subscriber::set_default(self.clone())
     }
 
     /// Returns the messages logged at `level` so far.
-    pub(crate) fn told(&self, level: Level) -> Vec<String> {
+    pub(crate) fn messages(&self, level: Level) -> Vec<String> {
         let all = self.0.lock().unwrap();
-        let told = all.iter().filter(|(it, _)| *it == level);
-        told.map(|(_, text)| text.clone()).collect()
+        let matching = all.iter().filter(|(it, _)| *it == level);
+        matching.map(|(_, text)| text.clone()).collect()
     }
 }
 
@@ -41,7 +42,7 @@ impl Visit for Message {
     }
 }
 
-impl Subscriber for Log {
+impl Subscriber for LogCapture {
     fn enabled(&self, _: &Metadata<'_>) -> bool {
         true
     }

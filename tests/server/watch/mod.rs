@@ -8,16 +8,16 @@ use std::time::Duration;
 
 use firebreak::cli::examples::now;
 use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::k8s::client::{Access, Place, connect};
-use firebreak::k8s::view::{Outlook as _, View};
-use firebreak::k8s::watch::{Health, Served, Settings, State, Watch, read};
+use firebreak::k8s::client::{ClientOptions, ConfigSource, connect};
+use firebreak::k8s::view::{View, ViewSource as _};
+use firebreak::k8s::watch::{ServedKind, Watch, WatchSettings, WatchState, WatchStatus, read};
 use firebreak::object::Object;
 use firebreak::policy::Reason;
 use serde_json::{Value, json};
 
-use crate::support::command::Folder;
-use fake::{Fake, fake};
-use log::Log;
+use crate::support::command::TempDir;
+use fake::{FakeWatchApi, fake};
+use log::LogCapture;
 use tracing::Level;
 
 fn pod() -> Value {
@@ -25,7 +25,7 @@ fn pod() -> Value {
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
 }
 
-fn with_pods(count: usize) -> Fake {
+fn with_pods(count: usize) -> FakeWatchApi {
     let fake = fake();
     for number in 0..count {
         fake.put("Pod", &format!("db/pg-{number}"), pod());
@@ -34,17 +34,17 @@ fn with_pods(count: usize) -> Fake {
 }
 
 /// Waits, in virtual time, until `condition` holds.
-async fn until(what: &str, so: impl Fn() -> bool) {
+async fn wait_until(description: &str, condition: impl Fn() -> bool) {
     for _ in 0..6000 {
-        if so() {
+        if condition() {
             return;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    panic!("timed out waiting for: {what}");
+    panic!("timed out waiting for: {description}");
 }
 
-async fn pass(seconds: u64) {
+async fn sleep_secs(seconds: u64) {
     tokio::time::sleep(Duration::from_secs(seconds)).await;
 }
 
@@ -58,48 +58,54 @@ fn pods(watch: &Watch) -> Vec<String> {
     names.collect()
 }
 
-fn unavailable(watch: &Watch) -> String {
+fn unavailable_reason(watch: &Watch) -> String {
     let view = view(watch);
     view.inventory.unavailable().unwrap_or_default().to_owned()
 }
 
-fn health(watch: &Watch, kind: &str) -> Option<Health> {
+fn health(watch: &Watch, kind: &str) -> Option<WatchStatus> {
     watch.health().into_iter().find(|it| it.kind == kind)
 }
 
-fn is(watch: &Watch, kind: &str, wanted: &State) -> bool {
+fn has_state(watch: &Watch, kind: &str, wanted: &WatchState) -> bool {
     health(watch, kind).is_some_and(|health| health.state == *wanted)
 }
 
-async fn ready(watch: &Arc<Watch>) {
-    until("ready", || watch.unready().is_none()).await;
+async fn wait_until_ready(watch: &Arc<Watch>) {
+    wait_until("ready", || watch.not_ready_reason().is_none()).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn nothing_is_known_before_every_kind_is_listed_and_then_everything() {
+async fn inventory_is_unavailable_until_every_kind_is_listed() {
     let fake = with_pods(5);
-    fake.pages_of(2);
+    fake.set_page_size(2);
     fake.hold_pages(true);
     let watch = fake.watch();
-    assert_eq!(unavailable(&watch), "the cluster has not been listed yet");
-    until("only pods are not listed yet", || {
-        watch.unready().as_deref() == Some("waiting for the initial list of pods")
+    assert_eq!(
+        unavailable_reason(&watch),
+        "the cluster has not been listed yet"
+    );
+    wait_until("only pods are not listed yet", || {
+        watch.not_ready_reason().as_deref() == Some("waiting for the initial list of pods")
     })
     .await;
-    assert_eq!(unavailable(&watch), "the cluster has not been listed yet");
+    assert_eq!(
+        unavailable_reason(&watch),
+        "the cluster has not been listed yet"
+    );
     fake.hold_pages(false);
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     assert_eq!(pods(&watch).len(), 5);
     assert_eq!(health(&watch, "Pod").unwrap().objects, 5);
-    assert_eq!(unavailable(&watch), "");
+    assert_eq!(unavailable_reason(&watch), "");
 }
 
 #[tokio::test(start_paused = true)]
-async fn secrets_are_never_asked_for() {
+async fn secrets_are_never_requested() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    let requests = fake.requests();
+    wait_until_ready(&watch).await;
+    let requests = fake.take_requests();
     assert!(
         requests.iter().any(|it| it.contains("/pods?")),
         "{requests:?}"
@@ -111,37 +117,37 @@ async fn secrets_are_never_asked_for() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn lists_come_as_streams_where_that_is_granted() {
+async fn streaming_lists_are_used_when_supported() {
     let fake = with_pods(3);
-    fake.streams(true);
+    fake.set_streaming_lists(true);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     assert_eq!(pods(&watch).len(), 3);
-    let requests = fake.requests();
+    let requests = fake.take_requests();
     assert!(
         !requests.iter().any(|it| it.contains("limit=")),
         "{requests:?}"
     );
     fake.put("Pod", "db/pg-3", pod());
-    until("the new pod is cached", || pods(&watch).len() == 4).await;
+    wait_until("the new pod is cached", || pods(&watch).len() == 4).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_refusal_of_streams_is_remembered() {
+async fn rejected_streaming_list_is_not_retried() {
     let fake = with_pods(3);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     let streams = |requests: Vec<String>| {
         let of_pods = requests.into_iter().filter(|it| it.contains("/pods?"));
         of_pods
             .filter(|it| it.contains("sendInitialEvents"))
             .count()
     };
-    assert_eq!(streams(fake.requests()), 1);
+    assert_eq!(streams(fake.take_requests()), 1);
     fake.expire("Pod");
     fake.put("Pod", "db/late", pod());
-    until("pods are relisted", || pods(&watch).len() == 4).await;
-    assert_eq!(streams(fake.requests()), 0);
+    wait_until("pods are relisted", || pods(&watch).len() == 4).await;
+    assert_eq!(streams(fake.take_requests()), 0);
 }
 
 #[tokio::test(start_paused = true)]
@@ -157,13 +163,13 @@ async fn any_error_in_a_streaming_list_falls_back_to_a_paged_list() {
         json!("garbled"),
     ] {
         let fake = with_pods(2);
-        fake.streams(true);
-        fake.with("Pod", |kind| kind.stream_error = Some(error.clone()));
+        fake.set_streaming_lists(true);
+        fake.configure_kind("Pod", |kind| kind.stream_error = Some(error.clone()));
         let watch = fake.watch();
-        pass(2).await;
+        sleep_secs(2).await;
         assert_eq!(pods(&watch), ["pg-0", "pg-1"], "{error}");
         fake.put("Pod", "db/pg-2", pod());
-        until("the watch delivers the new pod", || pods(&watch).len() == 3).await;
+        wait_until("the watch delivers the new pod", || pods(&watch).len() == 3).await;
     }
 }
 
@@ -171,16 +177,16 @@ async fn any_error_in_a_streaming_list_falls_back_to_a_paged_list() {
 async fn a_silent_watch_hides_no_change_for_longer_than_staleness() {
     for seconds in [10, 30, 90, 120] {
         let fake = with_pods(1);
-        let watch = fake.watch_with(Settings {
+        let watch = fake.watch_with(WatchSettings {
             staleness: Duration::from_secs(seconds),
-            ..Settings::default()
+            ..WatchSettings::default()
         });
-        ready(&watch).await;
+        wait_until_ready(&watch).await;
         // As after etcd was restored: every watch opens and ends cleanly, without an event.
-        fake.with("Pod", |kind| kind.silent = true);
-        fake.rewind();
+        fake.configure_kind("Pod", |kind| kind.silent = true);
+        fake.reset_resource_version();
         fake.put("Pod", "db/late", pod());
-        pass(seconds).await;
+        sleep_secs(seconds).await;
         assert_eq!(pods(&watch), ["late", "pg-0"], "staleness {seconds}s");
     }
 }
@@ -189,10 +195,10 @@ async fn a_silent_watch_hides_no_change_for_longer_than_staleness() {
 async fn a_kind_with_regular_bookmarks_is_not_relisted() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    fake.requests();
-    pass(170).await;
-    let requests = fake.requests();
+    wait_until_ready(&watch).await;
+    fake.take_requests();
+    sleep_secs(170).await;
+    let requests = fake.take_requests();
     assert!(
         !requests.iter().any(|it| it.contains("limit=")),
         "{requests:?}"
@@ -200,508 +206,529 @@ async fn a_kind_with_regular_bookmarks_is_not_relisted() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn every_change_is_seen() {
+async fn additions_and_deletions_are_observed() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     fake.put("Pod", "db/new", pod());
-    until("the new pod is cached", || pods(&watch) == ["new", "pg-0"]).await;
+    wait_until("the new pod is cached", || pods(&watch) == ["new", "pg-0"]).await;
     fake.delete("Pod", "db/pg-0");
-    until("the deleted pod is removed", || pods(&watch) == ["new"]).await;
+    wait_until("the deleted pod is removed", || pods(&watch) == ["new"]).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn after_a_position_that_is_too_old_what_vanished_meanwhile_is_gone() {
+async fn relist_after_expired_resource_version_drops_deleted_objects() {
     let fake = with_pods(3);
     let watch = fake.watch();
-    ready(&watch).await;
-    fake.with("Pod", |kind| kind.silent = true);
+    wait_until_ready(&watch).await;
+    fake.configure_kind("Pod", |kind| kind.silent = true);
     fake.delete("Pod", "db/pg-1");
     fake.put("Pod", "db/pg-9", pod());
-    fake.with("Pod", |kind| kind.silent = false);
+    fake.configure_kind("Pod", |kind| kind.silent = false);
     fake.expire("Pod");
-    until("the cache is current", || {
+    wait_until("the cache is current", || {
         pods(&watch) == ["pg-0", "pg-2", "pg-9"]
     })
     .await;
-    assert!(is(&watch, "Pod", &State::Watching));
+    assert!(has_state(&watch, "Pod", &WatchState::Watching));
 }
 
 #[tokio::test(start_paused = true)]
-async fn readers_never_see_half_a_list() {
+async fn partial_list_is_never_published() {
     let fake = with_pods(4);
-    fake.pages_of(2);
+    fake.set_page_size(2);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     fake.hold_pages(true);
-    fake.with("Pod", |kind| kind.silent = true);
+    fake.configure_kind("Pod", |kind| kind.silent = true);
     fake.delete("Pod", "db/pg-0");
     fake.put("Pod", "db/a", pod());
     fake.put("Pod", "db/z", pod());
-    fake.with("Pod", |kind| kind.silent = false);
-    fake.requests();
+    fake.configure_kind("Pod", |kind| kind.silent = false);
+    fake.take_requests();
     fake.expire("Pod");
     let waiting = |it: &String| it.contains("/pods?") && it.contains("continue");
-    until("the second page is requested", || {
-        fake.requests().iter().any(waiting)
+    wait_until("the second page is requested", || {
+        fake.take_requests().iter().any(waiting)
     })
     .await;
     fake.put("Node", "n2", json!({}));
-    until("the new node is cached", || {
+    wait_until("the new node is cached", || {
         view(&watch).inventory.nodes().len() == 2
     })
     .await;
     assert_eq!(pods(&watch), ["pg-0", "pg-1", "pg-2", "pg-3"]);
     fake.hold_pages(false);
-    until("the list is complete", || {
+    wait_until("the list is complete", || {
         pods(&watch) == ["a", "pg-1", "pg-2", "pg-3", "z"]
     })
     .await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_watch_that_is_cut_off_misses_nothing() {
+async fn disconnected_watch_resumes_without_missing_events() {
     let fake = with_pods(2);
     let watch = fake.watch();
-    ready(&watch).await;
-    fake.requests();
-    fake.down(true);
+    wait_until_ready(&watch).await;
+    fake.take_requests();
+    fake.set_down(true);
     fake.put("Pod", "db/pg-2", pod());
-    let lost = |health: &Health| matches!(health.state, State::Lost(_));
-    until("lost", || health(&watch, "Pod").as_ref().is_some_and(lost)).await;
-    fake.down(false);
-    until("back", || is(&watch, "Pod", &State::Watching)).await;
-    until("seen", || pods(&watch).len() == 3).await;
-    let lists = fake.requests();
+    let lost = |health: &WatchStatus| matches!(health.state, WatchState::Lost(_));
+    wait_until("lost", || health(&watch, "Pod").as_ref().is_some_and(lost)).await;
+    fake.set_down(false);
+    wait_until("back", || has_state(&watch, "Pod", &WatchState::Watching)).await;
+    wait_until("seen", || pods(&watch).len() == 3).await;
+    let lists = fake.take_requests();
     assert!(!lists.iter().any(|it| it.contains("limit=")), "{lists:?}");
 }
 
 #[tokio::test(start_paused = true)]
-async fn only_a_watch_that_stays_away_for_longer_than_the_bound_is_a_warning() {
-    let log = Log::default();
-    let _listening = log.listen();
+async fn watch_failure_warns_only_after_the_staleness_limit() {
+    let log = LogCapture::default();
+    let _subscriber = log.capture();
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     let lost = || {
-        let warnings = log.told(Level::WARN).into_iter();
+        let warnings = log.messages(Level::WARN).into_iter();
         warnings
             .filter(|it| it == "failed to watch resource")
             .count()
     };
     for _ in 0..10 {
-        fake.cut();
-        pass(30).await;
+        fake.reset_watches();
+        sleep_secs(30).await;
     }
-    fake.down(true);
-    pass(100).await;
-    fake.down(false);
-    until("back", || is(&watch, "Pod", &State::Watching)).await;
+    fake.set_down(true);
+    sleep_secs(100).await;
+    fake.set_down(false);
+    wait_until("back", || has_state(&watch, "Pod", &WatchState::Watching)).await;
     assert_eq!(lost(), 0);
     let quiet = |it: &String| it == "resource watch ended";
-    assert!(log.told(Level::DEBUG).iter().any(quiet));
+    assert!(log.messages(Level::DEBUG).iter().any(quiet));
     assert!(
-        !log.told(Level::INFO)
+        !log.messages(Level::INFO)
             .contains(&"resource watch re-established".to_owned())
     );
-    fake.down(true);
-    pass(600).await;
+    fake.set_down(true);
+    sleep_secs(600).await;
     assert_eq!(
         lost(),
         watch.health().len(),
         "expected one warning per kind"
     );
-    fake.down(false);
-    ready(&watch).await;
-    until("the recovery is logged", || {
-        log.told(Level::INFO)
+    fake.set_down(false);
+    wait_until_ready(&watch).await;
+    wait_until("the recovery is logged", || {
+        log.messages(Level::INFO)
             .contains(&"resource watch re-established".to_owned())
     })
     .await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_list_that_does_not_come_is_a_warning_at_once() {
-    let log = Log::default();
-    let _listening = log.listen();
+async fn failed_initial_list_warns_immediately() {
+    let log = LogCapture::default();
+    let _subscriber = log.capture();
     let fake = with_pods(1);
-    fake.with("Pod", |kind| {
-        kind.refused = Some((500, "etcd is unavailable".to_owned()));
+    fake.configure_kind("Pod", |kind| {
+        kind.error = Some((500, "etcd is unavailable".to_owned()));
     });
     let watch = fake.watch();
-    until("the list of pods has failed", || {
-        watch.unready().as_deref() == Some("waiting for the initial list of pods")
+    wait_until("the list of pods has failed", || {
+        watch.not_ready_reason().as_deref() == Some("waiting for the initial list of pods")
     })
     .await;
     let lost = |it: &String| it == "failed to watch resource";
-    assert!(log.told(Level::WARN).iter().any(lost));
+    assert!(log.messages(Level::WARN).iter().any(lost));
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_connection_that_says_nothing_is_given_up() {
+async fn silent_connection_is_replaced() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    fake.with("Pod", |kind| kind.silent = true);
-    fake.requests();
+    wait_until_ready(&watch).await;
+    fake.configure_kind("Pod", |kind| kind.silent = true);
+    fake.take_requests();
     fake.put("Pod", "db/unheard", pod());
     for _ in 0..110 {
-        pass(1).await;
-        assert_eq!(unavailable(&watch), "");
+        sleep_secs(1).await;
+        assert_eq!(unavailable_reason(&watch), "");
     }
-    assert!(fake.requests().iter().any(|it| it.contains("/pods?watch")));
+    assert!(
+        fake.take_requests()
+            .iter()
+            .any(|it| it.contains("/pods?watch"))
+    );
     assert_eq!(pods(&watch), ["pg-0", "unheard"]);
 }
 
 /// Starts watching a cluster, then adds a pod without a watch event.
-async fn with_an_unheard_pod() -> (Fake, Arc<Watch>) {
+async fn with_unreported_pod() -> (FakeWatchApi, Arc<Watch>) {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    let mut unheard = pod();
-    unheard["metadata"]["name"] = json!("unheard");
-    unheard["metadata"]["namespace"] = json!("db");
+    wait_until_ready(&watch).await;
+    let mut unreported = pod();
+    unreported["metadata"]["name"] = json!("unheard");
+    unreported["metadata"]["namespace"] = json!("db");
     let name = ("db".to_owned(), "unheard".to_owned());
     // Watches opened after the pod was created do not report it either, as behind a proxy that
     // buffers responses.
-    fake.with("Pod", |kind| {
+    fake.configure_kind("Pod", |kind| {
         kind.silent = true;
-        kind.objects.insert(name, unheard);
+        kind.objects.insert(name, unreported);
     });
     (fake, watch)
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_no_watch_tells_is_listed() {
-    let (_fake, watch) = with_an_unheard_pod().await;
-    until("listed", || pods(&watch) == ["pg-0", "unheard"]).await;
-    assert_eq!(unavailable(&watch), "");
+async fn relist_finds_objects_that_no_watch_reports() {
+    let (_fake, watch) = with_unreported_pod().await;
+    wait_until("listed", || pods(&watch) == ["pg-0", "unheard"]).await;
+    assert_eq!(unavailable_reason(&watch), "");
 }
 
 /// Ends silent watches with `end`, long before their silence would time out, and asserts that the
 /// new pod is still found.
-async fn hides_no_change(end: fn(&Fake)) {
-    let (fake, watch) = with_an_unheard_pod().await;
+async fn assert_no_change_is_hidden(end: fn(&FakeWatchApi)) {
+    let (fake, watch) = with_unreported_pod().await;
     for _ in 0..3 {
-        pass(30).await;
+        sleep_secs(30).await;
         end(&fake);
-        assert_eq!(unavailable(&watch), "");
+        assert_eq!(unavailable_reason(&watch), "");
     }
     assert_eq!(pods(&watch), ["pg-0", "unheard"]);
 }
 
 #[tokio::test(start_paused = true)]
-async fn watches_that_are_cut_off_before_their_first_event_hide_no_change() {
-    hides_no_change(Fake::cut).await;
+async fn watches_reset_before_their_first_event_hide_no_change() {
+    assert_no_change_is_hidden(FakeWatchApi::reset_watches).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn watches_that_end_before_their_time_and_their_first_event_hide_no_change() {
-    hides_no_change(Fake::hang_up).await;
+async fn watches_closed_early_before_their_first_event_hide_no_change() {
+    assert_no_change_is_hidden(FakeWatchApi::close_watches).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn after_a_backup_of_the_cluster_was_put_back_it_is_listed_again() {
+async fn cluster_is_relisted_after_an_etcd_restore() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     // A watch from a future `resourceVersion` receives no events.
-    fake.with("Pod", |kind| kind.silent = true);
-    fake.rewind();
+    fake.configure_kind("Pod", |kind| kind.silent = true);
+    fake.reset_resource_version();
     fake.put("Pod", "db/late", pod());
-    until("listed", || pods(&watch) == ["late", "pg-0"]).await;
+    wait_until("listed", || pods(&watch) == ["late", "pg-0"]).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_not_seen_for_longer_than_the_bound_is_not_judged_by() {
+async fn stale_cache_makes_the_inventory_unavailable() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     // One hour plus half the bookmark interval.
-    pass(3630).await;
-    assert_eq!(unavailable(&watch), "");
-    fake.down(true);
-    pass(50).await;
-    assert_eq!(unavailable(&watch), "");
-    pass(80).await;
-    let why = unavailable(&watch);
-    assert!(why.contains(" is stale: last synced 2m"), "{why}");
-    assert!(why.ends_with(" ago, limit is 2m"), "{why}");
-    assert_eq!(watch.unready(), Some(why));
-    fake.down(false);
-    ready(&watch).await;
-    assert_eq!(unavailable(&watch), "");
+    sleep_secs(3630).await;
+    assert_eq!(unavailable_reason(&watch), "");
+    fake.set_down(true);
+    sleep_secs(50).await;
+    assert_eq!(unavailable_reason(&watch), "");
+    sleep_secs(80).await;
+    let reason = unavailable_reason(&watch);
+    assert!(reason.contains(" is stale: last synced 2m"), "{reason}");
+    assert!(reason.ends_with(" ago, limit is 2m"), "{reason}");
+    assert_eq!(watch.not_ready_reason(), Some(reason));
+    fake.set_down(false);
+    wait_until_ready(&watch).await;
+    assert_eq!(unavailable_reason(&watch), "");
 }
 
 /// Returns a watch after an outage of `seconds` during which a pod was created. The API server
 /// takes five seconds to report the expired `resourceVersion`, and holds back the later pages of
 /// lists.
-async fn after_an_outage(seconds: u64) -> (Fake, Arc<Watch>) {
+async fn after_an_outage(seconds: u64) -> (FakeWatchApi, Arc<Watch>) {
     let fake = with_pods(2);
-    fake.pages_of(1);
+    fake.set_page_size(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    fake.down(true);
-    pass(seconds).await;
+    wait_until_ready(&watch).await;
+    fake.set_down(true);
+    sleep_secs(seconds).await;
     fake.put("Pod", "db/pg-2", pod());
     fake.expire("Pod");
-    fake.with("Pod", |kind| kind.ponders = Duration::from_secs(5));
+    fake.configure_kind("Pod", |kind| {
+        kind.watch_error_delay = Duration::from_secs(5)
+    });
     fake.hold_pages(true);
-    fake.down(false);
+    fake.set_down(false);
     (fake, watch)
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_known_before_an_outage_is_not_judged_by_while_it_is_listed_anew() {
+async fn inventory_stays_unavailable_during_relist_after_an_outage() {
     let (fake, watch) = after_an_outage(600).await;
     for _ in 0..500 {
         tokio::time::sleep(Duration::from_millis(100)).await;
-        assert_ne!(unavailable(&watch), "");
+        assert_ne!(unavailable_reason(&watch), "");
     }
     fake.hold_pages(false);
-    until("listed", || pods(&watch).len() == 3).await;
+    wait_until("listed", || pods(&watch).len() == 3).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_watch_whose_position_is_objected_to_was_no_sign_of_life() {
+async fn watch_with_expired_resource_version_does_not_reset_staleness() {
     let (_fake, watch) = after_an_outage(70).await;
-    pass(60).await;
-    let why = unavailable(&watch);
-    assert!(why.contains("pods is stale: last synced 2m"), "{why}");
+    sleep_secs(60).await;
+    let reason = unavailable_reason(&watch);
+    assert!(reason.contains("pods is stale: last synced 2m"), "{reason}");
 }
 
 #[tokio::test(start_paused = true)]
-async fn watches_that_begin_well_and_then_fail_hide_no_change() {
+async fn watches_that_open_and_then_fail_hide_no_change() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     let failure = json!({"kind": "Status", "code": 500, "message": "internal error"});
-    fake.with("Pod", |kind| kind.objection = Some(failure));
-    fake.cut();
+    fake.configure_kind("Pod", |kind| kind.watch_error = Some(failure));
+    fake.reset_watches();
     fake.put("Pod", "db/late", pod());
     for _ in 0..600 {
-        pass(1).await;
-        assert_eq!(unavailable(&watch), "");
+        sleep_secs(1).await;
+        assert_eq!(unavailable_reason(&watch), "");
     }
     assert_eq!(pods(&watch), ["late", "pg-0"]);
 }
 
 #[tokio::test(start_paused = true)]
-async fn after_an_outage_the_first_watch_that_is_back_has_the_others_follow() {
+async fn first_reconnect_after_an_outage_makes_other_watches_retry() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    let is_watching = |health: &Health| health.state == State::Watching;
+    wait_until_ready(&watch).await;
+    let is_watching = |health: &WatchStatus| health.state == WatchState::Watching;
     for _ in 0..10 {
-        pass(60).await;
-        fake.down(true);
-        pass(300).await;
+        sleep_secs(60).await;
+        fake.set_down(true);
+        sleep_secs(300).await;
         fake.expire("Pod");
-        fake.down(false);
-        until("one watch has reconnected", || {
+        fake.set_down(false);
+        wait_until("one watch has reconnected", || {
             watch.health().iter().any(is_watching)
         })
         .await;
-        pass(5).await;
-        assert_eq!(unavailable(&watch), "");
+        sleep_secs(5).await;
+        assert_eq!(unavailable_reason(&watch), "");
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_api_server_that_is_slow_to_begin_watches_is_asked_for_few_at_a_time() {
+async fn concurrent_watch_opens_are_limited() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    pass(30).await;
-    fake.requests();
-    fake.busy(true);
-    fake.cut();
-    pass(20).await;
-    let requests = fake.requests();
+    wait_until_ready(&watch).await;
+    sleep_secs(30).await;
+    fake.take_requests();
+    fake.set_busy(true);
+    fake.reset_watches();
+    sleep_secs(20).await;
+    let requests = fake.take_requests();
     let waiting = requests.iter().filter(|it| it.contains("?watch"));
     assert_eq!(waiting.count(), 4, "{requests:?}");
     assert!(watch.health().len() > 4);
-    fake.busy(false);
-    pass(2).await;
-    assert!(watch.health().iter().all(|it| it.state == State::Watching));
+    fake.set_busy(false);
+    sleep_secs(2).await;
+    assert!(
+        watch
+            .health()
+            .iter()
+            .all(|it| it.state == WatchState::Watching)
+    );
 }
 
 #[tokio::test(start_paused = true)]
-async fn watches_that_are_cut_off_again_and_again_do_not_keep_each_other_from_waiting() {
+async fn flapping_watches_do_not_cancel_each_others_backoff() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    fake.requests();
+    wait_until_ready(&watch).await;
+    fake.take_requests();
     for _ in 0..600 {
-        fake.cut();
-        pass(1).await;
+        fake.reset_watches();
+        sleep_secs(1).await;
     }
-    let requests = fake.requests();
-    let begun = requests.iter().filter(|it| it.contains("/pods?watch"));
+    let requests = fake.take_requests();
+    let opened = requests.iter().filter(|it| it.contains("/pods?watch"));
     // One every 15 seconds, plus a few while the backoff grows.
-    assert!(begun.count() < 100);
+    assert!(opened.count() < 100);
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_object_that_is_nested_too_deep_hides_neither_itself_nor_others() {
+async fn deeply_nested_object_hides_neither_itself_nor_others() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    fake.requests();
+    wait_until_ready(&watch).await;
+    fake.take_requests();
     let mut deep = pod();
-    deep["spec"]["kept"] = (0..130).fold(json!(1), |within, _| json!([within]));
+    deep["spec"]["kept"] = (0..130).fold(json!(1), |inner, _| json!([inner]));
     fake.put("Pod", "db/deep", deep);
     fake.put("Pod", "db/late", pod());
-    until("seen", || pods(&watch) == ["deep", "late", "pg-0"]).await;
-    let lists = fake.requests();
+    wait_until("seen", || pods(&watch) == ["deep", "late", "pg-0"]).await;
+    let lists = fake.take_requests();
     assert!(!lists.iter().any(|it| it.contains("limit=")), "{lists:?}");
     fake.expire("Pod");
     fake.put("Pod", "db/new", pod());
-    until("listed", || pods(&watch) == ["deep", "late", "new", "pg-0"]).await;
+    wait_until("listed", || pods(&watch) == ["deep", "late", "new", "pg-0"]).await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_cannot_be_read_is_listed_again_and_counts_as_unseen_until_that_works() {
+async fn unparsable_event_triggers_relist_and_goes_stale_if_that_fails() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    fake.garble("Pod");
+    wait_until_ready(&watch).await;
+    fake.send_invalid_event("Pod");
     fake.put("Pod", "db/new", pod());
-    until("listed", || pods(&watch) == ["new", "pg-0"]).await;
+    wait_until("listed", || pods(&watch) == ["new", "pg-0"]).await;
     let bad = ("db".to_owned(), "bad".to_owned());
-    fake.with("Pod", |kind| {
+    fake.configure_kind("Pod", |kind| {
         kind.objects.insert(bad.clone(), json!([]));
     });
-    fake.garble("Pod");
-    pass(200).await;
-    let why = unavailable(&watch);
+    fake.send_invalid_event("Pod");
+    sleep_secs(200).await;
+    let reason = unavailable_reason(&watch);
     assert!(
-        why.starts_with("cache of pods is stale: last synced "),
-        "{why}"
+        reason.starts_with("cache of pods is stale: last synced "),
+        "{reason}"
     );
-    fake.with("Pod", |kind| {
+    fake.configure_kind("Pod", |kind| {
         kind.objects.remove(&bad);
     });
-    ready(&watch).await;
-    assert_eq!(unavailable(&watch), "");
+    wait_until_ready(&watch).await;
+    assert_eq!(unavailable_reason(&watch), "");
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_bound_that_is_shorter_than_the_time_between_bookmarks_is_kept_all_the_same() {
+async fn staleness_limit_shorter_than_the_bookmark_interval_is_met() {
     let fake = with_pods(1);
     let staleness = Duration::from_secs(10);
-    let watch = fake.watch_with(Settings {
+    let watch = fake.watch_with(WatchSettings {
         staleness,
-        ..Settings::default()
+        ..WatchSettings::default()
     });
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     for _ in 0..300 {
-        pass(1).await;
-        assert_eq!(unavailable(&watch), "");
+        sleep_secs(1).await;
+        assert_eq!(unavailable_reason(&watch), "");
     }
-    fake.down(true);
-    pass(11).await;
-    let why = unavailable(&watch);
-    assert!(why.ends_with(" ago, limit is 10s"), "{why}");
-    fake.down(false);
-    ready(&watch).await;
+    fake.set_down(true);
+    sleep_secs(11).await;
+    let reason = unavailable_reason(&watch);
+    assert!(reason.ends_with(" ago, limit is 10s"), "{reason}");
+    fake.set_down(false);
+    wait_until_ready(&watch).await;
     for _ in 0..300 {
-        pass(1).await;
-        assert_eq!(unavailable(&watch), "");
+        sleep_secs(1).await;
+        assert_eq!(unavailable_reason(&watch), "");
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_kind_that_may_not_be_listed_is_told_and_tried_again() {
+async fn forbidden_list_is_reported_and_retried() {
     let fake = with_pods(1);
     let forbidden = (403, "poddisruptionbudgets.policy is forbidden".to_owned());
-    fake.with("PodDisruptionBudget", |kind| kind.refused = Some(forbidden));
+    fake.configure_kind("PodDisruptionBudget", |kind| kind.error = Some(forbidden));
     let watch = fake.watch();
-    ready(&watch).await;
-    let why = "firebreak is forbidden to list poddisruptionbudgets.policy: grant the RBAC verbs list and watch";
-    let unlisted = State::Unlisted(why.to_owned());
-    assert!(is(&watch, "PodDisruptionBudget", &unlisted));
-    pass(600).await;
-    assert_eq!(unavailable(&watch), "");
-    fake.with("PodDisruptionBudget", |kind| kind.refused = None);
-    until("granted", || {
-        is(&watch, "PodDisruptionBudget", &State::Watching)
+    wait_until_ready(&watch).await;
+    let reason = "firebreak is forbidden to list poddisruptionbudgets.policy: grant the RBAC verbs list and watch";
+    let unlisted = WatchState::Unlisted(reason.to_owned());
+    assert!(has_state(&watch, "PodDisruptionBudget", &unlisted));
+    sleep_secs(600).await;
+    assert_eq!(unavailable_reason(&watch), "");
+    fake.configure_kind("PodDisruptionBudget", |kind| kind.error = None);
+    wait_until("granted", || {
+        has_state(&watch, "PodDisruptionBudget", &WatchState::Watching)
     })
     .await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_api_server_that_starts_and_knows_nobodys_rights_yet_makes_nothing_unavailable() {
+async fn transient_403_during_api_server_startup_is_tolerated() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
-    fake.with("Pod", |kind| kind.refused = Some((403, "no".to_owned())));
-    fake.cut();
+    wait_until_ready(&watch).await;
+    fake.configure_kind("Pod", |kind| kind.error = Some((403, "no".to_owned())));
+    fake.reset_watches();
     for _ in 0..50 {
-        pass(1).await;
-        assert_eq!(unavailable(&watch), "");
+        sleep_secs(1).await;
+        assert_eq!(unavailable_reason(&watch), "");
     }
     assert!(matches!(
         health(&watch, "Pod").map(|it| it.state),
-        Some(State::Lost(_))
+        Some(WatchState::Lost(_))
     ));
-    fake.with("Pod", |kind| kind.refused = None);
-    until("permitted again", || is(&watch, "Pod", &State::Watching)).await;
-    fake.with("Pod", |kind| kind.refused = Some((403, "no".to_owned())));
-    fake.cut();
-    pass(120).await;
-    let why = "firebreak is forbidden to list pods: grant the RBAC verbs list and watch";
-    assert!(unavailable(&watch).contains(why), "{}", unavailable(&watch));
+    fake.configure_kind("Pod", |kind| kind.error = None);
+    wait_until("permitted again", || {
+        has_state(&watch, "Pod", &WatchState::Watching)
+    })
+    .await;
+    fake.configure_kind("Pod", |kind| kind.error = Some((403, "no".to_owned())));
+    fake.reset_watches();
+    sleep_secs(120).await;
+    let reason = "firebreak is forbidden to list pods: grant the RBAC verbs list and watch";
+    assert!(
+        unavailable_reason(&watch).contains(reason),
+        "{}",
+        unavailable_reason(&watch)
+    );
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_kind_that_is_refused_for_long_does_not_take_the_rest_with_it() {
+async fn persistently_failing_kind_does_not_affect_other_kinds() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     let broken = (500, "conversion webhook failed".to_owned());
-    fake.with("PodDisruptionBudget", |kind| kind.refused = Some(broken));
-    fake.cut();
-    let why = "poddisruptionbudgets.policy cannot be listed: 500: conversion webhook failed";
-    let unlisted = State::Unlisted(why.to_owned());
-    until("unlisted", || is(&watch, "PodDisruptionBudget", &unlisted)).await;
-    pass(600).await;
-    assert_eq!(unavailable(&watch), "");
-    fake.with("PodDisruptionBudget", |kind| kind.refused = None);
-    until("back", || {
-        is(&watch, "PodDisruptionBudget", &State::Watching)
+    fake.configure_kind("PodDisruptionBudget", |kind| kind.error = Some(broken));
+    fake.reset_watches();
+    let reason = "poddisruptionbudgets.policy cannot be listed: 500: conversion webhook failed";
+    let unlisted = WatchState::Unlisted(reason.to_owned());
+    wait_until("unlisted", || {
+        has_state(&watch, "PodDisruptionBudget", &unlisted)
+    })
+    .await;
+    sleep_secs(600).await;
+    assert_eq!(unavailable_reason(&watch), "");
+    fake.configure_kind("PodDisruptionBudget", |kind| kind.error = None);
+    wait_until("back", || {
+        has_state(&watch, "PodDisruptionBudget", &WatchState::Watching)
     })
     .await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn kinds_come_and_go_while_it_runs() {
+async fn watches_follow_crd_installation_and_removal() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     assert_eq!(health(&watch, "PodChaos"), None);
     fake.serve("chaos-mesh.org/v1alpha1", "PodChaos", "podchaos");
     let chaos = json!({"spec": {"action": "pod-failure", "mode": "one", "duration": "1h",
         "selector": {"namespaces": ["db"]}}});
     fake.put("PodChaos", "db/live", chaos);
-    until("the experiment is live", || {
+    wait_until("the experiment is live", || {
         view(&watch).inventory.active().len() == 1
     })
     .await;
-    assert!(is(&watch, "PodChaos", &State::Watching));
-    fake.withdraw("PodChaos");
-    until("the experiment is removed", || {
+    assert!(has_state(&watch, "PodChaos", &WatchState::Watching));
+    fake.remove_kind("PodChaos");
+    wait_until("the experiment is removed", || {
         view(&watch).inventory.active().is_empty()
     })
     .await;
-    until("the watch has stopped", || {
+    wait_until("the watch has stopped", || {
         health(&watch, "PodChaos").is_none()
     })
     .await;
-    assert_eq!(watch.unready(), None);
+    assert_eq!(watch.not_ready_reason(), None);
 }
 
-fn kill() -> Object {
+fn pod_kill() -> Object {
     let value = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "kill", "namespace": "db"},
         "spec": {"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["db"]}}});
@@ -713,7 +740,8 @@ fn verdict(watch: &Watch) -> Verdict {
         inventory,
         policies,
     } = view(watch);
-    let request = firebreak::request::Request::create(kill(), firebreak::request::User::default());
+    let request =
+        firebreak::request::Request::create(pod_kill(), firebreak::request::User::default());
     judge(&inventory, &policies, &request, now())
 }
 
@@ -722,48 +750,48 @@ fn decision(watch: &Watch) -> Decision {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_policy_that_denies_may_have_come_while_the_cluster_was_out_of_sight() {
+async fn stale_cache_denies_even_without_a_denying_policy() {
     let fake = with_pods(1);
     let watch = fake.watch();
-    for known in ["no policy", "a policy that denies nothing"] {
-        ready(&watch).await;
-        assert_eq!(decision(&watch), Decision::Allow, "{known}");
-        fake.down(true);
-        pass(200).await;
+    for scenario in ["no policy", "a policy that denies nothing"] {
+        wait_until_ready(&watch).await;
+        assert_eq!(decision(&watch), Decision::Allow, "{scenario}");
+        fake.set_down(true);
+        sleep_secs(200).await;
         let denied = verdict(&watch);
         let reasons: Vec<Reason> = denied.violations.iter().map(|it| it.reason).collect();
-        assert_eq!(reasons, [Reason::InventoryUnavailable], "{known}");
-        assert_eq!(denied.decision, Decision::Deny, "{known}");
-        fake.down(false);
-        ready(&watch).await;
+        assert_eq!(reasons, [Reason::InventoryUnavailable], "{scenario}");
+        assert_eq!(denied.decision, Decision::Deny, "{scenario}");
+        fake.set_down(false);
+        wait_until_ready(&watch).await;
         let audit = json!({"spec": {"enforcement": "Audit", "limits": {"maxPods": 0}}});
         fake.put("BlastRadiusPolicy", "audit", audit);
-        until("seen", || !view(&watch).policies.is_empty()).await;
+        wait_until("seen", || !view(&watch).policies.is_empty()).await;
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_policy_of_the_cluster_that_is_broken_forbids_everything_until_it_is_mended() {
+async fn invalid_policy_denies_everything_until_it_is_fixed() {
     let fake = with_pods(2);
     let watch = fake.watch();
     assert_eq!(decision(&watch), Decision::Deny, "before the initial list");
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     assert_eq!(decision(&watch), Decision::Allow);
     let broken = json!({"spec": {"limits": {"maxPod": 3}}});
     fake.put("BlastRadiusPolicy", "typo", broken);
-    until("denied", || decision(&watch) == Decision::Deny).await;
-    let mended = json!({"spec": {"enforcement": "Audit", "limits": {"maxPods": 3}}});
-    fake.put("BlastRadiusPolicy", "typo", mended);
-    until("allowed", || decision(&watch) == Decision::Allow).await;
+    wait_until("denied", || decision(&watch) == Decision::Deny).await;
+    let fixed = json!({"spec": {"enforcement": "Audit", "limits": {"maxPods": 3}}});
+    fake.put("BlastRadiusPolicy", "typo", fixed);
+    wait_until("allowed", || decision(&watch) == Decision::Allow).await;
     let strict = json!({"spec": {"limits": {"maxPods": 0}}});
     fake.put("BlastRadiusPolicy", "strict", strict);
-    until("denied again", || decision(&watch) == Decision::Deny).await;
+    wait_until("denied again", || decision(&watch) == Decision::Deny).await;
     fake.delete("BlastRadiusPolicy", "strict");
-    until("allowed again", || decision(&watch) == Decision::Allow).await;
+    wait_until("allowed again", || decision(&watch) == Decision::Allow).await;
 }
 
 /// Returns a cluster with a policy that denies all chaos.
-fn with_strict_policy() -> Fake {
+fn with_strict_policy() -> FakeWatchApi {
     let fake = with_pods(2);
     let strict = json!({"spec": {"limits": {"maxPods": 0}}});
     fake.put("BlastRadiusPolicy", "strict", strict);
@@ -771,22 +799,22 @@ fn with_strict_policy() -> Fake {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_api_server_that_has_only_just_begun_takes_no_policy_away() {
+async fn incomplete_discovery_at_api_server_startup_drops_no_policy() {
     let fake = with_strict_policy();
-    fake.begins(true);
+    fake.set_starting(true);
     let watch = fake.watch();
     for _ in 0..120 {
-        pass(1).await;
+        sleep_secs(1).await;
         assert_eq!(
             decision(&watch),
             Decision::Deny,
             "before discovery returns any group"
         );
     }
-    fake.begins(false);
-    ready(&watch).await;
+    fake.set_starting(false);
+    wait_until_ready(&watch).await;
     assert_eq!(decision(&watch), Decision::Deny);
-    fake.begins(true);
+    fake.set_starting(true);
     // A new CRD triggers API discovery.
     fake.put(
         "CustomResourceDefinition",
@@ -794,64 +822,68 @@ async fn an_api_server_that_has_only_just_begun_takes_no_policy_away() {
         json!({}),
     );
     for _ in 0..30 {
-        pass(1).await;
+        sleep_secs(1).await;
         assert_eq!(
             decision(&watch),
             Decision::Deny,
             "while discovery returns no groups"
         );
-        assert!(is(&watch, "BlastRadiusPolicy", &State::Watching));
+        assert!(has_state(
+            &watch,
+            "BlastRadiusPolicy",
+            &WatchState::Watching
+        ));
     }
-    fake.begins(false);
-    fake.withdraw("BlastRadiusPolicy");
-    until("the policy is removed", || {
+    fake.set_starting(false);
+    fake.remove_kind("BlastRadiusPolicy");
+    wait_until("the policy is removed", || {
         decision(&watch) == Decision::Allow
     })
     .await;
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_group_that_once_did_not_say_all_that_it_serves_loses_nothing_that_it_said() {
+async fn partial_group_discovery_retains_the_discovered_kinds() {
     let fake = with_strict_policy();
-    fake.falters("firebreak.dev");
+    fake.break_discovery("firebreak.dev");
     let watch = fake.watch();
-    ready(&watch).await;
-    let is_policy = |it: &Served| it.kind == "BlastRadiusPolicy";
+    wait_until_ready(&watch).await;
+    let is_policy = |it: &ServedKind| it.kind == "BlastRadiusPolicy";
     let count = |count: &mut usize, _: Object| *count += 1;
-    let seen = read(&fake.client(), is_policy, count).await.unwrap();
-    let counts: Vec<Result<usize, String>> = seen.into_iter().map(|it| it.objects).collect();
+    let listed = read(&fake.client(), is_policy, count).await.unwrap();
+    let counts: Vec<Result<usize, String>> = listed.into_iter().map(|it| it.objects).collect();
     assert_eq!(counts, [Ok(1)]);
-    fake.falters("");
+    fake.break_discovery("");
     // Discovery is repeated within five minutes.
     for _ in 0..310 {
-        pass(1).await;
+        sleep_secs(1).await;
         assert_eq!(decision(&watch), Decision::Deny);
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_group_that_did_not_say_all_that_it_serves_is_asked_again_soon() {
+async fn partial_group_discovery_is_retried_soon() {
     let fake = with_pods(1);
-    fake.falters("apps");
+    fake.break_discovery("apps");
     let watch = fake.watch();
-    pass(10).await;
-    let why = unavailable(&watch);
-    assert!(why.contains(" of apps cannot be listed"), "{why}");
-    fake.falters("");
-    pass(60).await;
-    assert_eq!(unavailable(&watch), "");
+    sleep_secs(10).await;
+    let reason = unavailable_reason(&watch);
+    assert!(reason.contains(" of apps cannot be listed"), "{reason}");
+    fake.break_discovery("");
+    sleep_secs(60).await;
+    assert_eq!(unavailable_reason(&watch), "");
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_policy_holds_while_its_kind_comes_to_be_served_in_another_version() {
+async fn policy_stays_in_force_while_its_served_version_changes() {
     let fake = with_strict_policy();
     fake.serve("firebreak.dev/v1alpha1", "Exemption", "exemptions");
     let watch = fake.watch();
-    ready(&watch).await;
+    wait_until_ready(&watch).await;
     // Wait until no discovery is pending.
-    pass(30).await;
+    sleep_secs(30).await;
     for kind in ["BlastRadiusPolicy", "Exemption"] {
-        fake.with(kind, |kind| kind.version = "v1beta1".to_owned());
+        fake.configure_kind(kind, |kind| kind.version = "v1beta1".to_owned());
     }
     fake.put(
         "CustomResourceDefinition",
@@ -866,46 +898,46 @@ async fn a_policy_holds_while_its_kind_comes_to_be_served_in_another_version() {
         tokio::task::yield_now().await;
     }
     let listed = |it: &String| it.contains("/v1beta1/blastradiuspolicies?limit=");
-    assert!(fake.requests().iter().any(listed));
+    assert!(fake.take_requests().iter().any(listed));
 }
 
 #[tokio::test(start_paused = true)]
-async fn policies_that_may_not_be_listed_forbid_everything() {
+async fn forbidden_policy_list_denies_everything() {
     let fake = with_pods(1);
     let forbidden = (403, "no".to_owned());
-    fake.with("BlastRadiusPolicy", |kind| kind.refused = Some(forbidden));
+    fake.configure_kind("BlastRadiusPolicy", |kind| kind.error = Some(forbidden));
     let watch = fake.watch();
-    until("settled", || {
+    wait_until("settled", || {
         matches!(
             health(&watch, "BlastRadiusPolicy").map(|it| it.state),
-            Some(State::Unlisted(_))
+            Some(WatchState::Unlisted(_))
         )
     })
     .await;
-    pass(10).await;
+    sleep_secs(10).await;
     assert_eq!(decision(&watch), Decision::Deny);
 }
 
 #[tokio::test]
-async fn it_is_the_same_over_a_socket_and_by_a_kubeconfig() {
+async fn watch_works_over_tcp_with_a_kubeconfig() {
     let fake = with_pods(3);
     let config = fake.listen().await;
-    let folder = Folder::with(&[("kubeconfig", &config)]);
-    let place = Place::Kubeconfig {
-        path: Some(folder.path().join("kubeconfig")),
+    let dir = TempDir::with(&[("kubeconfig", &config)]);
+    let source = ConfigSource::Kubeconfig {
+        path: Some(dir.path().join("kubeconfig")),
         context: None,
     };
-    let access = Access {
-        place,
-        ..Access::default()
+    let options = ClientOptions {
+        place: source,
+        ..ClientOptions::default()
     };
-    let client = connect(&access).await.unwrap();
-    let (watch, work) = Watch::new(client, Settings::default());
-    let work = tokio::spawn(work);
-    while watch.unready().is_some() {
-        assert!(!work.is_finished());
+    let client = connect(&options).await.unwrap();
+    let (watch, task) = Watch::new(client, WatchSettings::default());
+    let task = tokio::spawn(task);
+    while watch.not_ready_reason().is_some() {
+        assert!(!task.is_finished());
         tokio::task::yield_now().await;
     }
     assert_eq!(pods(&watch).len(), 3);
-    work.abort();
+    task.abort();
 }

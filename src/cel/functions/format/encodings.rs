@@ -4,34 +4,34 @@ use jiff::civil::Date;
 
 /// Validates a UUID of any version, with or without dashes.
 pub(super) fn uuid(text: &str) -> Vec<String> {
-    refusal(is_uuid(text), "does not match the UUID format")
+    error_unless(is_uuid(text), "does not match the UUID format")
 }
 
 /// Validates base64.
 pub(super) fn byte(text: &str) -> Vec<String> {
-    refusal(is_base64(text), "invalid base64")
+    error_unless(is_base64(text), "invalid base64")
 }
 
 /// Validates a date.
 pub(super) fn date(text: &str) -> Vec<String> {
-    refusal(is_date(text), "invalid date")
+    error_unless(is_date(text), "invalid date")
 }
 
 /// Validates a timestamp.
 pub(super) fn datetime(text: &str) -> Vec<String> {
-    refusal(is_datetime(text), "invalid datetime")
+    error_unless(is_datetime(text), "invalid datetime")
 }
 
-fn refusal(fits: bool, says: &str) -> Vec<String> {
-    if fits {
+fn error_unless(valid: bool, message: &str) -> Vec<String> {
+    if valid {
         Vec::new()
     } else {
-        vec![says.to_owned()]
+        vec![message.to_owned()]
     }
 }
 
 fn is_uuid(text: &str) -> bool {
-    let hex = |part: &str| part.bytes().all(|letter| letter.is_ascii_hexdigit());
+    let hex = |part: &str| part.bytes().all(|byte| byte.is_ascii_hexdigit());
     let mut rest = text;
     for length in [8, 4, 4, 4] {
         rest = match rest.split_at_checked(length) {
@@ -45,7 +45,7 @@ fn is_uuid(text: &str) -> bool {
 fn is_base64(text: &str) -> bool {
     let padded = text.strip_suffix('=').unwrap_or(text);
     let digits = padded.strip_suffix('=').unwrap_or(padded);
-    let in_alphabet = |letter: u8| letter.is_ascii_alphanumeric() || b"+/".contains(&letter);
+    let in_alphabet = |byte: u8| byte.is_ascii_alphanumeric() || b"+/".contains(&byte);
     !text.is_empty() && text.len().is_multiple_of(4) && digits.bytes().all(in_alphabet)
 }
 
@@ -94,12 +94,12 @@ fn is_fraction_and_zone(text: &str) -> bool {
 
 /// Whether `text` is empty, or is any character except a newline followed by digits.
 fn is_fraction(text: &str) -> bool {
-    let mut letters = text.chars();
-    match letters.next() {
+    let mut chars = text.chars();
+    match chars.next() {
         None => true,
         Some('\n') => false,
         Some(_) => {
-            let digits = letters.as_str();
+            let digits = chars.as_str();
             !digits.is_empty() && digits.bytes().all(|digit| digit.is_ascii_digit())
         }
     }
@@ -116,6 +116,6 @@ fn is_offset(text: &str) -> bool {
 
 /// Parses a number of exactly `digits` digits.
 fn number<N: std::str::FromStr>(text: &str, digits: usize) -> Option<N> {
-    let fits = text.len() == digits && text.bytes().all(|digit| digit.is_ascii_digit());
-    fits.then(|| text.parse().ok()).flatten()
+    let valid = text.len() == digits && text.bytes().all(|digit| digit.is_ascii_digit());
+    valid.then(|| text.parse().ok()).flatten()
 }

@@ -3,13 +3,13 @@
 
 use super::*;
 
-fn wrong_with(name: &str, text: &str) -> Vec<String> {
+fn errors_for(name: &str, text: &str) -> Vec<String> {
     let format = FORMATS.iter().find(|format| format.name == name).unwrap();
     (format.validate)(text)
 }
 
 /// Valid inputs for each format.
-const TAKEN: &[(&str, &[&str])] = &[
+const VALID: &[(&str, &[&str])] = &[
     ("dns1123Label", &["a", "my-name", "123-abc"]),
     ("dns1123Subdomain", &["a", "a.b", "1.2.3.4"]),
     ("dns1035Label", &["a", "my-label", "a1"]),
@@ -52,11 +52,11 @@ const TAKEN: &[(&str, &[&str])] = &[
 ];
 
 #[test]
-fn each_format_takes_its_own_texts() {
-    for (name, texts) in TAKEN {
-        for text in *texts {
+fn each_format_accepts_valid_input() {
+    for (name, inputs) in VALID {
+        for text in *inputs {
             assert_eq!(
-                wrong_with(name, text),
+                errors_for(name, text),
                 Vec::<String>::new(),
                 "{name} {text:?}"
             );
@@ -65,7 +65,7 @@ fn each_format_takes_its_own_texts() {
 }
 
 /// Invalid inputs for each format.
-const REFUSED: &[(&str, &[&str])] = &[
+const INVALID: &[(&str, &[&str])] = &[
     (
         "dns1123Label",
         &["", "-a", "a-", "A", "a_b", "a.b", "é", "a\n"],
@@ -139,11 +139,11 @@ const REFUSED: &[(&str, &[&str])] = &[
 ];
 
 #[test]
-fn each_format_refuses_other_texts() {
-    for (name, texts) in REFUSED {
-        for text in *texts {
+fn each_format_rejects_invalid_input() {
+    for (name, inputs) in INVALID {
+        for text in *inputs {
             assert_ne!(
-                wrong_with(name, text),
+                errors_for(name, text),
                 Vec::<String>::new(),
                 "{name} {text:?}"
             );
@@ -152,8 +152,8 @@ fn each_format_refuses_other_texts() {
 }
 
 #[test]
-fn a_name_has_a_greatest_length() {
-    for (name, most) in [
+fn names_have_a_maximum_length() {
+    for (name, max) in [
         ("dns1123Label", 63),
         ("dns1123Subdomain", 253),
         ("dns1035Label", 63),
@@ -161,22 +161,22 @@ fn a_name_has_a_greatest_length() {
         ("labelValue", 63),
     ] {
         assert_eq!(
-            wrong_with(name, &"x".repeat(most)),
+            errors_for(name, &"x".repeat(max)),
             Vec::<String>::new(),
             "{name}"
         );
-        let wrong = wrong_with(name, &"x".repeat(most + 1));
-        let says = format!("must be no more than {most} characters");
+        let errors = errors_for(name, &"x".repeat(max + 1));
+        let expected = format!("must be no more than {max} characters");
         assert!(
-            wrong.len() == 1 && wrong[0].ends_with(&says),
-            "{name}: {wrong:?}"
+            errors.len() == 1 && errors[0].ends_with(&expected),
+            "{name}: {errors:?}"
         );
     }
-    assert!(wrong_with("qualifiedName", &format!("a.b/{}", "x".repeat(63))).is_empty());
+    assert!(errors_for("qualifiedName", &format!("a.b/{}", "x".repeat(63))).is_empty());
 }
 
 #[test]
-fn names_are_refused_in_the_words_of_kubernetes() {
+fn name_errors_match_kubernetes() {
     let label = "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start \
                  and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is \
                  '[a-z0-9]([-a-z0-9]*[a-z0-9])?')";
@@ -184,18 +184,18 @@ fn names_are_refused_in_the_words_of_kubernetes() {
                 character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is \
                 '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')";
     let long = "must be no more than 63 characters";
-    assert_eq!(wrong_with("dns1123Label", "-bad-"), [label]);
-    assert_eq!(wrong_with("dns1123Label", "a.b"), ["must not contain dots"]);
+    assert_eq!(errors_for("dns1123Label", "-bad-"), [label]);
+    assert_eq!(errors_for("dns1123Label", "a.b"), ["must not contain dots"]);
     assert_eq!(
-        wrong_with("dns1123Label", &format!("{}-", "x".repeat(63))),
+        errors_for("dns1123Label", &format!("{}-", "x".repeat(63))),
         [long, label]
     );
     assert_eq!(
-        wrong_with("qualifiedName", "-"),
+        errors_for("qualifiedName", "-"),
         [format!("name part {name}")]
     );
     assert_eq!(
-        wrong_with("qualifiedName", "/"),
+        errors_for("qualifiedName", "/"),
         [
             "prefix part must be non-empty".to_owned(),
             "name part must be non-empty".to_owned(),
@@ -203,7 +203,7 @@ fn names_are_refused_in_the_words_of_kubernetes() {
         ]
     );
     assert_eq!(
-        wrong_with("qualifiedName", "a/b/c"),
+        errors_for("qualifiedName", "a/b/c"),
         [format!(
             "a qualified name {name} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')"
         )]
@@ -211,8 +211,8 @@ fn names_are_refused_in_the_words_of_kubernetes() {
 }
 
 #[test]
-fn uris_are_refused_in_the_words_of_go() {
-    for (text, why) in [
+fn uri_errors_match_go() {
+    for (text, expected) in [
         ("", r#"parse "": empty url"#),
         ("é\"\\", r#"parse "é\"\\": invalid URI for request"#),
         (":b", r#"parse ":b": missing protocol scheme"#),
@@ -256,14 +256,14 @@ fn uris_are_refused_in_the_words_of_go() {
             r#"parse "http://[x]": invalid host: ParseAddr("x"): unable to parse IP"#,
         ),
     ] {
-        assert_eq!(wrong_with("uri", text), [why]);
+        assert_eq!(errors_for("uri", text), [expected]);
     }
 }
 
 #[test]
-fn a_text_is_paid_for_before_it_is_looked_at() {
+fn input_is_charged_before_validation() {
     let format = constant(&[], "uri").unwrap();
-    let given = [format, Value::text("x".repeat(10_000))];
-    let answer = validate(&given, &mut Budget::new(1_000));
-    assert_eq!(answer.unwrap_err(), Failure::Exhausted);
+    let args = [format, Value::text("x".repeat(10_000))];
+    let result = validate(&args, &mut CostBudget::new(1_000));
+    assert_eq!(result.unwrap_err(), EvalError::Exhausted);
 }

@@ -3,26 +3,26 @@
 
 use std::net::IpAddr;
 
-use super::super::written::shape;
+use super::super::format_values::escape_char;
 
 /// Validates a URI.
 pub(super) fn uri(text: &str) -> Vec<String> {
-    match request(text) {
+    match check_request_uri(text) {
         Ok(()) => Vec::new(),
-        Err(why) => vec![format!("parse {}: {why}", quoted(text.as_bytes()))],
+        Err(reason) => vec![format!("parse {}: {reason}", quoted(text.as_bytes()))],
     }
 }
 
 /// The URI component being validated.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Place {
+enum Component {
     Host,
     Zone,
-    Elsewhere,
+    Other,
 }
 
-fn request(text: &str) -> Result<(), String> {
-    if text.bytes().any(|letter| letter.is_ascii_control()) {
+fn check_request_uri(text: &str) -> Result<(), String> {
+    if text.bytes().any(|c| c.is_ascii_control()) {
         return Err("net/url: invalid control character in URL".to_owned());
     }
     match text {
@@ -30,29 +30,29 @@ fn request(text: &str) -> Result<(), String> {
         "*" => return Ok(()),
         _ => {}
     }
-    let (scheme, rest) = scheme(text)?;
+    let (scheme, rest) = split_scheme(text)?;
     let rest = rest.split_once('?').map_or(rest, |(rest, _)| rest);
     match (scheme, rest.strip_prefix("//")) {
         (Some(_), Some(rest)) => {
             let end = rest.find('/').unwrap_or(rest.len());
             let (authority, path) = rest.split_at(end);
             check_authority(authority)?;
-            check(path, Place::Elsewhere)
+            check(path, Component::Other)
         }
         (Some(_), None) if !rest.starts_with('/') => Ok(()),
         (None, _) if !rest.starts_with('/') => Err("invalid URI for request".to_owned()),
-        _ => check(rest, Place::Elsewhere),
+        _ => check(rest, Component::Other),
     }
 }
 
 /// Splits off the scheme, if there is one.
-fn scheme(text: &str) -> Result<(Option<&str>, &str), String> {
-    let of_scheme = |letter: char| letter.is_ascii_alphanumeric() || "+-.".contains(letter);
+fn split_scheme(text: &str) -> Result<(Option<&str>, &str), String> {
+    let is_scheme_char = |c: char| c.is_ascii_alphanumeric() || "+-.".contains(c);
     match text.split_once(':') {
         Some(("", _)) => Err("missing protocol scheme".to_owned()),
         Some((scheme, rest))
-            if scheme.starts_with(|letter: char| letter.is_ascii_alphabetic())
-                && scheme.chars().all(of_scheme) =>
+            if scheme.starts_with(|c: char| c.is_ascii_alphabetic())
+                && scheme.chars().all(is_scheme_char) =>
         {
             Ok((Some(scheme), rest))
         }
@@ -69,14 +69,13 @@ fn check_authority(authority: &str) -> Result<(), String> {
     let Some(user) = user else {
         return Ok(());
     };
-    let of_user =
-        |letter: char| letter.is_ascii_alphanumeric() || "-._:~!$&'()*+,;=%@".contains(letter);
-    if !user.chars().all(of_user) {
+    let is_userinfo_char = |c: char| c.is_ascii_alphanumeric() || "-._:~!$&'()*+,;=%@".contains(c);
+    if !user.chars().all(is_userinfo_char) {
         return Err("net/url: invalid userinfo".to_owned());
     }
     let (name, password) = user.split_once(':').unwrap_or((user, ""));
-    check(name, Place::Elsewhere)?;
-    check(password, Place::Elsewhere)
+    check(name, Component::Other)?;
+    check(password, Component::Other)
 }
 
 fn check_host(host: &str) -> Result<(), String> {
@@ -87,7 +86,7 @@ fn check_host(host: &str) -> Result<(), String> {
     }
     let (_, port) = host.split_at(host.rfind(':').unwrap_or(host.len()));
     check_port(port)?;
-    check(host, Place::Host)
+    check(host, Component::Host)
 }
 
 /// Checks a bracketed IP literal and the port after it.
@@ -99,22 +98,22 @@ fn check_literal(host: &str) -> Result<(), String> {
     let address = address.strip_prefix('[').unwrap_or(address);
     let zone = address.find("%25");
     let (numbers, zone) = address.split_at(zone.unwrap_or(address.len()));
-    check(numbers, Place::Host)?;
-    check(zone, Place::Zone)?;
-    let why = match (zone, numbers.parse()) {
+    check(numbers, Component::Host)?;
+    check(zone, Component::Zone)?;
+    let reason = match (zone, numbers.parse()) {
         ("%25", _) => "zone must be a non-empty string",
         (_, Ok(IpAddr::V6(_))) => return Ok(()),
         ("", Ok(IpAddr::V4(_))) => return Err("invalid IP-literal".to_owned()),
         _ => "unable to parse IP",
     };
     let address = quoted(address.replace("%25", "%").as_bytes());
-    Err(format!("invalid host: ParseAddr({address}): {why}"))
+    Err(format!("invalid host: ParseAddr({address}): {reason}"))
 }
 
 fn check_port(port: &str) -> Result<(), String> {
     let digits = port.strip_prefix(':');
-    let fits = digits.is_some_and(|digits| digits.bytes().all(|digit| digit.is_ascii_digit()));
-    if port.is_empty() || fits {
+    let valid = digits.is_some_and(|digits| digits.bytes().all(|digit| digit.is_ascii_digit()));
+    if port.is_empty() || valid {
         return Ok(());
     }
     Err(format!(
@@ -124,15 +123,15 @@ fn check_port(port: &str) -> Result<(), String> {
 }
 
 /// Checks the characters and percent escapes of a component.
-fn check(text: &str, place: Place) -> Result<(), String> {
+fn check(text: &str, component: Component) -> Result<(), String> {
     let mut rest = text.as_bytes();
-    while let [letter, more @ ..] = rest {
-        rest = match letter {
-            b'%' => after_escape(rest, place)?,
-            _ if place == Place::Elsewhere || !letter.is_ascii() || of_host(*letter) => more,
+    while let [c, more @ ..] = rest {
+        rest = match c {
+            b'%' => after_escape(rest, component)?,
+            _ if component == Component::Other || !c.is_ascii() || is_host_byte(*c) => more,
             _ => {
-                let letter = quoted(&[*letter]);
-                return Err(format!("invalid character {letter} in host name"));
+                let c = quoted(&[*c]);
+                return Err(format!("invalid character {c} in host name"));
             }
         };
     }
@@ -140,10 +139,10 @@ fn check(text: &str, place: Place) -> Result<(), String> {
 }
 
 /// Checks the percent escape at the start of `text` and returns the rest.
-fn after_escape(text: &[u8], place: Place) -> Result<&[u8], String> {
+fn after_escape(text: &[u8], component: Component) -> Result<&[u8], String> {
     if let [_, high, low, rest @ ..] = text
         && let (Some(high), Some(low)) = (hex(*high), hex(*low))
-        && may_be_escaped(high << 4 | low, place)
+        && may_be_escaped(high << 4 | low, component)
     {
         return Ok(rest);
     }
@@ -156,24 +155,24 @@ fn hex(digit: u8) -> Option<u8> {
     u8::try_from(value).ok()
 }
 
-fn may_be_escaped(letter: u8, place: Place) -> bool {
-    match place {
-        Place::Host => !letter.is_ascii() || letter == b'%',
-        Place::Zone => b"% ".contains(&letter) || of_host(letter),
-        Place::Elsewhere => true,
+fn may_be_escaped(c: u8, component: Component) -> bool {
+    match component {
+        Component::Host => !c.is_ascii() || c == b'%',
+        Component::Zone => b"% ".contains(&c) || is_host_byte(c),
+        Component::Other => true,
     }
 }
 
 /// Whether a byte may appear unescaped in a host.
-fn of_host(letter: u8) -> bool {
-    letter.is_ascii_alphanumeric() || b"-_.~!$&'()*+,;=:[]<>\"".contains(&letter)
+fn is_host_byte(c: u8) -> bool {
+    c.is_ascii_alphanumeric() || b"-_.~!$&'()*+,;=:[]<>\"".contains(&c)
 }
 
 /// Quotes bytes as Go does, with invalid UTF-8 as hex escapes.
 fn quoted(text: &[u8]) -> String {
     let mut out = String::from('"');
     for chunk in text.utf8_chunks() {
-        out.extend(chunk.valid().chars().map(shape));
+        out.extend(chunk.valid().chars().map(escape_char));
         let bytes = chunk.invalid().iter();
         out.extend(bytes.map(|byte| format!("\\x{byte:02x}")));
     }

@@ -3,7 +3,7 @@
 pub(in crate::cel) mod cidr;
 pub(in crate::cel) mod ip;
 
-use super::{Function, Literal, function};
+use super::{Function, LiteralHandling, function};
 
 pub(super) const FUNCTIONS: &[Function] = &[
     function(
@@ -11,7 +11,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Parses an IP address, or returns the address part of a CIDR.",
         cidr::ip,
     )
-    .shown(&[
+    .with_examples(&[
         ("ip('127.0.0.1') == ip('127.0.0.1')", "true"),
         ("ip('::1') == ip('0:0:0:0:0:0:0:1')", "true"),
         ("cidr('192.168.0.1/24').ip() == ip('192.168.0.1')", "true"),
@@ -19,13 +19,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
         ("cidr('::1/128').ip() == ip('::1')", "true"),
         ("cidr('::1/128').ip().family()", "6"),
     ])
-    .literal(Literal::Folded),
+    .literal(LiteralHandling::Folded),
     function(
         &["isIP(string) -> bool"],
         "Whether the string is a valid IP address.",
         ip::is_ip,
     )
-    .shown(&[
+    .with_examples(&[
         ("isIP('127.0.0.1')", "true"),
         ("isIP('::1')", "true"),
         ("isIP('127.0.0.256')", "false"),
@@ -39,7 +39,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the string is an IP address in canonical form.",
         ip::is_canonical,
     )
-    .shown(&[
+    .with_examples(&[
         ("ip.isCanonical('127.0.0.1')", "true"),
         ("ip.isCanonical('2001:db8::abcd')", "true"),
         ("ip.isCanonical('2001:DB8::ABCD')", "false"),
@@ -50,13 +50,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The address family, 4 or 6.",
         ip::family,
     )
-    .shown(&[("ip('127.0.0.1').family()", "4"), ("ip('::1').family()", "6")]),
+    .with_examples(&[("ip('127.0.0.1').family()", "4"), ("ip('::1').family()", "6")]),
     function(
         &["<IP>.isUnspecified() -> bool"],
         "Whether the address is unspecified: `0.0.0.0` or `::`.",
         ip::is_unspecified,
     )
-    .shown(&[
+    .with_examples(&[
         ("ip('0.0.0.0').isUnspecified()", "true"),
         ("ip('127.0.0.1').isUnspecified()", "false"),
         ("ip('::').isUnspecified()", "true"),
@@ -67,7 +67,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the address is a loopback address: in `127.0.0.0/8`, or `::1`.",
         ip::is_loopback,
     )
-    .shown(&[
+    .with_examples(&[
         ("ip('127.0.0.1').isLoopback()", "true"),
         ("ip('192.168.0.1').isLoopback()", "false"),
         ("ip('::1').isLoopback()", "true"),
@@ -78,7 +78,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the address is link-local multicast: in `224.0.0.0/24` or `ff02::/16`.",
         ip::is_link_local_multicast,
     )
-    .shown(&[
+    .with_examples(&[
         ("ip('224.0.0.1').isLinkLocalMulticast()", "true"),
         ("ip('224.0.1.1').isLinkLocalMulticast()", "false"),
         ("ip('ff02::1').isLinkLocalMulticast()", "true"),
@@ -89,7 +89,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the address is link-local unicast: in `169.254.0.0/16` or `fe80::/10`.",
         ip::is_link_local_unicast,
     )
-    .shown(&[
+    .with_examples(&[
         ("ip('169.254.169.254').isLinkLocalUnicast()", "true"),
         ("ip('192.168.0.1').isLinkLocalUnicast()", "false"),
         ("ip('fe80::1').isLinkLocalUnicast()", "true"),
@@ -100,7 +100,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the address is global unicast: not unspecified, loopback, link-local, multicast or broadcast. Private addresses are included.",
         ip::is_global_unicast,
     )
-    .shown(&[
+    .with_examples(&[
         ("ip('192.168.0.1').isGlobalUnicast()", "true"),
         ("ip('255.255.255.255').isGlobalUnicast()", "false"),
         ("ip('2001:db8::abcd').isGlobalUnicast()", "true"),
@@ -111,18 +111,18 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Parses a CIDR, such as `10.0.0.0/8`.",
         cidr::cidr,
     )
-    .shown(&[
+    .with_examples(&[
         ("cidr('192.168.0.0/16').prefixLength()", "16"),
         ("cidr('192.168.0.0/24') == cidr('192.168.0.0/24').masked()", "true"),
         ("cidr('192.168.0.1/24') == cidr('192.168.0.1/24').masked()", "false"),
     ])
-    .literal(Literal::Folded),
+    .literal(LiteralHandling::Folded),
     function(
         &["isCIDR(string) -> bool"],
         "Whether the string is a valid CIDR.",
         cidr::is_cidr,
     )
-    .shown(&[
+    .with_examples(&[
         ("isCIDR('192.168.0.0/16')", "true"),
         ("isCIDR('::1/128')", "true"),
         ("isCIDR('192.168.0.0/33')", "false"),
@@ -136,7 +136,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the CIDR contains the IP address.",
         cidr::contains_ip,
     )
-    .shown(&[
+    .with_examples(&[
         ("cidr('192.168.0.0/24').containsIP(ip('192.168.0.1'))", "true"),
         ("cidr('192.168.0.0/24').containsIP(ip('192.168.1.1'))", "false"),
         ("cidr('192.168.0.0/24').containsIP('192.168.0.1')", "true"),
@@ -150,7 +150,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether the CIDR fully contains another CIDR.",
         cidr::contains_cidr,
     )
-    .shown(&[
+    .with_examples(&[
         ("cidr('192.168.0.0/16').containsCIDR(cidr('192.168.10.0/24'))", "true"),
         ("cidr('192.168.1.0/24').containsCIDR(cidr('192.168.2.0/24'))", "false"),
         ("cidr('192.168.0.0/16').containsCIDR('192.168.10.0/24')", "true"),
@@ -161,7 +161,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The CIDR with its host bits cleared.",
         cidr::masked,
     )
-    .shown(&[
+    .with_examples(&[
         ("cidr('192.168.0.0/24').masked() == cidr('192.168.0.0/24')", "true"),
         ("cidr('192.168.0.1/24').masked() == cidr('192.168.0.0/24')", "true"),
     ]),
@@ -170,7 +170,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The prefix length in bits.",
         cidr::prefix_length,
     )
-    .shown(&[
+    .with_examples(&[
         ("cidr('192.168.0.0/16').prefixLength()", "16"),
         ("cidr('::1/128').prefixLength()", "128"),
     ]),

@@ -1,32 +1,32 @@
 //! Tests of parsing, formatting and containment for IP addresses and CIDRs.
 
 use super::*;
-use crate::cel::budget::{Budget, Failure};
-use crate::cel::functions::Run;
+use crate::cel::budget::{CostBudget, EvalError};
+use crate::cel::functions::FunctionImpl;
 use crate::cel::value::Value;
 
-fn ran<'a>(run: Run, args: &[Value<'a>]) -> Result<Value<'a>, Failure> {
-    run(args, &mut Budget::new(1000))
+fn call<'a>(run: FunctionImpl, args: &[Value<'a>]) -> Result<Value<'a>, EvalError> {
+    run(args, &mut CostBudget::new(1000))
 }
 
 /// Parses `text` with `run` and formats the result. Returns `None` if parsing fails.
-fn written(run: Run, text: &str) -> Option<String> {
-    match ran(run, &[Value::text(text)]) {
+fn round_trip(run: FunctionImpl, text: &str) -> Option<String> {
+    match call(run, &[Value::text(text)]) {
         Ok(Value::Opaque(opaque)) => opaque.as_text(),
         _ => None,
     }
 }
 
-fn truth(run: Run, args: &[Value<'_>]) -> bool {
-    match ran(run, args) {
-        Ok(Value::Bool(truth)) => truth,
+fn call_bool(run: FunctionImpl, args: &[Value<'_>]) -> bool {
+    match call(run, args) {
+        Ok(Value::Bool(boolean)) => boolean,
         other => panic!("{args:?}: {other:?}"),
     }
 }
 
 #[test]
-fn addresses_are_written_in_one_form() {
-    for (text, form) in [
+fn addresses_are_formatted_canonically() {
+    for (text, canonical) in [
         ("0.0.0.0", "0.0.0.0"),
         ("255.255.255.255", "255.255.255.255"),
         ("2001:DB8:0:0:0:0:0:1", "2001:db8::1"),
@@ -38,13 +38,20 @@ fn addresses_are_written_in_one_form() {
         ("64:ff9b::1.2.3.4", "64:ff9b::102:304"),
         ("::fffe:1.2.3.4", "::fffe:102:304"),
     ] {
-        assert_eq!(written(cidr::ip, text).as_deref(), Some(form), "{text}");
-        assert_eq!(truth(ip::is_canonical, &[Value::text(text)]), text == form);
+        assert_eq!(
+            round_trip(cidr::ip, text).as_deref(),
+            Some(canonical),
+            "{text}"
+        );
+        assert_eq!(
+            call_bool(ip::is_canonical, &[Value::text(text)]),
+            text == canonical
+        );
     }
 }
 
 #[test]
-fn what_is_no_address_is_refused() {
+fn invalid_addresses_are_rejected() {
     for text in [
         "",
         " 1.2.3.4",
@@ -73,28 +80,32 @@ fn what_is_no_address_is_refused() {
         "::1.2.3.04",
         "1.2.3.4::",
     ] {
-        assert!(ran(cidr::ip, &[Value::text(text)]).is_err(), "{text}");
-        assert!(!truth(ip::is_ip, &[Value::text(text)]), "{text}");
+        assert!(call(cidr::ip, &[Value::text(text)]).is_err(), "{text}");
+        assert!(!call_bool(ip::is_ip, &[Value::text(text)]), "{text}");
         assert!(
-            ran(ip::is_canonical, &[Value::text(text)]).is_err(),
+            call(ip::is_canonical, &[Value::text(text)]).is_err(),
             "{text}"
         );
     }
 }
 
 #[test]
-fn ranges_keep_the_address_they_are_written_with() {
-    for (text, form) in [
+fn cidr_preserves_host_bits() {
+    for (text, canonical) in [
         ("10.1.2.3/8", "10.1.2.3/8"),
         ("0.0.0.0/0", "0.0.0.0/0"),
         ("2001:DB8::1/128", "2001:db8::1/128"),
     ] {
-        assert_eq!(written(cidr::cidr, text).as_deref(), Some(form), "{text}");
+        assert_eq!(
+            round_trip(cidr::cidr, text).as_deref(),
+            Some(canonical),
+            "{text}"
+        );
     }
 }
 
 #[test]
-fn what_is_no_range_is_refused() {
+fn invalid_cidrs_are_rejected() {
     for text in [
         "",
         "/",
@@ -113,14 +124,14 @@ fn what_is_no_range_is_refused() {
         "fe80::1%a/64",
         "10.0.0.0/8 ",
     ] {
-        assert!(ran(cidr::cidr, &[Value::text(text)]).is_err(), "{text}");
-        assert!(!truth(cidr::is_cidr, &[Value::text(text)]), "{text}");
+        assert!(call(cidr::cidr, &[Value::text(text)]).is_err(), "{text}");
+        assert!(!call_bool(cidr::is_cidr, &[Value::text(text)]), "{text}");
     }
 }
 
 #[test]
-fn a_range_holds_what_begins_with_its_bits() {
-    for (outer, inner, holds) in [
+fn cidr_contains_addresses_with_its_prefix() {
+    for (outer, inner, expected) in [
         ("10.0.0.0/8", "10.255.255.255", true),
         ("10.9.9.9/8", "10.0.0.0", true),
         ("10.0.0.0/8", "11.0.0.0", false),
@@ -129,70 +140,73 @@ fn a_range_holds_what_begins_with_its_bits() {
         ("fe80::/10", "febf::1", true),
         ("fe80::/10", "fec0::1", false),
     ] {
-        let outer = ran(cidr::cidr, &[Value::text(outer)]).unwrap();
+        let outer = call(cidr::cidr, &[Value::text(outer)]).unwrap();
         let args = [outer, Value::text(inner)];
-        assert_eq!(truth(cidr::contains_ip, &args), holds, "{inner}");
+        assert_eq!(call_bool(cidr::contains_ip, &args), expected, "{inner}");
     }
 }
 
 #[test]
-fn a_range_holds_a_range_that_is_no_larger() {
-    for (outer, inner, holds) in [
+fn cidr_contains_equal_or_narrower_cidrs() {
+    for (outer, inner, expected) in [
         ("10.0.0.0/8", "10.1.2.3/8", true),
         ("10.1.2.3/8", "10.0.0.0/8", true),
         ("10.0.0.0/8", "10.0.0.0/7", false),
         ("10.0.0.0/8", "10.0.0.0/32", true),
         ("0.0.0.0/0", "::/0", false),
     ] {
-        let outer = ran(cidr::cidr, &[Value::text(outer)]).unwrap();
+        let outer = call(cidr::cidr, &[Value::text(outer)]).unwrap();
         let args = [outer, Value::text(inner)];
-        assert_eq!(truth(cidr::contains_cidr, &args), holds, "{inner}");
+        assert_eq!(call_bool(cidr::contains_cidr, &args), expected, "{inner}");
     }
 }
 
 #[test]
-fn a_text_that_is_no_address_is_in_no_range_but_an_error() {
-    let outer = ran(cidr::cidr, &[Value::text("10.0.0.0/8")]).unwrap();
+fn containment_of_invalid_string_is_an_error() {
+    let outer = call(cidr::cidr, &[Value::text("10.0.0.0/8")]).unwrap();
     for (run, text) in [
-        (cidr::contains_ip as Run, "10.0.0"),
+        (cidr::contains_ip as FunctionImpl, "10.0.0"),
         (cidr::contains_cidr, "10.0.0.0"),
     ] {
         assert!(matches!(
-            ran(run, &[outer.clone(), Value::text(text)]),
-            Err(Failure::Wrong(_))
+            call(run, &[outer.clone(), Value::text(text)]),
+            Err(EvalError::Wrong(_))
         ));
     }
 }
 
 #[test]
-fn groups_of_the_link_are_told_from_other_groups() {
-    for (text, group) in [
+fn link_local_multicast_excludes_other_scopes() {
+    for (text, expected) in [
         ("ff02::1", true),
         ("ff12::1", true),
         ("ff01::1", false),
         ("ff05::2", false),
     ] {
-        let address = ran(cidr::ip, &[Value::text(text)]).unwrap();
+        let address = call(cidr::ip, &[Value::text(text)]).unwrap();
         assert_eq!(
-            truth(ip::is_link_local_multicast, &[address]),
-            group,
+            call_bool(ip::is_link_local_multicast, &[address]),
+            expected,
             "{text}"
         );
     }
 }
 
 #[test]
-fn other_values_are_not_taken_for_addresses() {
-    let range = ran(cidr::cidr, &[Value::text("10.0.0.0/8")]).unwrap();
-    let address = ran(cidr::ip, &[Value::text("10.0.0.0")]).unwrap();
+fn ip_and_cidr_are_not_interchangeable() {
+    let range = call(cidr::cidr, &[Value::text("10.0.0.0/8")]).unwrap();
+    let address = call(cidr::ip, &[Value::text("10.0.0.0")]).unwrap();
     assert_eq!(
-        ran(ip::family, std::slice::from_ref(&range)).err(),
-        Some(Failure::Unfit)
+        call(ip::family, std::slice::from_ref(&range)).err(),
+        Some(EvalError::Unfit)
     );
     assert_eq!(
-        ran(cidr::ip, std::slice::from_ref(&address)).err(),
-        Some(Failure::Unfit)
+        call(cidr::ip, std::slice::from_ref(&address)).err(),
+        Some(EvalError::Unfit)
     );
     let swapped = [address, range];
-    assert_eq!(ran(cidr::contains_ip, &swapped).err(), Some(Failure::Unfit));
+    assert_eq!(
+        call(cidr::contains_ip, &swapped).err(),
+        Some(EvalError::Unfit)
+    );
 }

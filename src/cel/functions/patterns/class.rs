@@ -1,13 +1,13 @@
 //! Characters and character classes in regular expressions.
 
 use super::scripts;
-use super::syntax::{Input, Refusal};
+use super::syntax::{Input, SyntaxError};
 
 /// A character class in the syntax of the `regex` crate, with its weight.
 type Class = (String, usize);
 
 /// Weight of a Unicode property class, which expands to hundreds of ranges.
-const PROPERTY: usize = 100;
+const PROPERTY_WEIGHT: usize = 100;
 
 /// The Perl character classes. They are ASCII-only.
 const PERL: &[(char, &str)] = &[
@@ -44,40 +44,40 @@ pub(super) fn character(c: char) -> String {
 }
 
 /// Parses a class after its `[`.
-pub(super) fn bracketed(input: &mut Input<'_>) -> Result<Class, Refusal> {
+pub(super) fn bracketed(input: &mut Input<'_>) -> Result<Class, SyntaxError> {
     let mut class = String::from(if input.take("^") { "[^" } else { "[" });
     let mut weight = 2_usize;
     let mut first = true;
     while first || !input.take("]") {
         first = false;
-        let (item, more) = item(input)?;
+        let (item, item_weight) = item(input)?;
         class.push_str(&item);
-        weight = weight.saturating_add(more);
+        weight = weight.saturating_add(item_weight);
     }
     class.push(']');
     Ok((class, weight))
 }
 
 /// Parses a character, range or nested class within a class.
-fn item(input: &mut Input<'_>) -> Result<Class, Refusal> {
-    if let Some(name) = named(input)? {
+fn item(input: &mut Input<'_>) -> Result<Class, SyntaxError> {
+    if let Some(name) = posix_class(input)? {
         return Ok((name, 2));
     }
     let rest = input.rest;
     if input.take("\\") {
-        if let Some(class) = escaped(input)? {
+        if let Some(class) = class_escape(input)? {
             return Ok(class);
         }
         input.rest = rest;
     }
-    let from = single(input)?;
+    let from = class_char(input)?;
     let mut after = input.rest.chars();
     let range = after.next() == Some('-') && after.next().is_some_and(|c| c != ']');
     if !range {
         return Ok((character(from), 1));
     }
     input.take("-");
-    let to = single(input)?;
+    let to = class_char(input)?;
     if to < from {
         return Err(format!(
             "invalid character range {from:?} to {to:?}: start is after end"
@@ -88,7 +88,7 @@ fn item(input: &mut Input<'_>) -> Result<Class, Refusal> {
 }
 
 /// Parses a POSIX class, such as `[:alpha:]` or `[:^alpha:]`.
-fn named(input: &mut Input<'_>) -> Result<Option<String>, Refusal> {
+fn posix_class(input: &mut Input<'_>) -> Result<Option<String>, SyntaxError> {
     let inside = input.rest.strip_prefix("[:");
     let Some((name, rest)) = inside.and_then(|inside| inside.split_once(":]")) else {
         return Ok(None);
@@ -104,9 +104,9 @@ fn named(input: &mut Input<'_>) -> Result<Option<String>, Refusal> {
 }
 
 /// Parses one character of a class.
-fn single(input: &mut Input<'_>) -> Result<char, Refusal> {
+fn class_char(input: &mut Input<'_>) -> Result<char, SyntaxError> {
     match input.next() {
-        Some('\\') => escape(input),
+        Some('\\') => char_escape(input),
         Some(c) => Ok(c),
         None => Err("missing closing `]`".into()),
     }
@@ -114,13 +114,15 @@ fn single(input: &mut Input<'_>) -> Result<char, Refusal> {
 
 /// Parses a class escape after its backslash, such as `\d`, `\pL` or `\p{Greek}`. Returns `None`
 /// for any other escape.
-pub(super) fn escaped(input: &mut Input<'_>) -> Result<Option<Class>, Refusal> {
+pub(super) fn class_escape(input: &mut Input<'_>) -> Result<Option<Class>, SyntaxError> {
     let rest = input.rest;
     let letter = input.next();
     if let Some('p' | 'P') = letter {
         return property(input, letter == Some('P')).map(Some);
     }
-    let perl = PERL.iter().find(|(own, _)| Some(*own) == letter);
+    let perl = PERL
+        .iter()
+        .find(|(candidate, _)| Some(*candidate) == letter);
     if perl.is_none() {
         input.rest = rest;
     }
@@ -128,28 +130,28 @@ pub(super) fn escaped(input: &mut Input<'_>) -> Result<Option<Class>, Refusal> {
 }
 
 /// Parses the name of a Unicode property.
-fn property(input: &mut Input<'_>, outside: bool) -> Result<Class, Refusal> {
+fn property(input: &mut Input<'_>, negated: bool) -> Result<Class, SyntaxError> {
     let name = if input.take("{") {
         input.take_until("}").map(str::to_owned)
     } else {
         input.next().map(String::from)
     };
     let name = name.unwrap_or_default();
-    let plain = name.strip_prefix('^');
-    let outside = outside != plain.is_some();
-    let inside = scripts::property(plain.unwrap_or(&name)).ok_or_else(|| {
+    let after_caret = name.strip_prefix('^');
+    let negated = negated != after_caret.is_some();
+    let inside = scripts::property(after_caret.unwrap_or(&name)).ok_or_else(|| {
         format!(
             "unknown Unicode class `{name}`; expected a category or script such as `Lu` or `Greek`"
         )
     })?;
     Ok((
-        format!("[{}{inside}]", if outside { "^" } else { "" }),
-        PROPERTY,
+        format!("[{}{inside}]", if negated { "^" } else { "" }),
+        PROPERTY_WEIGHT,
     ))
 }
 
 /// Parses a character escape after its backslash.
-pub(super) fn escape(input: &mut Input<'_>) -> Result<char, Refusal> {
+pub(super) fn char_escape(input: &mut Input<'_>) -> Result<char, SyntaxError> {
     let c = input
         .next()
         .ok_or("trailing backslash; use `\\\\` for a literal backslash")?;
@@ -164,7 +166,7 @@ pub(super) fn escape(input: &mut Input<'_>) -> Result<char, Refusal> {
 }
 
 /// Parses up to three octal digits. A single digit other than 0 would be a backreference.
-fn octal(input: &mut Input<'_>, first: char) -> Result<char, Refusal> {
+fn octal(input: &mut Input<'_>, first: char) -> Result<char, SyntaxError> {
     let mut digits = String::from(first);
     while let Some(digit @ '0'..='7') = input.rest.chars().next().filter(|_| digits.len() < 3) {
         input.next();
@@ -172,26 +174,26 @@ fn octal(input: &mut Input<'_>, first: char) -> Result<char, Refusal> {
     }
     match digits.as_str() {
         "0" => Ok('\0'),
-        digits if digits.len() > 1 => number(digits, 8),
+        digits if digits.len() > 1 => code_point(digits, 8),
         digits => Err(format!("backreference `\\{digits}` is not supported")),
     }
 }
 
-fn hexadecimal(input: &mut Input<'_>) -> Result<char, Refusal> {
+fn hexadecimal(input: &mut Input<'_>) -> Result<char, SyntaxError> {
     if input.take("{") {
-        return number(input.take_until("}").unwrap_or_default(), 16);
+        return code_point(input.take_until("}").unwrap_or_default(), 16);
     }
     let digits: String = input.next().into_iter().chain(input.next()).collect();
     match digits.chars().count() {
-        2 => number(&digits, 16),
-        _ => number("", 16),
+        2 => code_point(&digits, 16),
+        _ => code_point("", 16),
     }
 }
 
 /// Parses a code point in the given base.
-fn number(digits: &str, base: u32) -> Result<char, Refusal> {
-    let plain = digits.chars().all(|c| c.is_digit(base));
-    let number = u32::from_str_radix(digits, base).ok().filter(|_| plain);
+fn code_point(digits: &str, base: u32) -> Result<char, SyntaxError> {
+    let valid = digits.chars().all(|c| c.is_digit(base));
+    let number = u32::from_str_radix(digits, base).ok().filter(|_| valid);
     let c = number.and_then(char::from_u32);
     c.ok_or_else(|| {
         format!(

@@ -25,13 +25,13 @@ const SCRIPTS: &str = "\
 
 /// Returns the contents of a bracketed `regex` class for the named category or script.
 pub(super) fn property(name: &str) -> Option<String> {
-    let among = |names: &str| names.split_whitespace().any(|own| own == name);
+    let is_listed = |names: &str| names.split_whitespace().any(|candidate| candidate == name);
     match name {
         // Surrogates never occur in a string, so this class is empty.
         "Cs" => Some("a&&b".into()),
         "Any" => Some(r"\x{0}-\x{10FFFF}".into()),
-        name if among(CATEGORIES) => Some(format!("\\p{{gc={name}}}")),
-        name if among(SCRIPTS) => Some(format!("\\p{{sc={name}}}")),
+        name if is_listed(CATEGORIES) => Some(format!("\\p{{gc={name}}}")),
+        name if is_listed(SCRIPTS) => Some(format!("\\p{{sc={name}}}")),
         _ => None,
     }
 }

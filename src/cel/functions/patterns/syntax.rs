@@ -18,13 +18,13 @@ pub(super) struct Rewritten {
 }
 
 /// Reason why a pattern is invalid.
-pub(super) type Refusal = String;
+pub(super) type SyntaxError = String;
 
 /// Maximum repetition count, including the product of nested repetitions.
-const MOST: usize = 1000;
+const MAX_REPEAT: usize = 1000;
 
 /// Zero-width assertions, by escape letter.
-const PLACES: &[(&str, &str)] = &[
+const ASSERTIONS: &[(&str, &str)] = &[
     ("A", r"\A"),
     ("z", r"\z"),
     ("b", r"(?-u:\b)"),
@@ -32,15 +32,15 @@ const PLACES: &[(&str, &str)] = &[
 ];
 
 /// Rewrites a pattern.
-pub(super) fn rewrite(pattern: &str) -> Result<Rewritten, Refusal> {
-    let mut writer = Writer::new(pattern);
-    while let Some(c) = writer.input.next() {
-        writer.piece(c)?;
+pub(super) fn rewrite(pattern: &str) -> Result<Rewritten, SyntaxError> {
+    let mut rewriter = Rewriter::new(pattern);
+    while let Some(c) = rewriter.input.next() {
+        rewriter.element(c)?;
     }
-    match writer.outer.as_slice() {
+    match rewriter.outer.as_slice() {
         [] => Ok(Rewritten {
-            text: writer.out,
-            weight: writer.group.weight,
+            text: rewriter.out,
+            weight: rewriter.group.weight,
         }),
         _ => Err("missing closing `)`".into()),
     }
@@ -81,25 +81,25 @@ impl<'t> Input<'t> {
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 struct Flags {
     /// `i`: case-insensitive.
-    fold: bool,
+    ignore_case: bool,
     /// `m`: `^` and `$` match at line boundaries.
-    lines: bool,
+    multi_line: bool,
     /// `s`: `.` matches a newline.
-    newline: bool,
+    dot_all: bool,
     /// `U`: repetitions are non-greedy by default.
     lazy: bool,
 }
 
 impl Flags {
-    fn set(&mut self, letter: char, to: bool) -> bool {
+    fn set(&mut self, letter: char, enable: bool) -> bool {
         let flag = match letter {
-            'i' => &mut self.fold,
-            'm' => &mut self.lines,
-            's' => &mut self.newline,
+            'i' => &mut self.ignore_case,
+            'm' => &mut self.multi_line,
+            's' => &mut self.dot_all,
             'U' => &mut self.lazy,
             _ => return false,
         };
-        *flag = to;
+        *flag = enable;
         true
     }
 }
@@ -108,7 +108,7 @@ impl Flags {
 #[derive(Default)]
 struct Group {
     /// Flags to restore when the group closes.
-    outside: Flags,
+    outer_flags: Flags,
     weight: usize,
     /// Largest product of nested repetition counts in the group.
     repeats: usize,
@@ -124,7 +124,7 @@ struct Atom {
     repeated: bool,
 }
 
-struct Writer<'t> {
+struct Rewriter<'t> {
     input: Input<'t>,
     out: String,
     flags: Flags,
@@ -132,7 +132,7 @@ struct Writer<'t> {
     outer: Vec<Group>,
 }
 
-impl<'t> Writer<'t> {
+impl<'t> Rewriter<'t> {
     fn new(pattern: &'t str) -> Self {
         Self {
             input: Input { rest: pattern },
@@ -144,27 +144,41 @@ impl<'t> Writer<'t> {
     }
 
     /// Parses one element that starts with `c`.
-    fn piece(&mut self, c: char) -> Result<(), Refusal> {
+    fn element(&mut self, c: char) -> Result<(), SyntaxError> {
         match c {
             '(' => return self.open(),
             ')' => return self.close(),
             '*' => return self.repeat(0, None, "*"),
             '+' => return self.repeat(1, None, "+"),
             '?' => return self.repeat(0, Some(1), "?"),
-            '{' => return self.counted(),
+            '{' => return self.counted_repeat(),
             '\\' => return self.escaped(),
             '[' => {
                 let (class, weight) = class::bracketed(&mut self.input)?;
-                self.folding(&class, weight);
+                self.class_atom(&class, weight);
             }
             '|' => {
                 self.out.push('|');
                 self.group.last = None;
             }
-            '^' => self.atom(if self.flags.lines { "(?m:^)" } else { r"\A" }, 1),
-            '$' => self.atom(if self.flags.lines { "(?m:$)" } else { r"\z" }, 1),
+            '^' => self.atom(
+                if self.flags.multi_line {
+                    "(?m:^)"
+                } else {
+                    r"\A"
+                },
+                1,
+            ),
+            '$' => self.atom(
+                if self.flags.multi_line {
+                    "(?m:$)"
+                } else {
+                    r"\z"
+                },
+                1,
+            ),
             '.' => self.atom(
-                if self.flags.newline {
+                if self.flags.dot_all {
                     "(?s:.)"
                 } else {
                     r"[^\n]"
@@ -185,8 +199,8 @@ impl<'t> Writer<'t> {
     }
 
     /// Emits a class, case-insensitively if the `i` flag is set.
-    fn folding(&mut self, class: &str, weight: usize) {
-        let class = if self.flags.fold {
+    fn class_atom(&mut self, class: &str, weight: usize) {
+        let class = if self.flags.ignore_case {
             Cow::Owned(format!("(?i:{class})"))
         } else {
             Cow::Borrowed(class)
@@ -196,8 +210,8 @@ impl<'t> Writer<'t> {
 
     fn character(&mut self, c: char) {
         let text = class::character(c);
-        if self.flags.fold {
-            return self.folding(&text, 1);
+        if self.flags.ignore_case {
+            return self.class_atom(&text, 1);
         }
         self.out.push_str(&text);
         self.push(1, 1);
@@ -214,14 +228,14 @@ impl<'t> Writer<'t> {
     }
 
     /// Parses what follows `(`.
-    fn open(&mut self) -> Result<(), Refusal> {
-        let outside = self.flags;
-        if self.input.take("?") && !self.named()? && !self.switched()? {
+    fn open(&mut self) -> Result<(), SyntaxError> {
+        let outer_flags = self.flags;
+        if self.input.take("?") && !self.group_name()? && !self.parse_flags()? {
             return Ok(());
         }
         self.out.push_str("(?:");
         let inner = Group {
-            outside,
+            outer_flags,
             ..Group::default()
         };
         self.outer.push(std::mem::replace(&mut self.group, inner));
@@ -229,7 +243,7 @@ impl<'t> Writer<'t> {
     }
 
     /// Parses a group name, and returns whether there was one.
-    fn named(&mut self) -> Result<bool, Refusal> {
+    fn group_name(&mut self) -> Result<bool, SyntaxError> {
         if !self.input.take("P<") && !self.input.take("<") {
             return Ok(false);
         }
@@ -244,53 +258,53 @@ impl<'t> Writer<'t> {
     }
 
     /// Parses flags, as in `(?i)` and `(?s-m:`. Returns whether they open a group.
-    fn switched(&mut self) -> Result<bool, Refusal> {
+    fn parse_flags(&mut self) -> Result<bool, SyntaxError> {
         let mut flags = self.flags;
-        let (mut to, mut seen) = (true, true);
+        let (mut enable, mut can_close) = (true, true);
         while let Some(c) = self.input.next() {
             match c {
-                ':' | ')' if seen => {
+                ':' | ')' if can_close => {
                     self.flags = flags;
                     return Ok(c == ':');
                 }
-                '-' if to => (to, seen) = (false, false),
-                c if flags.set(c, to) => seen = true,
+                '-' if enable => (enable, can_close) = (false, false),
+                c if flags.set(c, enable) => can_close = true,
                 _ => break,
             }
         }
         Err("`(?` must be followed by the flags `i`, `m`, `s` or `U` and then `:` or `)`, or by a name as in `(?P<name>`".into())
     }
 
-    fn close(&mut self) -> Result<(), Refusal> {
+    fn close(&mut self) -> Result<(), SyntaxError> {
         let outer = self.outer.pop();
         let outer = outer.ok_or("unmatched `)`; use `\\)` for a literal parenthesis")?;
         let inner = std::mem::replace(&mut self.group, outer);
-        self.flags = inner.outside;
+        self.flags = inner.outer_flags;
         self.out.push(')');
         self.push(inner.weight, inner.repeats);
         Ok(())
     }
 
     /// Parses what follows `{`, which is a literal character unless a repetition count follows.
-    fn counted(&mut self) -> Result<(), Refusal> {
-        let Some((least, most, rest)) = count(self.input.rest) else {
+    fn counted_repeat(&mut self) -> Result<(), SyntaxError> {
+        let Some((min, max, rest)) = parse_count(self.input.rest) else {
             self.character('{');
             return Ok(());
         };
         self.input.rest = rest;
-        let order = most.is_none_or(|most| least <= most);
-        if least > MOST || most.is_some_and(|most| most > MOST) || !order {
+        let ordered = max.is_none_or(|max| min <= max);
+        if min > MAX_REPEAT || max.is_some_and(|max| max > MAX_REPEAT) || !ordered {
             return Err("repetition counts must be from 0 to 1000, with the minimum first".into());
         }
-        let text = match most {
-            Some(most) => format!("{{{least},{most}}}"),
-            None => format!("{{{least},}}"),
+        let text = match max {
+            Some(max) => format!("{{{min},{max}}}"),
+            None => format!("{{{min},}}"),
         };
-        self.repeat(least, most, &text)
+        self.repeat(min, max, &text)
     }
 
     /// Applies a repetition to the last atom.
-    fn repeat(&mut self, least: usize, most: Option<usize>, text: &str) -> Result<(), Refusal> {
+    fn repeat(&mut self, min: usize, max: Option<usize>, text: &str) -> Result<(), SyntaxError> {
         let lazy = self.input.take("?") != self.flags.lazy;
         let atom = self.group.last.as_mut();
         let atom =
@@ -300,11 +314,11 @@ impl<'t> Writer<'t> {
                 "nested repetition operator `{text}`; wrap the inner repetition in a group"
             ));
         }
-        let times = most.unwrap_or(least.max(1));
+        let times = max.unwrap_or(min.max(1));
         let weight = atom.weight.saturating_mul(times);
         atom.repeated = true;
         atom.repeats = atom.repeats.saturating_mul(times);
-        if atom.repeats > MOST {
+        if atom.repeats > MAX_REPEAT {
             return Err("nested repetition counts multiply to more than 1000".into());
         }
         self.group.repeats = self.group.repeats.max(atom.repeats);
@@ -318,17 +332,19 @@ impl<'t> Writer<'t> {
     }
 
     /// Parses what follows a backslash.
-    fn escaped(&mut self) -> Result<(), Refusal> {
-        if let Some((class, weight)) = class::escaped(&mut self.input)? {
-            self.folding(&class, weight);
+    fn escaped(&mut self) -> Result<(), SyntaxError> {
+        if let Some((class, weight)) = class::class_escape(&mut self.input)? {
+            self.class_atom(&class, weight);
             return Ok(());
         }
-        let place = PLACES.iter().find(|(letter, _)| self.input.take(letter));
-        match place {
-            Some((_, place)) => self.atom(place, 1),
+        let assertion = ASSERTIONS
+            .iter()
+            .find(|(letter, _)| self.input.take(letter));
+        match assertion {
+            Some((_, assertion)) => self.atom(assertion, 1),
             None if self.input.take("Q") => self.quoted(),
             None => {
-                let c = class::escape(&mut self.input)?;
+                let c = class::char_escape(&mut self.input)?;
                 self.character(c);
             }
         }
@@ -347,20 +363,20 @@ impl<'t> Writer<'t> {
 }
 
 /// Parses a repetition count after `{`. Returns the minimum, the maximum and the text after `}`.
-fn count(text: &str) -> Option<(usize, Option<usize>, &str)> {
-    let (least, rest) = number(text)?;
-    let (most, rest) = match rest.strip_prefix(',') {
-        None => (Some(least), rest),
+fn parse_count(text: &str) -> Option<(usize, Option<usize>, &str)> {
+    let (min, rest) = number(text)?;
+    let (max, rest) = match rest.strip_prefix(',') {
+        None => (Some(min), rest),
         Some(rest) if rest.starts_with('}') => (None, rest),
-        Some(rest) => number(rest).map(|(most, rest)| (Some(most), rest))?,
+        Some(rest) => number(rest).map(|(max, rest)| (Some(max), rest))?,
     };
-    Some((least, most, rest.strip_prefix('}')?))
+    Some((min, max, rest.strip_prefix('}')?))
 }
 
 /// Parses a number. Leading zeros are rejected, and overflow saturates.
 fn number(text: &str) -> Option<(usize, &str)> {
     let end = text.find(|c: char| !c.is_ascii_digit());
     let (digits, rest) = text.split_at_checked(end.unwrap_or(text.len()))?;
-    let plain = !digits.is_empty() && (digits == "0" || !digits.starts_with('0'));
-    plain.then(|| (digits.parse().unwrap_or(usize::MAX), rest))
+    let canonical = !digits.is_empty() && (digits == "0" || !digits.starts_with('0'));
+    canonical.then(|| (digits.parse().unwrap_or(usize::MAX), rest))
 }

@@ -8,41 +8,41 @@ use super::*;
 const RECORDED: &str = include_str!("../../../../tests/data/patterns/cases.jsonl");
 
 /// Returns all matches in `text`, or `None` if the pattern is invalid.
-fn found(pattern: &str, text: &str) -> Option<Vec<String>> {
+fn all_matches(pattern: &str, text: &str) -> Option<Vec<String>> {
     let pattern = compile(pattern).ok()?;
     let found = pattern.regex.find_iter(text);
     Some(found.map(|found| found.as_str().to_owned()).collect())
 }
 
-fn why(pattern: &str) -> String {
-    let refused = compile(pattern).expect_err(pattern).to_string();
-    assert!(refused.contains("invalid regular expression "), "{refused}");
-    refused
+fn compile_error(pattern: &str) -> String {
+    let message = compile(pattern).expect_err(pattern).to_string();
+    assert!(message.contains("invalid regular expression "), "{message}");
+    message
 }
 
 /// Whether the error is for syntax that Go accepts and that is documented as unsupported.
-fn left_out(why: &str) -> bool {
+fn is_known_unsupported(error: &str) -> bool {
     ["nested repetition operator", "unknown Unicode class"]
         .iter()
-        .any(|known| why.contains(known))
+        .any(|expected| error.contains(expected))
 }
 
 #[test]
-fn what_go_finds_is_found() {
+fn matches_agree_with_recorded_go_results() {
     let mut compared = 0;
     for line in RECORDED.lines() {
         let row: Json = serde_json::from_str(line).unwrap();
         let pattern = row["pattern"].as_str().unwrap();
         match compile(pattern) {
-            Err(why) => assert!(
-                row.get("error").is_some() || left_out(&why.to_string()),
-                "{why}"
+            Err(error) => assert!(
+                row.get("error").is_some() || is_known_unsupported(&error.to_string()),
+                "{error}"
             ),
             Ok(_) => assert_eq!(row.get("error"), None, "{pattern:?} should be rejected"),
         }
         for case in row["texts"].as_array().into_iter().flatten() {
             let text = case[0].as_str().unwrap();
-            let Some(found) = found(pattern, text) else {
+            let Some(found) = all_matches(pattern, text) else {
                 continue;
             };
             assert_eq!(json!(found), case[1], "{pattern:?} in {text:?}");
@@ -53,7 +53,7 @@ fn what_go_finds_is_found() {
 }
 
 #[test]
-fn letters_and_digits_of_classes_are_those_of_ascii() {
+fn perl_classes_are_ascii_only() {
     for (pattern, text, expected) in [
         (r"\d", "1\u{663}", vec!["1"]),
         (r"\w+", "aé_", vec!["a", "_"]),
@@ -65,12 +65,12 @@ fn letters_and_digits_of_classes_are_those_of_ascii() {
         (r"\p{Greek}\pL", "αβ", vec!["αβ"]),
         (r"\P{^Lu}", "aB", vec!["B"]),
     ] {
-        assert_eq!(found(pattern, text).unwrap(), expected, "{pattern}");
+        assert_eq!(all_matches(pattern, text).unwrap(), expected, "{pattern}");
     }
 }
 
 #[test]
-fn syntax_of_go_keeps_its_meaning() {
+fn go_syntax_keeps_its_meaning() {
     for (pattern, text, expected) in [
         ("a{,2}", "a{,2}", vec!["a{,2}"]),
         ("a{01}", "a{01}", vec!["a{01}"]),
@@ -92,12 +92,12 @@ fn syntax_of_go_keeps_its_meaning() {
         ("(?m)^a$", "b\na\n", vec!["a"]),
         ("a.b", "a\nb a\rb", vec!["a\rb"]),
     ] {
-        assert_eq!(found(pattern, text).unwrap(), expected, "{pattern}");
+        assert_eq!(all_matches(pattern, text).unwrap(), expected, "{pattern}");
     }
 }
 
 #[test]
-fn what_go_refuses_is_refused_with_the_reason() {
+fn invalid_patterns_are_rejected_with_a_reason() {
     for (pattern, reason) in [
         ("(", "missing closing `)`"),
         (")", "unmatched `)`"),
@@ -127,14 +127,18 @@ fn what_go_refuses_is_refused_with_the_reason() {
     ] {
         match pattern {
             // Escaped punctuation matches literally.
-            r"\<" => assert_eq!(found(pattern, reason).unwrap(), [reason]),
-            _ => assert!(why(pattern).contains(reason), "{}", why(pattern)),
+            r"\<" => assert_eq!(all_matches(pattern, reason).unwrap(), [reason]),
+            _ => assert!(
+                compile_error(pattern).contains(reason),
+                "{}",
+                compile_error(pattern)
+            ),
         }
     }
 }
 
 #[test]
-fn a_pattern_that_is_too_large_is_refused_soon() {
+fn oversized_patterns_are_rejected() {
     let deep = "(".repeat(10_000) + &")".repeat(10_000);
     let long = "a".repeat(30_000);
     let heavy = "(a{1000}b)".repeat(100);
@@ -147,7 +151,7 @@ fn a_pattern_that_is_too_large_is_refused_soon() {
 }
 
 #[test]
-fn any_text_is_a_pattern_or_refused() {
+fn random_patterns_never_panic() {
     let pieces = [
         "(", ")", "[", "]", "\\", "{", "1", ",", "}", "?", "P<", "^", "-", "p", "x", "é", "|", "*",
         "Q",
@@ -163,40 +167,50 @@ fn any_text_is_a_pattern_or_refused() {
 }
 
 #[test]
-fn a_quoted_text_finds_itself() {
+fn quoted_literal_matches_itself() {
     let mut random = fastrand::Rng::with_seed(8);
     for _ in 0..2_000 {
         let text: String = (0..4).map(|_| random.char('\0'..'\u{250}')).collect();
         let quoted = format!(r"^\Q{text}\E$");
-        assert_eq!(found(&quoted, &text), Some(vec![text]), "{quoted:?}");
+        assert_eq!(all_matches(&quoted, &text), Some(vec![text]), "{quoted:?}");
     }
 }
 
 /// Calls a function and returns its result and cost.
-fn ran(run: super::super::Run, args: &[Value<'_>]) -> (Result<String, Failure>, u64) {
-    let mut budget = Budget::new(1_000_000);
-    let answer = run(args, &mut budget).map(|value| format!("{value:?}"));
-    (answer, 1_000_000 - budget.left())
+fn call_with_cost(
+    run: super::super::FunctionImpl,
+    args: &[Value<'_>],
+) -> (Result<String, EvalError>, u64) {
+    let mut budget = CostBudget::new(1_000_000);
+    let result = run(args, &mut budget).map(|value| format!("{value:?}"));
+    (result, 1_000_000 - budget.remaining())
 }
 
 #[test]
-fn a_pattern_compiled_before_gives_the_same_and_costs_less() {
+fn precompiled_pattern_has_same_result_at_lower_cost() {
     let text = Value::text("123 abc 456");
     let compiled = Value::Opaque(Opaque::Pattern(compile("[0-9]+").unwrap()).into());
     for run in [matches, find, find_all] {
-        let (now, dear) = ran(run, &[text.clone(), Value::text("[0-9]+")]);
-        let (before, cheap) = ran(run, &[text.clone(), compiled.clone()]);
-        assert_eq!(now, before);
-        assert!(cheap < dear, "{cheap} {dear}");
+        let (dynamic, expensive) = call_with_cost(run, &[text.clone(), Value::text("[0-9]+")]);
+        let (precompiled, cheap) = call_with_cost(run, &[text.clone(), compiled.clone()]);
+        assert_eq!(dynamic, precompiled);
+        assert!(cheap < expensive, "{cheap} {expensive}");
     }
-    assert_eq!(ran(find, &[text, Value::Int(1)]).0, Err(Failure::Unfit));
+    assert_eq!(
+        call_with_cost(find, &[text, Value::Int(1)]).0,
+        Err(EvalError::Unfit)
+    );
 }
 
 #[test]
 fn a_limit_of_zero_finds_nothing() {
     let found = |limit| {
         let args = [Value::text("aaa"), Value::text("a"), Value::Int(limit)];
-        ran(find_all, &args).0.unwrap().matches("\"a\"").count()
+        call_with_cost(find_all, &args)
+            .0
+            .unwrap()
+            .matches("\"a\"")
+            .count()
     };
     assert_eq!(
         [found(0), found(1), found(-1), found(i64::MIN)],
@@ -205,23 +219,23 @@ fn a_limit_of_zero_finds_nothing() {
 }
 
 #[test]
-fn a_search_pays_for_the_text_and_the_pattern() {
+fn search_is_charged_for_input_and_pattern() {
     let long = "a".repeat(100_000);
-    let (short, _) = ran(matches, &[Value::text("a"), Value::text("b{1000}")]);
+    let (short, _) = call_with_cost(matches, &[Value::text("a"), Value::text("b{1000}")]);
     assert!(short.is_ok());
-    let (dear, _) = ran(
+    let (expensive, _) = call_with_cost(
         matches,
         &[Value::text(long.as_str()), Value::text("b{1000}")],
     );
-    assert_eq!(dear, Err(Failure::Exhausted));
+    assert_eq!(expensive, Err(EvalError::Exhausted));
 }
 
 #[test]
-fn a_search_that_looks_far_ahead_for_every_match_is_stopped() {
+fn quadratic_find_all_exceeds_the_cost_limit() {
     let text = "A".repeat(1 << 18);
     let args = [Value::text(text.as_str()), Value::text(".*[^A-Z]|[A-Z]")];
-    let mut once = Budget::new(200_000);
+    let mut once = CostBudget::new(200_000);
     assert!(find(&args, &mut once).is_ok());
-    let all = find_all(&args, &mut Budget::new(200_000));
-    assert_eq!(all.map(|_| ()), Err(Failure::Exhausted));
+    let all = find_all(&args, &mut CostBudget::new(200_000));
+    assert_eq!(all.map(|_| ()), Err(EvalError::Exhausted));
 }

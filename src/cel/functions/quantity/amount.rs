@@ -9,10 +9,10 @@ use std::cmp::Ordering;
 
 use super::decimal::Decimal;
 use super::notation::{Notation, Suffix};
-use crate::cel::{Budget, Failure};
+use crate::cel::{CostBudget, EvalError};
 
 /// The finest scale that is stored, 10^-9. Finer input is rounded away from zero.
-const NANO: i64 = -9;
+const NANO_SCALE: i64 = -9;
 
 /// The numeric value of a quantity.
 #[derive(Debug, Clone)]
@@ -27,16 +27,19 @@ use Amount::{Long, Short};
 
 impl Amount {
     /// Computes the amount of a parsed quantity.
-    pub(super) fn read(notation: &Notation<'_>, budget: &mut Budget) -> Result<Self, Failure> {
-        let digits = [notation.whole, notation.fraction].concat();
+    pub(super) fn from_notation(
+        notation: &Notation<'_>,
+        budget: &mut CostBudget,
+    ) -> Result<Self, EvalError> {
+        let digits = [notation.integer, notation.fraction].concat();
         match digits.parse() {
-            Ok(units) if notation.is_short() => Ok(short(units, notation)),
-            _ => long(&digits, notation, budget).map(Long),
+            Ok(units) if notation.is_short() => Ok(short_amount(units, notation)),
+            _ => long_amount(&digits, notation, budget).map(Long),
         }
     }
 
     /// Creates an amount from an integer.
-    pub(super) fn whole(units: i64) -> Self {
+    pub(super) fn from_int(units: i64) -> Self {
         Short { units, scale: 0 }
     }
 
@@ -49,7 +52,7 @@ impl Amount {
     }
 
     /// Returns the amount as an integer, if it is one and uses the 64-bit representation.
-    pub(super) fn integer(&self) -> Option<i64> {
+    pub(super) fn to_int(&self) -> Option<i64> {
         match self {
             Short { units, scale } => scaled(*units, i64::from(*scale)),
             Long(_) => None,
@@ -61,10 +64,10 @@ impl Amount {
         clippy::cast_precision_loss,
         reason = "the result is approximate by definition"
     )]
-    pub(super) fn double(&self) -> f64 {
+    pub(super) fn to_double(&self) -> f64 {
         let (digits, scale) = match self {
             Short { units, scale } => (*units as f64, i64::from(*scale)),
-            Long(decimal) => (decimal.double(), decimal.scale()),
+            Long(decimal) => (decimal.unscaled_double(), decimal.scale()),
         };
         if scale == 0 {
             digits
@@ -95,7 +98,7 @@ impl Amount {
     }
 
     /// Returns the sum.
-    pub(super) fn plus(&self, other: &Self, budget: &mut Budget) -> Result<Self, Failure> {
+    pub(super) fn plus(&self, other: &Self, budget: &mut CostBudget) -> Result<Self, EvalError> {
         if let Some(sum) = short_sum(self, other) {
             return Ok(sum);
         }
@@ -113,42 +116,48 @@ impl Amount {
 
     fn decimal(&self) -> Cow<'_, Decimal> {
         match self {
-            Short { units, scale } => Cow::Owned(Decimal::of(*units, i64::from(*scale))),
+            Short { units, scale } => Cow::Owned(Decimal::from_units(*units, i64::from(*scale))),
             Long(decimal) => Cow::Borrowed(decimal),
         }
     }
 }
 
-fn short(units: i64, notation: &Notation<'_>) -> Amount {
+fn short_amount(units: i64, notation: &Notation<'_>) -> Amount {
     let units = if notation.negative { -units } else { units };
     match notation.suffix {
         Suffix::Decimal(_) => Short {
             units,
             scale: notation.scale(),
         },
-        Suffix::Binary(power) => Amount::whole(units << power),
+        Suffix::Binary(power) => Amount::from_int(units << power),
     }
 }
 
-fn long(digits: &str, notation: &Notation<'_>, budget: &mut Budget) -> Result<Decimal, Failure> {
+fn long_amount(
+    digits: &str,
+    notation: &Notation<'_>,
+    budget: &mut CostBudget,
+) -> Result<Decimal, EvalError> {
     let number = Decimal::new(notation.negative, digits, i64::from(notation.scale()));
     if number.sign() == 0 {
         return Ok(number);
     }
     match notation.suffix {
-        Suffix::Decimal(_) => number.at(NANO, budget),
-        Suffix::Binary(power) => Ok(capped(number.times(1 << power).at(NANO, budget)?)),
+        Suffix::Decimal(_) => number.rescale(NANO_SCALE, budget),
+        Suffix::Binary(power) => Ok(clamp_binary(
+            number.times(1 << power).rescale(NANO_SCALE, budget)?,
+        )),
     }
 }
 
 /// Clamps an amount with a binary suffix to plus or minus `i64::MAX`.
-fn capped(number: Decimal) -> Decimal {
-    let most = Decimal::of(i64::MAX, 0);
-    let least = most.clone().negated();
-    if number.compare(&most) == Ordering::Greater {
-        most
-    } else if number.compare(&least) == Ordering::Less {
-        least
+fn clamp_binary(number: Decimal) -> Decimal {
+    let max = Decimal::from_units(i64::MAX, 0);
+    let min = max.clone().negated();
+    if number.compare(&max) == Ordering::Greater {
+        max
+    } else if number.compare(&min) == Ordering::Less {
+        min
     } else {
         number
     }
@@ -174,7 +183,7 @@ fn short_sum(a: &Amount, b: &Amount) -> Option<Amount> {
         }
         _ => *x.min(y),
     };
-    let [x, y] = [x, y].map(|own| i64::from(*own) - i64::from(scale));
+    let [x, y] = [x, y].map(|operand_scale| i64::from(*operand_scale) - i64::from(scale));
     let units = scaled(*a, x)?.checked_add(scaled(*b, y)?)?;
     Some(Short { units, scale })
 }

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use crate::cel::{Budget, Failure};
+use crate::cel::{CostBudget, EvalError};
 
 /// A decimal number.
 #[derive(Debug, Clone)]
@@ -28,7 +28,7 @@ impl Decimal {
     }
 
     /// Creates the decimal `units` times 10 to the power of `scale`.
-    pub(super) fn of(units: i64, scale: i64) -> Self {
+    pub(super) fn from_units(units: i64, scale: i64) -> Self {
         Self::new(units < 0, &units.unsigned_abs().to_string(), scale)
     }
 
@@ -80,17 +80,17 @@ impl Decimal {
     }
 
     /// Converts to the given scale. Digits lost at a coarser scale round away from zero.
-    pub(super) fn at(self, scale: i64, budget: &mut Budget) -> Result<Self, Failure> {
+    pub(super) fn rescale(self, scale: i64, budget: &mut CostBudget) -> Result<Self, EvalError> {
         if self.digits.is_empty() {
             return Ok(Self { scale, ..self });
         }
-        let apart = usize::try_from(self.scale.abs_diff(scale)).unwrap_or(usize::MAX);
+        let shift = usize::try_from(self.scale.abs_diff(scale)).unwrap_or(usize::MAX);
         if self.scale < scale {
-            return Ok(self.without(apart, scale));
+            return Ok(self.drop_digits(shift, scale));
         }
-        budget.charge_text(apart)?;
+        budget.charge_bytes(shift)?;
         let mut digits = self.digits;
-        digits.resize(digits.len().saturating_add(apart), 0);
+        digits.resize(digits.len().saturating_add(shift), 0);
         Ok(Self {
             digits,
             scale,
@@ -99,28 +99,28 @@ impl Decimal {
     }
 
     /// Drops the `count` lowest digits, rounding away from zero.
-    fn without(self, count: usize, scale: i64) -> Self {
-        let kept = self.digits.len().saturating_sub(count);
-        let (kept, lost) = self.digits.split_at(kept);
+    fn drop_digits(self, count: usize, scale: i64) -> Self {
+        let retained = self.digits.len().saturating_sub(count);
+        let (retained, lost) = self.digits.split_at(retained);
         let up = i8::from(lost.iter().any(|digit| *digit != 0));
         Self {
-            digits: joined(kept, &[up], 1),
+            digits: add_digits(retained, &[up], 1),
             scale,
             ..self
         }
     }
 
     /// Returns the sum, at the finer of the two scales.
-    pub(super) fn plus(self, other: Self, budget: &mut Budget) -> Result<Self, Failure> {
+    pub(super) fn plus(self, other: Self, budget: &mut CostBudget) -> Result<Self, EvalError> {
         let scale = self.scale.min(other.scale);
-        let (a, b) = (self.at(scale, budget)?, other.at(scale, budget)?);
-        budget.charge_text(a.length().max(b.length()))?;
+        let (a, b) = (self.rescale(scale, budget)?, other.rescale(scale, budget)?);
+        budget.charge_bytes(a.length().max(b.length()))?;
         let (digits, negative) = if a.negative == b.negative {
-            (joined(&a.digits, &b.digits, 1), a.negative)
-        } else if a.size(&b) == Ordering::Less {
-            (joined(&b.digits, &a.digits, -1), b.negative)
+            (add_digits(&a.digits, &b.digits, 1), a.negative)
+        } else if a.compare_abs(&b) == Ordering::Less {
+            (add_digits(&b.digits, &a.digits, -1), b.negative)
         } else {
-            (joined(&a.digits, &b.digits, -1), a.negative)
+            (add_digits(&a.digits, &b.digits, -1), a.negative)
         };
         Ok(Self {
             negative,
@@ -134,13 +134,13 @@ impl Decimal {
         let order = self.sign().cmp(&other.sign());
         order.then_with(|| match self.sign() {
             0 => Ordering::Equal,
-            1 => self.size(other),
-            _ => other.size(self),
+            1 => self.compare_abs(other),
+            _ => other.compare_abs(self),
         })
     }
 
     /// Compares absolute values. Requires that neither is zero, or that both have the same scale.
-    fn size(&self, other: &Self) -> Ordering {
+    fn compare_abs(&self, other: &Self) -> Ordering {
         let order = self.magnitude().cmp(&other.magnitude());
         order.then_with(|| significant(&self.digits).cmp(significant(&other.digits)))
     }
@@ -152,7 +152,7 @@ impl Decimal {
     }
 
     /// Returns the double nearest to the signed digits, ignoring the scale.
-    pub(super) fn double(&self) -> f64 {
+    pub(super) fn unscaled_double(&self) -> f64 {
         let sign = (self.sign() < 0).then_some('-');
         let digits = self
             .digits
@@ -165,7 +165,7 @@ impl Decimal {
 
 /// Adds (`sign` 1) or subtracts (`sign` -1) digit sequences. For subtraction, `a` must not be less
 /// than `b`.
-fn joined(a: &[i8], b: &[i8], sign: i8) -> Vec<i8> {
+fn add_digits(a: &[i8], b: &[i8], sign: i8) -> Vec<i8> {
     let length = a.len().max(b.len()) + 1;
     let (mut a, mut b) = (a.iter().rev(), b.iter().rev());
     let mut carry = 0;

@@ -12,9 +12,9 @@ use amount::Amount;
 use notation::Notation;
 
 use super::opaque::Opaque;
-use super::{Function, Literal, function};
-use crate::cel::budget::wrong;
-use crate::cel::{Answer, Budget, Failure, Value};
+use super::{Function, LiteralHandling, function};
+use crate::cel::budget::eval_error;
+use crate::cel::{CostBudget, EvalError, EvalResult, Value};
 
 /// A resource quantity. Equality is by value, regardless of notation.
 #[derive(Debug, Clone)]
@@ -32,17 +32,21 @@ impl PartialEq for Quantity {
 
 impl Quantity {
     /// Compares two quantities and charges for it.
-    pub(super) fn order(&self, other: &Self, budget: &mut Budget) -> Result<Ordering, Failure> {
-        self.pay(budget)?;
-        other.pay(budget)?;
+    pub(super) fn order(
+        &self,
+        other: &Self,
+        budget: &mut CostBudget,
+    ) -> Result<Ordering, EvalError> {
+        self.charge(budget)?;
+        other.charge(budget)?;
         Ok(self.amount.compare(&other.amount))
     }
 
     /// Whether two quantities are equal. As in Kubernetes, `==` fails if its right operand is the
     /// result of `add` or `sub`.
-    pub(super) fn equal(&self, other: &Self, budget: &mut Budget) -> Result<bool, Failure> {
+    pub(super) fn equal(&self, other: &Self, budget: &mut CostBudget) -> Result<bool, EvalError> {
         if other.computed {
-            return Err(wrong(
+            return Err(eval_error(
                 "the result of 'add' or 'sub' cannot be the right operand of '=='; put it on the left or use 'compareTo'",
             ));
         }
@@ -50,21 +54,21 @@ impl Quantity {
     }
 
     /// Charges for scanning the digits.
-    fn pay(&self, budget: &mut Budget) -> Result<(), Failure> {
-        budget.charge_text(self.amount.length())
+    fn charge(&self, budget: &mut CostBudget) -> Result<(), EvalError> {
+        budget.charge_bytes(self.amount.length())
     }
 }
 
 pub(super) const FUNCTIONS: &[Function] = &[
     function(&["quantity(string) -> Quantity"], "Parses a quantity.", quantity)
-        .shown(&[
+        .with_examples(&[
             ("quantity('1.5G') == quantity('1500M')", "true"),
             ("quantity('1Ki') == quantity('1024')", "true"),
             ("quantity('1e3') == quantity('1k')", "true"),
         ])
-        .literal(Literal::Folded),
+        .literal(LiteralHandling::Folded),
     function(&["isQuantity(string) -> bool"], "Whether the string is a valid quantity.", is_quantity)
-        .shown(&[
+        .with_examples(&[
             ("isQuantity('1.3G')", "true"),
             ("isQuantity('1.3Gi')", "true"),
             ("isQuantity('1,3G')", "false"),
@@ -72,19 +76,19 @@ pub(super) const FUNCTIONS: &[Function] = &[
             ("isQuantity('200K')", "false"),
             ("isQuantity('Three')", "false"),
         ])
-        .literal(Literal::Folded),
+        .literal(LiteralHandling::Folded),
     function(
         &["sign(Quantity) -> int"],
         "1 if the quantity is positive, 0 if it is zero, and -1 if it is negative. This is a global function, not a member function.",
         sign,
     )
-    .shown(&[("sign(quantity('50k'))", "1"), ("sign(quantity('-1m'))", "-1")]),
+    .with_examples(&[("sign(quantity('50k'))", "1"), ("sign(quantity('-1m'))", "-1")]),
     function(
         &["<Quantity>.isInteger() -> bool"],
         "Whether `asInteger` succeeds.",
         is_integer,
     )
-    .shown(&[
+    .with_examples(&[
         ("quantity('50000000G').isInteger()", "true"),
         ("quantity('50k').isInteger()", "true"),
         ("quantity('9999999999999999999999999999999999999G').isInteger()", "false"),
@@ -96,13 +100,13 @@ pub(super) const FUNCTIONS: &[Function] = &[
          is very large, which includes every value in `Pi` or `Ei`.",
         as_integer,
     )
-    .shown(&[("quantity('50k').asInteger()", "50000")]),
+    .with_examples(&[("quantity('50k').asInteger()", "50000")]),
     function(
         &["<Quantity>.asApproximateFloat() -> double"],
         "The quantity as a double, possibly with loss of precision.",
         as_approximate_float,
     )
-    .shown(&[
+    .with_examples(&[
         ("quantity('500m').asApproximateFloat()", "0.5"),
         ("quantity('50k').sub(20000).asApproximateFloat()", "30000.0"),
     ]),
@@ -111,7 +115,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The sum. The result can be compared with `compareTo`, but can only be the left operand of `==`.",
         add,
     )
-    .shown(&[
+    .with_examples(&[
         ("quantity('50k').add(quantity('20k')) == quantity('70k')", "true"),
         ("quantity('50k').add(20) == quantity('50020')", "true"),
         ("quantity('50k').add(20).sub(quantity('100k')).sub(-50000) == quantity('20')", "true"),
@@ -121,7 +125,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The difference. The result has the same comparison restriction as that of `add`.",
         sub,
     )
-    .shown(&[
+    .with_examples(&[
         ("quantity('50k').sub(quantity('20k')) == quantity('30k')", "true"),
         ("quantity('50k').sub(20000) == quantity('30k')", "true"),
     ]),
@@ -130,7 +134,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether a quantity or version is less than another.",
         is_less_than,
     )
-    .shown(&[
+    .with_examples(&[
         ("quantity('50M').isLessThan(quantity('100M'))", "true"),
         ("quantity('100M').isLessThan(quantity('50M'))", "false"),
         ("semver('1.2.3').isLessThan(semver('1.10.0'))", "true"),
@@ -141,7 +145,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Whether a quantity or version is greater than another.",
         is_greater_than,
     )
-    .shown(&[
+    .with_examples(&[
         ("quantity('150Mi').isGreaterThan(quantity('100Mi'))", "true"),
         ("quantity('50Mi').isGreaterThan(quantity('100Mi'))", "false"),
         ("semver('1.2.3').isGreaterThan(semver('1.2.3'))", "false"),
@@ -152,7 +156,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
          Build metadata of a version, after the `+`, is ignored.",
         compare_to,
     )
-    .shown(&[
+    .with_examples(&[
         ("quantity('200M').compareTo(quantity('0.2G'))", "0"),
         ("quantity('50M').compareTo(quantity('50Mi'))", "-1"),
         ("quantity('50Mi').compareTo(quantity('50M'))", "1"),
@@ -162,117 +166,120 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
 ];
 
-fn quantity<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    let text = text(given, budget)?;
-    let Some(notation) = Notation::read(text) else {
-        return Err(wrong(format!(
+fn quantity<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    let text = string_arg(args, budget)?;
+    let Some(notation) = Notation::parse(text) else {
+        return Err(eval_error(format!(
             "'{text}' is not a quantity such as 500m, 2, 1.5Gi or 1e3"
         )));
     };
-    let amount = Amount::read(&notation, budget)?;
-    Ok(value(amount, false))
+    let amount = Amount::from_notation(&notation, budget)?;
+    Ok(quantity_value(amount, false))
 }
 
-fn is_quantity<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    let text = text(given, budget)?;
-    Ok(Value::Bool(Notation::read(text).is_some()))
+fn is_quantity<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    let text = string_arg(args, budget)?;
+    Ok(Value::Bool(Notation::parse(text).is_some()))
 }
 
-fn sign<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    Ok(Value::Int(one(given, budget)?.sign()))
+fn sign<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    Ok(Value::Int(single_amount(args, budget)?.sign()))
 }
 
-fn is_integer<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    Ok(Value::Bool(one(given, budget)?.integer().is_some()))
+fn is_integer<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    Ok(Value::Bool(single_amount(args, budget)?.to_int().is_some()))
 }
 
-fn as_integer<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    let integer = one(given, budget)?.integer();
+fn as_integer<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    let integer = single_amount(args, budget)?.to_int();
     integer
         .map(Value::Int)
-        .ok_or_else(|| wrong("quantity cannot be represented as a 64-bit integer"))
+        .ok_or_else(|| eval_error("quantity cannot be represented as a 64-bit integer"))
 }
 
-fn as_approximate_float<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    Ok(Value::Double(one(given, budget)?.double()))
+fn as_approximate_float<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    Ok(Value::Double(single_amount(args, budget)?.to_double()))
 }
 
-fn add<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    let (a, b) = two(given, budget)?;
-    Ok(value(a.plus(&b, budget)?, true))
+fn add<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    let (a, b) = amount_pair(args, budget)?;
+    Ok(quantity_value(a.plus(&b, budget)?, true))
 }
 
-fn sub<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    let (a, b) = two(given, budget)?;
-    Ok(value(a.plus(&b.negated(), budget)?, true))
+fn sub<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    let (a, b) = amount_pair(args, budget)?;
+    Ok(quantity_value(a.plus(&b.negated(), budget)?, true))
 }
 
-fn is_less_than<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    Ok(Value::Bool(order(given, budget)? < 0))
+fn is_less_than<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    Ok(Value::Bool(compare_args(args, budget)? < 0))
 }
 
-fn is_greater_than<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    Ok(Value::Bool(order(given, budget)? > 0))
+fn is_greater_than<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    Ok(Value::Bool(compare_args(args, budget)? > 0))
 }
 
-fn compare_to<'a>(given: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    order(given, budget).map(Value::Int)
+fn compare_to<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    compare_args(args, budget).map(Value::Int)
 }
 
-fn value<'a>(amount: Amount, computed: bool) -> Value<'a> {
+fn quantity_value<'a>(amount: Amount, computed: bool) -> Value<'a> {
     Value::Opaque(Arc::new(Opaque::Quantity(Quantity { amount, computed })))
 }
 
 /// Returns the single string argument and charges for it.
-fn text<'v>(given: &'v [Value<'_>], budget: &mut Budget) -> Result<&'v str, Failure> {
-    let [Value::String(text)] = given else {
-        return Err(Failure::Unfit);
+fn string_arg<'v>(args: &'v [Value<'_>], budget: &mut CostBudget) -> Result<&'v str, EvalError> {
+    let [Value::String(text)] = args else {
+        return Err(EvalError::Unfit);
     };
-    budget.charge_text(text.len())?;
+    budget.charge_bytes(text.len())?;
     Ok(text)
 }
 
 /// Returns the amount of the single quantity argument.
-fn one<'v>(given: &'v [Value<'_>], budget: &mut Budget) -> Result<&'v Amount, Failure> {
-    let [value] = given else {
-        return Err(Failure::Unfit);
+fn single_amount<'v>(
+    args: &'v [Value<'_>],
+    budget: &mut CostBudget,
+) -> Result<&'v Amount, EvalError> {
+    let [value] = args else {
+        return Err(EvalError::Unfit);
     };
-    amount(value, budget)
+    as_amount(value, budget)
 }
 
 /// Returns the amounts of two arguments. The second may be an int.
-fn two<'v>(
-    given: &'v [Value<'_>],
-    budget: &mut Budget,
-) -> Result<(&'v Amount, Cow<'v, Amount>), Failure> {
-    let [a, b] = given else {
-        return Err(Failure::Unfit);
+fn amount_pair<'v>(
+    args: &'v [Value<'_>],
+    budget: &mut CostBudget,
+) -> Result<(&'v Amount, Cow<'v, Amount>), EvalError> {
+    let [a, b] = args else {
+        return Err(EvalError::Unfit);
     };
-    let a = amount(a, budget)?;
+    let a = as_amount(a, budget)?;
     let b = match b {
-        Value::Int(number) => Cow::Owned(Amount::whole(*number)),
-        b => Cow::Borrowed(amount(b, budget)?),
+        Value::Int(number) => Cow::Owned(Amount::from_int(*number)),
+        b => Cow::Borrowed(as_amount(b, budget)?),
     };
     Ok((a, b))
 }
 
 /// Compares two quantity or version arguments and returns -1, 0 or 1.
-fn order(given: &[Value<'_>], budget: &mut Budget) -> Result<i64, Failure> {
-    let [Value::Opaque(a), Value::Opaque(b)] = given else {
-        return Err(Failure::Unfit);
+fn compare_args(args: &[Value<'_>], budget: &mut CostBudget) -> Result<i64, EvalError> {
+    let [Value::Opaque(a), Value::Opaque(b)] = args else {
+        return Err(EvalError::Unfit);
     };
     Ok(a.order(b, budget)? as i64)
 }
 
 /// Extracts the amount from a quantity value and charges for it.
-fn amount<'v>(value: &'v Value<'_>, budget: &mut Budget) -> Result<&'v Amount, Failure> {
+fn as_amount<'v>(value: &'v Value<'_>, budget: &mut CostBudget) -> Result<&'v Amount, EvalError> {
     let Value::Opaque(opaque) = value else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
     let Opaque::Quantity(quantity) = &**opaque else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
-    quantity.pay(budget)?;
+    quantity.charge(budget)?;
     Ok(&quantity.amount)
 }
 

@@ -8,7 +8,7 @@ pub(super) struct Notation<'a> {
     /// Whether there is a minus sign.
     pub(super) negative: bool,
     /// The digits before the point, without leading zeros; at least one.
-    pub(super) whole: &'a str,
+    pub(super) integer: &'a str,
     /// The digits after the point.
     pub(super) fraction: &'a str,
     /// The unit suffix or exponent.
@@ -45,32 +45,32 @@ const SUFFIXES: &[(&str, Suffix)] = &[
 
 impl<'a> Notation<'a> {
     /// Parses a quantity. Returns `None` if it is invalid.
-    pub(super) fn read(text: &'a str) -> Option<Self> {
+    pub(super) fn parse(text: &'a str) -> Option<Self> {
         if text.is_empty() {
             return None;
         }
         let number = text.strip_prefix(['+', '-']).unwrap_or(text);
-        let (whole, rest) = digits(number);
-        let (fraction, rest) = rest.strip_prefix('.').map_or(("", rest), digits);
-        let significant = whole.trim_start_matches('0');
+        let (integer, rest) = split_digits(number);
+        let (fraction, rest) = rest.strip_prefix('.').map_or(("", rest), split_digits);
+        let significant = integer.trim_start_matches('0');
         let notation = Self {
             negative: text.starts_with('-'),
-            whole: if significant.is_empty() {
+            integer: if significant.is_empty() {
                 "0"
             } else {
                 significant
             },
             fraction,
-            suffix: Suffix::read(rest)?,
+            suffix: Suffix::parse(rest)?,
         };
         // Kubernetes parses a bare suffix as zero, but only on its 64-bit fast path.
-        let written = !(whole.is_empty() && fraction.is_empty());
-        (written || notation.is_short()).then_some(notation)
+        let has_digits = !(integer.is_empty() && fraction.is_empty());
+        (has_digits || notation.is_short()).then_some(notation)
     }
 
     /// Whether Kubernetes stores the quantity in 64 bits. If not, it never treats it as an integer.
     pub(super) fn is_short(&self) -> bool {
-        let length = self.whole.len() + self.fraction.len();
+        let length = self.integer.len() + self.fraction.len();
         match self.suffix {
             Decimal(_) => length <= 18 && self.scale() >= -9,
             Binary(power) => self.fraction.is_empty() && length + power as usize * 3 / 10 < 15,
@@ -79,16 +79,16 @@ impl<'a> Notation<'a> {
 
     /// Returns the power of ten by which all digits, read as one integer, are multiplied.
     pub(super) fn scale(&self) -> i32 {
-        let places = i32::try_from(self.fraction.len()).unwrap_or(i32::MAX);
+        let decimals = i32::try_from(self.fraction.len()).unwrap_or(i32::MAX);
         match self.suffix {
-            Decimal(power) => power.wrapping_sub(places),
-            Binary(_) => -places,
+            Decimal(power) => power.wrapping_sub(decimals),
+            Binary(_) => -decimals,
         }
     }
 }
 
 impl Suffix {
-    fn read(text: &str) -> Option<Self> {
+    fn parse(text: &str) -> Option<Self> {
         let named = SUFFIXES.iter().find(|(name, _)| *name == text);
         named.map_or_else(|| exponent(text), |(_, suffix)| Some(*suffix))
     }
@@ -105,7 +105,7 @@ fn exponent(text: &str) -> Option<Suffix> {
 }
 
 /// Splits `text` after its leading digits.
-fn digits(text: &str) -> (&str, &str) {
-    let end = text.find(|letter: char| !letter.is_ascii_digit());
+fn split_digits(text: &str) -> (&str, &str) {
+    let end = text.find(|c: char| !c.is_ascii_digit());
     text.split_at(end.unwrap_or(text.len()))
 }

@@ -5,19 +5,19 @@ use std::cmp::Ordering;
 use super::*;
 
 /// A cost limit that is high enough for the ordinary quantities in these tests.
-const STEPS: u64 = 1_000_000;
+const COST_LIMIT: u64 = 1_000_000;
 
-fn read(text: &str) -> Option<Amount> {
-    let notation = Notation::read(text)?;
-    Some(Amount::read(&notation, &mut Budget::new(STEPS)).unwrap())
+fn parse(text: &str) -> Option<Amount> {
+    let notation = Notation::parse(text)?;
+    Some(Amount::from_notation(&notation, &mut CostBudget::new(COST_LIMIT)).unwrap())
 }
 
 fn amount_of(text: &str) -> Amount {
-    read(text).unwrap_or_else(|| panic!("'{text}' should parse"))
+    parse(text).unwrap_or_else(|| panic!("'{text}' should parse"))
 }
 
 fn sum(a: &Amount, b: &Amount) -> Amount {
-    a.plus(b, &mut Budget::new(STEPS)).unwrap()
+    a.plus(b, &mut CostBudget::new(COST_LIMIT)).unwrap()
 }
 
 fn same(a: &Amount, b: &Amount) -> bool {
@@ -25,8 +25,8 @@ fn same(a: &Amount, b: &Amount) -> bool {
 }
 
 #[test]
-fn every_suffix_counts_what_it_says() {
-    for (text, plain) in [
+fn every_suffix_has_the_right_multiplier() {
+    for (text, expected) in [
         ("5", "5"),
         ("+5", "5"),
         ("5.", "5"),
@@ -59,14 +59,14 @@ fn every_suffix_counts_what_it_says() {
         ("-0", "0"),
     ] {
         assert!(
-            same(&amount_of(text), &amount_of(plain)),
-            "{text} should equal {plain}"
+            same(&amount_of(text), &amount_of(expected)),
+            "{text} should equal {expected}"
         );
     }
 }
 
 #[test]
-fn what_kubernetes_does_not_read_is_no_quantity() {
+fn invalid_quantities_are_rejected() {
     for text in [
         "",
         " ",
@@ -93,7 +93,7 @@ fn what_kubernetes_does_not_read_is_no_quantity() {
         "e-10",
         "1é",
     ] {
-        assert!(read(text).is_none(), "{text:?} should not parse");
+        assert!(parse(text).is_none(), "{text:?} should not parse");
     }
 }
 
@@ -116,7 +116,7 @@ fn finer_than_nano_is_rounded_away_from_zero() {
 }
 
 #[test]
-fn powers_of_two_end_at_the_greatest_integer() {
+fn binary_suffixes_are_clamped_to_i64_max() {
     for text in [
         "8Ei",
         "9999999999999999999999999999999999999999999999Ki",
@@ -137,7 +137,7 @@ fn powers_of_two_end_at_the_greatest_integer() {
 }
 
 #[test]
-fn only_what_kubernetes_keeps_in_64_bits_is_an_integer() {
+fn only_the_64_bit_representation_is_an_integer() {
     for (text, integer) in [
         ("0", Some(0)),
         ("50k", Some(50_000)),
@@ -158,12 +158,12 @@ fn only_what_kubernetes_keeps_in_64_bits_is_an_integer() {
         ("0e-5", None),
         ("1e4294967296", Some(1)),
     ] {
-        assert_eq!(amount_of(text).integer(), integer, "{text}");
+        assert_eq!(amount_of(text).to_int(), integer, "{text}");
     }
 }
 
 #[test]
-fn doubles_are_made_as_go_makes_them() {
+fn double_conversion_matches_go() {
     for (text, double) in [
         ("100n", 1.000_000_000_000_000_1e-7),
         ("100u", 9.999_999_999_999_999e-5),
@@ -176,23 +176,26 @@ fn doubles_are_made_as_go_makes_them() {
         ("9223372036854775807", 9_223_372_036_854_775_807.0),
     ] {
         assert_eq!(
-            amount_of(text).double().to_bits(),
+            amount_of(text).to_double().to_bits(),
             f64::to_bits(double),
             "{text}"
         );
     }
-    assert!(amount_of("0e400").double().is_nan(), "zero times infinity");
+    assert!(
+        amount_of("0e400").to_double().is_nan(),
+        "zero times infinity"
+    );
 }
 
 #[test]
-fn sums_and_orders_are_those_of_exact_numbers() {
+fn addition_and_ordering_are_exact() {
     let mut random = fastrand::Rng::with_seed(7);
     for _ in 0..20_000 {
-        sum_and_order(&drawn(&mut random), &drawn(&mut random));
+        assert_sum_and_order(&random_quantity(&mut random), &random_quantity(&mut random));
     }
 }
 
-fn sum_and_order(one: &str, other: &str) {
+fn assert_sum_and_order(one: &str, other: &str) {
     let (a, b) = (amount_of(one), amount_of(other));
     let (x, y) = (nanos(one), nanos(other));
     assert_eq!(a.compare(&b), x.cmp(&y), "{one} and {other}");
@@ -211,15 +214,15 @@ fn sum_and_order(one: &str, other: &str) {
 
 /// Generates a quantity with up to ten random digits on each side of the point and a suffix from
 /// `UNITS`.
-fn drawn(random: &mut fastrand::Rng) -> String {
-    let mut digits = |most| {
-        let count = random.usize(0..=most);
+fn random_quantity(random: &mut fastrand::Rng) -> String {
+    let mut digits = |max| {
+        let count = random.usize(0..=max);
         (0..count).map(|_| random.digit(10)).collect::<String>()
     };
-    let (whole, fraction) = (digits(10), digits(10));
+    let (integer, fraction) = (digits(10), digits(10));
     let sign = random.choice(["", "-", "+"]).unwrap();
     let (suffix, _) = random.choice(UNITS).unwrap();
-    format!("{sign}0{whole}.{fraction}{suffix}")
+    format!("{sign}0{integer}.{fraction}{suffix}")
 }
 
 const UNITS: &[(&str, i128)] = &[
@@ -238,13 +241,13 @@ fn nanos(text: &str) -> i128 {
     let number = text.trim_end_matches(|letter: char| letter.is_alphabetic());
     let suffix = &text[number.len()..];
     let (_, unit) = UNITS.iter().find(|(name, _)| *name == suffix).unwrap();
-    let (whole, fraction) = number
+    let (integer, fraction) = number
         .trim_start_matches(['-', '+'])
         .split_once('.')
         .unwrap();
-    let places = u32::try_from(fraction.len()).unwrap();
-    let digits: i128 = format!("{whole}{fraction}").parse().unwrap();
-    let one = 10_i128.pow(places);
+    let decimals = u32::try_from(fraction.len()).unwrap();
+    let digits: i128 = format!("{integer}{fraction}").parse().unwrap();
+    let one = 10_i128.pow(decimals);
     let size = (digits * unit + one - 1) / one;
     if number.starts_with('-') { -size } else { size }
 }
@@ -267,50 +270,51 @@ fn amounts_of_any_length_are_added_and_ordered() {
 }
 
 #[test]
-fn the_least_integer_can_be_taken_away() {
-    let rest = sum(&Amount::whole(1), &Amount::whole(i64::MIN).negated());
+fn i64_min_can_be_subtracted() {
+    let rest = sum(&Amount::from_int(1), &Amount::from_int(i64::MIN).negated());
     assert!(same(&rest, &amount_of("9223372036854775809")));
 }
 
 #[test]
-fn enormous_exponents_cost_more_than_anyone_has() {
+fn huge_exponents_exceed_the_cost_limit() {
     let (a, b) = (amount_of("1e2000000000"), amount_of("1"));
     assert_eq!(a.compare(&b), Ordering::Greater);
     assert_eq!(
-        a.plus(&b, &mut Budget::new(STEPS)).unwrap_err(),
-        Failure::Exhausted
+        a.plus(&b, &mut CostBudget::new(COST_LIMIT)).unwrap_err(),
+        EvalError::Exhausted
     );
-    let notation = Notation::read("12345678901234567890e2000000000").unwrap();
-    let answer = Amount::read(&notation, &mut Budget::new(STEPS));
-    assert_eq!(answer.unwrap_err(), Failure::Exhausted);
+    let notation = Notation::parse("12345678901234567890e2000000000").unwrap();
+    let result = Amount::from_notation(&notation, &mut CostBudget::new(COST_LIMIT));
+    assert_eq!(result.unwrap_err(), EvalError::Exhausted);
 }
 
 #[test]
-fn equality_is_by_amount_and_does_not_end_with_a_sum() {
-    let mut budget = Budget::new(STEPS);
+fn equality_is_by_value_and_rejects_a_sum_on_the_right() {
+    let mut budget = CostBudget::new(COST_LIMIT);
     let quantity =
-        |text, budget: &mut Budget| super::quantity(&[Value::text(text)], budget).unwrap();
+        |text, budget: &mut CostBudget| super::quantity(&[Value::text(text)], budget).unwrap();
     let (kilo, thousand) = (quantity("1k", &mut budget), quantity("1000", &mut budget));
     let sum = add(&[quantity("999", &mut budget), Value::Int(1)], &mut budget).unwrap();
-    let equal =
-        |a: &Value<'_>, b: &Value<'_>| crate::cel::order::equal(a, b, &mut Budget::new(STEPS));
+    let equal = |a: &Value<'_>, b: &Value<'_>| {
+        crate::cel::order::equal(a, b, &mut CostBudget::new(COST_LIMIT))
+    };
     assert_eq!(equal(&kilo, &thousand), Ok(true));
     assert_eq!(equal(&sum, &kilo), Ok(true));
-    assert!(matches!(equal(&kilo, &sum), Err(Failure::Wrong(_))));
+    assert!(matches!(equal(&kilo, &sum), Err(EvalError::Wrong(_))));
     assert!(matches!(
         equal(&kilo, &Value::Int(1000)),
-        Err(Failure::Wrong(_))
+        Err(EvalError::Wrong(_))
     ));
     assert_eq!(equal(&Value::Int(1000), &kilo), Ok(false));
 }
 
 #[test]
-fn a_failure_quotes_what_was_given() {
-    let answer = super::quantity(&[Value::text("1 Gi")], &mut Budget::new(STEPS));
+fn errors_quote_the_input() {
+    let result = super::quantity(&[Value::text("1 Gi")], &mut CostBudget::new(COST_LIMIT));
     assert_eq!(
-        answer.unwrap_err().to_string(),
+        result.unwrap_err().to_string(),
         "'1 Gi' is not a quantity such as 500m, 2, 1.5Gi or 1e3"
     );
-    let answer = super::quantity(&[Value::Int(1)], &mut Budget::new(STEPS));
-    assert_eq!(answer.unwrap_err(), Failure::Unfit);
+    let result = super::quantity(&[Value::Int(1)], &mut CostBudget::new(COST_LIMIT));
+    assert_eq!(result.unwrap_err(), EvalError::Unfit);
 }

@@ -1,20 +1,20 @@
 //! The Kubernetes URL library. URLs are parsed as Go's `net/url` parses request URIs.
 
 mod escape;
-pub(in crate::cel) mod read;
+pub(in crate::cel) mod parse;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::opaque::Opaque;
-use super::{Function, Literal, function};
-use crate::cel::budget::{Answer, Budget, Failure, wrong};
-use crate::cel::map::{Key, Map};
+use super::{Function, LiteralHandling, function};
+use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
+use crate::cel::map::{Map, MapKey};
 use crate::cel::value::Value;
-use read::Url;
+use parse::Url;
 
 /// Maximum number of query parameters.
-const PARAMETERS: usize = 10_000;
+const MAX_QUERY_PARAMETERS: usize = 10_000;
 
 pub(super) const FUNCTIONS: &[Function] = &[
     function(
@@ -22,17 +22,17 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "Parses an absolute URL or an absolute path.",
         url,
     )
-    .shown(&[
+    .with_examples(&[
         ("url('https://user:pass@example.com:80/path?query=val#fragment').getHost()", "\"example.com:80\""),
         ("url('/absolute-path').getEscapedPath()", "\"/absolute-path\""),
     ])
-    .literal(Literal::Folded),
+    .literal(LiteralHandling::Folded),
     function(
         &["isURL(string) -> bool"],
         "Whether the string is an absolute URL or an absolute path.",
         is_url,
     )
-    .shown(&[
+    .with_examples(&[
         ("isURL('https://user:pass@example.com:80/path?query=val#fragment')", "true"),
         ("isURL('/absolute-path')", "true"),
         ("isURL('https://a:b:c/')", "false"),
@@ -41,18 +41,18 @@ pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["<URL>.getScheme() -> string"],
         "The scheme in lowercase, or the empty string if there is none.",
-        |args, budget| part(args, budget, |url| Some(url.scheme.clone())),
+        |args, budget| component(args, budget, |url| Some(url.scheme.clone())),
     )
-    .shown(&[
+    .with_examples(&[
         ("url('/path').getScheme()", "\"\""),
         ("url('HTTPS://example.com/').getScheme()", "\"https\""),
     ]),
     function(
         &["<URL>.getHost() -> string"],
         "The host and port, with an IPv6 address in brackets, or the empty string if there is no host.",
-        |args, budget| part(args, budget, |url| text(&url.host)),
+        |args, budget| component(args, budget, |url| to_utf8(&url.host)),
     )
-    .shown(&[
+    .with_examples(&[
         ("url('https://example.com:80/').getHost()", "\"example.com:80\""),
         ("url('https://example.com/').getHost()", "\"example.com\""),
         ("url('https://[::1]:80/').getHost()", "\"[::1]:80\""),
@@ -62,9 +62,9 @@ pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["<URL>.getHostname() -> string"],
         "The host without the port and without IPv6 brackets, or the empty string if there is no host.",
-        |args, budget| part(args, budget, |url| text(url.hostname())),
+        |args, budget| component(args, budget, |url| to_utf8(url.hostname())),
     )
-    .shown(&[
+    .with_examples(&[
         ("url('https://example.com:80/').getHostname()", "\"example.com\""),
         ("url('https://127.0.0.1:80/').getHostname()", "\"127.0.0.1\""),
         ("url('https://[::1]:80/').getHostname()", "\"::1\""),
@@ -73,9 +73,9 @@ pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["<URL>.getPort() -> string"],
         "The port, or the empty string if none is specified.",
-        |args, budget| part(args, budget, |url| text(url.port())),
+        |args, budget| component(args, budget, |url| to_utf8(url.port())),
     )
-    .shown(&[
+    .with_examples(&[
         ("url('https://example.com:80/').getPort()", "\"80\""),
         ("url('https://example.com/').getPort()", "\"\""),
         ("url('/path').getPort()", "\"\""),
@@ -83,9 +83,9 @@ pub(super) const FUNCTIONS: &[Function] = &[
     function(
         &["<URL>.getEscapedPath() -> string"],
         "The percent-encoded path, or the empty string if there is none.",
-        |args, budget| part(args, budget, |url| Some(url.path.clone())),
+        |args, budget| component(args, budget, |url| Some(url.path.clone())),
     )
-    .shown(&[
+    .with_examples(&[
         ("url('https://example.com/path').getEscapedPath()", "\"/path\""),
         ("url('https://example.com/path with spaces/').getEscapedPath()", "\"/path%20with%20spaces/\""),
         ("url('https://example.com').getEscapedPath()", "\"\""),
@@ -95,7 +95,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         "The decoded query parameters, as a map from each name to its values in order.",
         query,
     )
-    .shown(&[
+    .with_examples(&[
         (
             "url('https://example.com/path?k1=a&k2=b&k2=c').getQuery()",
             "{\"k1\": [\"a\"], \"k2\": [\"b\", \"c\"]}",
@@ -109,66 +109,71 @@ pub(super) const FUNCTIONS: &[Function] = &[
     ]),
 ];
 
-fn url<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn url<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::String(text)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
-    budget.charge_text(text.len())?;
-    let url = Url::read(text).map_err(|why| wrong(format!("invalid URL {:?}: {why}", &**text)))?;
+    budget.charge_bytes(text.len())?;
+    let url = Url::parse(text)
+        .map_err(|reason| eval_error(format!("invalid URL {:?}: {reason}", &**text)))?;
     Ok(Value::Opaque(Arc::new(Opaque::Url(url))))
 }
 
-fn is_url<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
+fn is_url<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let [Value::String(text)] = args else {
-        return Err(Failure::Unfit);
+        return Err(EvalError::Unfit);
     };
-    budget.charge_text(text.len())?;
-    Ok(Value::Bool(read::is_url(text)))
+    budget.charge_bytes(text.len())?;
+    Ok(Value::Bool(parse::is_url(text)))
 }
 
 /// Returns the URL that the function is called on.
-fn own<'v>(args: &'v [Value<'_>]) -> Result<&'v Url, Failure> {
+fn receiver<'v>(args: &'v [Value<'_>]) -> Result<&'v Url, EvalError> {
     match args {
         [Value::Opaque(opaque)] => match &**opaque {
             Opaque::Url(url) => Ok(url),
-            _ => Err(Failure::Unfit),
+            _ => Err(EvalError::Unfit),
         },
-        _ => Err(Failure::Unfit),
+        _ => Err(EvalError::Unfit),
     }
 }
 
 /// Returns a component of the URL. Fails if percent escapes in the host decode to invalid UTF-8.
-fn part<'a>(args: &[Value<'a>], budget: &mut Budget, of: fn(&Url) -> Option<String>) -> Answer<'a> {
-    let url = own(args)?;
-    budget.charge_text(url.host.len().max(url.path.len()))?;
-    of(url).map(Value::text).ok_or_else(not_utf8)
+fn component<'a>(
+    args: &[Value<'a>],
+    budget: &mut CostBudget,
+    get: fn(&Url) -> Option<String>,
+) -> EvalResult<'a> {
+    let url = receiver(args)?;
+    budget.charge_bytes(url.host.len().max(url.path.len()))?;
+    get(url).map(Value::text).ok_or_else(not_utf8)
 }
 
-fn text(bytes: &[u8]) -> Option<String> {
+fn to_utf8(bytes: &[u8]) -> Option<String> {
     String::from_utf8(bytes.to_vec()).ok()
 }
 
-fn not_utf8() -> Failure {
-    wrong("percent escapes in the URL are not valid UTF-8")
+fn not_utf8() -> EvalError {
+    eval_error("percent escapes in the URL are not valid UTF-8")
 }
 
-fn query<'a>(args: &[Value<'a>], budget: &mut Budget) -> Answer<'a> {
-    let query = own(args)?.query.as_str();
-    budget.charge_text(query.len())?;
-    if query.matches('&').count() >= PARAMETERS {
-        return Err(wrong("URL has more than 10,000 query parameters"));
+fn query<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
+    let query = receiver(args)?.query.as_str();
+    budget.charge_bytes(query.len())?;
+    if query.matches('&').count() >= MAX_QUERY_PARAMETERS {
+        return Err(eval_error("URL has more than 10,000 query parameters"));
     }
-    let mut found: BTreeMap<String, Vec<Value<'a>>> = BTreeMap::new();
+    let mut parameters: BTreeMap<String, Vec<Value<'a>>> = BTreeMap::new();
     for (name, value) in query.split('&').filter_map(parameter) {
         budget.charge(1)?;
         let value = Value::text(String::from_utf8(value).map_err(|_| not_utf8())?);
         let name = String::from_utf8(name).map_err(|_| not_utf8())?;
-        found.entry(name).or_default().push(value);
+        parameters.entry(name).or_default().push(value);
     }
-    let entry = |(name, values)| Some((Key::of(Value::text(name))?, Value::list(values)));
-    let entries = found.into_iter().filter_map(entry);
+    let entry = |(name, values)| Some((MapKey::new(Value::text(name))?, Value::list(values)));
+    let entries = parameters.into_iter().filter_map(entry);
     let map = Map::build(entries.collect());
-    map.map(Value::Map).map_err(|_| Failure::Unfit)
+    map.map(Value::Map).map_err(|_| EvalError::Unfit)
 }
 
 /// Decodes the name and value of a query parameter. A malformed one is skipped, as in Go.
@@ -177,8 +182,8 @@ fn parameter(text: &str) -> Option<(Vec<u8>, Vec<u8>)> {
         return None;
     }
     let (name, value) = text.split_once('=').unwrap_or((text, ""));
-    let plain = |text: &str| escape::decode(&text.replace('+', " "));
-    Some((plain(name)?, plain(value)?))
+    let decode = |text: &str| escape::decode(&text.replace('+', " "));
+    Some((decode(name)?, decode(value)?))
 }
 
 #[cfg(test)]

@@ -4,30 +4,30 @@
 use serde_json::{Value as Json, json};
 
 use super::*;
-use crate::cel::functions::Run;
+use crate::cel::functions::FunctionImpl;
 
 const RECORDED: &str = include_str!("../../../../tests/data/urls/cases.jsonl");
 
-fn ran<'a>(run: Run, args: &[Value<'a>]) -> Answer<'a> {
-    run(args, &mut Budget::new(100_000))
+fn call<'a>(run: FunctionImpl, args: &[Value<'a>]) -> EvalResult<'a> {
+    run(args, &mut CostBudget::new(100_000))
 }
 
 /// Parses `text` as a URL, calls the named accessor and returns the result as JSON.
-fn asked(name: &str, text: &str) -> Option<Json> {
-    let url = ran(url, &[Value::text(text)]).ok()?;
+fn call_accessor(name: &str, text: &str) -> Option<Json> {
+    let url = call(url, &[Value::text(text)]).ok()?;
     let named = |function: &&Function| function.signatures[0].contains(&format!(".{name}("));
     let function = FUNCTIONS.iter().find(named).unwrap();
-    Some(in_json(&ran(function.run, &[url]).ok()?))
+    Some(to_json(&call(function.run, &[url]).ok()?))
 }
 
-fn in_json(value: &Value<'_>) -> Json {
+fn to_json(value: &Value<'_>) -> Json {
     match value {
         Value::String(text) => json!(**text),
-        Value::List(items) => items.iter().map(|item| in_json(&item)).collect(),
+        Value::List(items) => items.iter().map(|item| to_json(&item)).collect(),
         Value::Map(map) => {
-            let name = |key: &Value<'_>| in_json(key).as_str().unwrap().to_owned();
+            let name = |key: &Value<'_>| to_json(key).as_str().unwrap().to_owned();
             map.entries()
-                .map(|(key, value)| (name(&key), in_json(&value)))
+                .map(|(key, value)| (name(&key), to_json(&value)))
                 .collect()
         }
         other => panic!("{other:?}"),
@@ -35,7 +35,7 @@ fn in_json(value: &Value<'_>) -> Json {
 }
 
 #[test]
-fn what_go_reads_is_read() {
+fn parsing_agrees_with_recorded_go_results() {
     let parts = [
         ("scheme", "getScheme"),
         ("host", "getHost"),
@@ -48,20 +48,20 @@ fn what_go_reads_is_read() {
     for line in RECORDED.lines() {
         let row: Json = serde_json::from_str(line).unwrap();
         let text = row["text"].as_str().unwrap();
-        assert_eq!(read::is_url(text), row["is"] == true, "{text:?}");
-        let read = ran(url, &[Value::text(text)]).is_ok();
-        assert_eq!(read, row.get("scheme").is_some(), "{text:?}");
+        assert_eq!(parse::is_url(text), row["is"] == true, "{text:?}");
+        let parsed = call(url, &[Value::text(text)]).is_ok();
+        assert_eq!(parsed, row.get("scheme").is_some(), "{text:?}");
         for (part, name) in parts {
             // Invalid UTF-8 was recorded as the replacement character.
-            let Some(there) = row
+            let Some(expected) = row
                 .get(part)
-                .filter(|there| !there.to_string().contains('\u{fffd}'))
+                .filter(|expected| !expected.to_string().contains('\u{fffd}'))
             else {
                 continue;
             };
             assert_eq!(
-                asked(name, text).as_ref(),
-                Some(there),
+                call_accessor(name, text).as_ref(),
+                Some(expected),
                 "{name} of {text:?}"
             );
             compared += 1;
@@ -71,7 +71,7 @@ fn what_go_reads_is_read() {
 }
 
 #[test]
-fn urls_are_equal_when_they_are_written_alike() {
+fn urls_are_equal_after_normalization() {
     for (one, other, equal) in [
         ("http://a/b", "HTTP://a/b", true),
         ("http://a/ b", "http://a/%20b", true),
@@ -82,14 +82,14 @@ fn urls_are_equal_when_they_are_written_alike() {
         ("x:/a", "x:///a", false),
         ("http://a/#b", "http://a/#c", false),
     ] {
-        let equals = Url::read(one).unwrap() == Url::read(other).unwrap();
+        let equals = Url::parse(one).unwrap() == Url::parse(other).unwrap();
         assert_eq!(equals, equal, "{one} {other}");
     }
 }
 
 #[test]
-fn a_reason_says_what_is_wrong() {
-    for (text, why) in [
+fn parse_errors_give_a_reason() {
+    for (text, reason) in [
         ("", "empty"),
         ("../a", "expected a scheme or an absolute path"),
         ("://a", "missing scheme before `:`"),
@@ -102,38 +102,41 @@ fn a_reason_says_what_is_wrong() {
         ("http://a/\n", "control characters"),
         ("http://a<b@c/", "userinfo"),
     ] {
-        assert!(Url::read(text).unwrap_err().contains(why), "{text:?}");
+        assert!(Url::parse(text).unwrap_err().contains(reason), "{text:?}");
     }
 }
 
 #[test]
-fn a_fragment_that_is_broken_is_found_where_it_is_read() {
-    assert!(read::is_url("http://a/?b#%zz"));
-    assert!(Url::read("http://a/?b#%zz").is_err());
+fn malformed_fragment_passes_is_url_but_fails_parsing() {
+    assert!(parse::is_url("http://a/?b#%zz"));
+    assert!(Url::parse("http://a/?b#%zz").is_err());
 }
 
 #[test]
-fn what_is_no_utf8_is_an_error_and_no_other_text() {
+fn invalid_utf8_is_an_error_and_never_replaced() {
     for name in ["getHost", "getHostname"] {
-        assert_eq!(asked(name, "http://%ff/"), None);
-        assert_eq!(asked(name, "http://%C3%A9/"), Some(json!("é")));
+        assert_eq!(call_accessor(name, "http://%ff/"), None);
+        assert_eq!(call_accessor(name, "http://%C3%A9/"), Some(json!("é")));
     }
-    assert_eq!(asked("getQuery", "http://a/?b=%ff"), None);
+    assert_eq!(call_accessor("getQuery", "http://a/?b=%ff"), None);
     assert_eq!(
-        asked("getEscapedPath", "http://a/%ff b"),
+        call_accessor("getEscapedPath", "http://a/%ff b"),
         Some(json!("/%FF%20b"))
     );
 }
 
 #[test]
-fn a_query_of_too_many_parameters_is_refused() {
+fn query_with_too_many_parameters_is_rejected() {
     let many = |count| format!("/?{}", "a&".repeat(count));
-    assert!(asked("getQuery", &many(9_999)).is_some());
-    assert_eq!(asked("getQuery", &many(10_000)), None);
+    assert!(call_accessor("getQuery", &many(9_999)).is_some());
+    assert_eq!(call_accessor("getQuery", &many(10_000)), None);
 }
 
 #[test]
-fn other_values_are_not_taken_for_urls() {
-    assert_eq!(ran(query, &[Value::text("/")]).err(), Some(Failure::Unfit));
-    assert_eq!(ran(url, &[Value::Int(1)]).err(), Some(Failure::Unfit));
+fn url_functions_reject_other_types() {
+    assert_eq!(
+        call(query, &[Value::text("/")]).err(),
+        Some(EvalError::Unfit)
+    );
+    assert_eq!(call(url, &[Value::Int(1)]).err(), Some(EvalError::Unfit));
 }

@@ -6,62 +6,62 @@ use kube::ResourceExt as _;
 use kube::api::{DeleteParams, DynamicObject};
 use serde_json::{Value, json};
 
-use super::{Hands, Mood, Refused, is_deleted, note};
+use super::{FakeController, ToolBehaviour, WriteErrors, is_deleted, record_error};
 
 const FINALIZER: &str = "chaos-mesh/records";
 const PAUSE: &str = "experiment.chaos-mesh.org/pause";
-const FORCED: &str = "chaos-mesh.chaos-mesh.org/cleanFinalizer";
+const CLEAN_FINALIZER: &str = "chaos-mesh.chaos-mesh.org/cleanFinalizer";
 
 /// Time by which a fault is extended while its run has not observed it. The host may stall for 30
 /// seconds, and a leader must then be elected again. A run that takes longer misses the fault.
-const MISSED: SignedDuration = SignedDuration::from_secs(45);
+const MAX_EXTENSION: SignedDuration = SignedDuration::from_secs(45);
 
 /// Reconciles every object of one kind.
-pub(super) async fn look(hands: &Hands, refused: &Refused) {
-    for object in hands.objects().await {
-        note(refused, reconcile(hands, object).await);
+pub(super) async fn reconcile_all(controller: &FakeController, errors: &WriteErrors) {
+    for object in controller.objects().await {
+        record_error(errors, reconcile(controller, object).await);
     }
 }
 
-async fn reconcile(hands: &Hands, mut object: DynamicObject) -> kube::Result<()> {
+async fn reconcile(controller: &FakeController, mut object: DynamicObject) -> kube::Result<()> {
     let before = (object.metadata.finalizers.clone(), object.data.clone());
-    next(hands, &mut object).await?;
+    advance(controller, &mut object).await?;
     if (&object.metadata.finalizers, &object.data) == (&before.0, &before.1) {
         return Ok(());
     }
-    hands.save(&object).await
+    controller.save(&object).await
 }
 
 /// Applies the next change to the object.
-async fn next(hands: &Hands, object: &mut DynamicObject) -> kube::Result<()> {
-    let held = object.metadata.finalizers.is_some();
-    if !held && !is_deleted(object) {
+async fn advance(controller: &FakeController, object: &mut DynamicObject) -> kube::Result<()> {
+    let has_finalizer = object.metadata.finalizers.is_some();
+    if !has_finalizer && !is_deleted(object) {
         object.metadata.finalizers = Some(vec![FINALIZER.to_owned()]);
         return Ok(());
     }
-    if is_deleted(object) && annotation(object, FORCED) == "forced" {
+    if is_deleted(object) && annotation(object, CLEAN_FINALIZER) == "forced" {
         object.metadata.finalizers = None;
         return Ok(());
     }
-    let wanted = desired(hands, object).await;
+    let phase = desired_phase(controller, object).await;
     let experiment = &object.data["status"]["experiment"];
-    if experiment["desiredPhase"] != wanted {
-        object.data["status"]["experiment"]["desiredPhase"] = json!(wanted);
+    if experiment["desiredPhase"] != phase {
+        object.data["status"]["experiment"]["desiredPhase"] = json!(phase);
     } else if !experiment["containerRecords"].is_array() {
-        let records = records(hands, object).await?;
+        let records = records(controller, object).await?;
         object.data["status"]["experiment"]["containerRecords"] = records;
-    } else if !act(hands, object, wanted).await? {
-        conclude(object);
+    } else if !act(controller, object, phase).await? {
+        update_conditions(object);
     }
     Ok(())
 }
 
 /// Updates the conditions, or removes the finalizer of a deleted object once they are current.
-fn conclude(object: &mut DynamicObject) {
+fn update_conditions(object: &mut DynamicObject) {
     let conditions = conditions(object);
     if object.data["status"]["conditions"] != conditions {
         object.data["status"]["conditions"] = conditions;
-    } else if is_deleted(object) && (is_instant(object) || all(object, "Not Injected")) {
+    } else if is_deleted(object) && (is_instant(object) || all_records_in(object, "Not Injected")) {
         object.metadata.finalizers = None;
     }
 }
@@ -80,10 +80,10 @@ fn is_instant(object: &DynamicObject) -> bool {
 }
 
 /// Returns the desired phase of the object.
-async fn desired(hands: &Hands, object: &DynamicObject) -> &'static str {
+async fn desired_phase(controller: &FakeController, object: &DynamicObject) -> &'static str {
     let paused = annotation(object, PAUSE) == "true";
-    let over = match over_for(object) {
-        Some(past) if past < MISSED => !hands.is_awaited(object).await,
+    let over = match overdue_by(object) {
+        Some(past) if past < MAX_EXTENSION => !controller.is_awaited(object).await,
         past => past.is_some(),
     };
     if is_deleted(object) || !is_instant(object) && (over || paused) {
@@ -95,28 +95,28 @@ async fn desired(hands: &Hands, object: &DynamicObject) -> &'static str {
 
 /// Returns the time since the object's duration, counted from its creation, has elapsed. Returns
 /// `None` before that.
-fn over_for(object: &DynamicObject) -> Option<SignedDuration> {
-    let made = object.metadata.creation_timestamp.as_ref()?.0;
-    let lasts = object.data["spec"]["duration"].as_str()?;
-    let lasts: SignedDuration = lasts.parse().ok()?;
-    let past = Timestamp::now().duration_since(made + lasts);
+fn overdue_by(object: &DynamicObject) -> Option<SignedDuration> {
+    let created = object.metadata.creation_timestamp.as_ref()?.0;
+    let duration = object.data["spec"]["duration"].as_str()?;
+    let duration: SignedDuration = duration.parse().ok()?;
+    let past = Timestamp::now().duration_since(created + duration);
     (!past.is_negative()).then_some(past)
 }
 
 /// Returns a record for each selected pod, or for one container of each if the fault targets
 /// containers. None is injected yet.
-async fn records(hands: &Hands, object: &DynamicObject) -> kube::Result<Value> {
+async fn records(controller: &FakeController, object: &DynamicObject) -> kube::Result<Value> {
     let spec = &object.data["spec"];
-    let whole = ["pod-kill", "pod-failure"].contains(&action(object))
-        || hands.resource.kind == "NetworkChaos";
+    let targets_pods = ["pod-kill", "pod-failure"].contains(&action(object))
+        || controller.resource.kind == "NetworkChaos";
     let mut records = Vec::new();
-    for (place, pods) in spec["selector"]["pods"].as_object().into_iter().flatten() {
+    for (namespace, pods) in spec["selector"]["pods"].as_object().into_iter().flatten() {
         for pod in pods.as_array().into_iter().flatten() {
             let pod = pod.as_str().expect("the pod name should be a string");
-            let mut id = format!("{place}/{pod}");
-            if !whole {
-                let found = hands.pods(place).get(pod).await?;
-                let first = found.spec.map(|it| it.containers[0].name.clone());
+            let mut id = format!("{namespace}/{pod}");
+            if !targets_pods {
+                let current = controller.pods(namespace).get(pod).await?;
+                let first = current.spec.map(|it| it.containers[0].name.clone());
                 let named = spec["containerNames"][0].as_str().map(str::to_owned);
                 id = format!("{id}/{}", named.or(first).unwrap_or_default());
             }
@@ -130,15 +130,21 @@ async fn records(hands: &Hands, object: &DynamicObject) -> kube::Result<Value> {
 }
 
 /// Injects or recovers one pod, then updates its record. Returns whether there was such a pod.
-async fn act(hands: &Hands, object: &mut DynamicObject, wanted: &str) -> kube::Result<bool> {
-    let (from, to, counted, what) = match wanted {
+async fn act(
+    controller: &FakeController,
+    object: &mut DynamicObject,
+    phase: &str,
+) -> kube::Result<bool> {
+    let (from, to, counter, step) = match phase {
         "Run" => ("Not Injected", "Injected", "injectedCount", "inject"),
         _ => ("Injected", "Not Injected", "recoveredCount", "recover"),
     };
-    let mood = hands.mood(object);
+    let behaviour = controller.behaviour(object);
     let (instant, action) = (is_instant(object), action(object).to_owned());
-    let recovers = wanted == "Stop";
-    if !hands.is_time(object, (what, 0)) || recovers && (instant || mood == Mood::Stuck) {
+    let recovers = phase == "Stop";
+    if !controller.is_due(object, step, 0)
+        || recovers && (instant || behaviour == ToolBehaviour::Stuck)
+    {
         return Ok(false);
     }
     let records = &mut object.data["status"]["experiment"]["containerRecords"];
@@ -153,22 +159,22 @@ async fn act(hands: &Hands, object: &mut DynamicObject, wanted: &str) -> kube::R
         parts.next().unwrap_or_default(),
     );
     match action.as_str() {
-        _ if mood == Mood::Lying => {}
+        _ if behaviour == ToolBehaviour::Lying => {}
         "pod-kill" => {
-            let pods = hands.pods(pod.0);
+            let pods = controller.pods(pod.0);
             pods.delete(pod.1, &DeleteParams::default()).await?;
         }
-        "container-kill" => hands.restarts(pod).await?,
-        "pod-failure" => hands.is_ready(pod, recovers).await?,
+        "container-kill" => controller.restart_containers(pod).await?,
+        "pod-failure" => controller.set_ready(pod, recovers).await?,
         // Other faults have no effect that is visible in the API server.
         _ => {}
     }
     record["phase"] = json!(to);
-    record[counted] = json!(record[counted].as_u64().unwrap_or_default() + 1);
+    record[counter] = json!(record[counter].as_u64().unwrap_or_default() + 1);
     Ok(true)
 }
 
-fn all(object: &DynamicObject, phase: &str) -> bool {
+fn all_records_in(object: &DynamicObject, phase: &str) -> bool {
     let records = &object.data["status"]["experiment"]["containerRecords"];
     let mut records = records.as_array().into_iter().flatten();
     records.all(|it| it["phase"] == phase)
@@ -180,10 +186,10 @@ fn conditions(object: &DynamicObject) -> Value {
     let paused = annotation(object, PAUSE) == "true";
     let rows = [
         ("Selected", true),
-        ("AllInjected", all(object, "Injected")),
-        ("AllRecovered", all(object, "Not Injected")),
+        ("AllInjected", all_records_in(object, "Injected")),
+        ("AllRecovered", all_records_in(object, "Not Injected")),
         ("Paused", paused),
     ];
-    let condition = |(name, is): (&str, bool)| json!({"type": name, "status": if is { "True" } else { "False" }});
+    let condition = |(name, holds): (&str, bool)| json!({"type": name, "status": if holds { "True" } else { "False" }});
     rows.map(condition).into_iter().collect()
 }

@@ -7,11 +7,11 @@ use kube::api::{Api, DeleteParams, DynamicObject, ListParams, Patch, PatchParams
 use kube::{Client, ResourceExt as _};
 use serde_json::{Value, json};
 
-use super::{Hands, Mood, is_deleted};
+use super::{FakeController, ToolBehaviour, is_deleted};
 
 const FINALIZER: &str = "chaosengine.litmuschaos.io/finalizer";
 /// Label by which the operator finds the objects that it has to stop.
-const OF_ENGINE: &str = "chaosUID";
+const ENGINE_UID_LABEL: &str = "chaosUID";
 /// The ChaosExperiment from the hub. Without it the guard cannot determine what the experiment
 /// does.
 pub(super) const POD_DELETE: &str = r#"
@@ -49,17 +49,20 @@ impl Runner {
     }
 
     /// Creates the experiment's Job, with all labels of its engine.
-    async fn make(&self, engine: &DynamicObject) -> kube::Result<()> {
-        let (name, does) = (job(engine), experiment(engine));
+    async fn create_job(&self, engine: &DynamicObject) -> kube::Result<()> {
+        let (name, fault) = (job_name(engine), experiment(engine));
         let mut labels = engine.labels().clone();
-        labels.insert("name".to_owned(), does.to_owned());
-        labels.insert(OF_ENGINE.to_owned(), engine.uid().unwrap_or_default());
+        labels.insert("name".to_owned(), fault.to_owned());
+        labels.insert(
+            ENGINE_UID_LABEL.to_owned(),
+            engine.uid().unwrap_or_default(),
+        );
         let job = json!({"apiVersion": "batch/v1", "kind": "Job",
             "metadata": {"name": name, "namespace": engine.namespace(), "labels": labels},
             "spec": {"template": {"metadata": {"labels": labels}, "spec": {
                 "restartPolicy": "Never", "serviceAccountName": RUNNER,
                 "containers": [{"name": name, "image": "litmuschaos/go-runner:3.20.0",
-                    "command": ["/bin/bash"], "args": ["-c", format!("./experiments -name {does}")]}]}}}});
+                    "command": ["/bin/bash"], "args": ["-c", format!("./experiments -name {fault}")]}]}}}});
         let job: Job = serde_json::from_value(job).expect("the manifest should be a valid Job");
         let jobs = self.jobs(engine);
         match jobs.create(&PostParams::default(), &job).await {
@@ -69,19 +72,25 @@ impl Runner {
     }
 
     /// Applies the effects that are visible in the API server to the engine's target pods or node.
-    async fn hit(&self, hands: &Hands, engine: &DynamicObject) -> kube::Result<()> {
+    async fn inject(
+        &self,
+        controller: &FakeController,
+        engine: &DynamicObject,
+    ) -> kube::Result<()> {
         let pods = self.pods(engine);
         match experiment(engine) {
             "pod-delete" => {
-                for pod in variable(engine, "TARGET_PODS").split(',') {
+                for pod in env_var(engine, "TARGET_PODS").split(',') {
                     pods.delete(pod, &DeleteParams::default()).await?;
                 }
             }
             "node-restart" => {
-                let on_it = format!("spec.nodeName={}", variable(engine, "TARGET_NODE"));
-                for pod in pods.list(&ListParams::default().fields(&on_it)).await? {
-                    let place = pod.namespace().unwrap_or_default();
-                    hands.restarts((&place, &pod.name_any())).await?;
+                let on_node = format!("spec.nodeName={}", env_var(engine, "TARGET_NODE"));
+                for pod in pods.list(&ListParams::default().fields(&on_node)).await? {
+                    let namespace = pod.namespace().unwrap_or_default();
+                    controller
+                        .restart_containers((&namespace, &pod.name_any()))
+                        .await?;
                 }
             }
             "node-taint" => self.taint(engine, true).await?,
@@ -91,17 +100,17 @@ impl Runner {
     }
 
     /// Taints the engine's target node, or removes its taints.
-    async fn taint(&self, engine: &DynamicObject, is: bool) -> kube::Result<()> {
-        let wanted = variable(engine, "TAINTS").split_once(['=', ':']);
-        let (key, rest) = wanted.unwrap_or_default();
+    async fn taint(&self, engine: &DynamicObject, tainted: bool) -> kube::Result<()> {
+        let parsed = env_var(engine, "TAINTS").split_once(['=', ':']);
+        let (key, rest) = parsed.unwrap_or_default();
         let (value, effect) = rest.split_once(':').unwrap_or_default();
         let taint = json!({"key": key, "value": value, "effect": effect});
-        let taints = if is { vec![taint] } else { Vec::new() };
+        let taints = if tainted { vec![taint] } else { Vec::new() };
         let patch = Patch::Merge(json!({"spec": {"taints": taints}}));
         let nodes: Api<Node> = Api::all(self.0.clone());
-        let node = variable(engine, "TARGET_NODE");
-        let done = nodes.patch(node, &PatchParams::default(), &patch).await;
-        done.map(drop)
+        let node = env_var(engine, "TARGET_NODE");
+        let patched = nodes.patch(node, &PatchParams::default(), &patch).await;
+        patched.map(drop)
     }
 
     /// Reverts lasting effects.
@@ -113,16 +122,16 @@ impl Runner {
     }
 
     /// Deletes the Jobs that were created for an engine.
-    async fn clear(&self, engine: &DynamicObject) -> kube::Result<()> {
+    async fn delete_jobs(&self, engine: &DynamicObject) -> kube::Result<()> {
         let uid = engine.uid().unwrap_or_default();
-        let own = ListParams::default().labels(&format!("{OF_ENGINE}={uid}"));
-        let how = DeleteParams::background();
+        let selector = ListParams::default().labels(&format!("{ENGINE_UID_LABEL}={uid}"));
+        let params = DeleteParams::background();
         let jobs = self.jobs(engine);
-        jobs.delete_collection(&how, &own).await.map(drop)
+        jobs.delete_collection(&params, &selector).await.map(drop)
     }
 }
 
-fn job(engine: &DynamicObject) -> String {
+fn job_name(engine: &DynamicObject) -> String {
     format!("{}-{}", experiment(engine), engine.name_any())
 }
 
@@ -133,7 +142,7 @@ fn experiment(engine: &DynamicObject) -> &str {
 }
 
 /// Returns an environment variable of the engine's only experiment.
-fn variable<'e>(engine: &'e DynamicObject, name: &str) -> &'e str {
+fn env_var<'e>(engine: &'e DynamicObject, name: &str) -> &'e str {
     let all = &engine.data["spec"]["experiments"][0]["spec"]["components"]["env"];
     let mut all = all.as_array().into_iter().flatten();
     let found = all.find(|it| it["name"] == name);
@@ -144,63 +153,67 @@ fn variable<'e>(engine: &'e DynamicObject, name: &str) -> &'e str {
 
 /// Reconciles an engine, with at most one write to it.
 pub(super) async fn reconcile(
-    hands: &Hands,
+    controller: &FakeController,
     runner: &Runner,
     mut engine: DynamicObject,
 ) -> kube::Result<()> {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-    let told = text(&engine.data["status"]["engineStatus"]);
+    let engine_status = text(&engine.data["status"]["engineStatus"]);
     let ending = is_deleted(&engine) || engine.data["spec"]["engineState"] == "stop";
-    let written = match (ending, told.as_str()) {
+    let changed = match (ending, engine_status.as_str()) {
         (false, "") => {
             engine.metadata.finalizers = Some(vec![FINALIZER.to_owned()]);
             engine.data["status"] = json!({"engineStatus": "initialized", "experiments": null});
             true
         }
-        (false, "initialized") => run(hands, runner, &mut engine).await?,
-        (true, "initialized") => stop(hands, runner, &mut engine).await?,
+        (false, "initialized") => advance(controller, runner, &mut engine).await?,
+        (true, "initialized") => stop(controller, runner, &mut engine).await?,
         // A completed engine must also be stopped in its spec, or it would start again.
         (false, "completed") => {
             engine.data["spec"]["engineState"] = json!("stop");
             true
         }
         _ if is_deleted(&engine) => {
-            runner.clear(&engine).await?;
+            runner.delete_jobs(&engine).await?;
             engine.metadata.finalizers.take().is_some()
         }
         _ => false,
     };
-    if written {
-        return hands.save(&engine).await;
+    if changed {
+        return controller.save(&engine).await;
     }
     Ok(())
 }
 
 /// Advances the experiment. Returns whether the status changed.
-async fn run(hands: &Hands, runner: &Runner, engine: &mut DynamicObject) -> kube::Result<bool> {
-    let lying = hands.mood(engine) == Mood::Lying;
-    let lasts = variable(engine, "TOTAL_CHAOS_DURATION")
+async fn advance(
+    controller: &FakeController,
+    runner: &Runner,
+    engine: &mut DynamicObject,
+) -> kube::Result<bool> {
+    let lying = controller.behaviour(engine) == ToolBehaviour::Lying;
+    let duration = env_var(engine, "TOTAL_CHAOS_DURATION")
         .parse()
         .expect("seconds");
     let before = engine.data["status"]["experiments"][0]["status"].as_str();
     let (status, verdict) = match before.unwrap_or_default() {
         "" => ("Waiting for Job Creation", "N/A"),
-        "Running" if !hands.is_time(engine, ("complete", lasts)) => return Ok(false),
+        "Running" if !controller.is_due(engine, "complete", duration) => return Ok(false),
         "Running" if lying => ("Completed", "Fail"),
         "Running" => {
             runner.recover(engine).await?;
             ("Completed", "Pass")
         }
-        _ if !hands.is_time(engine, ("begin", 0)) => return Ok(false),
+        _ if !controller.is_due(engine, "begin", 0) => return Ok(false),
         _ => {
-            runner.make(engine).await?;
+            runner.create_job(engine).await?;
             if !lying {
-                runner.hit(hands, engine).await?;
+                runner.inject(controller, engine).await?;
             }
             ("Running", "Awaited")
         }
     };
-    tell(engine, (status, verdict));
+    set_experiment_status(engine, status, verdict);
     if status == "Completed" {
         engine.data["status"]["engineStatus"] = json!("completed");
     }
@@ -208,21 +221,26 @@ async fn run(hands: &Hands, runner: &Runner, engine: &mut DynamicObject) -> kube
 }
 
 /// Aborts the experiment. Returns whether it has stopped.
-async fn stop(hands: &Hands, runner: &Runner, engine: &mut DynamicObject) -> kube::Result<bool> {
-    if hands.mood(engine) == Mood::Stuck || !hands.is_time(engine, ("stop", 0)) {
+async fn stop(
+    controller: &FakeController,
+    runner: &Runner,
+    engine: &mut DynamicObject,
+) -> kube::Result<bool> {
+    if controller.behaviour(engine) == ToolBehaviour::Stuck || !controller.is_due(engine, "stop", 0)
+    {
         return Ok(false);
     }
     runner.recover(engine).await?;
-    runner.clear(engine).await?;
-    tell(engine, ("Forcefully Aborted", "Stopped"));
+    runner.delete_jobs(engine).await?;
+    set_experiment_status(engine, "Forcefully Aborted", "Stopped");
     engine.data["status"]["engineStatus"] = json!("stopped");
     engine.metadata.finalizers = None;
     Ok(true)
 }
 
-fn tell(engine: &mut DynamicObject, (status, verdict): (&str, &str)) {
+fn set_experiment_status(engine: &mut DynamicObject, status: &str, verdict: &str) {
     let runner = format!("{}-runner", engine.name_any());
     let experiments = json!([{"name": experiment(engine), "runner": runner,
-        "experimentPod": job(engine), "status": status, "verdict": verdict}]);
+        "experimentPod": job_name(engine), "status": status, "verdict": verdict}]);
     engine.data["status"]["experiments"] = experiments;
 }

@@ -21,56 +21,56 @@ use kube::api::{Api, ApiResource, DynamicObject, ListParams, Patch, PatchParams,
 use kube::core::GroupVersionKind;
 use serde_json::{Value, json};
 
-use crate::harness::{Bed, Beside, ask, is_late, lock};
-use crate::support::guarded::PLACE;
+use crate::harness::{BackgroundTask, TestCluster, api_request, is_timeout, lock};
+use crate::support::guarded::GUARDED_NAMESPACE;
 use crate::support::runs::RUN_UID;
 
 /// Annotation on a chaos object that selects a [`ToolBehaviour`].
-const MOOD: &str = "behaviour";
+const BEHAVIOUR_ANNOTATION: &str = "behaviour";
 
 /// Delay of every action of a slow controller.
-const LATE: Duration = Duration::from_secs(4);
+const SLOW_DELAY: Duration = Duration::from_secs(4);
 
-const LOOK: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Behaviour of a fake controller towards one chaos object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Mood {
+pub(crate) enum ToolBehaviour {
     /// Acts immediately.
     Prompt,
     /// Acts after a delay.
-    Late,
+    Slow,
     /// Injects, but never recovers and never removes its finalizer.
     Stuck,
     /// Reports that it has injected, but has not.
     Lying,
     /// Ignores the object, as if the controller were down.
-    Away,
+    Down,
 }
 
-impl Mood {
+impl ToolBehaviour {
     const ALL: [Self; 5] = [
         Self::Prompt,
-        Self::Late,
+        Self::Slow,
         Self::Stuck,
         Self::Lying,
-        Self::Away,
+        Self::Down,
     ];
 
     /// Returns the metadata that selects this behaviour, for a chaos object or its template.
     pub(crate) fn metadata(self) -> Value {
-        json!({"annotations": {MOOD: format!("{self:?}")}})
+        json!({"annotations": {BEHAVIOUR_ANNOTATION: format!("{self:?}")}})
     }
 
     /// Returns the behaviour that an object selects, if any.
-    fn named(object: &DynamicObject) -> Option<Self> {
-        let named = object.annotations().get(MOOD)?;
-        Self::ALL.into_iter().find(|it| *named == format!("{it:?}"))
+    fn from_annotation(object: &DynamicObject) -> Option<Self> {
+        let value = object.annotations().get(BEHAVIOUR_ANNOTATION)?;
+        Self::ALL.into_iter().find(|it| *value == format!("{it:?}"))
     }
 }
 
 /// Errors that the controllers got. The guard must never deny their bookkeeping writes.
-type Refused = Arc<Mutex<Vec<String>>>;
+type WriteErrors = Arc<Mutex<Vec<String>>>;
 
 /// Kinds of Chaos Mesh and their resource names.
 const KINDS: [(&str, &str); 6] = [
@@ -83,51 +83,80 @@ const KINDS: [(&str, &str); 6] = [
 ];
 
 /// The fake controllers, which run until dropped.
-pub(crate) struct Tools {
-    refused: Refused,
-    _work: [Beside; 2],
+pub(crate) struct FakeTools {
+    errors: WriteErrors,
+    _tasks: [BackgroundTask; 2],
 }
 
-impl Tools {
+impl FakeTools {
     /// Starts the controllers for tests. They ignore objects that select no behaviour.
-    pub(crate) fn start(bed: &Bed) -> Self {
-        bed.apply(litmus::POD_DELETE);
-        let runner = format!("{PLACE}:{RUNNER}");
-        Self::at_work(bed, (&KINDS[..1], &runner), Mood::Away)
+    pub(crate) fn start(cluster: &TestCluster) -> Self {
+        cluster.apply(litmus::POD_DELETE);
+        let runner = format!("{GUARDED_NAMESPACE}:{RUNNER}");
+        Self::spawn(cluster, &KINDS[..1], &runner, ToolBehaviour::Down)
     }
 
     /// Starts the controllers for the playground. By default they act immediately.
-    pub(crate) fn prompt(bed: &Bed) -> Self {
-        Self::at_work(bed, (&KINDS, "litmus:litmus-admin"), Mood::Prompt)
+    pub(crate) fn start_prompt(cluster: &TestCluster) -> Self {
+        Self::spawn(
+            cluster,
+            &KINDS,
+            "litmus:litmus-admin",
+            ToolBehaviour::Prompt,
+        )
     }
 
-    fn at_work(bed: &Bed, (kinds, runner): (&[(&str, &str)], &str), otherwise: Mood) -> Self {
-        let refused = Refused::default();
-        let controller = client(bed, "chaos-mesh:chaos-controller-manager");
-        let mesh: Vec<Hands> = kinds
+    fn spawn(
+        cluster: &TestCluster,
+        kinds: &[(&str, &str)],
+        runner: &str,
+        default_behaviour: ToolBehaviour,
+    ) -> Self {
+        let errors = WriteErrors::default();
+        let controller = client(cluster, "chaos-mesh:chaos-controller-manager");
+        let mesh: Vec<FakeController> = kinds
             .iter()
-            .map(|kind| Hands::new((bed, &controller), ("chaos-mesh.org", *kind), otherwise))
+            .map(|kind| {
+                FakeController::new(
+                    cluster,
+                    &controller,
+                    "chaos-mesh.org",
+                    *kind,
+                    default_behaviour,
+                )
+            })
             .collect();
         let engines = ("litmuschaos.io", ("ChaosEngine", "chaosengines"));
-        let litmus = Hands::new((bed, &client(bed, "litmus:litmus")), engines, otherwise);
-        let runner = litmus::Runner(client(bed, runner));
-        let (one, other) = (Arc::clone(&refused), Arc::clone(&refused));
+        let litmus = FakeController::new(
+            cluster,
+            &client(cluster, "litmus:litmus"),
+            engines.0,
+            engines.1,
+            default_behaviour,
+        );
+        let runner = litmus::Runner(client(cluster, runner));
+        let (mesh_errors, litmus_errors) = (Arc::clone(&errors), Arc::clone(&errors));
         Self {
-            refused,
-            _work: [
-                bed.beside(async move {
+            errors,
+            _tasks: [
+                cluster.spawn(async move {
                     loop {
-                        let each = mesh.iter().map(|it| chaos_mesh::look(it, &one));
-                        join_all(each).await;
-                        tokio::time::sleep(LOOK).await;
+                        let passes = mesh
+                            .iter()
+                            .map(|it| chaos_mesh::reconcile_all(it, &mesh_errors));
+                        join_all(passes).await;
+                        tokio::time::sleep(POLL_INTERVAL).await;
                     }
                 }),
-                bed.beside(async move {
+                cluster.spawn(async move {
                     loop {
                         for object in litmus.objects().await {
-                            note(&other, litmus::reconcile(&litmus, &runner, object).await);
+                            record_error(
+                                &litmus_errors,
+                                litmus::reconcile(&litmus, &runner, object).await,
+                            );
                         }
-                        tokio::time::sleep(LOOK).await;
+                        tokio::time::sleep(POLL_INTERVAL).await;
                     }
                 }),
             ],
@@ -135,57 +164,59 @@ impl Tools {
     }
 
     /// Asserts that none of the controllers' writes was denied.
-    pub(crate) fn were_let_be(&self) {
-        let refused = lock(&self.refused);
-        assert!(refused.is_empty(), "{refused:?}");
+    pub(crate) fn assert_none_denied(&self) {
+        let errors = lock(&self.errors);
+        assert!(errors.is_empty(), "{errors:?}");
     }
 }
 
 /// Records an error. NotFound, conflicts and timeouts are ignored, because the next pass retries
 /// them.
-fn note(refused: &Refused, done: kube::Result<()>) {
-    match done {
+fn record_error(errors: &WriteErrors, result: kube::Result<()>) {
+    match result {
         Err(kube::Error::Api(status)) if [404, 409].contains(&status.code) => {}
-        Err(error) if is_late(&error.to_string()) => {}
-        Err(error) => lock(refused).push(error.to_string()),
+        Err(error) if is_timeout(&error.to_string()) => {}
+        Err(error) => lock(errors).push(error.to_string()),
         Ok(()) => {}
     }
 }
 
 /// Clients and state of a fake controller for one kind.
-struct Hands {
+struct FakeController {
     client: kube::Client,
     /// Client that writes pod statuses in place of the kubelet.
-    node: kube::Client,
+    kubelet: kube::Client,
     resource: ApiResource,
     /// Behaviour for objects that select none.
-    otherwise: Mood,
+    default_behaviour: ToolBehaviour,
     /// Time at which each action was first requested, by object UID and action.
-    since: Mutex<BTreeMap<(String, &'static str), Instant>>,
+    requested_at: Mutex<BTreeMap<(String, &'static str), Instant>>,
 }
 
-impl Hands {
+impl FakeController {
     fn new(
-        (bed, client): (&Bed, &kube::Client),
-        (group, (kind, plural)): (&str, (&str, &str)),
-        otherwise: Mood,
+        cluster: &TestCluster,
+        client: &kube::Client,
+        group: &str,
+        (kind, plural): (&str, &str),
+        default_behaviour: ToolBehaviour,
     ) -> Self {
         let kind = GroupVersionKind::gvk(group, "v1alpha1", kind);
         Self {
             client: client.clone(),
-            node: bed.admin_client(),
+            kubelet: cluster.admin_client(),
             resource: ApiResource::from_gvk_with_plural(&kind, plural),
-            otherwise,
-            since: Mutex::default(),
+            default_behaviour,
+            requested_at: Mutex::default(),
         }
     }
 
-    fn mood(&self, object: &DynamicObject) -> Mood {
-        Mood::named(object).unwrap_or(self.otherwise)
+    fn behaviour(&self, object: &DynamicObject) -> ToolBehaviour {
+        ToolBehaviour::from_annotation(object).unwrap_or(self.default_behaviour)
     }
 
-    fn pods(&self, place: &str) -> Api<Pod> {
-        Api::namespaced(self.client.clone(), place)
+    fn pods(&self, namespace: &str) -> Api<Pod> {
+        Api::namespaced(self.client.clone(), namespace)
     }
 
     /// Lists the chaos objects that the controller does not ignore.
@@ -193,18 +224,22 @@ impl Hands {
         let all: Api<DynamicObject> = Api::all_with(self.client.clone(), &self.resource);
         let list = all.list(&ListParams::default()).await;
         let items = list.map(|it| it.items).unwrap_or_default().into_iter();
-        items.filter(|it| self.mood(it) != Mood::Away).collect()
+        items
+            .filter(|it| self.behaviour(it) != ToolBehaviour::Down)
+            .collect()
     }
 
     /// Whether an action on an object was first requested at least `seconds` ago, plus the delay of
     /// a slow controller.
-    fn is_time(&self, object: &DynamicObject, (what, seconds): (&'static str, u64)) -> bool {
-        let late = self.mood(object) == Mood::Late;
-        let wait = Duration::from_secs(seconds) + if late { LATE } else { Duration::ZERO };
+    fn is_due(&self, object: &DynamicObject, action: &'static str, seconds: u64) -> bool {
+        let is_slow = self.behaviour(object) == ToolBehaviour::Slow;
+        let wait = Duration::from_secs(seconds) + if is_slow { SLOW_DELAY } else { Duration::ZERO };
         let uid = object.metadata.uid.clone().unwrap_or_default();
-        let mut since = lock(&self.since);
-        let begun = since.entry((uid, what)).or_insert_with(Instant::now);
-        begun.elapsed() >= wait
+        let mut requested_at = lock(&self.requested_at);
+        let started = requested_at
+            .entry((uid, action))
+            .or_insert_with(Instant::now);
+        started.elapsed() >= wait
     }
 
     /// Whether the run that created an object has not observed its effect yet. The fault is then
@@ -214,7 +249,7 @@ impl Hands {
             return false;
         };
         let all = ("GET", "/apis/firebreak.dev/v1alpha1/experimentruns");
-        let Ok(all) = ask(&self.client, all, None).await else {
+        let Ok(all) = api_request(&self.client, all.0, all.1, None).await else {
             return true;
         };
         let mut all = all["items"].as_array().into_iter().flatten();
@@ -223,51 +258,62 @@ impl Hands {
 
     /// Replaces the object with a `resourceVersion` precondition, as all real controllers do.
     async fn save(&self, object: &DynamicObject) -> kube::Result<()> {
-        let place = object.namespace().unwrap_or_default();
-        let own: Api<DynamicObject> =
-            Api::namespaced_with(self.client.clone(), &place, &self.resource);
-        let how = PostParams::default();
-        own.replace(&object.name_any(), &how, object)
+        let namespace = object.namespace().unwrap_or_default();
+        let api: Api<DynamicObject> =
+            Api::namespaced_with(self.client.clone(), &namespace, &self.resource);
+        let params = PostParams::default();
+        api.replace(&object.name_any(), &params, object)
             .await
             .map(drop)
     }
 
     /// Sets a pod's Ready condition, as the kubelet would after its image was replaced.
-    async fn is_ready(&self, pod: (&str, &str), ready: bool) -> kube::Result<()> {
+    async fn set_ready(&self, pod: (&str, &str), ready: bool) -> kube::Result<()> {
         let status = if ready { "True" } else { "False" };
         let conditions = json!([{"type": "Ready", "status": status}]);
-        self.tell(pod, json!({"conditions": conditions})).await
+        self.patch_pod_status(pod.0, pod.1, json!({"conditions": conditions}))
+            .await
     }
 
     /// Increments the restart counts of a pod's containers, as the kubelet would.
-    async fn restarts(&self, pod: (&str, &str)) -> kube::Result<()> {
-        let found = self.pods(pod.0).get(pod.1).await?;
-        let statuses = found.status.and_then(|it| it.container_statuses);
+    async fn restart_containers(&self, pod: (&str, &str)) -> kube::Result<()> {
+        let current = self.pods(pod.0).get(pod.1).await?;
+        let statuses = current.status.and_then(|it| it.container_statuses);
         let statuses = statuses.into_iter().flatten();
-        let again =
+        let restarted =
             statuses.map(|it| json!({"name": it.name, "restartCount": it.restart_count + 1}));
-        let again: Vec<Value> = again.collect();
-        self.tell(pod, json!({"containerStatuses": again})).await
+        let restarted: Vec<Value> = restarted.collect();
+        self.patch_pod_status(pod.0, pod.1, json!({"containerStatuses": restarted}))
+            .await
     }
 
-    async fn tell(&self, (place, name): (&str, &str), status: Value) -> kube::Result<()> {
-        let node: Api<Pod> = Api::namespaced(self.node.clone(), place);
+    async fn patch_pod_status(
+        &self,
+        namespace: &str,
+        name: &str,
+        status: Value,
+    ) -> kube::Result<()> {
+        let kubelet: Api<Pod> = Api::namespaced(self.kubelet.clone(), namespace);
         let patch = Patch::Strategic(json!({"status": status}));
-        match node
+        match kubelet
             .patch_status(name, &PatchParams::default(), &patch)
             .await
         {
             // The fault ended when the pod was deleted.
             Err(kube::Error::Api(status)) if status.code == 404 => Ok(()),
-            other => other.map(drop),
+            result => result.map(drop),
         }
     }
 }
 
 /// Returns a client that authenticates as a ServiceAccount and has all permissions.
-fn client(bed: &Bed, account: &str) -> kube::Client {
+fn client(cluster: &TestCluster, account: &str) -> kube::Client {
     let name = format!("system:serviceaccount:{account}");
-    bed.client(&bed.control_plane().certified(&name, Some("system:masters")))
+    cluster.client(
+        &cluster
+            .control_plane()
+            .cert_kubeconfig(&name, Some("system:masters")),
+    )
 }
 
 /// Whether the object has a deletion timestamp.

@@ -1,0 +1,343 @@
+//! Input and output types of dialects.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Map, Value, json};
+
+use super::Dialect;
+use super::names::{companion_name, is_companion_name};
+use super::release::Release;
+use crate::backup::cadence;
+use crate::backup::context::{ClusterLookup, SecretState};
+use crate::backup::defaults::CompiledDefaults;
+use crate::backup::injection::{BackupSkip, BackupSkipReason, truncate_warning};
+use crate::backup::merge::Additions;
+use crate::backup::schema::Schema;
+use crate::backup::spec::{MissingSecret, ScheduleSpec};
+use crate::backup::validate::is_path_segment;
+use crate::object::{Field, Object, Unreadable};
+
+/// Annotation that gives a database a new backup path when it is recreated under its old name.
+pub(super) const EPOCH_ANNOTATION: &str = "firebreak.dev/backup-epoch";
+
+/// Label that marks the objects that firebreak creates.
+const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
+
+/// A database that is a candidate for injection, with its defaults, CRD schema and cluster state.
+#[derive(Clone, Copy)]
+pub(in crate::backup) struct DialectContext<'a> {
+    pub(in crate::backup) dialect: &'static Dialect,
+    pub(in crate::backup) object: &'a Object,
+    pub(in crate::backup) namespace: &'a str,
+    pub(in crate::backup) name: &'a str,
+    pub(in crate::backup) defaults: &'a CompiledDefaults,
+    pub(in crate::backup) schema: &'a Schema,
+    pub(in crate::backup) cluster: &'a dyn ClusterLookup,
+}
+
+/// The additions that a dialect proposes.
+#[derive(Debug, Default)]
+pub(in crate::backup) struct Proposal {
+    pub(in crate::backup) additions: Additions,
+    pub(in crate::backup) warnings: Vec<String>,
+    /// Whether the operator restarts a running database to apply the additions.
+    pub(in crate::backup) restarts: bool,
+    /// Whether the additions are only for new databases, regardless of `onUpdate` and
+    /// `allowRestart`.
+    pub(in crate::backup) create_only: bool,
+    /// Reason to report if there are no additions.
+    pub(in crate::backup) skip: Option<BackupSkip>,
+}
+
+/// Separate objects that schedule the backups of a database.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Companions {
+    /// Manifests of the objects.
+    pub objects: Vec<Value>,
+    /// Name of the BackupDefaults that they are generated from.
+    pub defaults: Option<String>,
+    /// Warnings for the owner of the database, each a single line of fewer than 256 characters.
+    pub warnings: Vec<String>,
+}
+
+impl Companions {
+    pub(super) fn warn(&mut self, warning: impl Into<String>) {
+        self.warnings.push(truncate_warning(warning.into()));
+    }
+}
+
+impl Proposal {
+    pub(super) fn add(&mut self, path: &[&str], value: Value) {
+        self.additions.add(path, value);
+    }
+
+    pub(super) fn warn(&mut self, warning: impl Into<String>) {
+        self.warnings.push(warning.into());
+    }
+
+    /// Records that a field is left unchanged, and warns the user with `reason`.
+    pub(super) fn warn_unchanged(&mut self, reason: impl Into<String>) {
+        let reason = reason.into();
+        self.warnings.push(reason.clone());
+        self.skip
+            .get_or_insert(BackupSkip::new(BackupSkipReason::Off, reason));
+    }
+}
+
+impl From<Unreadable> for BackupSkip {
+    fn from(problem: Unreadable) -> Self {
+        Self::new(
+            BackupSkipReason::Unreadable,
+            format!("{problem}; no backups are added"),
+        )
+    }
+}
+
+/// Returns the skip for a backup section that the operator would reject because of `field`.
+pub(super) fn incomplete(field: &Field<'_>, reason: &str) -> BackupSkip {
+    let message = format!("{}: {reason}; no backups are added", field.path());
+    BackupSkip::new(BackupSkipReason::Incomplete, message)
+}
+
+impl<'a> DialectContext<'a> {
+    pub(super) fn spec(&self) -> Field<'a> {
+        self.object.spec()
+    }
+
+    /// Returns the name of the database. Fails if the API server has not generated it yet.
+    pub(super) fn require_name(&self) -> Result<&'a str, BackupSkip> {
+        if self.name.is_empty() {
+            let message =
+                "metadata.name: empty, but required for a unique backup path; no backups are added";
+            return Err(BackupSkip::new(BackupSkipReason::Unknown, message));
+        }
+        Ok(self.name)
+    }
+
+    /// Returns the epoch from the database's annotation or else from the defaults, or `None` if
+    /// neither sets one.
+    pub(super) fn pinned_epoch(&self) -> Result<Option<&'a str>, BackupSkip> {
+        let annotated = self.object.annotation(EPOCH_ANNOTATION);
+        let epoch = annotated.or(self.defaults.spec.storage.epoch.as_deref());
+        match epoch {
+            Some(epoch) if !is_path_segment(epoch) => {
+                let message = format!(
+                    "metadata.annotations[{EPOCH_ANNOTATION:?}]: {epoch:?}, expected letters, digits, '-', '_' and '.'; \
+                     no backups are added"
+                );
+                Err(BackupSkip::new(BackupSkipReason::Unreadable, message))
+            }
+            Some(epoch) => Ok(Some(epoch)),
+            None => Ok(None),
+        }
+    }
+
+    /// Returns the path of this database within the bucket, built from its namespace, name and
+    /// epoch.
+    pub(super) fn storage_path(&self) -> Result<String, BackupSkip> {
+        let epoch = self.pinned_epoch()?.unwrap_or("1");
+        let prefix = self.defaults.spec.storage.s3.prefix.as_deref();
+        let prefix = prefix.unwrap_or("{namespace}/{name}");
+        let prefix = prefix
+            .replace("{namespace}", self.namespace)
+            .replace("{name}", self.require_name()?);
+        Ok(format!("{prefix}/{epoch}"))
+    }
+
+    /// Checks that the storage Secret exists and has `keys`. If not, returns a warning with
+    /// `missingSecret: Inject`, and fails otherwise.
+    pub(super) fn check_secret(&self, keys: &[&str]) -> Result<Option<String>, BackupSkip> {
+        self.check_named_secret(&self.defaults.spec.storage.s3.credentials_secret, keys)
+    }
+
+    /// Checks that the Secret `name` exists and has `keys`.
+    pub(super) fn check_named_secret(
+        &self,
+        name: &str,
+        keys: &[&str],
+    ) -> Result<Option<String>, BackupSkip> {
+        self.check_secret_with(name, |present| {
+            let missing = keys.iter().filter(|key| !present.contains(**key));
+            let missing: Vec<&str> = missing.copied().collect();
+            (!missing.is_empty()).then(|| format!("has no key {}", missing.join(" and ")))
+        })
+    }
+
+    /// Checks that the storage Secret has a key that ends in `suffix`. Other files are not read.
+    pub(super) fn check_secret_file(&self, suffix: &str) -> Result<Option<String>, BackupSkip> {
+        self.check_secret_with(
+            &self.defaults.spec.storage.s3.credentials_secret,
+            |present| {
+                let any = present.iter().any(|key| key.ends_with(suffix));
+                (!any).then(|| {
+                    format!("has no key that ends in {suffix}, and other keys are ignored")
+                })
+            },
+        )
+    }
+
+    fn check_secret_with(
+        &self,
+        name: &str,
+        check_keys: impl Fn(&BTreeSet<String>) -> Option<String>,
+    ) -> Result<Option<String>, BackupSkip> {
+        let secret = format!("Secret {}/{name}", self.namespace);
+        let problem = match self.cluster.secret(self.namespace, name) {
+            SecretState::Absent => format!("{secret} does not exist"),
+            SecretState::Untold => format!("cannot determine whether {secret} exists"),
+            SecretState::Keyless => return Ok(None),
+            SecretState::Present(present) => match check_keys(&present) {
+                None => return Ok(None),
+                Some(missing) => format!("{secret} {missing}"),
+            },
+        };
+        match self.defaults.spec.missing_secret {
+            MissingSecret::Skip => {
+                let message = format!("{problem}; no backups are added");
+                Err(BackupSkip::new(BackupSkipReason::Secret, message))
+            }
+            MissingSecret::Inject => Ok(Some(format!(
+                "{problem}; backups will fail without the credentials"
+            ))),
+        }
+    }
+
+    /// Builds a companion object without its spec. The labels of the database are not copied,
+    /// because a tool that tracks objects by label would adopt the companion and prune it.
+    pub(super) fn companion(&self, api_version: &str, kind: &str, schedule: &str) -> Value {
+        let mut metadata = json!({
+            "name": companion_name(self.name, schedule),
+            "namespace": self.namespace,
+            "labels": {MANAGED_BY: "firebreak"},
+        });
+        let uid = self.object.root().get("metadata").get("uid");
+        // An owner reference without a UID would be rejected.
+        if let Ok(Some(uid)) = uid.string() {
+            metadata["ownerReferences"] = json!([{
+                "apiVersion": self.object.reference().api_version(),
+                "kind": self.dialect.kind,
+                "name": self.name,
+                "uid": uid,
+                "controller": false,
+                "blockOwnerDeletion": false,
+            }]);
+        }
+        json!({"apiVersion": api_version, "kind": kind, "metadata": metadata})
+    }
+
+    /// Whether `object` is a companion that firebreak created for this database.
+    pub(super) fn is_managed(&self, object: &Object) -> bool {
+        object.label(MANAGED_BY) == Some("firebreak")
+            && is_companion_name(&object.reference().name, self.name)
+    }
+
+    /// Checks that the storage was verified to be reachable. Logs that cannot be archived fill the
+    /// disk until the database stops.
+    pub(super) fn check_storage_reachable(&self) -> Result<(), BackupSkip> {
+        if self.cluster.is_reachable(&self.defaults.name) {
+            return Ok(());
+        }
+        let message = format!(
+            "the storage of {} has not been verified to be reachable, and logs that cannot be \
+             archived fill the disk; no backups are added",
+            self.defaults
+        );
+        Err(BackupSkip::new(BackupSkipReason::Storage, message))
+    }
+
+    /// Renders a schedule of the defaults in the operator's cron syntax, with jitter applied.
+    pub(super) fn cron(&self, schedule: &ScheduleSpec) -> Result<String, BackupSkip> {
+        let jitter = self.defaults.spec.jitter_minutes;
+        let offset = cadence::jitter_offset(self.namespace, self.name, jitter);
+        let rendered = self.dialect.cron_syntax.render(&schedule.schedule, offset);
+        rendered.map_err(|accepted| {
+            let message = format!(
+                "schedule {:?} of {} is not supported by {}, expected {accepted}; no backups are added",
+                schedule.schedule, self.defaults, self.dialect.kind
+            );
+            BackupSkip::new(BackupSkipReason::Impossible, message)
+        })
+    }
+
+    /// Looks up the backup image for a server: by its full image, then by its release, then by `*`.
+    pub(super) fn image(&self, server: Option<&str>, release: Option<Release>) -> Option<&'a str> {
+        let of_kind = |(kind, images)| self.dialect.is_named(kind).then_some(images);
+        let images = self
+            .defaults
+            .spec
+            .images
+            .iter()
+            .find_map(|(kind, images)| of_kind((kind.as_str(), images)))?;
+        let series = release.map(Release::series);
+        let keys = [server, series.as_deref(), Some("*")];
+        let mut found = keys.into_iter().flatten().filter_map(|key| images.get(key));
+        found.next().map(String::as_str)
+    }
+
+    /// Returns a field of the `overrides` for this kind, verbatim.
+    pub(super) fn override_field(&self, key: &str) -> Option<&'a Value> {
+        let mut overrides = self.defaults.spec.overrides.iter();
+        let (_, fields) = overrides.find(|(kind, _)| self.dialect.is_named(kind))?;
+        fields.get(key)
+    }
+
+    /// Returns the `overrides` for this kind that are valid under `section` of the CRD schema, and
+    /// a warning for each one that is not.
+    pub(super) fn overrides(&self, section: &[&str]) -> (Map<String, Value>, Vec<String>) {
+        let mut overrides = self.defaults.spec.overrides.iter();
+        let found = overrides.find(|(kind, _)| self.dialect.is_named(kind));
+        let (mut valid, mut warnings) = (Map::new(), Vec::new());
+        for (key, value) in found.into_iter().flat_map(|(_, fields)| fields) {
+            let mut path: Vec<String> = section.iter().map(|key| (*key).to_owned()).collect();
+            path.push(key.clone());
+            if self.schema.violations(&path, value).is_empty() {
+                valid.insert(key.clone(), value.clone());
+            } else {
+                let path = path.join(".");
+                warnings.push(format!(
+                    "override {path} of {} does not match the CRD schema of this database and is not added",
+                    self.defaults
+                ));
+            }
+        }
+        (valid, warnings)
+    }
+
+    /// Returns the credentials, region and endpoint in the format of the Percona operators' S3
+    /// storage.
+    pub(super) fn s3_settings(&self) -> Map<String, Value> {
+        let s3 = &self.defaults.spec.storage.s3;
+        let mut map = Map::new();
+        map.insert("credentialsSecret".to_owned(), json!(s3.credentials_secret));
+        for (key, value) in [("region", &s3.region), ("endpointUrl", &s3.endpoint_url)] {
+            if let Some(value) = value {
+                map.insert(key.to_owned(), json!(value));
+            }
+        }
+        map
+    }
+
+    /// Returns the interval between log uploads, in seconds.
+    pub(super) fn pitr_interval_secs(&self) -> Option<u64> {
+        let interval = self.defaults.spec.point_in_time.as_ref()?.interval?;
+        Some(interval.0.as_secs().max(1))
+    }
+
+    /// Builds the `retention` field that keeps `keep` backups.
+    pub(super) fn retention(&self, keep: u32) -> Value {
+        let deletes = self.defaults.spec.storage.delete_data.unwrap_or(true);
+        json!({"type": "count", "count": keep, "deleteFromStorage": deletes})
+    }
+
+    /// Whether `spec.crVersion` is at least `minimum`. An unset value means the operator's own
+    /// version, and passes.
+    pub(super) fn cr_version_is_at_least(&self, minimum: Release) -> Result<bool, BackupSkip> {
+        let field = self.spec().get("crVersion");
+        match field.string()? {
+            None | Some("") => Ok(true),
+            Some(text) => Release::parse(text)
+                .map(|release| release >= minimum)
+                .ok_or_else(|| field.unreadable("a release such as \"1.19.0\"").into()),
+        }
+    }
+}

@@ -1,0 +1,137 @@
+//! Conditions under which injection is skipped, regardless of the defaults.
+
+use super::context::InjectionContext;
+use super::defaults::opts_out;
+use super::dialect::{self, Dialect};
+use super::injection::{BackupSkip, BackupSkipReason};
+use crate::object::Object;
+use crate::request::{Request, matches_glob};
+
+/// Returns why a request must pass unmodified: no fields are injected, and no previously injected
+/// ones are restored.
+pub(super) fn bypass_reason(
+    request: &Request,
+    object: &Object,
+    dialect: &Dialect,
+    context: &InjectionContext<'_>,
+) -> Option<BackupSkip> {
+    let version = &object.reference().version;
+    if object.is_terminating() {
+        return Some(BackupSkip::new(
+            BackupSkipReason::Deleted,
+            "the database is being deleted",
+        ));
+    }
+    let user = &request.user.name;
+    if context
+        .operators
+        .iter()
+        .any(|pattern| matches_glob(pattern, user))
+    {
+        return Some(BackupSkip::new(
+            BackupSkipReason::Operator,
+            format!("the request comes from the operator {user}"),
+        ));
+    }
+    if let Some(owner) = parent_database(object, dialect) {
+        return Some(BackupSkip::new(
+            BackupSkipReason::Owned,
+            format!("the database is owned by {owner}"),
+        ));
+    }
+    if opts_out(object) {
+        return Some(BackupSkip::new(
+            BackupSkipReason::OptedOut,
+            "the database has opted out of backup defaults",
+        ));
+    }
+    if !dialect.versions.contains(&version.as_str()) {
+        let supported = dialect.versions.join(" or ");
+        let message = format!(
+            "apiVersion {:?}: unsupported, expected {supported} for {}; no backups are added",
+            object.reference().api_version(),
+            dialect.kind
+        );
+        return Some(BackupSkip::new(BackupSkipReason::Unreadable, message));
+    }
+    let spec = object.spec();
+    spec.value().is_none_or(|it| !it.is_object()).then(|| {
+        let problem = spec.unreadable("a map");
+        BackupSkip::new(
+            BackupSkipReason::Unreadable,
+            format!("{problem}; no backups are added"),
+        )
+    })
+}
+
+/// Returns the kind and name of the database that controls this one as a component.
+fn parent_database(object: &Object, dialect: &Dialect) -> Option<String> {
+    let (kind, name) = object.controller()?;
+    let is_database = dialect::ALL.iter().any(|it| it.kind == kind);
+    (is_database || dialect.parent_kinds.contains(&kind)).then(|| format!("{kind} {name}"))
+}
+
+/// Returns why injection is skipped for now: the database is inactive or is being restored.
+pub(super) fn defer_reason(
+    object: &Object,
+    namespace: &str,
+    name: &str,
+    dialect: &Dialect,
+    context: &InjectionContext<'_>,
+) -> Option<BackupSkip> {
+    if let Some(reason) = (dialect.inactive_reason)(object) {
+        let message = format!("{reason}; no backups are added");
+        return Some(BackupSkip::new(BackupSkipReason::Resting, message));
+    }
+    let restores = dialect.restores?;
+    let Some(all) = context
+        .around
+        .objects(dialect.group, restores.kind, namespace)
+    else {
+        let message = format!(
+            "cannot determine whether a {} is in progress; no backups are added",
+            restores.kind
+        );
+        return Some(BackupSkip::new(BackupSkipReason::Unknown, message));
+    };
+    let targets_database = |restore: &&Object| {
+        let database = restore.value().pointer(restores.database_pointer);
+        database.and_then(|it| it.as_str()) == Some(name)
+    };
+    let mut running = all
+        .iter()
+        .filter(targets_database)
+        .filter(|it| !(restores.is_finished)(it));
+    running.next().map(|restore| {
+        let message = format!(
+            "{} {} is in progress; no backups are added",
+            restores.kind,
+            restore.reference().name
+        );
+        BackupSkip::new(BackupSkipReason::Restoring, message)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn database_controlled_by_another_has_a_parent() {
+        let parent_of = |kind: &str| {
+            let owner = json!({"kind": kind, "name": "whole", "controller": true});
+            let object = Object::new(json!({
+                "apiVersion": "pxc.percona.com/v1",
+                "kind": "PerconaXtraDBCluster",
+                "metadata": {"name": "part", "namespace": "shop", "ownerReferences": [owner]},
+            }))
+            .unwrap();
+            parent_database(&object, Dialect::of(&object).unwrap())
+        };
+        let parent = parent_of("PerconaServerMySQL");
+        assert_eq!(parent.as_deref(), Some("PerconaServerMySQL whole"));
+        assert_eq!(parent_of("Application"), None);
+    }
+}

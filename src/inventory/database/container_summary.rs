@@ -1,0 +1,72 @@
+//! Container properties that identify a database.
+
+use serde_json::{Map, Value};
+
+use super::sentinel;
+use crate::inventory::ContainerPort;
+use crate::inventory::intern::{Interner, SharedStr};
+use crate::inventory::lenient::{list, text};
+
+/// Summary of a container. Arguments and environment variables may be long or secret, so only the
+/// conclusions drawn from them are stored.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+pub(in crate::inventory) struct ContainerSummary {
+    /// Container name.
+    pub(super) name: SharedStr,
+    /// Container image.
+    pub(super) image: SharedStr,
+    /// Declared container ports.
+    pub(super) ports: Vec<ContainerPort>,
+    /// Whether its environment marks it as a dedicated coordinator that holds no data.
+    pub(super) dedicated: bool,
+    /// Whether it is a Sentinel.
+    pub(super) sentinel: bool,
+}
+
+impl ContainerSummary {
+    pub(in crate::inventory) fn read(container: &Value, interner: &mut Interner) -> Self {
+        let ports = list(container, "/ports").iter();
+        let ports = ports.filter_map(|port| ContainerPort::read(port, interner));
+        let mut summary = Self {
+            ports: ports.collect(),
+            name: interner.string(text(container, "/name")),
+            image: interner.string(text(container, "/image")),
+            dedicated: is_dedicated(container),
+            sentinel: false,
+        };
+        summary.sentinel = sentinel::is_sentinel_container(&summary, container);
+        summary
+    }
+
+    /// Returns the container trimmed to the fields that `read` uses.
+    pub(in crate::inventory) fn trim(container: &Value) -> Value {
+        let mut trimmed = Map::new();
+        for key in ["name", "image", "ports"] {
+            trimmed.extend(container.get(key).map(|it| (key.to_owned(), it.clone())));
+        }
+        let env_vars = list(container, "/env").iter();
+        let env_vars: Value = env_vars
+            .filter(|it| is_dedicated_env_var(it))
+            .cloned()
+            .collect();
+        let sentinel_args: Value = sentinel::start_arguments(container).collect();
+        for (key, values) in [("env", env_vars), ("command", sentinel_args)] {
+            if values.get(0).is_some() {
+                trimmed.insert(key.to_owned(), values);
+            }
+        }
+        Value::Object(trimmed)
+    }
+
+    pub(super) fn listens_on(&self, port: u32) -> bool {
+        self.ports.iter().any(|it| it.number == port)
+    }
+}
+
+fn is_dedicated(container: &Value) -> bool {
+    list(container, "/env").iter().any(is_dedicated_env_var)
+}
+
+fn is_dedicated_env_var(env_var: &Value) -> bool {
+    text(env_var, "/name").ends_with("_IS_DEDICATED_NODE") && text(env_var, "/value") == "yes"
+}

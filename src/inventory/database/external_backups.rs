@@ -1,0 +1,120 @@
+//! Backups of a database without an operator, from any source.
+
+use jiff::Timestamp;
+
+use super::attest::{LAST_BACKUP, attested};
+use super::backup::{CompletedOperation, latest, newest_since, unknown_in_manifests};
+use super::cron_job::{BACKS_UP, BackupCronJobs, ChartSelector, namespaced_name};
+use super::engine::SENTINEL;
+use super::pod_set::{NAME_LABELS, PodSet};
+use super::release::DatabaseRelease;
+use super::restore_job::RestoreJobs;
+use super::snapshot;
+use super::velero::VeleroOperations;
+use crate::inventory::world::World;
+use crate::inventory::{LastBackup, Origin};
+
+/// Backup and restore state of a database without an operator.
+pub(super) struct ExternalBackups<'o> {
+    cron_jobs: BackupCronJobs<'o>,
+    restore_jobs: RestoreJobs<'o>,
+    velero: VeleroOperations<'o>,
+    /// All successful backups: from CronJobs, Velero, VolumeSnapshots and user annotations.
+    backups: Vec<CompletedOperation>,
+    created: Option<Timestamp>,
+    origin: Origin,
+}
+
+impl<'o> ExternalBackups<'o> {
+    /// Collects the backup state of `release`. `all` holds all releases in its namespace.
+    pub(super) fn of(
+        world: &World<'o>,
+        release: &DatabaseRelease<'_>,
+        all: &[DatabaseRelease<'_>],
+    ) -> Self {
+        let ns = release.namespace();
+        let sets = || release.workloads.iter().map(|it| &it.set);
+        let owners = sets().map(|set| set.owner.name.as_str());
+        let names: Vec<&str> = owners.chain([release.name()]).collect();
+        let cron_jobs = BackupCronJobs::annotated(world, ns, &names)
+            .with_chart(world, &chart_selector(release, all));
+        let restore_jobs = RestoreJobs::annotated(world, ns, &names);
+        let velero = VeleroOperations::of(world, ns);
+        let mut backups =
+            attested(sets().flat_map(|set| set.annotation_values(world, LAST_BACKUP)));
+        backups.extend(snapshot::backups(world, release));
+        backups.extend(cron_jobs.successes());
+        backups.extend(velero.successes());
+        Self {
+            cron_jobs,
+            restore_jobs,
+            velero,
+            backups,
+            created: sets().filter_map(PodSet::created).min(),
+            origin: world.origin,
+        }
+    }
+
+    /// Returns the newest backup from any source.
+    pub(super) fn newest(&self) -> LastBackup {
+        let found = newest_since(self.created, &self.backups, &self.restores());
+        found.unwrap_or_else(|| match self.origin {
+            Origin::Manifests => unknown_in_manifests(),
+            Origin::Recorded if self.cron_jobs.is_empty() => LastBackup::Unknown(format!(
+                "no backup CronJob was found; annotate the CronJob that backs it up with {BACKS_UP}"
+            )),
+            Origin::Recorded => LastBackup::Never,
+        })
+    }
+
+    /// Returns the time of the last restore that is certain to have succeeded.
+    pub(super) fn restored(&self) -> Option<Timestamp> {
+        let by_jobs = latest(&self.restore_jobs.successes());
+        by_jobs.max(latest(&self.velero.confirmed_restores()))
+    }
+
+    /// Returns the restores that may have changed the data.
+    fn restores(&self) -> Vec<CompletedOperation> {
+        let by_jobs = self.restore_jobs.successes().into_iter();
+        by_jobs.chain(self.velero.restores()).collect()
+    }
+
+    /// Describes a backup or restore that is in progress.
+    pub(super) fn running(&self) -> Option<String> {
+        let restore = self.restore_jobs.running();
+        let cron_job = || self.cron_jobs.running();
+        let velero = || self.velero.running();
+        restore.or_else(cron_job).or_else(velero)
+    }
+
+    /// Returns the namespace and name of the first backup CronJob.
+    pub(super) fn backed_up_by(&self) -> Option<(String, String)> {
+        self.cron_jobs.first().map(namespaced_name)
+    }
+
+    /// Returns the schedules of the backup CronJobs.
+    pub(super) fn schedules(&self) -> Vec<(String, Option<String>)> {
+        self.cron_jobs.schedules()
+    }
+}
+
+/// Returns the selector for the CronJobs of the release's chart.
+fn chart_selector<'c>(
+    release: &'c DatabaseRelease<'_>,
+    all: &[DatabaseRelease<'_>],
+) -> ChartSelector<'c> {
+    let (namespace, instance) = (release.namespace(), release.instance());
+    let same_instance = |it: &&DatabaseRelease<'_>| it.instance() == instance;
+    let databases = all
+        .iter()
+        .filter(same_instance)
+        .filter(|it| it.engine != SENTINEL);
+    let first = release.workloads.first();
+    ChartSelector {
+        namespace,
+        instance,
+        name: first.map_or("", |it| it.set.first_label(&NAME_LABELS)),
+        engine: &release.engine,
+        only_database: databases.count() < 2,
+    }
+}

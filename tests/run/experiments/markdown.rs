@@ -1,0 +1,166 @@
+//! Generates `docs/experiments.md` from the library files.
+
+use std::fmt::Write as _;
+
+use firebreak::run::spec::sanctioned::{RecoveryStart, SubjectSpec};
+use serde_json::Value;
+
+use super::library::{COMPONENTS, Entry};
+
+const INTRO: &str = "\
+# The library of experiments
+
+Generated from the files in `manifests/experiments`. The tests parse each file, evaluate it against a policy, and judge it as a run.
+
+The library has 69 scenarios for three databases, one per file. Each states the hypothesis, the fault, the target, the conditions that must hold
+during the fault, and the recovery deadline. Nothing starts by itself: no file has a schedule, and all are suspended.
+
+The scenarios target `percona/cluster1`, `databases/pg-eu`, `default/mysql` and related objects; replace these names with your own.
+Probes read `username` and `password` from the Secret `firebreak-probe` in the namespace of the experiment. Each template has a selector, so it can
+also be applied on its own. A run is pinned by name to members that the selector matches and `targets` permits. Four scenarios declare in
+`firebreak.dev/scenario` which [disaster-recovery scenario](schedules.md#disaster-recovery-scenarios) they exercise, for `firebreak dr coverage`.
+
+## Verdicts
+
+The guard (the validating webhook) evaluates each scenario against [policy.yaml](../manifests/experiments/policy.yaml), in the cluster of
+`tests/data/experiments/world`. In that cluster everything is healthy, and every database has a backup from the previous night.
+
+- **Allow**: admitted.
+- **AllowWithBackup**: admitted. The run first takes a backup if the latest one is more than a day old.
+- **Exempt**: denied for the listed reasons, but admitted by the named Exemption in [exemptions.yaml](../manifests/experiments/exemptions.yaml).
+  The run needs a backup and an approval.
+- **Deny**: denied for the listed reasons, and no Exemption admits it. These files demonstrate the denial.
+
+Some files are plain Jobs rather than firebreak runs, because none of the tools that firebreak drives can inject the fault. A comment in each
+explains what it does and does not do.
+";
+
+const COLUMNS: &str = "\
+| id | database | fault | tool | target | verdict | deadline | components |
+|---|---|---|---|---|---|---|---|";
+
+const COVERAGE: &str = "
+## Component coverage
+
+The table lists the components that experiments can break, and the experiments that cover each. It omits what no fault can reach: the values of a
+Helm release, and the manifests of StatefulSets, PersistentVolumeClaims and Secrets. Modifying those is a configuration change, not chaos.
+
+| component | PerconaXtraDB | CloudNativePG | MySQL | Any, None |
+|---|---|---|---|---|
+";
+
+/// ID prefix, section title and engine labels of each database.
+const ENGINES: [(&str, &str, &[&str]); 4] = [
+    ("P", "Percona XtraDB Cluster", &["PerconaXtraDB"]),
+    ("C", "CloudNativePG", &["CloudNativePG"]),
+    ("M", "MySQL without an operator", &["MySQL"]),
+    ("X", "Any database", &["Any", "None"]),
+];
+
+/// Renders the Markdown file.
+pub(super) fn render(entries: &[Entry]) -> String {
+    let mut markdown = INTRO.to_owned();
+    for (letter, title, _) in ENGINES {
+        writeln!(markdown, "\n## {title}\n\n{COLUMNS}").unwrap();
+        for entry in entries.iter().filter(|it| it.id().starts_with(letter)) {
+            write_row(&mut markdown, entry);
+        }
+    }
+    markdown += COVERAGE;
+    for component in COMPONENTS {
+        let cells = ENGINES.map(|(_, _, engines)| coverage_cell(entries, component, engines));
+        writeln!(markdown, "| {component} | {} |", cells.join(" | ")).unwrap();
+    }
+    markdown
+}
+
+fn write_row(markdown: &mut String, entry: &Entry) {
+    let (fault, tool) = fault(entry.object.value());
+    let components: Vec<&str> = entry.components().collect();
+    writeln!(
+        markdown,
+        "| [{}](../manifests/experiments/{}) | {} | {fault} | {tool} | {} | {} | {} | {} |",
+        entry.id(),
+        entry.file,
+        entry.engine(),
+        target(entry),
+        verdict(entry),
+        deadline(entry),
+        components.join(", "),
+    )
+    .unwrap();
+}
+
+/// Returns the fault and the tool that injects it.
+fn fault(object: &Value) -> (String, &'static str) {
+    let spec = &object["spec"];
+    let (template, native) = (&spec["template"], &spec["native"]);
+    if let Some(native) = native.as_object() {
+        let names: Vec<&str> = native.keys().map(String::as_str).collect();
+        return (names.join(", "), "firebreak");
+    }
+    match (object["kind"].as_str(), template["kind"].as_str()) {
+        (Some("Job"), _) => {
+            let name = object["metadata"]["name"].as_str().unwrap();
+            let (_, suffix) = name.split_once('-').unwrap();
+            (suffix.replace('-', " "), "Job")
+        }
+        (_, Some("ChaosEngine")) => {
+            let name = &template["spec"]["experiments"][0]["name"];
+            (name.as_str().unwrap().to_owned(), "Litmus")
+        }
+        (_, Some(kind)) => {
+            let action = template["spec"]["action"].as_str();
+            let action = action.map_or(String::new(), |action| format!(" {action}"));
+            (format!("{kind}{action}"), "Chaos Mesh")
+        }
+        (_, None) => panic!("experiment has neither a template nor a native fault"),
+    }
+}
+
+/// Describes the target of the experiment.
+fn target(entry: &Entry) -> String {
+    let Some(sanctioned) = &entry.sanctioned else {
+        return format!(
+            "as specified by the Job, in {}",
+            entry.object.reference().namespace
+        );
+    };
+    let spec = &sanctioned.spec;
+    let describe = |subject: &SubjectSpec| {
+        let namespace = subject.namespace.as_ref().unwrap_or(&sanctioned.namespace);
+        let kind = subject.kind.split('.').next().unwrap_or_default();
+        format!("{kind} {namespace}/{}", subject.name)
+    };
+    let subject = spec.database.as_ref().or(spec.workload.as_ref());
+    format!("{:?} of {}", spec.targets, subject.map(describe).unwrap())
+}
+
+fn verdict(entry: &Entry) -> String {
+    let reasons: Vec<&str> = entry.expects.reasons.iter().map(String::as_str).collect();
+    let exemption = entry.exemption().map(|name| format!("({name})"));
+    let parts = [format!("**{}**", entry.expects.verdict), reasons.join(", ")];
+    let parts = parts.into_iter().chain(exemption);
+    let parts: Vec<String> = parts.filter(|part| !part.is_empty()).collect();
+    parts.join(" ")
+}
+
+fn deadline(entry: &Entry) -> String {
+    let deadline = entry.deadline();
+    match entry.sanctioned.as_ref().map(|it| it.plan.clock) {
+        Some(RecoveryStart::Injection) => format!("{deadline} after injection"),
+        Some(RecoveryStart::Revert) => format!("{deadline} after revert"),
+        None => deadline.to_owned(),
+    }
+}
+
+/// Returns the number and IDs of the experiments that exercise a component.
+fn coverage_cell(entries: &[Entry], component: &str, engines: &[&str]) -> String {
+    let own = entries.iter().filter(|it| engines.contains(&it.engine()));
+    let covering = own.filter(|it| it.components().any(|own| own == component));
+    let ids: Vec<&str> = covering.map(Entry::id).collect();
+    match ids.len() {
+        0 => "–".to_owned(),
+        count => format!("{count}: {}", ids.join(" ")),
+    }
+}
