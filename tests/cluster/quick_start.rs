@@ -11,10 +11,10 @@ use crate::support::runbook::{commands, run_shell};
 
 /// Sections to run, in order: the page, and the heading above the commands.
 const SECTIONS: [(&str, &str); 5] = [
-    ("quick-start", "Something is denied"),
-    ("quick-start", "Something is tried"),
-    ("migration", "Chaos Mesh: namespaces that agree to chaos"),
-    ("operations", "Is it well?"),
+    ("quick-start", "Deny a chaos object"),
+    ("quick-start", "Run an experiment"),
+    ("migration", "Chaos Mesh namespace filtering"),
+    ("operations", "Health checks"),
     ("install", "Verify"),
 ];
 

@@ -27,19 +27,16 @@ fn readme_commands_match_their_output() {
 #[test]
 fn policy_page_commands_match_their_output() {
     check_page("docs/policy-tests.md");
-    check_page("docs/reviews.md");
-    check_page("docs/replay.md");
     check_page("docs/audit.md");
     check_page("docs/migration.md");
 }
 
 #[test]
-fn backup_rule_and_schedule_page_commands_match_their_output() {
+fn backup_rule_and_experiment_page_commands_match_their_output() {
     check_page("docs/backups.md");
-    check_page("docs/backups-webhook.md");
     check_page("docs/databases.md");
     check_page("docs/rules.md");
-    check_page("docs/schedules.md");
+    check_page("docs/sanctioned-experiments.md");
 }
 
 #[test]
@@ -48,11 +45,15 @@ fn quick_start_commands_match_their_output() {
 }
 
 #[test]
-fn readme_counts_of_examples_and_recorded_cases_are_correct() {
-    let readme = source("README.md").text;
-    let sent = firebreak::cli::examples::examples().expect("examples");
-    let sent = format!("It sends {} chaos", sent.len());
-    assert!(readme.contains(&sent), "{sent}");
+fn readme_count_of_demo_objects_is_correct() {
+    let examples = firebreak::cli::examples::examples().expect("examples");
+    let expected = format!("judges {} chaos objects", examples.len());
+    assert!(source("README.md").text.contains(&expected), "{expected}");
+}
+
+#[test]
+fn testing_page_counts_of_recorded_cases_are_correct() {
+    let page = source("docs/dev/testing.md").text;
     for recorded in ["chaos-mesh-selection", "cron", "litmus-selection"] {
         let cases = source(&format!("tests/data/{recorded}/cases.jsonl")).text;
         let count = cases.lines().count();
@@ -61,7 +62,7 @@ fn readme_counts_of_examples_and_recorded_cases_are_correct() {
         } else {
             format!("{},{:03}", count / 1000, count % 1000)
         };
-        let is_mentioned = readme.contains(&format!("with {formatted} "));
+        let is_mentioned = page.contains(&format!("with {formatted} "));
         assert!(is_mentioned, "{recorded}: {formatted}");
     }
 }
@@ -112,6 +113,7 @@ fn uncheckable_command_is_an_error() {
     };
     assert!(check("curl https://example.org").is_err());
     assert!(check("make no-such-target").is_err());
+    assert!(check("docker build . && make no-such-target").is_err());
     assert!(check("kubectl apply -f no/such/file.yaml").is_err());
     assert_eq!(check("make test"), Ok(()));
     assert_eq!(check("kubectl apply -f Cargo.toml"), Ok(()));
@@ -200,8 +202,18 @@ fn console(text: &str) -> Vec<Example> {
 /// Runs a firebreak command. For other commands, checks that the targets and files they name exist.
 fn check(example: &Example) -> Result<(), String> {
     let command = example.command.as_str();
+    if let Some((first, rest)) = command.split_once(" && ") {
+        check(&Example {
+            command: first.to_owned(),
+            output: None,
+        })?;
+        return check(&Example {
+            command: rest.to_owned(),
+            output: example.output.clone(),
+        });
+    }
     let first = command.split(" | ").next().unwrap_or(command);
-    let arguments = ["cargo run --release --", "firebreak"]
+    let arguments = ["cargo run --release -- ", "cargo run -- ", "firebreak"]
         .iter()
         .find_map(|program| first.strip_prefix(program));
     if let Some(arguments) = arguments {

@@ -136,7 +136,7 @@ fn summary_matches_the_order_and_titles_in_the_readme() {
     let readme = source("README.md");
     let (_, table) = readme
         .text
-        .split_once("\n## Read on\n")
+        .split_once("\n## Documentation\n")
         .expect("README has the table of pages");
     let rows = table.lines().filter(|line| line.starts_with("| ")).skip(1);
     let rows: Vec<(String, Vec<Link>)> = rows
@@ -150,7 +150,7 @@ fn summary_matches_the_order_and_titles_in_the_readme() {
             (part, pages)
         })
         .collect();
-    assert!(rows.len() > 5, "{rows:?}");
+    assert_eq!(rows.len(), 5, "{rows:?}");
     assert_eq!(
         parts(&source(SUMMARY)),
         rows,

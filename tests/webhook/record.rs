@@ -1,5 +1,5 @@
 //! Recording of admission reviews. A replay gives exactly the same response, and recordings stay
-//! within their limits. `UPDATE=1` re-records the reviews that `docs/replay.md` shows.
+//! within their limits. `UPDATE=1` re-records the reviews that `docs/audit.md` shows.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -290,7 +290,7 @@ async fn replay_with_other_policies_reports_differences() {
         (Some(2), &json!("Different"))
     );
     assert_documented(
-        "docs/replay.md",
+        "docs/audit.md",
         "## `replay --format json`",
         &[],
         &[report],

@@ -18,7 +18,7 @@ during the fault, and the recovery deadline. Nothing starts by itself: no file h
 The scenarios target `percona/cluster1`, `databases/pg-eu`, `default/mysql` and related objects; replace these names with your own.
 Probes read `username` and `password` from the Secret `firebreak-probe` in the namespace of the experiment. Each template has a selector, so it can
 also be applied on its own. A run is pinned by name to members that the selector matches and `targets` permits. Four scenarios declare in
-`firebreak.dev/scenario` which [disaster-recovery scenario](schedules.md#disaster-recovery-scenarios) they exercise, for `firebreak dr coverage`.
+`firebreak.dev/scenario` which [disaster-recovery scenario](sanctioned-experiments.md#disaster-recovery-scenarios) they exercise, for `firebreak dr coverage`.
 
 ## Verdicts
 
