@@ -64,7 +64,7 @@ webhooks:
   annotations: {}
 
 backups:
-  # Add backups from BackupDefaults to databases that are applied without any; see docs/backups-webhook.md.
+  # Add backups from BackupDefaults to databases that are applied without any; see docs/backups.md.
   enabled: true
   # While firebreak is unavailable, Ignore admits a database without backups, and Fail rejects it.
   failurePolicy: Ignore
