@@ -1,8 +1,8 @@
 //! Properties of backup injection that hold for any database. The inputs are random databases
 //! generated from each operator's CRD, and every sample that the operators publish.
 //!
-//! CRDs and samples are read from `../shared/upstream` if it exists. Otherwise the random databases
-//! are generated from the schemas in `tests/spec/backup`.
+//! The CRDs and samples are upstream data. Random databases are also generated from the schemas in
+//! `tests/spec/backup`, which are always available.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -19,6 +19,7 @@ use serde_json::{Map, Value, json};
 
 use crate::backup::spec::{World, inject_checked, object, operators, render, schema};
 use crate::judge::spec::sections;
+use crate::support::upstream;
 
 /// Returns the number of random databases per kind: a tenth of `FIREBREAK_CASES`, 10,000 by
 /// default.
@@ -26,7 +27,7 @@ fn cases() -> u64 {
     crate::blast::worst_case::cases() / 10
 }
 
-/// For each operator: its upstream directory, its kind, and the spec file with the fallback schema.
+/// For each operator: its upstream directory, its kind, and the spec file with its schema.
 const OPERATORS: [(&str, &str, &str); 9] = [
     (
         "percona-xtradb-cluster-operator",
@@ -92,11 +93,6 @@ spec: {retentionPolicy: 30d, configuration: {endpointURL: "https://minio.minio.s
 
 fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
-}
-
-fn upstream() -> Option<PathBuf> {
-    let dir = root().join("../shared/upstream");
-    dir.is_dir().then_some(dir)
 }
 
 fn objects(text: &str) -> Vec<Object> {
@@ -187,11 +183,9 @@ fn pruned(schema: &Value, value: &Value) -> Value {
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn injection_into_samples_is_idempotent_and_survives_pruning() {
-    let Some(upstream) = upstream() else {
-        println!("skipped: ../shared/upstream is not here");
-        return;
-    };
+    let upstream = upstream::require();
     println!("operator | definition | samples | injected | companions | left");
     for (dir, kind, _) in OPERATORS {
         let all = files(&upstream.join(dir).join("crds"));
@@ -511,23 +505,21 @@ fn assert_update_matches_create(
     );
 }
 
-/// Returns the version and JSON schema of a kind, from the newest upstream CRD or else from its
-/// spec file.
-fn load_schema(dir: &str, kind: &str, spec_file: &str) -> (String, Value) {
+/// Returns the version and JSON schema of a kind, from its newest upstream CRD.
+fn upstream_schema(dir: &str, kind: &str) -> (String, Value) {
     let api = kind_of(kind).versions;
-    let upstream = upstream().map(|it| files(&it.join(dir).join("crds")));
-    let all = upstream
-        .map(|all| crd_versions(&all, kind))
-        .unwrap_or_default();
-    let supported = all
-        .into_iter()
-        .filter(|(_, version, _)| api.contains(&version.as_str()));
-    let supported: Vec<_> = supported
-        .filter(|(file, _, _)| !file.starts_with("upstream."))
-        .collect();
-    if let Some((_, version, schema)) = supported.into_iter().last() {
-        return (version, schema);
-    }
+    let all = crd_versions(&files(&upstream::require().join(dir).join("crds")), kind);
+    let newest = all.into_iter().rfind(|(file, version, _)| {
+        api.contains(&version.as_str()) && !file.starts_with("upstream.")
+    });
+    let (_, version, schema) =
+        newest.unwrap_or_else(|| panic!("{kind}: no upstream CRD has a supported version"));
+    (version, schema)
+}
+
+/// Returns the version and JSON schema of a kind, from its spec file.
+fn spec_schema(kind: &str, spec_file: &str) -> (String, Value) {
+    let api = kind_of(kind).versions;
     let text =
         fs::read_to_string(root().join(format!("tests/spec/backup/{spec_file}.md"))).unwrap();
     let blocks = sections(&text).into_iter().flat_map(|it| it.blocks);
@@ -540,9 +532,8 @@ fn load_schema(dir: &str, kind: &str, spec_file: &str) -> (String, Value) {
 
 /// Checks on random databases of one kind that injection only adds fields, is idempotent, and
 /// restores fields that an update drops. Returns the number of databases that were patched.
-fn check_random_databases(dir: &str, kind: &str, spec_file: &str) -> usize {
+fn check_random_databases(kind: &str, version: &str, json_schema: &Value) -> usize {
     let (defaults, operators, world) = (defaults(), operators(), world());
-    let (version, json_schema) = load_schema(dir, kind, spec_file);
     let group = kind_of(kind).group;
     let wrapped = Schema::new(json_schema.clone());
     let context = InjectionContext {
@@ -559,7 +550,7 @@ fn check_random_databases(dir: &str, kind: &str, spec_file: &str) -> usize {
         let mut value = json!({});
         value["apiVersion"] = json!(format!("{group}/{version}"));
         value["kind"] = json!(kind);
-        generator.fill(&mut value, &json_schema);
+        generator.fill(&mut value, json_schema);
         let request = creation(object(value));
         let injection = inject_checked(&request, &defaults, &context);
         if case % 10 == 0 {
@@ -593,17 +584,28 @@ fn check_random_databases(dir: &str, kind: &str, spec_file: &str) -> usize {
             render(&restored)
         );
     }
+    assert!(
+        injected > 0 || kind == "MariaDB",
+        "{kind}: no database had backups injected"
+    );
     injected
 }
 
 #[test]
 fn injection_is_additive_idempotent_and_restored_on_update() {
-    for (dir, kind, spec_file) in OPERATORS {
-        let injected = check_random_databases(dir, kind, spec_file);
+    for (_, kind, spec_file) in OPERATORS {
+        let (version, schema) = spec_schema(kind, spec_file);
+        let injected = check_random_databases(kind, &version, &schema);
         println!("{kind}: injected backups into {injected} of {}", cases());
-        assert!(
-            injected > 0 || kind == "MariaDB",
-            "{kind}: no database had backups injected"
-        );
+    }
+}
+
+#[test]
+#[ignore = "needs upstream"]
+fn injection_under_upstream_crds_is_additive_idempotent_and_restored_on_update() {
+    for (dir, kind, _) in OPERATORS {
+        let (version, schema) = upstream_schema(dir, kind);
+        let injected = check_random_databases(kind, &version, &schema);
+        println!("{kind}: injected backups into {injected} of {}", cases());
     }
 }

@@ -1,5 +1,5 @@
-//! The CEL conformance suite, if it is available. Each case must either pass or be listed, with a
-//! reason, as a known difference.
+//! The CEL conformance suite. Each case must either pass or be listed, with a reason, as a known
+//! difference.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -9,6 +9,8 @@ use firebreak::cel::{
     CostBudget, Declaration, Environment, EvalResult, Instant, Map, MapKey, Scope, Value,
 };
 use serde_json::Value as Json;
+
+use crate::support::upstream;
 
 const STEPS: u64 = 1_000_000;
 
@@ -121,14 +123,9 @@ fn values_equal(a: &Value<'_>, b: &Value<'_>) -> bool {
     }
 }
 
-/// Loads the cases by name. Returns `None` if the suite is not available.
-#[expect(clippy::print_stdout, reason = "reports that the test was skipped")]
-fn cases() -> Option<BTreeMap<String, Json>> {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream/cel-spec");
-    if !dir.is_dir() {
-        println!("skipped: ../shared/upstream is not here");
-        return None;
-    }
+/// Loads the cases by name.
+fn cases() -> BTreeMap<String, Json> {
+    let dir = upstream::require().join("cel-spec");
     let mut cases = BTreeMap::new();
     let files = std::fs::read_dir(dir).unwrap();
     let mut files: Vec<PathBuf> = files.map(|file| file.unwrap().path()).collect();
@@ -149,7 +146,8 @@ fn cases() -> Option<BTreeMap<String, Json>> {
             cases.insert(unique, case.clone());
         }
     }
-    Some(cases)
+    assert!(!cases.is_empty(), "no conformance cases found");
+    cases
 }
 
 /// Returns the cases that are known to differ, each with its reason.
@@ -167,8 +165,9 @@ fn known_differences() -> Vec<(String, String)> {
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn cel_conformance_suite_passes() {
-    let Some(cases) = cases() else { return };
+    let cases = cases();
     let differences = known_differences();
     let is_listed = |name: &str| differences.iter().any(|(own, _)| own == name);
     let mut failed = Vec::new();

@@ -340,12 +340,11 @@ fn rules_see_conditions_nodes_and_both_sides_of_a_partition() {
 fn absent_is_null_and_unavailable_or_too_costly_is_an_error() {
     let node = Object::new(json!({"apiVersion": "v1", "kind": "Node"})).unwrap();
     let (request, world) = (request(&node), world());
-    let case = (&request, &world, NOW.parse().unwrap());
     let reason = "not a chaos object";
     let facts = RuleInputs::for_request(
-        case.0,
-        case.1,
-        case.2,
+        &request,
+        &world,
+        NOW.parse().unwrap(),
         Err(reason.to_owned()),
         Err(reason.to_owned()),
     );

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::shop::assert_output;
 use crate::support::source::root;
+use crate::support::upstream;
 
 const CLUSTER: &str = "\
 apiVersion: pxc.percona.com/v1
@@ -374,14 +375,10 @@ fn demo_shows_backup_injection() {
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn resource_of_each_kind_matches_its_crd_name() {
-    let upstream = root().join("../shared/upstream");
-    if !upstream.is_dir() {
-        println!("skipped: ../shared/upstream is not here");
-        return;
-    }
     let mut text = String::new();
-    for folder in fs::read_dir(&upstream).unwrap() {
+    for folder in fs::read_dir(upstream::require()).unwrap() {
         for file in fs::read_dir(folder.unwrap().path().join("crds"))
             .into_iter()
             .flatten()

@@ -250,7 +250,7 @@ fn readable_inputs_are_judged_despite_unreadable_ones() {
 }
 
 #[test]
-fn output_is_colored_only_on_a_terminal() {
+fn output_to_a_pipe_is_colored_only_if_forced() {
     let shop = shop();
     let arguments = ["check", "half.yaml", "world"];
     assert!(
@@ -268,6 +268,12 @@ fn output_is_colored_only_on_a_terminal() {
     };
     assert!(forced(&[("CLICOLOR_FORCE", "1")]));
     assert!(!forced(&[("NO_COLOR", "1")]));
+}
+
+#[test]
+#[ignore = "needs script"]
+fn output_to_a_terminal_is_colored_unless_disabled() {
+    let shop = shop();
     let command = format!("{} check half.yaml world", env!("CARGO_BIN_EXE_firebreak"));
     let script = |variables: &[(&str, &str)]| {
         let mut script = shop.command("script");
@@ -277,12 +283,12 @@ fn output_is_colored_only_on_a_terminal() {
         script
             .env_remove("NO_COLOR")
             .envs(variables.iter().copied());
-        script.stdin(Stdio::null()).output().ok()
+        script
+            .stdin(Stdio::null())
+            .output()
+            .expect("util-linux `script` should be installed")
     };
-    let (Some(plain), Some(colored)) = (script(&[("NO_COLOR", "1")]), script(&[])) else {
-        println!("skipped: no `script` to make a terminal with");
-        return;
-    };
+    let (plain, colored) = (script(&[("NO_COLOR", "1")]), script(&[]));
     let red = |output| CommandOutput::from(output).out.contains("\u{1b}[31m");
     assert!(red(colored), "output to a terminal must be colored");
     assert!(!red(plain), "NO_COLOR must disable color on a terminal");

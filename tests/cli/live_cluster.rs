@@ -111,8 +111,11 @@ async fn live_and_recorded_clusters_give_the_same_verdicts() {
 #[tokio::test(flavor = "multi_thread")]
 async fn snapshot_gives_the_same_verdicts_as_the_cluster() {
     let cluster = start_cluster(&example_world()).await;
-    let crd = ("litmuschaos.io/v1alpha1", "ChaosExperiment");
-    cluster.fake.serve(crd.0, crd.1, "chaosexperiments");
+    cluster.fake.serve(
+        "litmuschaos.io/v1alpha1",
+        "ChaosExperiment",
+        "chaosexperiments",
+    );
     let live = cluster.verdicts(&LIVE_ARGS);
     let output = cluster.run(&["snapshot", "-o", "world"]);
     assert_output(
@@ -264,8 +267,9 @@ async fn forbidden_list_is_reported_and_fails_closed() {
 #[tokio::test(flavor = "multi_thread")]
 async fn audit_fails_if_a_chaos_kind_cannot_be_listed() {
     let cluster = start_cluster(&ledger_objects()).await;
-    let chaos = ("chaos-mesh.org/v1alpha1", "PodChaos", "podchaos");
-    cluster.fake.serve(chaos.0, chaos.1, chaos.2);
+    cluster
+        .fake
+        .serve("chaos-mesh.org/v1alpha1", "PodChaos", "podchaos");
     forbid(&cluster.fake, "PodChaos", "podchaos");
     let expected = [
         "missing RBAC permission to list podchaos.chaos-mesh.org",

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use firebreak::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 
 use crate::readers::yaml::POD_CHAOS;
+use crate::support::upstream;
 
 fn read(inputs: &[&Path], stdin: &str) -> ManifestSet {
     let inputs: Vec<String> = inputs
@@ -236,12 +237,9 @@ fn explicitly_named_files_must_contain_only_objects() {
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn upstream_samples_parse_or_fail_for_known_reasons() {
-    let upstream = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
-    if !upstream.exists() {
-        println!("skipped: ../shared/upstream is not here");
-        return;
-    }
+    let upstream = upstream::require();
     let known = ["duplicate key", "expected deeper indentation than its key"];
     for folder in ["chaos-mesh", "litmus", "argo", "cloudnative-pg"] {
         let reading = read(&[&upstream.join(folder)], "");

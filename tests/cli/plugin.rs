@@ -52,20 +52,22 @@ fn completions_cover_every_subcommand_in_every_shell() {
         for command in subcommands() {
             assert!(script.out.contains(&command), "{shell}: {command}");
         }
-        folder.add(shell, &script.out);
-        let parsed = folder.command(shell).args(["-n", shell]).output();
-        match parsed {
-            Ok(parsed) if ["bash", "fish", "zsh"].contains(&shell) => {
-                assert!(parsed.status.success(), "{shell}: {parsed:?}");
-            }
-            Ok(_) | Err(_) => println!("skipped: {shell} is not here, or cannot parse alone"),
-        }
     }
     assert_output(
         &folder.run(&["completions", "cmd"]),
         2,
         &["possible values: bash"],
     );
+}
+
+#[test]
+fn bash_completions_have_valid_syntax() {
+    let folder = TempDir::with(&[]);
+    let script = folder.run(&["completions", "bash"]);
+    assert_output(&script, 0, &["complete "]);
+    folder.add("completions", &script.out);
+    let parsed = folder.command("bash").args(["-n", "completions"]).output();
+    assert_output(&parsed.unwrap().into(), 0, &[]);
 }
 
 #[test]

@@ -189,11 +189,14 @@ impl TestCluster {
         self.command(arguments).output().unwrap().into()
     }
 
-    /// Returns a command that runs firebreak on a pseudo-terminal and prints all terminal output,
-    /// or `None` if util-linux `script` is not installed.
-    fn terminal_command(&self, args: &str) -> Option<Command> {
-        let version = Command::new("script").arg("--version").output().ok()?;
-        let is_util_linux = String::from_utf8_lossy(&version.stdout).contains("util-linux");
+    /// Returns a command that runs firebreak on a pseudo-terminal and prints all terminal output.
+    /// Panics if util-linux `script` is not installed.
+    fn terminal_command(&self, args: &str) -> Command {
+        let version = Command::new("script").arg("--version").output();
+        assert!(
+            version.is_ok_and(|it| String::from_utf8_lossy(&it.stdout).contains("util-linux")),
+            "util-linux `script` is not installed"
+        );
         let args = format!("'{}' {args}", env!("CARGO_BIN_EXE_firebreak"));
         let mut command = self.folder.command("script");
         command
@@ -205,7 +208,7 @@ impl TestCluster {
         for setting in ["CLICOLOR", "CLICOLOR_FORCE", "NO_COLOR"] {
             command.env_remove(setting);
         }
-        is_util_linux.then_some(command)
+        command
     }
 
     fn spawn(&self, arguments: &[&str]) -> Child {
@@ -363,14 +366,12 @@ async fn wait_prints_timeline_and_outcome() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs script"]
 async fn wait_on_a_terminal_shows_progress_until_the_run_ends() {
     let cluster = TestCluster::start().await;
     let recovered = closed_status("Passed", "Recovered", "recovered in 6-9s");
     cluster.queue_statuses([preflight_status(), preflight_status(), recovered]);
-    let Some(mut terminal) = cluster.terminal_command("run pod-delete --wait") else {
-        println!("skipped: `script` of util-linux is not here");
-        return;
-    };
+    let mut terminal = cluster.terminal_command("run pod-delete --wait");
     let ended = CommandOutput::from(terminal.output().unwrap());
     assert_eq!(ended.code, Some(0), "{}", ended.describe());
     let (before, after) = ended
@@ -643,13 +644,11 @@ async fn watch_without_a_terminal_prints_a_line_per_change() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs script"]
 async fn watch_on_a_terminal_redraws_the_table() {
     let cluster = TestCluster::start().await;
     cluster.add_run("pod-delete-17", &preflight_status());
-    let Some(mut terminal) = cluster.terminal_command("status --watch") else {
-        println!("skipped: `script` of util-linux is not here");
-        return;
-    };
+    let mut terminal = cluster.terminal_command("status --watch");
     let mut child = terminal.stdout(Stdio::piped()).spawn().unwrap();
     let mut output = child.stdout.take().unwrap();
     let mut screen = String::new();

@@ -73,12 +73,12 @@ pub(crate) fn run_can_be_aborted_in_every_phase(runs: &RunFixture<'_>) {
     runs.tools.assert_none_denied();
 }
 
-fn abort_in_phase(runs: &RunFixture<'_>, (phase, make_spec, expected): Case) {
+fn abort_in_phase(runs: &RunFixture<'_>, (phase, make_spec, (outcome, reason)): Case) {
     let name = format!("ended-{}", phase.to_lowercase());
     runs.launch(&name, &make_spec(&name));
     runs.wait_phase(&name, &[phase]);
     runs.abort(&name);
-    let run = runs.assert_outcome(&name, expected.0, expected.1);
+    let run = runs.assert_outcome(&name, outcome, reason);
     let injected = ["Active", "Reverting", "Verifying"].contains(&phase);
     assert_eq!(
         injected,
@@ -101,6 +101,6 @@ fn abort_during_backup(runs: &RunFixture<'_>) {
     let run = runs.wait_phase(name, &["BackingUp"]);
     assert!(run["status"]["backup"].is_object(), "{run:#}");
     runs.abort(name);
-    runs.assert_outcome(name, SKIPPED.0, SKIPPED.1);
+    runs.assert_outcome(name, "Skipped", "UserAbort");
     runs.wait_cleaned_up(name);
 }

@@ -101,7 +101,8 @@ fn patch_policy(cluster: &TestCluster, namespace: &str, healthy: usize) {
 fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
     let scopes = ["Namespaced", "Cluster"];
     let kinds = dialect.kinds.into_iter().zip(scopes);
-    cluster.apply_all(kinds.map(|(kind, scope)| report_crd(dialect, kind.0, kind.1, scope)));
+    cluster
+        .apply_all(kinds.map(|((kind, plural), scope)| report_crd(dialect, kind, plural, scope)));
     // Reservations of deleted objects are released after a short delay, and count until then.
     let create = |object: &Value| {
         until("the object is admitted", || {

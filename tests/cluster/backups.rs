@@ -23,6 +23,7 @@ use crate::backup_dependencies::{
 };
 use crate::harness::balancer::Mode;
 use crate::harness::{TestCluster, api_request, until};
+use crate::upstream;
 
 /// For each operator: its kind, its directories in the upstream files, and optionally an older CRD
 /// to test with.
@@ -54,11 +55,6 @@ const OPERATORS: [(&str, &[&str], Option<&str>); 10] = [
     ("InnoDBCluster", &["mysql-operator"], None),
     ("MariaDB", &["mariadb-operator"], None),
 ];
-
-fn upstream_dir() -> Option<PathBuf> {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
-    dir.is_dir().then_some(dir)
-}
 
 /// Reads the databases of a kind from a directory of samples, and gives each a unique name.
 fn samples(dir: &Path, kind: DatabaseKind) -> Vec<Object> {
@@ -320,10 +316,7 @@ fn without_empty_maps(value: Value) -> Value {
 }
 
 pub(crate) fn injection_is_stored_and_idempotent_for_every_sample(cluster: &TestCluster) {
-    let Some(upstream) = upstream_dir() else {
-        println!("skipped: ../shared/upstream is not here");
-        return;
-    };
+    let upstream = upstream::require();
     let fixture = BackupFixture::start(cluster);
     let injector = LocalInjector::new(cluster);
     let mut table = String::from(

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::harness::crds::{FAMILIES, upstream_crd_dirs};
 use crate::harness::{TestCluster, until};
 use crate::playground::example_world;
+use crate::upstream;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use serde_json::Value;
 
@@ -117,16 +118,14 @@ fn pod_readiness(objects: &[Value]) -> BTreeMap<String, bool> {
 }
 
 pub(crate) fn stub_crds_match_the_upstream_crds(_: &TestCluster) {
+    let upstream = upstream::require();
     let mut real = BTreeMap::new();
     let paths: Vec<String> = upstream_crd_dirs()
         .iter()
         .map(|it| it.display().to_string())
         .collect();
+    assert!(!paths.is_empty(), "no CRDs in {}", upstream.display());
     let reading = ManifestReader::default().read(&paths, &mut std::io::empty());
-    if paths.is_empty() {
-        println!("skipped: ../shared/upstream is not here");
-        return;
-    }
     for crd in reading.manifests {
         let spec = crd.object.value()["spec"].clone();
         let name = crd.object.reference().name.clone();

@@ -13,7 +13,8 @@
 //! - `schedules` runs experiments every minute while leaders are killed.
 //!
 //! Building the control plane requires Go. Without Go the tests are ignored, or fail if `CI` is
-//! set.
+//! set. Tests that need upstream data are ignored if its directory is missing, or fail if
+//! `FIREBREAK_UPSTREAM` is set.
 
 #![allow(
     clippy::unwrap_used,
@@ -72,6 +73,8 @@ mod staleness;
 mod startup;
 mod storage;
 mod upgrade;
+#[path = "../support/upstream.rs"]
+mod upstream;
 mod end_to_end;
 
 use std::process::ExitCode;
@@ -154,6 +157,12 @@ const CONCURRENT_TESTS: &[ConcurrentTest] = tests! {
     tool_failures: run_outcome_follows_the_pods_whatever_the_tool_reports, stuck_revert_is_reported_and_stays_reserved;
 };
 
+/// Tests that need upstream data. Each is also listed in [`TESTS`].
+const UPSTREAM_TESTS: &[Test] = tests! {
+    basics: stub_crds_match_the_upstream_crds;
+    backups: injection_is_stored_and_idempotent_for_every_sample;
+};
+
 /// Commands that use a cluster but are not tests.
 const COMMANDS: &[Test] = &[
     ("playground", playground::run),
@@ -228,7 +237,7 @@ fn trial(
     test: impl FnOnce(&'static TestCluster) + Send + 'static,
 ) -> Trial {
     let required = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
-    let ignored = missing.is_some() && !required;
+    let ignored = (missing.is_some() && !required) || is_ignored_for_upstream(name);
     let run = move || match missing {
         None => {
             test(*support::pool::take());
@@ -237,6 +246,14 @@ fn trial(
         Some(missing) => Err(missing.into()),
     };
     Trial::test(name, run).with_ignored_flag(ignored)
+}
+
+/// Whether a test needs upstream data that is missing, and that `FIREBREAK_UPSTREAM` does not
+/// require.
+fn is_ignored_for_upstream(name: &str) -> bool {
+    UPSTREAM_TESTS.iter().any(|(test, _)| *test == name)
+        && upstream::configured().is_none()
+        && !upstream::dir().is_dir()
 }
 
 /// Whether a test matches the filters on the command line.

@@ -35,12 +35,11 @@ fn scale_state(cluster: &TestCluster, plural: &str, name: &str) -> (Value, Value
 }
 
 /// Checks that a run removes exactly the pinned pods, and restores them afterwards.
-fn check_scale_down(runs: &RunFixture<'_>, workload: (&str, &str), expected: (&str, &str)) {
-    let name = workload.1;
+fn check_scale_down(runs: &RunFixture<'_>, plural: &str, name: &str, expected: (&str, &str)) {
     let run = runs.wait_phase(name, &["Active"]);
     let uid = &run["metadata"]["uid"];
     assert_eq!(
-        scale_state(runs.cluster(), workload.0, workload.1),
+        scale_state(runs.cluster(), plural, name),
         (json!(PODS - 1), uid.clone()),
         "{name}"
     );
@@ -58,9 +57,10 @@ fn check_scale_down(runs: &RunFixture<'_>, workload: (&str, &str), expected: (&s
     if expected == ABORTED {
         runs.abort(name);
     }
-    runs.assert_outcome(name, expected.0, expected.1);
+    let (outcome, reason) = expected;
+    runs.assert_outcome(name, outcome, reason);
     assert_eq!(
-        scale_state(runs.cluster(), workload.0, workload.1),
+        scale_state(runs.cluster(), plural, name),
         (json!(PODS), Value::Null),
         "{name}"
     );
@@ -72,7 +72,7 @@ fn check_scale_down(runs: &RunFixture<'_>, workload: (&str, &str), expected: (&s
 pub(crate) fn scale_fault_removes_pinned_pods_and_restores_them(runs: &RunFixture<'_>) {
     let set = |name: &'static str, duration: &str, expected: (&'static str, &'static str)| {
         runs.launch(name, &scale_down_spec(duration));
-        move || check_scale_down(runs, ("statefulsets", name), expected)
+        move || check_scale_down(runs, "statefulsets", name, expected)
     };
     let deployment = || {
         let name = "scaled-deployment";
@@ -91,7 +91,7 @@ pub(crate) fn scale_fault_removes_pinned_pods_and_restores_them(runs: &RunFixtur
         runs.cluster()
             .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
         runs.create_run(GUARDED_NAMESPACE, name, name);
-        check_scale_down(runs, ("deployments", name), PASSED);
+        check_scale_down(runs, "deployments", name, PASSED);
         let delete = [
             "delete",
             "deployment",
@@ -178,7 +178,7 @@ pub(crate) fn stress_pod_runs_on_the_pinned_node_and_is_removed(cluster: &TestCl
         stress["limits"]
     );
     runs.abort(name);
-    runs.assert_outcome(name, ABORTED.0, ABORTED.1);
+    runs.assert_outcome(name, "Aborted", "UserAbort");
     runs.wait_cleaned_up(name);
     assert!(stress_pod().is_err());
     cluster.wait_pods_ready(GUARDED_NAMESPACE, name, PODS);

@@ -67,9 +67,9 @@ pub(crate) fn run_outcome_follows_the_pods_whatever_the_tool_reports(runs: &RunF
     for (name, template, behaviour, _) in CASES {
         runs.launch(name, &template_spec(template, name, behaviour));
     }
-    for (name, _, behaviour, expected) in CASES {
+    for (name, _, behaviour, (outcome, reason)) in CASES {
         let before = runs.wait_phase(name, &["Injecting"]);
-        let run = runs.assert_outcome(name, expected.0, expected.1);
+        let run = runs.assert_outcome(name, outcome, reason);
         let hit = &run["status"]["watch"]["hit"];
         let pinned = &before["status"]["pinned"];
         assert_eq!(pinned.as_array().map(Vec::len), Some(1), "{name}: {pinned}");

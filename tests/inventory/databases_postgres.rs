@@ -128,12 +128,12 @@ fn members(labels: &Value, role: &str, leader: &str, serving: [bool; 3]) -> Vec<
 fn primary_is_unknown_if_leader_is_unready_and_a_replica_is_ready() {
     let spilo = json!({"application": "spilo", "cluster-name": "c"});
     let cnpg = json!({"cnpg.io/cluster": "c", "cnpg.io/podRole": "instance"});
-    for (labels, role, name) in [
+    for (labels, (role_label, primary), name) in [
         (spilo, ("spilo-role", "master"), "postgresql db/c"),
         (cnpg, ("cnpg.io/instanceRole", "primary"), "Cluster db/c"),
     ] {
         let is_known = |serving| {
-            let inventory = recorded(&to_objects(members(&labels, role.0, role.1, serving)));
+            let inventory = recorded(&to_objects(members(&labels, role_label, primary, serving)));
             matches!(database(&inventory, name).writer, Writer::Known(_))
         };
         assert!(is_known([true, true, false]), "{name}");

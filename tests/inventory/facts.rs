@@ -2,7 +2,6 @@
 //! from a recording.
 
 use std::fs;
-use std::path::Path;
 
 use fastrand::Rng;
 use firebreak::cli::examples;
@@ -21,7 +20,7 @@ use firebreak::request::{Operation, Request};
 use firebreak::webhook::review;
 use serde_json::{Value, json};
 
-use crate::support::source::root;
+use crate::support::upstream;
 
 fn object(value: Value) -> Object {
     Object::new(value).unwrap()
@@ -32,28 +31,29 @@ pub(crate) fn example_world() -> Vec<Object> {
     manifests.map(|manifest| manifest.object).collect()
 }
 
-/// Returns the recorded worlds.
-#[expect(clippy::print_stdout, reason = "a test that did not run says so")]
+fn parse_list(text: &str) -> Vec<Object> {
+    let list: Value = serde_json::from_str(text).unwrap();
+    let items = list["items"].as_array().unwrap().iter();
+    items.map(|item| object(item.clone())).collect()
+}
+
+/// Returns the recorded worlds in the repository.
 fn worlds() -> Vec<Vec<Object>> {
-    let parse_list = |text: &str| -> Vec<Object> {
-        let list: Value = serde_json::from_str(text).unwrap();
-        let items = list["items"].as_array().unwrap().iter();
-        items.map(|item| object(item.clone())).collect()
-    };
-    let mut worlds = vec![
+    vec![
         example_world(),
         parse_list(include_str!("../data/worlds/pxc-cluster1.json")),
-    ];
-    let upstream = Path::new(root()).join("../shared/upstream/worlds");
-    match fs::read_dir(upstream) {
-        Err(_) => println!("skipped: ../shared/upstream is not here"),
-        Ok(files) => {
-            let texts = files.map(|file| file.unwrap().path());
-            let texts = texts.filter(|it| it.extension() == Some("json".as_ref()));
-            worlds.extend(texts.map(|it| parse_list(&fs::read_to_string(it).unwrap())));
-        }
-    }
-    worlds
+    ]
+}
+
+/// Returns the recorded worlds in the upstream data.
+fn upstream_worlds() -> Vec<Vec<Object>> {
+    let files = fs::read_dir(upstream::require().join("worlds")).unwrap();
+    let mut paths: Vec<_> = files.map(|file| file.unwrap().path()).collect();
+    paths.retain(|it| it.extension() == Some("json".as_ref()));
+    paths.sort();
+    assert!(!paths.is_empty(), "no upstream worlds found");
+    let texts = paths.iter().map(|it| fs::read_to_string(it).unwrap());
+    texts.map(|text| parse_list(&text)).collect()
 }
 
 pub(crate) fn policies() -> PolicySet {
@@ -127,10 +127,20 @@ fn noisy(object: &Object) -> Object {
 
 #[test]
 fn dropped_fields_do_not_affect_inventory_or_verdicts() {
+    check_dropped_fields(&worlds());
+}
+
+#[test]
+#[ignore = "needs upstream"]
+fn dropped_fields_do_not_affect_inventory_or_verdicts_in_upstream_worlds() {
+    check_dropped_fields(&upstream_worlds());
+}
+
+fn check_dropped_fields(worlds: &[Vec<Object>]) {
     let (policies, requests) = (policies(), requests());
-    for world in worlds() {
+    for world in worlds {
         let noisy: Vec<Object> = world.iter().map(noisy).collect();
-        let (quiet, loud) = (watched_cluster(&world), watched_cluster(&noisy));
+        let (quiet, loud) = (watched_cluster(world), watched_cluster(&noisy));
         let (quiet, loud) = (quiet.inventory(), loud.inventory());
         assert!(quiet.pods().eq(loud.pods()));
         assert!(quiet.nodes().eq(loud.nodes()));
@@ -150,9 +160,19 @@ fn dropped_fields_do_not_affect_inventory_or_verdicts() {
 
 #[test]
 fn watched_and_recorded_inventories_are_equal() {
+    check_watched_equals_recorded(&worlds());
+}
+
+#[test]
+#[ignore = "needs upstream"]
+fn watched_and_recorded_inventories_are_equal_in_upstream_worlds() {
+    check_watched_equals_recorded(&upstream_worlds());
+}
+
+fn check_watched_equals_recorded(worlds: &[Vec<Object>]) {
     let mut rng = Rng::with_seed(7);
-    for world in worlds() {
-        let expected = recorded(&world);
+    for world in worlds {
+        let expected = recorded(world);
         let mut shuffled = world.clone();
         rng.shuffle(&mut shuffled);
         let mut cluster = watched_cluster(&shuffled);
@@ -176,7 +196,17 @@ fn watched_and_recorded_inventories_are_equal() {
 
 #[test]
 fn trimmed_objects_give_the_same_inventory_and_round_trip() {
-    for world in worlds() {
+    check_trimmed_objects(&worlds());
+}
+
+#[test]
+#[ignore = "needs upstream"]
+fn trimmed_objects_give_the_same_inventory_and_round_trip_in_upstream_worlds() {
+    check_trimmed_objects(&upstream_worlds());
+}
+
+fn check_trimmed_objects(worlds: &[Vec<Object>]) {
+    for world in worlds {
         let noisy: Vec<Object> = world.iter().map(noisy).collect();
         let excerpts: Vec<Object> = noisy.iter().filter_map(trim_for_recording).collect();
         assert_same(&recorded(&excerpts), &recorded(&noisy));
@@ -281,8 +311,18 @@ fn ambiguous_strings_round_trip_through_yaml() {
 
 #[test]
 fn relist_replaces_cached_objects_of_its_kind() {
-    for world in worlds() {
-        let expected = recorded(&world);
+    check_relist(&worlds());
+}
+
+#[test]
+#[ignore = "needs upstream"]
+fn relist_replaces_cached_objects_of_its_kind_in_upstream_worlds() {
+    check_relist(&upstream_worlds());
+}
+
+fn check_relist(worlds: &[Vec<Object>]) {
+    for world in worlds {
+        let expected = recorded(world);
         let mut cluster = ClusterCache::default();
         let mut kinds: Vec<(&str, &str)> = world
             .iter()
@@ -501,7 +541,17 @@ fn dropped_annotation_matches_any_selector_value() {
 /// The judge relies on this to ignore live chaos in other namespaces.
 #[test]
 fn pods_of_a_group_or_pdb_are_in_its_namespace() {
-    for inventory in worlds().iter().map(|objects| recorded(objects)) {
+    check_pod_namespaces(&worlds());
+}
+
+#[test]
+#[ignore = "needs upstream"]
+fn pods_of_a_group_or_pdb_are_in_its_namespace_in_upstream_worlds() {
+    check_pod_namespaces(&upstream_worlds());
+}
+
+fn check_pod_namespaces(worlds: &[Vec<Object>]) {
+    for inventory in worlds.iter().map(|objects| recorded(objects)) {
         let all_in = |namespace: &str, pods: &[firebreak::inventory::PodId]| {
             pods.iter()
                 .all(|pod| inventory.pod(*pod).namespace == namespace)

@@ -1,11 +1,13 @@
-//! Upstream samples of database operators, if they are available. Each sample must produce the
-//! expected databases, with their members, size and quorum.
+//! Upstream samples of database operators. Each sample must produce the expected databases, with
+//! their members, size and quorum.
 
 use std::path::{Path, PathBuf};
 
 use firebreak::inventory::{Group, Inventory, Origin};
 use firebreak::object::Object;
 use firebreak::yaml;
+
+use crate::support::upstream;
 
 /// Expectations for one operator: its directory, its database kinds, and one line per database.
 type Operator = (
@@ -186,19 +188,13 @@ const OPERATORS: &[Operator] = &[
     ),
 ];
 
-/// Lists the sample files of an operator, or returns `None` if they are not available.
-#[expect(clippy::print_stdout, reason = "a test that did not run says so")]
-fn samples(operator: &str) -> Option<Vec<PathBuf>> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
-    let directory = root.join(operator).join("samples");
-    if !directory.is_dir() {
-        println!("skipped: ../shared/upstream is not here");
-        return None;
-    }
+/// Lists the sample files of an operator.
+fn samples(operator: &str) -> Vec<PathBuf> {
+    let directory = upstream::require().join(operator).join("samples");
     let entries = std::fs::read_dir(&directory).unwrap();
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
     files.sort();
-    Some(files)
+    files
 }
 
 /// Manifests that fail to parse, with the expected error.
@@ -251,11 +247,10 @@ fn line(group: &Group) -> Option<String> {
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn operator_samples_produce_the_expected_databases() {
     for (operator, kinds, expected) in OPERATORS {
-        let Some(files) = samples(operator) else {
-            return;
-        };
+        let files = samples(operator);
         let found = files.iter().flat_map(|file| databases(file, kinds));
         let found: Vec<String> = found.collect();
         assert_eq!(found, *expected, "{operator}\n{}", found.join("\n"));

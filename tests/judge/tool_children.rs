@@ -30,8 +30,8 @@ fn world(chaos: &[Object]) -> Inventory {
 }
 
 /// Judges a create request at 10:00 under a policy with these limits.
-fn judge_with_limits(world: &Inventory, limits: &Value, new: (User, Object)) -> Verdict {
-    judge_with(&[policy(limits)], world, new.0, new.1)
+fn judge_with_limits(world: &Inventory, limits: &Value, (user, object): (User, Object)) -> Verdict {
+    judge_with(&[policy(limits)], world, user, object)
 }
 
 fn policy(limits: &Value) -> Object {

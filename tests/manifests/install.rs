@@ -496,14 +496,12 @@ fn repository_contains_no_private_key() {
 }
 
 #[test]
+#[ignore = "needs openssl"]
 fn self_signed_certificate_is_valid_only_for_the_service() {
     let dir = std::path::Path::new(env!("CARGO_TARGET_TMPDIR"));
 
     let run = |program: &str, arguments: &[&str]| Command::new(program).args(arguments).output();
-    if run("openssl", &["version"]).is_err() {
-        println!("skipped: openssl is not here");
-        return;
-    }
+    run("openssl", &["version"]).expect("openssl should be installed");
     let dir = dir.join("throwaway");
     let path = |name: &str| dir.join(name).to_string_lossy().into_owned();
     let script = root()

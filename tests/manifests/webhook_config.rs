@@ -18,6 +18,7 @@ use firebreak::{backup, fault, yaml};
 use serde_json::{Value, json};
 
 use crate::support::source::{root, source};
+use crate::support::upstream;
 
 /// The generated files.
 const GENERATED: &[(&str, ManifestPart)] = &[
@@ -161,12 +162,9 @@ fn resource_table_has_one_row_per_kind() {
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn resource_plurals_and_scopes_match_upstream_crds() {
-    let dir = root().join("../shared/upstream");
-    if !dir.is_dir() {
-        println!("skipped: ../shared/upstream is not here");
-        return;
-    }
+    let dir = upstream::require();
     let mut checked = 0;
     for value in find_crds(&dir) {
         let spec = &value["spec"];

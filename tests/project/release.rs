@@ -63,13 +63,6 @@ fn run_release_script(folder: &Path, arguments: &[&str], trial: bool) -> Command
     command.output().expect("bash").into()
 }
 
-/// Returns a tool that the scripts need and that is not installed.
-fn missing_tool() -> Option<&'static str> {
-    let is_installed = |binary: &str| Command::new(binary).arg("--version").output().is_ok();
-    let mut needed = ["bash", "python3", "sha256sum"].into_iter();
-    needed.find(|it| !is_installed(it))
-}
-
 /// Runs a trial release, and returns its files and the output of the script.
 fn trial_release(folder: &TempDir) -> (BTreeMap<String, Vec<u8>>, CommandOutput) {
     let out = folder.path().join("out");
@@ -85,16 +78,12 @@ fn trial_release(folder: &TempDir) -> (BTreeMap<String, Vec<u8>>, CommandOutput)
 }
 
 #[test]
+#[ignore = "needs python3"]
 fn release_has_all_files_with_correct_checksums() {
-    if let Some(missing) = missing_tool() {
-        println!("skipped: there is no {missing}");
-        return;
-    }
     let folder = TempDir::with(&[]);
-    let (files, ended) = trial_release(&folder);
+    let (files, _) = trial_release(&folder);
     let binary = format!("firebreak-{VERSION}-linux-{ARCH}");
-    let chart = format!("firebreak-{VERSION}.tgz");
-    let mut expected = BTreeSet::from([
+    let expected = BTreeSet::from([
         "CHANGES.md".to_owned(),
         "SHA256SUMS".to_owned(),
         "install.yaml".to_owned(),
@@ -102,12 +91,10 @@ fn release_has_all_files_with_correct_checksums() {
         format!("{binary}.cdx.json"),
         binary.clone(),
     ]);
-    if ended.err.contains("skipped: the chart") {
-        println!("skipped: there is no Helm to look the chart over with");
-    } else {
-        expected.insert(chart.clone());
-    }
-    assert_eq!(files.keys().cloned().collect::<BTreeSet<_>>(), expected);
+    // The chart is only packaged if Helm is available, and has its own test.
+    let chart = chart_package();
+    let names = files.keys().filter(|name| **name != chart);
+    assert_eq!(names.cloned().collect::<BTreeSet<_>>(), expected);
     let out = folder.path().join("out");
     let mut check = Command::new("sha256sum");
     check
@@ -115,7 +102,7 @@ fn release_has_all_files_with_correct_checksums() {
         .current_dir(&out);
     let checked = CommandOutput::from(check.output().unwrap());
     assert_eq!(checked.code, Some(0), "{}", checked.describe());
-    assert_eq!(checked.out.lines().count(), expected.len() - 1);
+    assert_eq!(checked.out.lines().count(), files.len() - 1);
     assert_eq!(
         files["install.yaml"],
         source("manifests/install.yaml").text.into_bytes()
@@ -125,9 +112,21 @@ fn release_has_all_files_with_correct_checksums() {
         &serde_json::from_slice(&files[&format!("{binary}.cdx.json")]).unwrap(),
         &files[&binary],
     );
-    if expected.contains(&chart) {
-        assert_package_matches_chart(&out.join(chart));
-    }
+}
+
+#[test]
+#[ignore = "needs helm python3"]
+fn release_has_a_package_of_the_chart() {
+    let folder = TempDir::with(&[]);
+    let (files, ended) = trial_release(&folder);
+    let chart = chart_package();
+    assert!(files.contains_key(&chart), "{}", ended.describe());
+    assert_package_matches_chart(&folder.path().join("out").join(chart));
+}
+
+/// Returns the file name of the packaged chart.
+fn chart_package() -> String {
+    format!("firebreak-{VERSION}.tgz")
 }
 
 /// Asserts that the SBOM is valid and lists every crate in the binary. Crates are detected by the
@@ -185,10 +184,6 @@ fn assert_package_matches_chart(package: &Path) {
 
 #[test]
 fn unreleasable_tree_is_rejected_before_building() {
-    if let Some(missing) = missing_tool() {
-        println!("skipped: there is no {missing}");
-        return;
-    }
     let folder = TempDir::with(&[
         ("release/files", &source("release/files").text),
         (

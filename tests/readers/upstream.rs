@@ -1,5 +1,4 @@
-//! The chaos tools' own manifests, if they are available. Each must be readable, unless the tool
-//! itself would reject it.
+//! The chaos tools' own manifests. Each must be readable, unless the tool itself would reject it.
 
 use std::path::{Path, PathBuf};
 
@@ -7,23 +6,25 @@ use firebreak::fault::{self, Lifetime, ReferencedObjects};
 use firebreak::object::Object;
 use firebreak::yaml;
 
+use crate::support::upstream;
+
 /// A document that is expected to be unreadable: part of its path, and the reason.
 type ExpectedError = (&'static str, &'static str);
 
-/// Loads the manifests of `tool`. Returns `None` if they are not available.
-#[expect(clippy::print_stdout, reason = "reports that the test was skipped")]
-fn manifests(tool: &str) -> Option<Vec<(PathBuf, Object)>> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
-    let directory = root.join(tool);
-    if !directory.is_dir() {
-        println!("skipped: ../shared/upstream is not here");
-        return None;
-    }
+/// Loads the manifests of `tool`. Panics if there are none.
+fn manifests(tool: &str) -> Vec<(PathBuf, Object)> {
+    let directory = upstream::require().join(tool);
     let files = files(&directory).into_iter().filter(|path| {
         let extension = path.extension().and_then(|extension| extension.to_str());
         matches!(extension, Some("yaml" | "yml" | "json"))
     });
-    Some(files.flat_map(|path| objects(&path)).collect())
+    let manifests: Vec<_> = files.flat_map(|path| objects(&path)).collect();
+    assert!(
+        !manifests.is_empty(),
+        "no manifests in {}",
+        directory.display()
+    );
+    manifests
 }
 
 fn files(directory: &Path) -> Vec<PathBuf> {
@@ -62,9 +63,9 @@ fn objects(path: &Path) -> Vec<(PathBuf, Object)> {
 }
 
 /// Reads every chaos object of a tool, and returns how many were read.
-fn read_all(tool: &str, expected_errors: &[ExpectedError]) -> Option<usize> {
+fn read_all(tool: &str, expected_errors: &[ExpectedError]) -> usize {
     let mut read = 0;
-    for (path, object) in manifests(tool)? {
+    for (path, object) in manifests(tool) {
         let path = path.display().to_string();
         let reason = expected_errors.iter().find(|(part, _)| path.contains(part));
         match (fault::read(&object, ReferencedObjects::NONE), reason) {
@@ -76,20 +77,21 @@ fn read_all(tool: &str, expected_errors: &[ExpectedError]) -> Option<usize> {
             }
         }
     }
-    Some(read)
+    read
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn every_chaos_mesh_example_is_read() {
-    if let Some(read) = read_all("chaos-mesh/examples", &[]) {
-        assert!(read >= 28, "{read}");
-    }
+    let read = read_all("chaos-mesh/examples", &[]);
+    assert!(read >= 28, "{read}");
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn tool_installation_manifests_are_not_chaos() {
-    let argo = manifests("argo").unwrap_or_default().into_iter();
-    for (path, object) in argo.chain(manifests("litmus/crds").unwrap_or_default()) {
+    let argo = manifests("argo").into_iter();
+    for (path, object) in argo.chain(manifests("litmus/crds")) {
         let read = fault::read(&object, ReferencedObjects::NONE);
         assert_eq!(read, Ok(None), "{}", path.display());
     }
@@ -105,16 +107,17 @@ const WITHOUT_TARGET: &[ExpectedError] = &[
 ];
 
 #[test]
+#[ignore = "needs upstream"]
 fn every_litmus_engine_is_read_or_lacks_a_target() {
-    if let Some(read) = read_all("litmus/engines", WITHOUT_TARGET) {
-        assert!(read >= 15, "{read}");
-    }
+    let read = read_all("litmus/engines", WITHOUT_TARGET);
+    assert!(read >= 15, "{read}");
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn every_litmus_engine_is_read_once_it_has_a_target() {
     let mut read = 0;
-    for (path, object) in manifests("litmus/engines").unwrap_or_default() {
+    for (path, object) in manifests("litmus/engines") {
         let mut value = object.value().clone();
         if let Some(spec) = value.pointer_mut("/spec") {
             spec["appinfo"] = serde_json::json!({
@@ -127,12 +130,13 @@ fn every_litmus_engine_is_read_once_it_has_a_target() {
         assert!(experiment.is_some(), "{}", path.display());
         read += 1;
     }
-    assert!(read == 0 || read > 30, "{read}");
+    assert!(read > 30, "{read}");
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn litmus_chaos_experiments_have_no_faults_and_are_accepted() {
-    for (path, object) in manifests("litmus/experiments").unwrap_or_default() {
+    for (path, object) in manifests("litmus/experiments") {
         let experiment = fault::read(&object, ReferencedObjects::NONE)
             .unwrap()
             .unwrap();
@@ -143,11 +147,12 @@ fn litmus_chaos_experiments_have_no_faults_and_are_accepted() {
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn every_litmus_engine_is_accepted_with_published_experiments() {
-    let experiments = manifests("litmus/experiments").unwrap_or_default();
+    let experiments = manifests("litmus/experiments");
     let experiments: Vec<Object> = experiments.into_iter().map(|(_, it)| it).collect();
     let referenced = ReferencedObjects::of(&experiments);
-    for (path, object) in manifests("litmus/engines").unwrap_or_default() {
+    for (path, object) in manifests("litmus/engines") {
         let path = path.display().to_string();
         let mut value = object.value().clone();
         value["metadata"]["namespace"] = "default".into();
@@ -242,10 +247,9 @@ fn duration_seconds(name: &str, referenced: &ReferencedObjects) -> Option<u64> {
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn default_durations_match_the_litmus_hub() {
-    let Some(experiments) = manifests("litmus/experiments") else {
-        return;
-    };
+    let experiments = manifests("litmus/experiments");
     let mut names: Vec<String> = Vec::new();
     for (_, chaos_experiment) in &experiments {
         let name = chaos_experiment.reference().name.as_str();

@@ -119,12 +119,11 @@ fn start_leader(api: &FakeApi, source: &Arc<FakeViewSource>, interval: &str) -> 
         flags: &BTreeMap::from([("audit", interval.to_owned())]),
     };
     let config = Config::read(&sources).unwrap();
-    let client_and_clock = (api.client(), clock(SignedDuration::ZERO));
     let injector = Arc::new(Injector::new(api.client(), &Accounts::default()));
     let auditor = Arc::new(Auditor::from_parts(
         &config,
-        client_and_clock.0,
-        client_and_clock.1,
+        api.client(),
+        clock(SignedDuration::ZERO),
         Arc::clone(source) as _,
         injector,
     ));

@@ -61,10 +61,9 @@ struct Replica {
 fn start_replica(api: &FakeApi, name: &str, minutes: i64, all: &LeaderCount) -> Replica {
     let (phase, phases) = watch::channel(ListenerPhase::Serving);
     let now = clock(SignedDuration::from_mins(minutes));
-    let client_and_namespace = (api.client(), "firebreak");
     let candidate = LeaderElector::for_lease(
-        client_and_namespace.0,
-        client_and_namespace.1,
+        api.client(),
+        "firebreak",
         "firebreak",
         name,
         LeaseConfig::default(),
@@ -161,10 +160,10 @@ async fn failed_leader_task_restarts_without_affecting_others() {
         Box::pin(std::future::pending::<()>())
     });
     let (_serving, phases) = watch::channel(ListenerPhase::Serving);
-    let (client_and_namespace, now) = ((api.client(), "firebreak"), clock(SignedDuration::ZERO));
+    let now = clock(SignedDuration::ZERO);
     let candidate = LeaderElector::for_lease(
-        client_and_namespace.0,
-        client_and_namespace.1,
+        api.client(),
+        "firebreak",
         "firebreak",
         "first",
         LeaseConfig::default(),

@@ -8,3 +8,4 @@ pub(crate) mod render;
 pub(crate) mod s3;
 pub(crate) mod shop;
 pub(crate) mod source;
+pub(crate) mod upstream;

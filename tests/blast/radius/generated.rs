@@ -1,11 +1,8 @@
 //! Objects generated from the chaos tools' own CRDs, covering every kind and every field at any
 //! depth, with valid and invalid values. Each object must get a deterministic verdict, and its
 //! blast radius must match brute force where that is feasible.
-//!
-//! If the CRDs are not available, the test prints a notice and is skipped.
 
 use std::fs;
-use std::path::Path;
 use std::sync::LazyLock;
 
 use fastrand::Rng;
@@ -26,6 +23,7 @@ use super::compare::BruteForce;
 use super::{EXPERIMENTS_PER_SCENARIO, check};
 use crate::readers::mangled::odd_values;
 use crate::support::source::source;
+use crate::support::upstream;
 
 /// A kind defined by a tool's CRD.
 struct Crd {
@@ -36,10 +34,10 @@ struct Crd {
 }
 
 static CRDS: LazyLock<Vec<Crd>> = LazyLock::new(|| {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
+    let root = upstream::require();
     let folders = ["chaos-mesh", "litmus", "argo"].map(|tool| root.join(tool).join("crds"));
-    let files = folders.iter().filter_map(|it| fs::read_dir(it).ok());
-    let mut files: Vec<_> = files.flatten().map(|it| it.unwrap().path()).collect();
+    let files = folders.iter().flat_map(|it| fs::read_dir(it).unwrap());
+    let mut files: Vec<_> = files.map(|it| it.unwrap().path()).collect();
     files.sort();
     let yaml = |path: &&std::path::PathBuf| path.extension().is_some_and(|it| it == "yaml");
     let texts = files.iter().filter(yaml).map(fs::read_to_string);
@@ -254,11 +252,9 @@ fn judge_twice(object: &Object, inventory: &Inventory, policies: &PolicySet) -> 
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn generated_objects_get_a_verdict_and_match_brute_force() {
-    if CRDS.is_empty() {
-        println!("skipped: ../shared/upstream is not here");
-        return;
-    }
+    assert!(!CRDS.is_empty(), "no upstream CRDs found");
     let policies =
         ManifestReader::default().read_text("strict", &source("policies/strict.yaml").text);
     let policies: Vec<Object> = policies.manifests.into_iter().map(|it| it.object).collect();

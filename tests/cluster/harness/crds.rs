@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use serde_json::{Value, json};
 
 use super::{TestCluster, lock, until};
+use crate::upstream;
 
 /// Kinds that share an API group and version.
 pub(crate) struct KindFamily {
@@ -109,8 +110,7 @@ const FIREBREAK_KINDS: KindFamily = KindFamily {
 
 /// Returns the directories with upstream CRDs, if any are available.
 pub(crate) fn upstream_crd_dirs() -> Vec<PathBuf> {
-    let upstream = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/upstream");
-    let entries = fs::read_dir(upstream).into_iter().flatten();
+    let entries = fs::read_dir(upstream::dir()).into_iter().flatten();
     let dirs = entries.map(|entry| {
         entry
             .expect("the directory entry should be readable")

@@ -431,12 +431,11 @@ fn gauge_samples() -> Vec<Sample> {
 }
 
 #[test]
+#[ignore = "needs prometheus"]
 fn dashboard_alert_and_doc_queries_succeed_in_prometheus() {
     let metrics = Arc::new(Metrics::default());
     let metrics_port = serve_metrics(&metrics);
-    let Some(mut prometheus) = Prometheus::start(metrics_port) else {
-        return;
-    };
+    let mut prometheus = Prometheus::start(metrics_port);
     record_process_metrics(&metrics);
     metrics.record(&zero_init::global_zeros());
     for (name, fault) in [("pod-kill", "PodKill"), ("delay", "NetworkDelay")] {
@@ -489,6 +488,7 @@ fn is_nan(series: &Value) -> bool {
 }
 
 #[test]
+#[ignore = "needs promtool"]
 fn promtool_accepts_the_metrics_exposition() {
     let metrics = Metrics::default();
     for (row, family) in FAMILIES.iter().zip(Family::ALL) {

@@ -1,8 +1,7 @@
 //! Checks the alerts, their runbooks and the dashboard against each other, and against the exported
 //! metrics in a real Prometheus.
 //!
-//! The tests use the system's `promtool` and `prometheus`. If those are not installed, the tests
-//! print that they were skipped, or fail if `CI` is set.
+//! The tests use the system's `promtool` and `prometheus`.
 
 mod dashboard;
 mod prometheus;
@@ -15,20 +14,12 @@ use serde_json::Value;
 
 use crate::support::source::source;
 
-/// Finds a binary of Debian's `prometheus` package. If it is not installed, prints a notice and
-/// returns `None`.
-#[expect(clippy::print_stdout, reason = "a skipped test prints a notice")]
-fn find_binary(name: &str) -> Option<PathBuf> {
+/// Finds a binary of Debian's `prometheus` package in `PATH`. Panics if it is not installed.
+fn find_binary(name: &str) -> PathBuf {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let mut candidates = std::env::split_paths(&path).map(|dir| dir.join(name));
     let found = candidates.find(|it| it.is_file());
-    if found.is_none() {
-        let message = format!("skipped: {name} is not installed (apt-get install prometheus)");
-        let required = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
-        assert!(!required, "{message}");
-        println!("{message}");
-    }
-    found
+    found.unwrap_or_else(|| panic!("{name} is not installed (apt-get install prometheus)"))
 }
 
 /// Returns the only YAML document of a file in the repository.

@@ -28,10 +28,10 @@ pub(super) struct Prometheus {
 }
 
 impl Prometheus {
-    /// Starts Prometheus with the script that developers use, scraping `metrics_port`. Returns
-    /// `None` if it is not installed.
-    pub(super) fn start(metrics_port: u16) -> Option<Self> {
-        find_binary("prometheus")?;
+    /// Starts Prometheus with the script that developers use, scraping `metrics_port`. Panics if
+    /// it is not installed.
+    pub(super) fn start(metrics_port: u16) -> Self {
+        find_binary("prometheus");
         let [port] = ports::free();
         let child = Command::new(root().join("tests/manifests/monitoring/prometheus"))
             .arg(metrics_port.to_string())
@@ -41,7 +41,7 @@ impl Prometheus {
             .stdout(Stdio::null())
             .spawn()
             .unwrap();
-        Some(Self { child, port })
+        Self { child, port }
     }
 
     /// Runs an instant query.

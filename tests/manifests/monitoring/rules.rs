@@ -18,7 +18,12 @@ const RULE_TESTS: &str = "tests/manifests/monitoring/rules.test.yaml";
 const RUNBOOK_DIR: &str = "docs/runbook/";
 
 /// Required headings of every runbook.
-const HEADINGS: [&str; 4] = ["## Meaning", "## Diagnosis", "## Mitigation", "## Harmless when"];
+const HEADINGS: [&str; 4] = [
+    "## Meaning",
+    "## Diagnosis",
+    "## Mitigation",
+    "## Harmless when",
+];
 
 fn alerts() -> BTreeSet<String> {
     let rules = rules_of(RULES);
@@ -146,10 +151,7 @@ fn firebreak_commands_in_runbooks_are_valid() {
 
 /// Runs `promtool` and asserts that it succeeds.
 pub(super) fn promtool(arguments: &[&str], input: &str) {
-    let Some(promtool) = find_binary("promtool") else {
-        return;
-    };
-    let mut child = Command::new(promtool)
+    let mut child = Command::new(find_binary("promtool"))
         .args(arguments)
         .current_dir(root())
         .stdin(Stdio::piped())
@@ -170,11 +172,13 @@ pub(super) fn promtool(arguments: &[&str], input: &str) {
 }
 
 #[test]
+#[ignore = "needs promtool"]
 fn promtool_accepts_the_rules() {
     promtool(&["check", "rules", "--lint=all", RULES, FORMER_NAMES], "");
 }
 
 #[test]
+#[ignore = "needs promtool"]
 fn alert_unit_tests_pass() {
     promtool(&["test", "rules", RULE_TESTS], "");
 }

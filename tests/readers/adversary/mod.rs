@@ -20,15 +20,12 @@ use serde_json::{Value, json};
 
 use crate::blast::worst_case::{cases, seeds};
 use crate::inventory::facts::policies;
-use crate::support::source::root;
+use crate::support::upstream;
 use generator::Kind;
 use literal::{Pod, SSD_NODE, select};
 
-/// Directories with the tools' CRDs.
-const CRD_DIRS: [&str; 2] = [
-    "../shared/upstream/chaos-mesh/crds",
-    "../shared/upstream/litmus/crds",
-];
+/// Directories of the upstream data with the tools' CRDs.
+const CRD_DIRS: [&str; 2] = ["chaos-mesh/crds", "litmus/crds"];
 /// Name suffixes of the kinds that can inject faults.
 const ACTIVE_KIND_SUFFIXES: [&str; 5] = ["Chaos", "Schedule", "Workflow", "WorkflowNode", "Engine"];
 
@@ -92,15 +89,11 @@ fn world() -> Inventory {
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
-/// Loads the kinds that can inject faults. Returns none if the CRDs are not available.
-#[expect(clippy::print_stdout, reason = "reports that the test was skipped")]
+/// Loads the kinds that can inject faults.
 fn kinds() -> Vec<Kind> {
     let mut kinds = Vec::new();
     for dir in CRD_DIRS {
-        let Ok(files) = root().join(dir).read_dir() else {
-            println!("skipped: ../shared/upstream is not here");
-            return Vec::new();
-        };
+        let files = upstream::require().join(dir).read_dir().unwrap();
         let mut files: Vec<_> = files.map(|it| it.unwrap().path()).collect();
         files.retain(|it| it.extension().is_some_and(|it| it == "yaml"));
         files.sort();
@@ -189,11 +182,10 @@ fn timed(evaluate: impl Fn() -> Verdict) -> (Verdict, Duration) {
 }
 
 #[test]
+#[ignore = "needs upstream"]
 fn verdict_never_underestimates_generated_objects() {
     let (kinds, world, policies) = (kinds(), world(), policies());
-    if kinds.is_empty() {
-        return;
-    }
+    assert!(!kinds.is_empty(), "no upstream CRDs found");
     let (mut compared, mut hitting, mut slowest) = (0, 0, (Duration::ZERO, 0));
     let mut failures = BTreeMap::new();
     let cases = cases();
@@ -228,13 +220,13 @@ fn verdict_never_underestimates_generated_objects() {
                 .or_insert_with(describe);
         }
     }
+    let (slowest_time, slowest_seed) = slowest;
     println!(
-        "{cases} objects, {compared} selections compared, {hitting} of them may hit a pod, slowest verdict {:?} (seed {})",
-        slowest.0, slowest.1
+        "{cases} objects, {compared} selections compared, {hitting} of them may hit a pod, slowest verdict {slowest_time:?} (seed {slowest_seed})"
     );
     assert!(compared > cases / 10 && hitting >= compared / 100);
     assert!(
-        cfg!(debug_assertions) || slowest.0 <= MAX_VERDICT_TIME,
+        cfg!(debug_assertions) || slowest_time <= MAX_VERDICT_TIME,
         "{slowest:?}"
     );
     assert!(

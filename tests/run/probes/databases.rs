@@ -119,9 +119,7 @@ fn put_credentials(api: &FakeApi, password: &str, ca: &str) {
 /// Runs a write probe through these failures, in order: responses are dropped, the server crashes
 /// and restarts, another client duplicates a row, and an old snapshot is restored.
 async fn check_write_anomalies(engine: Engine, name: &str) {
-    let Some(mut server) = DatabaseServer::start(engine, name) else {
-        return;
-    };
+    let mut server = DatabaseServer::start(engine, name);
     let relay = Relay::start(server.port).await;
     let api = FakeApi::default();
     put_credentials(&api, PASSWORD, &server.ca);
@@ -211,9 +209,7 @@ async fn check_probe_cleanup(engine: Engine, server: &DatabaseServer, mut harnes
 
 /// Checks TLS verification and authentication, and that errors do not leak credentials.
 async fn check_tls_and_auth(engine: Engine, name: &str) {
-    let Some(server) = DatabaseServer::start(engine, name) else {
-        return;
-    };
+    let server = DatabaseServer::start(engine, name);
     let api = FakeApi::default();
     let harness =
         |change: Value| ProbeHarness::new(&api, &[sql_probe(engine, server.port, &change)]);
@@ -264,21 +260,25 @@ async fn check_tls_and_auth(engine: Engine, name: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs postgresql"]
 async fn postgresql_probe_distinguishes_lost_duplicate_and_late_rows() {
     check_write_anomalies(Engine::PostgreSQL, "pg-writes").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs mariadb"]
 async fn mariadb_probe_distinguishes_lost_duplicate_and_late_rows() {
     check_write_anomalies(Engine::MariaDB, "maria-writes").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs postgresql"]
 async fn postgresql_probe_honors_tls_mode_and_credentials() {
     check_tls_and_auth(Engine::PostgreSQL, "pg-tls").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs mariadb"]
 async fn mariadb_probe_honors_tls_mode_and_credentials() {
     check_tls_and_auth(Engine::MariaDB, "maria-tls").await;
 }

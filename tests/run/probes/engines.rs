@@ -46,15 +46,20 @@ struct Binaries {
 }
 
 impl Engine {
-    fn programs(self) -> Option<Binaries> {
+    fn programs(self) -> Binaries {
         let (install, serve) = match self {
             Self::PostgreSQL => ("initdb", "postgres"),
             Self::MariaDB => ("mariadb-install-db", "mariadbd"),
         };
-        Some(Binaries {
-            install: find_binary(install)?,
-            serve: find_binary(serve)?,
-        })
+        let package = self.package();
+        let find = |name: &str| {
+            find_binary(name)
+                .unwrap_or_else(|| panic!("{name} is not installed (apt-get install {package})"))
+        };
+        Binaries {
+            install: find(install),
+            serve: find(serve),
+        }
     }
 
     fn package(self) -> &'static str {
@@ -78,22 +83,10 @@ fn find_binary(name: &str) -> Option<PathBuf> {
 }
 
 impl DatabaseServer {
-    /// Starts a server with an empty database (`shop` on MariaDB). If the binaries are not
-    /// installed, prints a notice and returns `None`, or fails if `CI` is set.
-    #[expect(
-        clippy::print_stdout,
-        reason = "a skipped test reports that it did not run"
-    )]
-    pub(super) fn start(engine: Engine, name: &str) -> Option<Self> {
-        let Some(binaries) = engine.programs() else {
-            let package = engine.package();
-            let notice =
-                format!("skipped: {engine:?} is not installed (apt-get install {package})");
-            let is_ci = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
-            assert!(!is_ci, "{notice}");
-            println!("{notice}");
-            return None;
-        };
+    /// Starts a server with an empty database (`shop` on MariaDB). Panics if the binaries are not
+    /// installed.
+    pub(super) fn start(engine: Engine, name: &str) -> Self {
+        let binaries = engine.programs();
         let dir = format!("firebreak-{}-{name}", std::process::id());
         let dir = std::env::temp_dir().join(dir);
         drop(std::fs::remove_dir_all(&dir));
@@ -111,7 +104,7 @@ impl DatabaseServer {
         chown_to_server_user(&server.dir);
         server.install();
         server.serve();
-        Some(server)
+        server
     }
 
     /// Returns the certificate of an unrelated CA.

@@ -12,10 +12,10 @@ use super::{assert_invariants, render_status};
 /// Drives a run with these events, each given as phase, delay in seconds and action.
 fn run(fault: Fault, backup: PreRunBackup, events: &[(RunPhase, u64, &str)]) -> World {
     let mut world = World::new(fault, backup);
-    let event = |it: &(RunPhase, u64, &str)| Event {
-        phase: it.0,
-        after: seconds(it.1),
-        action: it.2.to_owned(),
+    let event = |&(phase, delay, action): &(RunPhase, u64, &str)| Event {
+        phase,
+        after: seconds(delay),
+        action: action.to_owned(),
     };
     let events: Vec<Event> = events.iter().map(event).collect();
     drive(&mut world, &events, Crash::Never);

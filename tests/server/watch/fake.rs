@@ -86,8 +86,11 @@ pub(crate) struct FakeWatchApi(Arc<Mutex<State>>);
 pub(crate) fn cluster_of(objects: &[Object]) -> FakeWatchApi {
     let fake = FakeWatchApi::default();
     fake.set_page_size(500);
-    let crd = ("apiextensions.k8s.io/v1", "CustomResourceDefinition");
-    fake.serve(crd.0, crd.1, "customresourcedefinitions");
+    fake.serve(
+        "apiextensions.k8s.io/v1",
+        "CustomResourceDefinition",
+        "customresourcedefinitions",
+    );
     fake.serve("v1", "Secret", "secrets");
     fake.put("Secret", "databases/root", json!({"data": {}}));
     for object in objects {

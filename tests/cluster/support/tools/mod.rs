@@ -126,12 +126,11 @@ impl FakeTools {
                 )
             })
             .collect();
-        let engines = ("litmuschaos.io", ("ChaosEngine", "chaosengines"));
         let litmus = FakeController::new(
             cluster,
             &client(cluster, "litmus:litmus"),
-            engines.0,
-            engines.1,
+            "litmuschaos.io",
+            ("ChaosEngine", "chaosengines"),
             default_behaviour,
         );
         let runner = litmus::Runner(client(cluster, runner));
@@ -248,8 +247,8 @@ impl FakeController {
         let Some(run) = object.labels().get(RUN_UID) else {
             return false;
         };
-        let all = ("GET", "/apis/firebreak.dev/v1alpha1/experimentruns");
-        let Ok(all) = api_request(&self.client, all.0, all.1, None).await else {
+        let path = "/apis/firebreak.dev/v1alpha1/experimentruns";
+        let Ok(all) = api_request(&self.client, "GET", path, None).await else {
             return true;
         };
         let mut all = all["items"].as_array().into_iter().flatten();
@@ -268,22 +267,22 @@ impl FakeController {
     }
 
     /// Sets a pod's Ready condition, as the kubelet would after its image was replaced.
-    async fn set_ready(&self, pod: (&str, &str), ready: bool) -> kube::Result<()> {
+    async fn set_ready(&self, (namespace, name): (&str, &str), ready: bool) -> kube::Result<()> {
         let status = if ready { "True" } else { "False" };
         let conditions = json!([{"type": "Ready", "status": status}]);
-        self.patch_pod_status(pod.0, pod.1, json!({"conditions": conditions}))
+        self.patch_pod_status(namespace, name, json!({"conditions": conditions}))
             .await
     }
 
     /// Increments the restart counts of a pod's containers, as the kubelet would.
-    async fn restart_containers(&self, pod: (&str, &str)) -> kube::Result<()> {
-        let current = self.pods(pod.0).get(pod.1).await?;
+    async fn restart_containers(&self, (namespace, name): (&str, &str)) -> kube::Result<()> {
+        let current = self.pods(namespace).get(name).await?;
         let statuses = current.status.and_then(|it| it.container_statuses);
         let statuses = statuses.into_iter().flatten();
         let restarted =
             statuses.map(|it| json!({"name": it.name, "restartCount": it.restart_count + 1}));
         let restarted: Vec<Value> = restarted.collect();
-        self.patch_pod_status(pod.0, pod.1, json!({"containerStatuses": restarted}))
+        self.patch_pod_status(namespace, name, json!({"containerStatuses": restarted}))
             .await
     }
 
