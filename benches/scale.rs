@@ -252,19 +252,18 @@ fn by_live(baseline: &Inventory, defaults: &PolicySet) {
         ));
     }
     for (count, inventory) in &far {
-        let inputs = (inventory, defaults);
         cases.push(Case::verdict(
             "live in other namespaces",
             *count,
-            inputs.0,
-            inputs.1,
+            inventory,
+            defaults,
             1,
         ));
         cases.push(Case::verdict(
             "live in other namespaces, denied",
             *count,
-            inputs.0,
-            inputs.1,
+            inventory,
+            defaults,
             4,
         ));
         cases.push(Case::new("applying reservations", *count, || {

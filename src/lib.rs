@@ -1,12 +1,60 @@
-//! firebreak stands between chaos experiments and the databases of a Kubernetes cluster.
+//! firebreak computes the worst case of chaos experiments against the databases of a Kubernetes
+//! cluster, and denies what would breach a policy.
 //!
-//! Four verbs are the core: [`fault::read`] turns a chaos object into an experiment,
-//! [`blast::measure`] computes the worst it could do to the [`inventory`], [`policy::evaluate`]
-//! compares that with what is permitted, and [`judge::judge`] is the three together. Two more stand beside
-//! them: [`backup::inject`] says what a database lacks, and [`run::advance()`] what a run of an
-//! experiment does next. The modules stand in dependency order: each uses only those above it.
+//! # API
+//!
+//! The library's API is its core, which is pure: it does no I/O and takes the time as an argument.
+//!
+//! - [`fault::read`] parses a chaos object into an experiment.
+//! - [`blast::measure`] computes the experiment's worst case against an [`inventory`].
+//! - [`policy::evaluate`] compares that with policies.
+//! - [`judge::judge`] does all three, and returns the verdict of the webhook and the CLI.
+//! - [`backup::inject`] computes the backup defaults that a database lacks.
+//! - [`run::advance()`] computes the next step of an experiment run.
+//!
+//! The modules from [`config`] to [`cli`] make up the `firebreak` binary. They are public for its
+//! tests and benchmarks. Each module uses only those that are declared before it.
+//!
+//! # Example
+//!
+//! ```
+//! use firebreak::inventory::{Inventory, Origin};
+//! use firebreak::judge::{Decision, judge};
+//! use firebreak::object::Object;
+//! use firebreak::policy::PolicySet;
+//! use firebreak::request::{Request, User};
+//! use serde_json::json;
+//!
+//! let pod = Object::new(json!({
+//!     "apiVersion": "v1", "kind": "Pod",
+//!     "metadata": {"name": "web-0", "namespace": "shop", "labels": {"app": "web"}},
+//!     "status": {"phase": "Running"},
+//! }))?;
+//! let policy = Object::new(json!({
+//!     "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+//!     "metadata": {"name": "short-faults"},
+//!     "spec": {"limits": {"maxDuration": "5m"}},
+//! }))?;
+//! let chaos = Object::new(json!({
+//!     "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+//!     "metadata": {"name": "fail-web", "namespace": "shop"},
+//!     "spec": {
+//!         "action": "pod-failure", "mode": "one", "duration": "1h",
+//!         "selector": {"labelSelectors": {"app": "web"}},
+//!     },
+//! }))?;
+//!
+//! let inventory = Inventory::from_objects(&[pod], Origin::Recorded);
+//! let policies = PolicySet::compile(&[policy]).expect("the policy is valid");
+//! let request = Request::create(chaos, User::named("alice"));
+//! let verdict = judge(&inventory, &policies, &request, "2026-01-05T10:00:00Z".parse()?);
+//!
+//! assert_eq!(verdict.decision, Decision::Deny);
+//! assert_eq!(verdict.violations[0].limit, "maxDuration");
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 
-// ── core: pure, no I/O, no clock ─────────────────────────────────────────────────────────────
+// The core: no I/O and no clock.
 pub mod object;
 pub mod selector;
 pub mod selector_text;
@@ -23,7 +71,7 @@ pub mod judge;
 pub mod backup;
 pub mod ledger;
 pub mod run;
-// ── shell: cluster, network, terminal, files ─────────────────────────────────────────────────
+// The shell: cluster, network, terminal and files.
 pub mod config;
 pub mod k8s;
 pub mod tls;
@@ -34,3 +82,7 @@ pub mod controller;
 pub mod manifests;
 pub mod server;
 pub mod cli;
+
+mod compat;
+
+pub use crate::compat::root_paths::root::*;

@@ -6,6 +6,8 @@ use serde_json::Value;
 
 use crate::object::{Object, ObjectRef};
 
+pub use crate::compat::core_paths::request::*;
+
 /// Operation of an admission request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Operation {

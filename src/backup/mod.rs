@@ -34,6 +34,8 @@ use spec::OnUpdate;
 use crate::object::Object;
 use crate::request::{Operation, Request, User};
 
+pub use crate::compat::core_paths::backup::*;
+
 /// A database kind that supports backup injection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DatabaseKind {
@@ -92,16 +94,15 @@ pub fn offer(object: &Object, defaults: &Defaults, context: &InjectionContext<'_
     if let Some(skip) = skip::bypass_reason(&request, object, dialect, context) {
         return skipped(skip);
     }
-    let subject = (&request, object);
     let result = matching_defaults(&request, object, defaults, context).and_then(|selected| {
-        propose(subject.0, subject.1, dialect, selected, context).map(|it| (selected, it))
+        propose(&request, object, dialect, selected, context).map(|it| (selected, it))
     });
     match result {
         Err(skip) => skipped(skip),
         Ok((_, proposal)) if proposal.create_only => skipped(create_only_skip()),
         Ok((selected, proposal)) => BackupOffer {
             restarts: proposal.restarts,
-            injection: build_injection(subject.0, subject.1, selected, proposal),
+            injection: build_injection(&request, object, selected, proposal),
         },
     }
 }
@@ -349,22 +350,16 @@ pub fn companions(
     }
     let selected = select_defaults(&request, object, defaults, context)?;
     let reference = object.reference();
-    let namespaced_name = (reference.namespace.as_str(), reference.name.as_str());
-    if let Some(skip) = skip::defer_reason(
-        object,
-        namespaced_name.0,
-        namespaced_name.1,
-        dialect,
-        context,
-    ) {
+    let (namespace, name) = (reference.namespace.as_str(), reference.name.as_str());
+    if let Some(skip) = skip::defer_reason(object, namespace, name, dialect, context) {
         return Err(skip);
     }
     let empty = Schema::new(Value::Null);
     let companions = (dialect.companions)(&DialectContext {
         dialect,
         object,
-        namespace: namespaced_name.0,
-        name: namespaced_name.1,
+        namespace,
+        name,
         defaults: selected,
         schema: context.schema.unwrap_or(&empty),
         cluster: context.around,

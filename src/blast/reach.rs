@@ -232,15 +232,13 @@ fn victims(
             vec![Victims::Each { sets, most: *most }]
         }
         FaultTarget::Cut { from, to } => {
-            let sides = (
-                choice(from, inventory, view, summary),
-                choice(to, inventory, view, summary),
-            );
-            let empty = sides.0.candidates.is_empty()
-                || (sides.1.candidates.is_empty() && !selects_by_address(to));
+            let from_side = choice(from, inventory, view, summary);
+            let to_side = choice(to, inventory, view, summary);
+            let empty = from_side.candidates.is_empty()
+                || (to_side.candidates.is_empty() && !selects_by_address(to));
             arm(&[from, to], inventory, summary, empty);
             summary.candidates = sorted(std::mem::take(&mut summary.candidates));
-            partition_victims(sides.0, sides.1, &to.selection, inventory, summary)
+            partition_victims(from_side, to_side, &to.selection, inventory, summary)
         }
         FaultTarget::Nodes(target) => vec![node_victims(target, inventory, view, summary)],
         FaultTarget::Isolation(isolation) => vec![isolation_victims(isolation, inventory, summary)],

@@ -26,3 +26,5 @@ pub use window::{
     Windows,
 };
 pub use zone::{UnknownZone, zone};
+
+pub use crate::compat::core_paths::calendar::*;

@@ -36,7 +36,7 @@ pub use environment::{Declaration, Environment, RecordDecl};
 pub use error::CompileError;
 pub use evaluate::Scope;
 pub use forms::{SYNTAX_FORMS, SyntaxForm};
-pub use instant::Instant;
+pub use instant::{CivilTime, Instant};
 pub use json::to_json;
 pub use list::{List, ListView};
 pub use map::{Map, MapKey, RecordView};
@@ -44,6 +44,8 @@ pub use prescan::{MAX_EXPRESSION_BYTES, MAX_NESTING_DEPTH};
 pub use program::Program;
 pub use types::{RecordType, Type};
 pub use value::{Text, Value};
+
+pub use crate::compat::core_paths::cel::*;
 
 #[cfg(test)]
 mod tests;

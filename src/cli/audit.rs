@@ -29,6 +29,8 @@ use crate::policy::spec::GROUP;
 use crate::request::{Request, User};
 use crate::run::sanctioned::KIND;
 
+pub use crate::compat::cli_paths::cli_audit::*;
+
 /// Arguments of `audit`.
 #[derive(Debug, Clone, Args)]
 pub struct AuditArgs {

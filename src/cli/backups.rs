@@ -14,6 +14,8 @@ use crate::backup::{self, BackupSkipReason, Companions, Injection, additions};
 use crate::object::Object;
 use crate::request::Request;
 
+pub use crate::compat::cli_paths::cli_backups::*;
+
 /// Number of context lines around each change in a diff.
 const DIFF_CONTEXT_LINES: usize = 3;
 

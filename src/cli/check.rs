@@ -22,6 +22,8 @@ use crate::judge::{NO_MATCHING_PODS, Verdict, judge_again};
 use crate::policy::PolicySet;
 use crate::request::User;
 
+pub use crate::compat::cli_paths::cli_check::*;
+
 /// Arguments of `check`.
 #[derive(Debug, Clone, Args)]
 pub struct CheckArgs {

@@ -14,6 +14,8 @@ use crate::backup::Defaults;
 use crate::object::Object;
 use crate::request::{Request, User};
 
+pub use crate::compat::cli_paths::cli_examples::*;
+
 static EXAMPLES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/examples");
 
 /// Time at which the example cluster was recorded.

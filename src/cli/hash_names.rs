@@ -14,6 +14,8 @@ use crate::object::Object;
 use crate::pseudonymize::Pseudonymizer;
 use crate::webhook::record::salt;
 
+pub use crate::compat::cli_paths::cli_hash_names::*;
+
 /// Arguments of `hash-names`.
 #[derive(Debug, Clone, Args)]
 pub struct HashNamesArgs {
@@ -65,7 +67,7 @@ impl HashNamesArgs {
 #[derive(Debug, Clone, Args)]
 pub struct PseudonymizeArgs {
     /// Replace all names with pseudonyms so that the snapshot can be shared. Verdicts are unchanged
-    /// (see docs/live.md)
+    /// (see docs/pipelines.md)
     #[arg(long)]
     pub hash_names: bool,
     /// Salt for hashing names. The same salt gives the same pseudonyms. If omitted, a random salt

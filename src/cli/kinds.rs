@@ -11,6 +11,8 @@ use super::{Format, Outcome};
 use crate::fault;
 use crate::inventory;
 
+pub use crate::compat::cli_paths::cli_kinds::*;
+
 /// Arguments of `kinds`.
 #[derive(Debug, Clone, Args)]
 pub struct KindsArgs {

@@ -11,6 +11,8 @@ use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, Resource, ResourceExt as _};
 use serde::de::DeserializeOwned;
 
+pub use crate::compat::cli_paths::cli_lookup::*;
+
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum number of similar names to suggest for an object that is not found.
 const MAX_SUGGESTIONS: usize = 5;

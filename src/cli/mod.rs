@@ -63,6 +63,8 @@ use snapshot::SnapshotArgs;
 use status::StatusArgs;
 use test::TestArgs;
 
+pub use crate::compat::cli_paths::cli::*;
+
 /// Computes the worst case of chaos experiments and denies those that violate policy.
 #[derive(Debug, Parser)]
 #[command(version, about)]

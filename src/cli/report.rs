@@ -13,6 +13,8 @@ use crate::judge::{Decision, Verdict};
 use crate::object::{ObjectRef, escape_to_one_line};
 use crate::policy::{Enforcement, Reason, Violation};
 
+pub use crate::compat::cli_paths::cli_report::*;
+
 /// Version of the JSON schemas.
 pub const VERSION: &str = "firebreak.dev/report/v1";
 

@@ -16,6 +16,8 @@ use crate::object::Object;
 use crate::policy::rules::{MaybeKnown, RuleInputs, evaluate_expression};
 use crate::request::{Operation, Request, User};
 
+pub use crate::compat::cli_paths::cli_rules::*;
+
 /// Arguments of `rules`.
 #[derive(Debug, Clone, Args)]
 pub struct RulesArgs {

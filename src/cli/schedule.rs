@@ -21,6 +21,8 @@ use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 
+pub use crate::compat::cli_paths::cli_schedule::*;
+
 /// Arguments of `schedule`.
 #[derive(Debug, Clone, Args)]
 pub struct ScheduleArgs {
@@ -122,7 +124,7 @@ impl NextArgs {
         let cluster = self.cluster_policies.read(&mut read)?;
         let schedules = match &self.schedule {
             Some(text) => vec![self.schedule_ticks(None, text, &self.time_zone, from, &cluster)?],
-            None => self.experiment_ticks(&experiments, (from, &cluster))?,
+            None => self.experiment_ticks(&experiments, from, &cluster)?,
         };
         if schedules.is_empty() {
             let paths = self.paths.join(", ");
@@ -142,20 +144,20 @@ impl NextArgs {
     fn experiment_ticks(
         &self,
         experiments: &[Object],
-        context: (Timestamp, &ClusterPolicies),
+        from: Timestamp,
+        cluster: &ClusterPolicies,
     ) -> anyhow::Result<Vec<ScheduleTicks>> {
         let mut all = Vec::new();
         for object in experiments {
             let sanctioned = compile_experiment(object)?;
             for tick in &sanctioned.spec.schedules {
                 let zone_name = tick.time_zone.as_deref().unwrap_or("UTC");
-                let expression = (tick.schedule.as_str(), zone_name);
                 all.push(self.schedule_ticks(
                     Some(&sanctioned),
-                    expression.0,
-                    expression.1,
-                    context.0,
-                    context.1,
+                    &tick.schedule,
+                    zone_name,
+                    from,
+                    cluster,
                 )?);
             }
         }

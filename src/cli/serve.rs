@@ -16,6 +16,8 @@ use crate::server::serve::{Server, ServerDeps};
 use crate::server::signals::shutdown_signals;
 use crate::telemetry::logging;
 
+pub use crate::compat::cli_paths::cli_serve::*;
+
 /// Arguments of `serve`.
 #[derive(Debug, Clone, Args)]
 pub struct ServeArgs {

@@ -18,6 +18,8 @@ use crate::k8s::watch::{ListedKind, ServedKind};
 use crate::object::Object;
 use crate::pseudonymize::Pseudonymizer;
 
+pub use crate::compat::cli_paths::cli_snapshot::*;
+
 /// Arguments of `snapshot`.
 #[derive(Debug, Clone, Args)]
 pub struct SnapshotArgs {

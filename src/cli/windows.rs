@@ -17,6 +17,8 @@ use crate::manifests::NAMESPACE;
 use crate::policy::{ClosedWindow, PolicySet, possibly_closed_windows};
 use crate::run::sanctioned::CompiledExperiment;
 
+pub use crate::compat::cli_paths::cli_windows::*;
+
 /// Arguments that select the policies and the cluster to evaluate against.
 #[derive(Debug, Clone, Args)]
 pub struct ClusterPolicyArgs {
@@ -122,10 +124,9 @@ impl ClusterPolicies {
     #[must_use]
     pub fn unknown_target_reason(&self, sanctioned: &CompiledExperiment) -> Option<String> {
         let at = Timestamp::UNIX_EPOCH;
-        let requester = (sanctioned, &*account(NAMESPACE));
         closed_windows(
-            requester.0,
-            requester.1,
+            sanctioned,
+            &account(NAMESPACE),
             &self.inventory,
             &self.policies,
             at,

@@ -223,21 +223,14 @@ fn ready_condition(
     generation: Option<i64>,
     now: Timestamp,
 ) -> Condition {
-    let reason_and_message = match compiled {
+    let (reason, message) = match compiled {
         Ok(_) => (
             "Compiled",
             "chaos objects are evaluated against this policy",
         ),
         Err(problems) => ("PolicyInvalid", problems.as_str()),
     };
-    Condition::with_status(
-        "Ready",
-        compiled.is_ok(),
-        reason_and_message.0,
-        reason_and_message.1,
-        generation,
-        now,
-    )
+    Condition::with_status("Ready", compiled.is_ok(), reason, message, generation, now)
 }
 
 /// Returns the `Audited` condition. A new leader keeps its predecessor's condition until its own
@@ -252,14 +245,8 @@ fn audited_condition(
         AuditStatus::Nothing => return None,
         AuditStatus::Audited(reported, reason, message) => (reported, reason, message),
     };
-    let reason_and_message = (reason, message.as_str());
     Some(Condition::with_status(
-        AUDITED,
-        reported,
-        reason_and_message.0,
-        reason_and_message.1,
-        None,
-        now,
+        AUDITED, reported, reason, &message, None, now,
     ))
 }
 
@@ -328,9 +315,8 @@ mod tests {
         let later = now() + jiff::SignedDuration::from_hours(1);
         assert_eq!(policy_status(&policy, &cluster(), audit, later), first);
         let unlisted = Inventory::new_unavailable("not listed yet");
-        let as_before = (&unlisted, AuditStatus::AsBefore);
         assert_eq!(
-            policy_status(&policy, as_before.0, as_before.1, later),
+            policy_status(&policy, &unlisted, AuditStatus::AsBefore, later),
             first
         );
         let without = policy_status(&policy, &cluster(), AuditStatus::Nothing, later);

@@ -69,6 +69,8 @@ pub use crate::object::Unreadable;
 
 use crate::object::{Object, ObjectRef};
 
+pub use crate::compat::core_paths::fault::*;
+
 const CHAOS_MESH: &str = "chaos-mesh.org";
 /// Also the API group of TiDB Operator, whose databases are not chaos objects.
 const CHAOS_MESH_LEGACY: &str = "pingcap.com";

@@ -76,18 +76,28 @@ mod tests {
             ),
             (("v1", "Pod"), owned("ReplicaSet"), None),
         ];
-        for (kind, metadata, expected) in rows {
-            let parent = parent_of(&object(kind.0, kind.1, &metadata), ReferencedObjects::NONE);
+        for ((api_version, kind), metadata, expected) in rows {
+            let parent = parent_of(
+                &object(api_version, kind, &metadata),
+                ReferencedObjects::NONE,
+            );
             let parent = parent.map(|it| it.to_string());
-            assert_eq!(parent.as_deref(), expected, "{kind:?} {metadata}");
+            assert_eq!(
+                parent.as_deref(),
+                expected,
+                "{api_version} {kind} {metadata}"
+            );
         }
     }
 
     #[test]
     fn engine_is_linked_to_its_schedule_by_uid() {
-        let schedule = ("litmuschaos.io/v1alpha1", "ChaosSchedule");
-        let referenced =
-            ReferencedObjects::of(&[object(schedule.0, schedule.1, &json!({"uid": "u1"}))]);
+        let schedule = object(
+            "litmuschaos.io/v1alpha1",
+            "ChaosSchedule",
+            &json!({"uid": "u1"}),
+        );
+        let referenced = ReferencedObjects::of(&[schedule]);
         let parent = |uid: &str| {
             let metadata = json!({"labels": {"chaosUID": uid}});
             let engine = object("litmuschaos.io/v1alpha1", "ChaosEngine", &metadata);
@@ -100,17 +110,17 @@ mod tests {
     #[test]
     fn child_creator_is_known_only_for_chaos_mesh() {
         let mesh = "chaos-mesh.org/v1alpha1";
-        for (kind, expected) in [
+        for ((api_version, kind), expected) in [
             ((mesh, "Schedule"), Some(CHAOS_MESH_CONTROLLER)),
             ((mesh, "Workflow"), Some(CHAOS_MESH_CONTROLLER)),
             ((mesh, "PodChaos"), None),
             (("argoproj.io/v1alpha1", "Workflow"), None),
         ] {
-            let parent = object(kind.0, kind.1, &json!({}));
+            let parent = object(api_version, kind, &json!({}));
             assert_eq!(
                 child_creator_account(parent.reference()),
                 expected,
-                "{kind:?}"
+                "{api_version} {kind}"
             );
         }
     }

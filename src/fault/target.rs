@@ -4,6 +4,8 @@ use super::writes::RECORDS;
 use crate::object::ObjectRef;
 use crate::selector::LabelSelector;
 
+pub use crate::compat::core_paths::fault_target::*;
+
 /// A selection and how many of its candidates are drawn.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Target {

@@ -66,7 +66,7 @@ impl ClusterCache {
         if let Some(trimmed_objects) = &mut self.trimmed_objects {
             trimmed_objects.replace_kind(group, kind, list.trimmed_objects.unwrap_or_default());
         }
-        self.store.replace_kind((group, kind), *list.store);
+        self.store.replace_kind(group, kind, *list.store);
         if ReferencedObjects::kinds().any(|known| known == (group, kind)) {
             Arc::make_mut(&mut self.referenced).adopt((group, kind), &list.referenced);
         }
@@ -76,7 +76,7 @@ impl ClusterCache {
     #[must_use]
     pub fn count(&self, group: &str, kind: &str) -> usize {
         let referenced = self.referenced.all((group, kind)).count();
-        self.store.count((group, kind)).max(referenced)
+        self.store.count(group, kind).max(referenced)
     }
 
     /// Marks a served kind as not listable, with the reason, or as listable again with `None`.
@@ -87,12 +87,12 @@ impl ClusterCache {
     /// Returns the full objects of a kind, sorted by namespace and name. Numerous kinds, such as
     /// pods, are stored only as facts.
     pub fn all(&self, group: &str, kind: &str) -> impl Iterator<Item = &Object> {
-        self.store.all((group, kind)).map(Arc::as_ref)
+        self.store.all(group, kind).map(Arc::as_ref)
     }
 
     /// Returns shared references to the full objects of a kind.
     pub fn shared(&self, group: &str, kind: &str) -> impl Iterator<Item = Arc<Object>> {
-        self.store.all((group, kind)).cloned()
+        self.store.all(group, kind).cloned()
     }
 
     /// Returns the reason if a served kind cannot be listed.

@@ -60,9 +60,8 @@ pub(super) struct KindRow {
 
 /// Returns the effect when a kind cannot be listed. A kind that is not in the table is watched
 /// because it may be chaos, so no fault can be bounded without it.
-pub(super) fn unlistable_effect(kind: (&str, &str)) -> UnlistableEffect {
-    let mut rows = ROWS.iter();
-    let row = rows.find(|row| kind == row.kind);
+pub(super) fn unlistable_effect(group: &str, kind: &str) -> UnlistableEffect {
+    let row = ROWS.iter().find(|row| (group, kind) == row.kind);
     row.map_or(UnlistableEffect::Unbounded, |row| row.unlisted)
 }
 

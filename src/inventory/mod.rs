@@ -85,6 +85,8 @@ use store::Store;
 use unlistable::UnlistableKinds;
 use world::World;
 
+pub use crate::compat::core_paths::inventory::*;
+
 /// Index of a pod in an inventory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct PodId(pub u32);

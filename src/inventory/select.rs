@@ -174,10 +174,9 @@ impl<'s> PodSearch<'s> {
         }
         let addresses = query.addresses.as_ref().filter(|_| !later);
         let scaled = query.owner.as_ref().and_then(|owner| {
-            let scaling = (owner.kind.as_str(), owner.scaled.as_ref()?);
             Some(ScaleMatcher::new(
-                scaling.0,
-                scaling.1,
+                &owner.kind,
+                owner.scaled.as_ref()?,
                 &query.namespaces,
                 &inventory.resources.scalable,
                 later,

@@ -132,15 +132,18 @@ impl Store {
             self.nodes.remove(name);
         } else if kind == kinds::NAMESPACE {
             self.namespaces.remove(name);
-        } else if let Some(by_namespace) = of_kind_mut(&mut self.workloads, kind.0, kind.1) {
+        } else if let Some(by_namespace) =
+            of_kind_mut(&mut self.workloads, &reference.group, &reference.kind)
+        {
             remove_entry(by_namespace, ns, name);
         }
         self.remove_full(reference);
     }
 
     fn remove_full(&mut self, reference: &ObjectRef) {
-        let kind = (reference.group.as_str(), reference.kind.as_str());
-        if let Some(by_namespace) = of_kind_mut(&mut self.objects, kind.0, kind.1) {
+        if let Some(by_namespace) =
+            of_kind_mut(&mut self.objects, &reference.group, &reference.kind)
+        {
             remove_entry(
                 by_namespace,
                 namespace_or_default(&reference.namespace),
@@ -150,44 +153,48 @@ impl Store {
     }
 
     /// Replaces all objects of a kind with those in `list`.
-    pub(super) fn replace_kind(&mut self, kind: (&str, &str), list: Self) {
-        if kind == kinds::POD {
+    pub(super) fn replace_kind(&mut self, group: &str, kind: &str, list: Self) {
+        if (group, kind) == kinds::POD {
             self.pods = list.pods;
-        } else if kind == kinds::SERVICE {
+        } else if (group, kind) == kinds::SERVICE {
             self.services = list.services;
-        } else if kind == kinds::BUDGET {
+        } else if (group, kind) == kinds::BUDGET {
             self.budgets = list.budgets;
-        } else if kind == kinds::NODE {
+        } else if (group, kind) == kinds::NODE {
             self.nodes = list.nodes;
-        } else if kind == kinds::NAMESPACE {
+        } else if (group, kind) == kinds::NAMESPACE {
             self.namespaces = list.namespaces;
         }
-        replace(&mut self.workloads, list.workloads, kind.0, kind.1);
-        replace(&mut self.objects, list.objects, kind.0, kind.1);
+        replace(&mut self.workloads, list.workloads, group, kind);
+        replace(&mut self.objects, list.objects, group, kind);
         self.interner.merge(list.interner);
     }
 
     /// Returns the number of stored objects of a kind.
-    pub(super) fn count(&self, kind: (&str, &str)) -> usize {
-        let objects = of_kind(&self.objects, kind.0, kind.1).map_or(0, size);
-        if kind == kinds::POD {
+    pub(super) fn count(&self, group: &str, kind: &str) -> usize {
+        let objects = of_kind(&self.objects, group, kind).map_or(0, size);
+        if (group, kind) == kinds::POD {
             size(&self.pods)
-        } else if kind == kinds::SERVICE {
+        } else if (group, kind) == kinds::SERVICE {
             size(&self.services)
-        } else if kind == kinds::BUDGET {
+        } else if (group, kind) == kinds::BUDGET {
             size(&self.budgets)
-        } else if kind == kinds::NODE {
+        } else if (group, kind) == kinds::NODE {
             self.nodes.len()
-        } else if kind == kinds::NAMESPACE {
+        } else if (group, kind) == kinds::NAMESPACE {
             self.namespaces.len()
         } else {
-            objects.max(of_kind(&self.workloads, kind.0, kind.1).map_or(0, size))
+            objects.max(of_kind(&self.workloads, group, kind).map_or(0, size))
         }
     }
 
     /// Returns the full objects of a kind, sorted by namespace and name.
-    pub(super) fn all(&self, kind: (&str, &str)) -> impl Iterator<Item = &Arc<Object>> + use<'_> {
-        let by_namespace = of_kind(&self.objects, kind.0, kind.1)
+    pub(super) fn all(
+        &self,
+        group: &str,
+        kind: &str,
+    ) -> impl Iterator<Item = &Arc<Object>> + use<'_> {
+        let by_namespace = of_kind(&self.objects, group, kind)
             .into_iter()
             .flat_map(BTreeMap::values);
         by_namespace.flat_map(BTreeMap::values)
@@ -240,7 +247,7 @@ pub(super) fn needs_full_object(object: &Object) -> bool {
             || fault::runs_for_audit(object);
     }
     let is_referenced = fault::ReferencedObjects::stores_kind_of(object);
-    fault::has_reader(kind.0, kind.1)
+    fault::has_reader(&reference.group, &reference.kind)
         || (!is_referenced && kinds::ROWS.iter().any(|row| kind == row.kind))
 }
 

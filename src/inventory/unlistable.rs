@@ -51,7 +51,7 @@ impl UnlistableKinds {
     fn message_for(&self, effect: UnlistableEffect) -> Option<String> {
         let kinds = self.kinds.iter();
         let mut messages = kinds
-            .filter(|((group, kind), _)| kinds::unlistable_effect((group, kind)) == effect)
+            .filter(|((group, kind), _)| kinds::unlistable_effect(group, kind) == effect)
             .map(|((group, kind), reason)| list_error_message(group, kind, reason));
         let first = messages.next()?;
         Some(messages.fold(first, |all, it| format!("{all}; {it}")))

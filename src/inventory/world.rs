@@ -33,7 +33,7 @@ impl<'a> World<'a> {
     /// Returns all objects of a kind, sorted by namespace and name.
     pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.unlistable_lookups.record(kind);
-        self.store.all(kind.pair()).map(Arc::as_ref)
+        self.store.all(kind.group, kind.name).map(Arc::as_ref)
     }
 
     /// Returns the objects of a kind in one namespace, sorted by name.

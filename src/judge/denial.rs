@@ -14,12 +14,14 @@ impl JudgeContext<'_> {
     /// Returns the problems that make an experiment unacceptable regardless of its effect,
     /// attributed to the strictest policy.
     pub(super) fn unreadable_violations(self, experiment: &Experiment) -> Vec<Violation> {
-        let Some(policy) = strictest(self.policies) else {
+        let Some((policy, enforcement)) = strictest(self.policies) else {
             return Vec::new();
         };
         let refusals = experiment.refusals.iter();
         refusals
-            .map(|problem| unconditional_violation(Reason::Unreadable, problem, policy.0, policy.1))
+            .map(|problem| {
+                unconditional_violation(Reason::Unreadable, problem, policy, enforcement)
+            })
             .collect()
     }
 
@@ -27,7 +29,7 @@ impl JudgeContext<'_> {
     /// policy.
     pub(super) fn refuse(self, reason: Reason, problem: &Unreadable) -> Verdict {
         let mut violations = invalid_policy_violations(self.policies);
-        let Some(policy) = strictest(self.policies) else {
+        let Some((policy, enforcement)) = strictest(self.policies) else {
             let mut verdict = Verdict::of(self.request, violations);
             verdict.warnings = vec![problem.to_string()];
             if self.policies.is_empty() {
@@ -35,7 +37,7 @@ impl JudgeContext<'_> {
             }
             return verdict;
         };
-        let mut violation = unconditional_violation(reason, problem, policy.0, policy.1);
+        let mut violation = unconditional_violation(reason, problem, policy, enforcement);
         if reason == Reason::Unreadable && problem.found != MISSING {
             violation.message += ", so the blast radius is unknown";
         }
@@ -48,11 +50,11 @@ impl JudgeContext<'_> {
 #[must_use]
 pub fn refuse(policies: &PolicySet, request: &Request, reason: Reason, cause: &str) -> Verdict {
     let mut violations = invalid_policy_violations(policies);
-    let Some(policy) = strictest(policies) else {
+    let Some((policy, enforcement)) = strictest(policies) else {
         return Verdict::of(request, violations);
     };
     let problem = Unreadable::new("", cause, "");
-    let mut violation = unconditional_violation(reason, &problem, policy.0, policy.1);
+    let mut violation = unconditional_violation(reason, &problem, policy, enforcement);
     violation.remedy = String::new();
     violations.push(violation);
     Verdict::of(request, violations)

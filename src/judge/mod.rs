@@ -33,6 +33,8 @@ use crate::policy::{self, Enforcement, PolicyCase, PolicySet, Reason, Violation}
 use crate::request::Request;
 use denial::{invalid_policy_violations, inventory_unavailable, validate_policy};
 
+pub use crate::compat::core_paths::judge::*;
+
 /// Judges a request. Every request gets a verdict, regardless of its content.
 #[must_use]
 pub fn judge(

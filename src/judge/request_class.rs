@@ -238,51 +238,35 @@ mod tests {
         rewritten["components"] = json!({"runner": {"resources": {}}});
         let mut earlier = runs.clone();
         earlier["annotationCheck"] = json!("false");
-        let engine_kind = ("litmuschaos.io/v1alpha1", "ChaosEngine");
-        assert!(passes(
-            LITMUS,
-            engine_kind.0,
-            engine_kind.1,
-            [&earlier, &rewritten]
-        ));
-        assert!(passes(
-            LITMUS,
-            engine_kind.0,
-            engine_kind.1,
-            [&runs, &stopped]
-        ));
-        assert!(!passes(
-            LITMUS,
-            engine_kind.0,
-            engine_kind.1,
-            [&stopped, &runs]
-        ));
-        assert!(!passes(
-            LITMUS,
-            engine_kind.0,
-            engine_kind.1,
-            [&runs, &other]
-        ));
-        assert!(!passes(
-            ARGO,
-            engine_kind.0,
-            engine_kind.1,
-            [&runs, &rewritten]
-        ));
+        let (api, kind) = ("litmuschaos.io/v1alpha1", "ChaosEngine");
+        assert!(passes(LITMUS, api, kind, [&earlier, &rewritten]));
+        assert!(passes(LITMUS, api, kind, [&runs, &stopped]));
+        assert!(!passes(LITMUS, api, kind, [&stopped, &runs]));
+        assert!(!passes(LITMUS, api, kind, [&runs, &other]));
+        assert!(!passes(ARGO, api, kind, [&runs, &rewritten]));
 
         let (open, closed) = (json!({"ingress": [{}]}), json!({"podSelector": {}}));
-        let policy = ("networking.k8s.io/v1", "NetworkPolicy");
         let (few, many) = (json!({"replicas": 1}), json!({"replicas": 3}));
         let (idle, busy) = (json!({"template": {}}), json!({"template": {"spec": {}}}));
         for user in [ARGO, LITMUS] {
             assert!(
-                !passes(user, policy.0, policy.1, [&open, &closed]),
+                !passes(
+                    user,
+                    "networking.k8s.io/v1",
+                    "NetworkPolicy",
+                    [&open, &closed]
+                ),
                 "{user}"
             );
             assert!(!passes(user, "batch/v1", "Job", [&idle, &busy]), "{user}");
-            let set = ("apps/v1", "StatefulSet");
-            assert!(passes(user, set.0, set.1, [&few, &many]), "{user}");
-            assert!(!passes(user, set.0, set.1, [&idle, &busy]), "{user}");
+            assert!(
+                passes(user, "apps/v1", "StatefulSet", [&few, &many]),
+                "{user}"
+            );
+            assert!(
+                !passes(user, "apps/v1", "StatefulSet", [&idle, &busy]),
+                "{user}"
+            );
         }
     }
 
@@ -294,17 +278,17 @@ mod tests {
                 "appinfo": {"appns": "db", "applabel": label, "appkind": "statefulset"},
                 "experiments": [{"name": "pod-delete"}]}})
         };
-        let kind = ("litmuschaos.io/v1alpha1", "ChaosSchedule");
+        let (api, kind) = ("litmuschaos.io/v1alpha1", "ChaosSchedule");
         let original = schedule("", "app=a");
         for state in ["active", "complete"] {
             let updated = schedule(state, "app=a");
             assert!(
-                passes(SCHEDULER, kind.0, kind.1, [&original, &updated]),
+                passes(SCHEDULER, api, kind, [&original, &updated]),
                 "{state}"
             );
         }
         let other = schedule("active", "app=b");
-        assert!(!passes(SCHEDULER, kind.0, kind.1, [&original, &other]));
+        assert!(!passes(SCHEDULER, api, kind, [&original, &other]));
     }
 
     #[test]
@@ -313,10 +297,10 @@ mod tests {
             json!({"definition": {"image": "litmuschaos/go-runner:3.20.0", "command": ["/bin/bash"],
                 "args": ["-c", format!("./experiments -name {fault}")]}})
         };
-        let kind = ("litmuschaos.io/v1alpha1", "ChaosExperiment");
+        let (api, kind) = ("litmuschaos.io/v1alpha1", "ChaosExperiment");
         let (kills, drains) = (definition("pod-delete"), definition("node-drain"));
-        assert!(!passes(LITMUS, kind.0, kind.1, [&kills, &drains]));
-        assert!(passes(LITMUS, kind.0, kind.1, [&kills, &kills]));
+        assert!(!passes(LITMUS, api, kind, [&kills, &drains]));
+        assert!(passes(LITMUS, api, kind, [&kills, &kills]));
     }
 
     #[test]

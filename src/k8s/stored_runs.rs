@@ -43,8 +43,8 @@ pub(crate) fn firebreak_ref(kind_name: &str, namespace: &str, name: &str) -> Obj
 
 /// Returns a reference to the chaos object of a run.
 pub(crate) fn chaos_object_ref(it: &ChaosObject) -> ObjectRef {
-    let api = group_version(&it.api_version);
-    named_ref(api.0, api.1, &it.kind, &it.namespace, &it.name)
+    let (group, version) = group_version(&it.api_version);
+    named_ref(group, version, &it.kind, &it.namespace, &it.name)
 }
 
 /// An ExperimentRun as stored in the API server.

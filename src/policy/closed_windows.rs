@@ -66,13 +66,14 @@ pub fn closed_windows(
     group: GroupId,
     when: (Timestamp, Duration),
 ) -> Vec<ClosedWindow> {
+    let (start, duration) = when;
     let group = inventory.group(group);
     let request = requester.request();
     let cause = "the chaos object has not been created yet";
     let facts = RuleInputs::for_request(
         &request,
         inventory,
-        when.0,
+        start,
         Err(cause.to_owned()),
         Err(cause.to_owned()),
     );
@@ -82,14 +83,14 @@ pub fn closed_windows(
     });
     let blocking = protecting.flat_map(|(policy, windows)| {
         let backups = match windows.backup_blackouts(group) {
-            Ok(backups) => closed_by(policy, &backups, when.0, when.1),
+            Ok(backups) => closed_by(policy, &backups, start, duration),
             Err(error) => Some(unknown_backup_schedule(policy, &error)),
         };
-        closed_in_policy(policy, windows, when).chain(backups)
+        closed_in_policy(policy, windows, start, duration).chain(backups)
     });
     let is_not_exempted = |it: &ClosedWindow| {
         let mut exemptions = policies.exemptions().iter();
-        !exemptions.any(|by| by.opens_window(&it.policy, it.reason, requester, when.0))
+        !exemptions.any(|by| by.opens_window(&it.policy, it.reason, requester, start))
     };
     worst_first(blocking.filter(is_not_exempted).collect())
 }
@@ -101,8 +102,9 @@ pub fn possibly_closed_windows(
     policies: &PolicySet,
     when: (Timestamp, Duration),
 ) -> Vec<ClosedWindow> {
+    let (start, duration) = when;
     let each = denying_policies(policies)
-        .flat_map(|(policy, windows)| closed_in_policy(policy, windows, when));
+        .flat_map(|(policy, windows)| closed_in_policy(policy, windows, start, duration));
     worst_first(each.collect())
 }
 
@@ -115,10 +117,11 @@ fn denying_policies(policies: &PolicySet) -> impl Iterator<Item = (&Policy, &Pol
 fn closed_in_policy<'p>(
     policy: &'p Policy,
     windows: &'p PolicyWindows,
-    when: (Timestamp, Duration),
+    start: Timestamp,
+    duration: Duration,
 ) -> impl Iterator<Item = ClosedWindow> + 'p {
     let parts = windows.parts().into_iter();
-    parts.filter_map(move |part| closed_by(policy, part, when.0, when.1))
+    parts.filter_map(move |part| closed_by(policy, part, start, duration))
 }
 
 fn worst_first(mut blocking: Vec<ClosedWindow>) -> Vec<ClosedWindow> {

@@ -61,8 +61,8 @@ impl Exemption {
     ) -> bool {
         let permits = |object: &ObjectRef| {
             let user = &case.request.user;
-            let source = (violation.policy.as_str(), violation.reason_name());
-            self.permits(source, Requester { object, user }, case.now)
+            let (policy, reason) = (violation.policy.as_str(), violation.reason_name());
+            self.permits(policy, reason, Requester { object, user }, case.now)
         };
         permits(&case.experiment.object) || ancestors(case, parent).any(permits)
     }
@@ -77,11 +77,17 @@ impl Exemption {
         requester: Requester<'_>,
         now: Timestamp,
     ) -> bool {
-        self.permits((policy, reason.name()), requester, now)
+        self.permits(policy, reason.name(), requester, now)
     }
 
-    fn permits(&self, source: (&str, &str), requester: Requester<'_>, now: Timestamp) -> bool {
-        self.covers_reason(source.0, source.1, now)
+    fn permits(
+        &self,
+        policy: &str,
+        reason: &str,
+        requester: Requester<'_>,
+        now: Timestamp,
+    ) -> bool {
+        self.covers_reason(policy, reason, now)
             && self.matches_object(requester.object)
             && self.matches_user(requester.user)
     }
@@ -191,10 +197,9 @@ fn missing_account_hint(
     parent: &ObjectRef,
 ) -> Option<String> {
     let user = &case.request.user;
-    let source = (violation.policy.as_str(), violation.reason_name());
-    let matching = |it: &&Exemption| {
-        it.covers_reason(source.0, source.1, case.now) && it.matches_object(parent)
-    };
+    let (policy, reason) = (violation.policy.as_str(), violation.reason_name());
+    let matching =
+        |it: &&Exemption| it.covers_reason(policy, reason, case.now) && it.matches_object(parent);
     let mut others = exemptions.iter().filter(matching);
     let other = others.find(|it| !user.name.is_empty() && !it.matches_user(user))?;
     Some(format!(

@@ -43,6 +43,8 @@ use crate::fault::Experiment;
 use crate::inventory::Inventory;
 use crate::request::{Request, User};
 
+pub use crate::compat::core_paths::policy::*;
+
 /// Input of a policy evaluation: everything that a limit or a rule can read.
 #[derive(Debug, Clone, Copy)]
 pub struct PolicyCase<'a> {

@@ -7,10 +7,17 @@ use tokio::time::Instant;
 use super::FaultStage;
 use super::rule::MIN_SAMPLES;
 
-/// Time and success count of a probe at the start of each stage.
+/// Time and success count of a probe at the start of a stage.
+#[derive(Debug, Clone, Copy)]
+struct StageStart {
+    at: Instant,
+    successes: u64,
+}
+
+/// Records the start of each stage for one probe.
 #[derive(Debug, Default)]
 pub(super) struct ThroughputMeter {
-    stage_starts: [Option<(Instant, u64)>; 3],
+    stage_starts: [Option<StageStart>; 3],
 }
 
 /// Successful requests per second, before and during a fault.
@@ -28,7 +35,7 @@ impl ThroughputMeter {
         let later = self.stage_starts.iter().skip(index).any(Option::is_some);
         match self.stage_starts.get_mut(index) {
             Some(start) if !later => {
-                *start = Some((now, successes));
+                *start = Some(StageStart { at: now, successes });
                 true
             }
             Some(_) | None => false,
@@ -45,13 +52,9 @@ impl ThroughputMeter {
     }
 }
 
-fn rate(
-    (from, start_count): (Instant, u64),
-    (to, end_count): (Instant, u64),
-    interval: Duration,
-) -> Option<f64> {
-    let elapsed = to.saturating_duration_since(from);
-    let successes = u32::try_from(end_count.saturating_sub(start_count)).ok()?;
+fn rate(from: StageStart, to: StageStart, interval: Duration) -> Option<f64> {
+    let elapsed = to.at.saturating_duration_since(from.at);
+    let successes = u32::try_from(to.successes.saturating_sub(from.successes)).ok()?;
     (elapsed >= interval.saturating_mul(MIN_SAMPLES))
         .then(|| f64::from(successes) / elapsed.as_secs_f64())
 }

@@ -30,6 +30,20 @@ pub fn target_count(native: &NativeSpec, candidates: usize) -> usize {
 /// is unknown.
 #[must_use]
 pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>]) -> Experiment {
+    Experiment {
+        object: object.clone(),
+        tool: Tool::Kubernetes,
+        faults: faults(native, victims),
+        schedule: None,
+        notes: Vec::new(),
+        refusals: Vec::new(),
+        dormant: false,
+        declared: true,
+    }
+}
+
+/// Returns one fault for each part of the spec that is set.
+fn faults(native: &NativeSpec, victims: &[Victim<'_>]) -> Vec<Fault> {
     let mut faults = Vec::new();
     if let Some(delete) = &native.pod_delete {
         let grace = delete.grace.map(|it| it.0);
@@ -44,30 +58,33 @@ pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>
         faults.push(fault);
     }
     if let Some(partition) = &native.partition {
-        let kind = (Action::NetworkPartition, Effect::Isolated);
         faults.push(fault(
             "partition",
-            kind.0,
-            kind.1,
+            Action::NetworkPartition,
+            Effect::Isolated,
             Some(partition.duration),
             pod_target(victims),
         ));
     }
     if let Some(stress) = &native.stress {
         // Treated like a stress Job created by anyone else: it affects everything on the nodes.
-        let kind = (Action::NodeStress, Effect::Degraded);
         let target = node_target(victims, "stress");
-        let mut fault = fault("stress", kind.0, kind.1, Some(stress.duration), target);
+        let mut fault = fault(
+            "stress",
+            Action::NodeStress,
+            Effect::Degraded,
+            Some(stress.duration),
+            target,
+        );
         fault.intensity.cpu_percent = Some(100);
         fault.intensity.memory_percent = Some(100);
         faults.push(fault);
     }
     if let Some(scale) = &native.scale {
-        let kind = (Action::Scale, Effect::Down);
         faults.push(fault(
             "scale",
-            kind.0,
-            kind.1,
+            Action::Scale,
+            Effect::Down,
             Some(scale.duration),
             pod_target(victims),
         ));
@@ -78,25 +95,15 @@ pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>
         } else {
             Effect::Degraded
         };
-        let kind = (Action::NodeDrain, effect);
         faults.push(fault(
             "drain",
-            kind.0,
-            kind.1,
+            Action::NodeDrain,
+            effect,
             Some(drain.duration),
             pod_target(victims),
         ));
     }
-    Experiment {
-        object: object.clone(),
-        tool: Tool::Kubernetes,
-        faults,
-        schedule: None,
-        notes: Vec::new(),
-        refusals: Vec::new(),
-        dormant: false,
-        declared: true,
-    }
+    faults
 }
 
 fn fault(

@@ -9,3 +9,5 @@ pub mod ops;
 pub mod signals;
 mod shutdown;
 pub mod serve;
+
+pub use crate::compat::server_paths::server::*;

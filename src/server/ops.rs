@@ -14,6 +14,8 @@ use tokio::sync::watch;
 use crate::telemetry::metrics::{ExpositionFormat, Family, Metrics, metrics};
 use crate::webhook::listener::ListenerPhase;
 
+pub use crate::compat::server_paths::server_ops::*;
+
 /// Readiness check. Returns the reason why the server is not ready, or `None`.
 pub type ReadinessCheck = Box<dyn Fn() -> Option<String> + Send + Sync>;
 

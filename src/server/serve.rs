@@ -35,6 +35,8 @@ use crate::webhook::reservations::Ledgers;
 use crate::webhook::run::Fence;
 use crate::webhook::{handlers, middleware};
 
+pub use crate::compat::server_paths::server_serve::*;
+
 /// Dependencies of the server.
 pub struct ServerDeps {
     /// Source of the cached cluster state and policies.
@@ -333,12 +335,11 @@ fn ledger_task(deps: &ServerDeps) -> LeaderTask {
 
 /// Creates the auditor, which judges existing objects periodically.
 fn auditor(config: &Config, deps: &ServerDeps, injector: &Arc<Injector>) -> Arc<Auditor> {
-    let client_and_clock = (deps.client.clone(), Arc::clone(&deps.now));
     let views = Arc::clone(&deps.outlook);
     Arc::new(Auditor::from_parts(
         config,
-        client_and_clock.0,
-        client_and_clock.1,
+        deps.client.clone(),
+        Arc::clone(&deps.now),
         views,
         Arc::clone(injector),
     ))
@@ -377,12 +378,11 @@ fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTask {
 
 /// Creates the scheduler of sanctioned experiments.
 fn scheduler(config: &Config, deps: &ServerDeps) -> Arc<Scheduler> {
-    let sources = (Arc::clone(&deps.outlook), Arc::clone(&deps.store));
     let (client, now) = (deps.client.clone(), Arc::clone(&deps.now));
     Arc::new(Scheduler::for_namespace(
         client,
-        sources.0,
-        sources.1,
+        Arc::clone(&deps.outlook),
+        Arc::clone(&deps.store),
         &config.namespace,
         now,
     ))

@@ -54,12 +54,11 @@ impl CertSecretConfig {
 
     /// Returns the `caBundle` injector for the webhook configurations.
     fn injector(&self) -> CaBundleInjector {
-        let service = (self.namespace.as_str(), self.service.as_str());
         CaBundleInjector::for_service(
             self.client.clone(),
             self.webhooks.clone(),
-            service.0,
-            service.1,
+            &self.namespace,
+            &self.service,
         )
     }
 

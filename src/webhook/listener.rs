@@ -161,8 +161,8 @@ impl Listener {
         let mut open = JoinSet::new();
         accept_until_closing(&socket, &context, &mut open).await;
         // Clients in the kernel's accept queue have sent a request, or are about to.
-        while let Some(Ok(accepted)) = socket.accept().now_or_never() {
-            spawn_connection(accepted.0, accepted.1, &context, &mut open);
+        while let Some(Ok((stream, peer))) = socket.accept().now_or_never() {
+            spawn_connection(stream, peer, &context, &mut open);
         }
         drop(socket);
         let all = async { while open.join_next().await.is_some() {} };
@@ -185,7 +185,7 @@ async fn accept_until_closing(
     loop {
         tokio::select! {
             accepted = socket.accept(), if open.len() < context.limits.connections => match accepted {
-                Ok(accepted) => spawn_connection(accepted.0, accepted.1, context, open),
+                Ok((stream, peer)) => spawn_connection(stream, peer, context, open),
                 Err(error) => {
                     // Most likely out of file descriptors, so wait for open connections to end.
                     tracing::warn!(%error, "failed to accept connection");

@@ -17,6 +17,8 @@ use node::Node;
 pub use position::{Position, Positions};
 use split::Chunk;
 
+pub use crate::compat::core_paths::yaml::*;
+
 /// Maximum nesting depth of lists and maps in a document.
 pub const MAX_DEPTH: usize = 128;
 

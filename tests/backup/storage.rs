@@ -36,7 +36,7 @@ async fn probe_error(spec: &S3Spec, secret: &str) -> (&'static str, String) {
 async fn bucket_that_allows_put_and_delete_is_reachable() {
     let store = S3Server::start("good", None);
     assert_eq!(run_probe(&spec(&store), SECRET).await, Ok(()));
-    assert!(!store.holds_something());
+    assert!(!store.has_objects());
 }
 
 #[tokio::test]
@@ -58,7 +58,7 @@ async fn failed_probe_reports_a_reason() {
         ..spec(&store)
     };
     assert_eq!(probe_error(&closed_port, SECRET).await.0, "NoAnswer");
-    assert!(!store.holds_something());
+    assert!(!store.has_objects());
 }
 
 #[tokio::test]

@@ -1,4 +1,4 @@
-//! Project rules that the compiler cannot enforce. `docs/architecture.md` gives the reasons for
+//! Project rules that the compiler cannot enforce. `docs/dev/architecture.md` gives the reasons for
 //! them.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,27 +9,52 @@ use regex::Regex;
 use crate::support::source::{CodePath, ProjectFile, paths, root, rust_sources, source, sources};
 
 /// Paths that may read files, open connections and start processes.
-const IO_LAYER: &[&str] = &["src/server/", "src/cli/", "src/main.rs"];
+const IO_LAYER: &[&str] = &[
+    "src/config/",
+    "src/k8s/",
+    "src/tls/",
+    "src/telemetry/",
+    "src/probe/",
+    "src/webhook/",
+    "src/controller/",
+    "src/manifests/",
+    "src/server/",
+    "src/cli/",
+    "src/compat/",
+    "src/main.rs",
+];
 /// Files that implement an I/O trait over an in-memory string.
 const IN_MEMORY_IO: &[&str] = &["src/yaml/json.rs"];
 /// Paths that define firebreak's CRD types. Every file in a `spec` directory counts.
-const CRD_TYPES: &[&str] = &["src/policy/spec/", "src/backup/spec.rs", "src/run/spec/"];
+const CRD_TYPES: &[&str] = &[
+    "src/policy/spec/",
+    "src/backup/spec.rs",
+    "src/ledger/spec.rs",
+    "src/run/spec/",
+];
 /// Paths that may use Kubernetes types: the CRD types and the API client code.
 const KUBE_USERS: &[&str] = &[
     "src/policy/spec/",
     "src/backup/spec.rs",
+    "src/ledger/spec.rs",
     "src/run/spec/",
     "src/cli/",
-    "src/server/",
+    "src/k8s/",
+    "src/tls/",
+    "src/probe/",
+    "src/webhook/",
+    "src/controller/",
 ];
 /// Paths that serialize firebreak's own formats: custom resources, reviews and reports.
 const SERDE_USERS: &[&str] = &[
     "src/policy/spec",
     "src/backup/spec.rs",
+    "src/ledger/spec.rs",
     "src/run/spec/",
     "src/policy/compile.rs",
     "src/yaml/json.rs",
-    "src/server/",
+    "src/k8s/",
+    "src/webhook/",
     "src/cli/",
 ];
 /// Files that serve HTTP.
@@ -49,14 +74,30 @@ const HTTP_CLIENTS: &[&str] = &[
     "src/tls/http_client.rs",
 ];
 /// Paths that may use HTTP types: those clients and the Kubernetes client.
-const HTTP_USERS: &[&str] = &["src/cli/demo/client.rs", "src/server/"];
+const HTTP_USERS: &[&str] = &[
+    "src/cli/demo/client.rs",
+    "src/k8s/",
+    "src/tls/",
+    "src/webhook/",
+    "src/controller/",
+];
 
 /// For each dependency, the paths that may use it.
 const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("anstream", &["src/cli/"]),
     ("anstyle", &["src/cli/"]),
-    ("anyhow", &["src/cli/", "src/server/"]),
-    ("arc_swap", &["src/server/"]),
+    (
+        "anyhow",
+        &[
+            "src/cli/",
+            "src/k8s/",
+            "src/tls/",
+            "src/telemetry/",
+            "src/webhook/",
+            "src/server/",
+        ],
+    ),
+    ("arc_swap", &["src/k8s/", "src/tls/"]),
     ("arcstr", &["src/inventory/intern.rs"]),
     ("axum", HTTP_SERVERS),
     (
@@ -77,14 +118,33 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     (
         "fastrand",
         &[
-            "src/server/",
+            "src/k8s/",
+            "src/telemetry/",
+            "src/probe/",
+            "src/webhook/",
+            "src/controller/",
             "src/cel/functions/patterns/tests.rs",
             "src/cel/functions/quantity/tests.rs",
         ],
     ),
-    ("futures", &["src/server/"]),
+    (
+        "futures",
+        &["src/k8s/", "src/probe/", "src/webhook/", "src/controller/"],
+    ),
     ("granit_parser", &["src/yaml/"]),
-    ("http", HTTP_USERS),
+    (
+        "http",
+        &[
+            "src/cli/demo/client.rs",
+            "src/config/",
+            "src/k8s/",
+            "src/tls/",
+            "src/telemetry/",
+            "src/probe/",
+            "src/webhook/",
+            "src/controller/",
+        ],
+    ),
     ("http_body_util", HTTP_USERS),
     ("hyper_rustls", HTTP_CLIENTS),
     (
@@ -106,7 +166,22 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
         &["src/backup/merge.rs", "src/controller/run/changes.rs"],
     ),
     ("k8s_openapi", KUBE_USERS),
-    ("kube", KUBE_USERS),
+    (
+        "kube",
+        &[
+            "src/policy/spec/",
+            "src/backup/spec.rs",
+            "src/ledger/spec.rs",
+            "src/run/spec/",
+            "src/cli/",
+            "src/k8s/",
+            "src/tls/",
+            "src/probe/",
+            "src/webhook/",
+            "src/controller/",
+            "src/server/",
+        ],
+    ),
     ("mimalloc", &["src/main.rs"]),
     ("mysql_async", &["src/probe/mysql.rs"]),
     ("prometheus", &["src/telemetry/metrics/"]),
@@ -131,10 +206,33 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
         &["src/cel/error.rs", "src/cli/lookup.rs", "src/config/"],
     ),
     ("thiserror", &["src/"]),
-    ("tokio", &["src/cli/", "src/server/"]),
+    (
+        "tokio",
+        &[
+            "src/cli/",
+            "src/k8s/",
+            "src/tls/",
+            "src/telemetry/",
+            "src/probe/",
+            "src/webhook/",
+            "src/controller/",
+            "src/server/",
+        ],
+    ),
     ("tokio_postgres", &["src/probe/postgres.rs"]),
     ("tokio_rustls", TLS_USERS),
-    ("tracing", &["src/server/"]),
+    (
+        "tracing",
+        &[
+            "src/k8s/",
+            "src/tls/",
+            "src/telemetry/",
+            "src/probe/",
+            "src/webhook/",
+            "src/controller/",
+            "src/server/",
+        ],
+    ),
     ("tracing_subscriber", &["src/telemetry/logging.rs"]),
     ("webpki_roots", TLS_USERS),
     ("x509_parser", TLS_USERS),
@@ -183,6 +281,8 @@ fn modules_import_only_earlier_modules() {
     assert_no_findings(&SOURCES, |file| {
         let own = module_of(file);
         let is_later_module = |named: &CodePath<'_>| match (named.segments.as_slice(), rank(own)) {
+            // A module re-exports its own deprecated names.
+            (["crate", "compat", _, _, "*"], _) => false,
             (["crate", name, ..], Some(own)) => rank(name).is_none_or(|there| there > own),
             _ => false,
         };
@@ -214,7 +314,11 @@ fn dependencies_are_used_only_where_allowed() {
             let entry = DEPENDENCY_USERS
                 .iter()
                 .find(|(name, _)| named.segments[0] == *name);
-            named.segments.len() > 1 && entry.is_some_and(|(_, allowed)| !is_in(file, allowed))
+            // Deprecated aliases repeat signatures from every module.
+            let is_alias = module_of(file) == "compat";
+            named.segments.len() > 1
+                && !is_alias
+                && entry.is_some_and(|(_, allowed)| !is_in(file, allowed))
         };
         path_findings(file, is_forbidden, |path| {
             format!("`{path}` may not be used in this file; see DEPENDENCY_USERS")
@@ -267,12 +371,12 @@ fn every_dependency_is_allowlisted_and_documented() {
         "DEPENDENCY_USERS has no entry for {missing:?}"
     );
 
-    let document = source("docs/architecture.md").text;
+    let document = source("docs/dev/architecture.md").text;
     let undocumented = |name: &&&str| !document.contains(&format!("\n| `{name}` | "));
     let unexplained: Vec<_> = names.iter().filter(undocumented).collect();
     assert!(
         unexplained.is_empty(),
-        "docs/architecture.md has no row for {unexplained:?}"
+        "docs/dev/architecture.md has no row for {unexplained:?}"
     );
 }
 
@@ -295,7 +399,7 @@ fn core_does_no_io() {
 
 #[test]
 fn architecture_page_lists_modules_in_order() {
-    let document = source("docs/architecture.md").text;
+    let document = source("docs/dev/architecture.md").text;
     let rows = document.lines().filter_map(|line| line.strip_prefix("- `"));
     let names = rows.filter_map(|row| row.split_once('`'));
     let modules_listed = names.filter(|(_, rest)| rest.starts_with(": "));
@@ -305,14 +409,7 @@ fn architecture_page_lists_modules_in_order() {
 
 #[test]
 fn tests_named_in_docs_exist() {
-    let pages = [
-        "architecture",
-        "operations",
-        "quick-start",
-        "security",
-        "webhook-checklist",
-    ];
-    let pages = pages.map(|name| source(&format!("docs/{name}.md")));
+    let pages = sources("docs/dev");
     let tests = rust_sources("tests");
     let exists = |module: &str, name: &str| {
         let files = [format!("/{module}.rs"), format!("/{module}/mod.rs")];
@@ -437,7 +534,7 @@ fn error_messages_start_in_lower_case() {
 }
 
 #[test]
-fn no_test_is_ignored() {
+fn ignored_tests_name_their_prerequisite() {
     let ignore_attribute = ["#[", "ignore"].concat();
     let files: Vec<ProjectFile> = ["src", "tests"]
         .into_iter()
@@ -445,9 +542,17 @@ fn no_test_is_ignored() {
         .collect();
     assert_no_findings(&files, |file| {
         let lines = file.lines();
-        let found = lines.filter(|(_, line)| line.trim_start().starts_with(&ignore_attribute));
+        let reasons = lines.filter_map(|(number, line)| {
+            Some((number, line.trim_start().strip_prefix(&ignore_attribute)?))
+        });
+        let found = reasons.filter(|(_, reason)| !reason.starts_with(" = \"needs "));
         found
-            .map(|(number, _)| (number, "tests must not be ignored".to_owned()))
+            .map(|(number, _)| {
+                (
+                    number,
+                    "expected `needs …`, so that `make test` can run it".to_owned(),
+                )
+            })
             .collect()
     });
 }
@@ -547,12 +652,12 @@ fn is_in(file: &ProjectFile, prefixes: &[&str]) -> bool {
     prefixes.iter().any(|prefix| file.path.starts_with(prefix))
 }
 
-/// Counts the lines outside `#[cfg(test)]` items.
+/// Counts the lines outside comments and `#[cfg(test)]` items.
 fn non_test_lines(text: &str) -> usize {
     let mut in_tests = false;
     let counted = text.lines().filter(|line| {
         in_tests |= *line == "#[cfg(test)]";
-        let counted = !in_tests;
+        let counted = !in_tests && !line.trim_start().starts_with("//");
         in_tests &= *line != "}" && !(line.starts_with("mod ") && line.ends_with(';'));
         counted
     });

@@ -112,8 +112,8 @@ impl Checker<'_> {
                 literals::literal_type(value),
             )),
             AstNode::Ident(name) => {
-                let found = self.resolve_ident(name, ast)?;
-                Ok(typed(found.0, found.1))
+                let (op, ty) = self.resolve_ident(name, ast)?;
+                Ok(typed(op, ty))
             }
             AstNode::Field(operand, field) => self.field(ast, operand, field),
             AstNode::OptionalField(operand, field) => self.optional_field(ast, operand, field),

@@ -29,6 +29,8 @@ pub(super) mod opaque;
 use super::budget::{CostBudget, EvalResult};
 use super::value::Value;
 
+pub use crate::compat::core_paths::cel_functions::*;
+
 /// A function with its overloads, documentation and implementation.
 #[derive(Debug, Clone, Copy)]
 pub struct Function {

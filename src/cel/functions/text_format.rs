@@ -61,14 +61,21 @@ type Write = fn(&Value<'_>, Option<usize>, &mut Output<'_>) -> Result<(), EvalEr
 /// A formatting clause, identified by the letter after the percent sign.
 struct Clause {
     letter: char,
-    /// Accepted types, as a description and as a predicate.
-    accepts: (&'static str, fn(&Type) -> bool),
+    /// Description of the accepted types.
+    expected: &'static str,
+    accepts: fn(&Type) -> bool,
     write: Write,
 }
 
-const fn clause(letter: char, accepts: (&'static str, fn(&Type) -> bool), write: Write) -> Clause {
+const fn clause(
+    letter: char,
+    expected: &'static str,
+    accepts: fn(&Type) -> bool,
+    write: Write,
+) -> Clause {
     Clause {
         letter,
+        expected,
         accepts,
         write,
     }
@@ -77,26 +84,30 @@ const fn clause(letter: char, accepts: (&'static str, fn(&Type) -> bool), write:
 const CLAUSES: &[Clause] = &[
     clause(
         's',
-        ("values that convert to string", is_stringable),
+        "values that convert to string",
+        is_stringable,
         format_values::write_value,
     ),
-    clause('d', ("integers", is_integer), format_numbers::decimal),
-    clause('f', ("doubles", is_double), format_numbers::fixed),
-    clause('e', ("doubles", is_double), format_numbers::scientific),
+    clause('d', "integers", is_integer, format_numbers::decimal),
+    clause('f', "doubles", is_double, format_numbers::fixed),
+    clause('e', "doubles", is_double, format_numbers::scientific),
     clause(
         'b',
-        ("integers and bools", is_integer_or_bool),
+        "integers and bools",
+        is_integer_or_bool,
         format_numbers::binary,
     ),
-    clause('o', ("integers", is_integer), format_numbers::octal),
+    clause('o', "integers", is_integer, format_numbers::octal),
     clause(
         'x',
-        ("integers, strings and bytes", supports_hex),
+        "integers, strings and bytes",
+        supports_hex,
         format_numbers::hex,
     ),
     clause(
         'X',
-        ("integers, strings and bytes", supports_hex),
+        "integers, strings and bytes",
+        supports_hex,
         format_numbers::upper_hex,
     ),
 ];
@@ -166,9 +177,9 @@ impl Clause {
     }
 
     fn type_mismatch(&self, ty: &str) -> EvalError {
-        let (letter, accepts) = (self.letter, self.accepts.0);
+        let (letter, expected) = (self.letter, self.expected);
         eval_error(format!(
-            "\"%{letter}\" takes {accepts}, not a value of type \"{ty}\""
+            "\"%{letter}\" takes {expected}, not a value of type \"{ty}\""
         ))
     }
 }
@@ -189,7 +200,7 @@ pub(in crate::cel) fn check_clauses(format: &str, types: &[Type]) -> Result<(), 
             let ty = remaining
                 .next()
                 .ok_or_else(|| missing_argument(types.len()))?;
-            if !(clause.accepts.1)(ty) {
+            if !(clause.accepts)(ty) {
                 return Err(clause.type_mismatch(&ty.to_string()));
             }
         }

@@ -25,6 +25,8 @@ use crate::webhook::backup::{BackupQuery, Injector, QueryFuture, QueryResult, Qu
 use crate::webhook::handlers::MutatingWebhook;
 use crate::webhook::review;
 
+pub use crate::compat::cli_paths::cli_demo_backup::*;
+
 /// File of the database that the demo shows.
 const EXAMPLE_FILE: &str = "examples/databases/percona-xtradb.yaml";
 

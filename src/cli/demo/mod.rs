@@ -30,6 +30,8 @@ use crate::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
 use backup::{mutating_webhook, show_database};
 use client::Client;
 
+pub use crate::compat::cli_paths::cli_demo::*;
+
 /// Arguments of `demo`.
 #[derive(Debug, Clone, Args)]
 pub struct DemoArgs {

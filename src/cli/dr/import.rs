@@ -17,6 +17,8 @@ use crate::object::{Object, escape_to_one_line};
 use crate::run::disaster::{PROBE_SECRET, Scenario, ScenarioList};
 use crate::run::spec::probe::ProbeSpec;
 
+pub use crate::compat::cli_paths::cli_dr_import::*;
+
 /// Workload kinds. Any other kind is treated as a database.
 const WORKLOAD_KINDS: [&str; 3] = ["Deployment", "StatefulSet", "DaemonSet"];
 

@@ -20,6 +20,8 @@ use crate::run::disaster::{FindingLevel, SCENARIO, Scenario, ScenarioFinding, Sc
 use crate::yaml::{self, Document};
 use import::DrImportArgs;
 
+pub use crate::compat::cli_paths::cli_dr::*;
+
 /// Arguments of `dr`.
 #[derive(Debug, Clone, Args)]
 pub struct DrArgs {

@@ -27,8 +27,12 @@ pub fn denial_reasons(
     if sanctioned.template.is_none() {
         return Err("the experiment has no chaos object".to_owned());
     }
-    let cluster = (&cluster_policies.inventory, &cluster_policies.policies);
-    let verdict = preview_policies(sanctioned, &account(NAMESPACE), cluster.0, cluster.1, now)?;
+    let ClusterPolicies {
+        inventory,
+        policies,
+        ..
+    } = cluster_policies;
+    let verdict = preview_policies(sanctioned, &account(NAMESPACE), inventory, policies, now)?;
     let denials = verdict.violations.iter();
     let denials =
         denials.filter(|it| it.enforcement == Enforcement::Deny && it.exempted_by.is_none());

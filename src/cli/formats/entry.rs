@@ -11,6 +11,8 @@ use crate::object::escape_to_one_line;
 use crate::policy::{Enforcement, Violation};
 use crate::yaml::{Position, Positions};
 
+pub use crate::compat::cli_paths::cli_formats_entry::*;
+
 /// Result for one object or one unreadable input.
 #[derive(Debug, Clone)]
 pub struct ReportEntry {

@@ -6,6 +6,9 @@ use std::fmt::Write as _;
 /// The page that explains every violation reason.
 const CHECKS: &str = include_str!("../../../docs/checks.md");
 
+/// The section that explains the findings of `firebreak review`.
+const REVIEW_SECTION: &str = "policy-tests.md#reviewing-a-policy-change";
+
 /// Findings that are not policy violations: reason, documentation page and explanation.
 const OTHER_REASONS: [(&str, &str, &str); 10] = [
     (
@@ -24,7 +27,7 @@ const OTHER_REASONS: [(&str, &str, &str); 10] = [
     ),
     (
         "NewlyDenied",
-        "reviews.md",
+        REVIEW_SECTION,
         "The new version of the policies denies a chaos object that the old version \
          allowed.\n\n*Why:* users who run it will get an unexpected denial. *Fix:* loosen the \
          limit named in the message, or change the object; if the denial is intended, review \
@@ -32,34 +35,34 @@ const OTHER_REASONS: [(&str, &str, &str); 10] = [
     ),
     (
         "NewlyAllowed",
-        "reviews.md",
+        REVIEW_SECTION,
         "The new version of the policies allows a chaos object that the old version \
          denied.\n\n*Why:* an experiment that was blocked can now run. *Fix:* tighten the limit \
          again; if the change is intended, review with `--fail-on denied`.",
     ),
     (
         "OtherReasons",
-        "reviews.md",
+        REVIEW_SECTION,
         "A chaos object is still denied or still allowed, but violates different \
          limits.\n\n*Why:* users will see a different message. *Fix:* none needed.",
     ),
     (
         "LimitUnused",
-        "reviews.md",
+        REVIEW_SECTION,
         "No chaos object that was judged violates this limit or rule.\n\n*Why:* it may be meant \
          for future experiments, or be looser than necessary. *Fix:* none needed if this is \
          intended.",
     ),
     (
         "LimitShadowed",
-        "reviews.md",
+        REVIEW_SECTION,
         "A limit or rule only denies objects that another one also denies.\n\n*Why:* removing \
          it would not change the decision on any object that was judged. *Fix:* keep only one \
          of the two named in the message.",
     ),
     (
         "ExemptionIdle",
-        "reviews.md",
+        REVIEW_SECTION,
         "An Exemption has expired, or lifts no violation of any object that was \
          judged.\n\n*Why:* unused permissions tend to go unmonitored. *Fix:* delete it.",
     ),
@@ -189,6 +192,9 @@ mod tests {
             entry.link("https://h/docs"),
             "https://h/docs/checks.md#budgetexceeded"
         );
-        assert_eq!(entry.summary(), "It can break a PodDisruptionBudget.");
+        assert_eq!(
+            entry.summary(),
+            "The experiment can violate a PodDisruptionBudget."
+        );
     }
 }

@@ -22,6 +22,8 @@ use super::Format;
 pub use crate::object::escape_invisible;
 pub use entry::{EntryStatus, Finding, ReportEntry, Severity};
 
+pub use crate::compat::cli_paths::cli_formats::*;
+
 /// Output format for a CI system.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum CiFormat {

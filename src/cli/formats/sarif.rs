@@ -21,7 +21,10 @@ pub(super) fn render(findings: &Findings) -> String {
     let reasons = keyed.iter().map(|it| it.finding);
     let reasons: BTreeMap<&str, &str> = reasons.map(|it| (&*it.reason, it.explained)).collect();
     let docs = findings.docs.as_deref();
-    let rules: Vec<Value> = reasons.iter().map(|it| rule(it.0, it.1, docs)).collect();
+    let rules: Vec<Value> = reasons
+        .iter()
+        .map(|(reason, documented_as)| rule(reason, documented_as, docs))
+        .collect();
     let index = |it: &KeyedFinding<'_>| {
         reasons
             .keys()
@@ -46,7 +49,7 @@ pub(super) fn render(findings: &Findings) -> String {
     escape_ci_commands_in_json(&format!("{log:#}\n"))
 }
 
-fn rule(reason: &&str, documented_as: &&str, docs: Option<&str>) -> Value {
+fn rule(reason: &str, documented_as: &str, docs: Option<&str>) -> Value {
     let mut rule = json!({"id": reason});
     if let Some(help) = explanation(documented_as) {
         let summary = json!({"text": help.summary()});

@@ -12,6 +12,8 @@ use crate::inventory::{ClusterCache, Inventory, Origin};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 
+pub use crate::compat::cli_paths::cli_inputs_cluster::*;
+
 /// Error for an input path that is inside the world.
 const INSIDE_WORLD: &str = "path is inside --world, whose objects are not judged; expected a --world that does not contain it";
 

@@ -12,6 +12,8 @@ use crate::object::Object;
 use crate::request::{Request, User};
 use crate::webhook::backup::Injector;
 
+pub use crate::compat::cli_paths::cli_inputs_databases::*;
+
 /// Source of the objects that the backups of databases depend on.
 pub enum BackupContextSource {
     /// Manifests read from files.

@@ -21,6 +21,8 @@ use crate::k8s::watch::{ListedKind, ServedKind, read};
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY};
 
+pub use crate::compat::cli_paths::cli_inputs_live::*;
+
 /// Arguments that select a live cluster and the user to read it as.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct LiveClusterArgs {

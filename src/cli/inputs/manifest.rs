@@ -18,6 +18,8 @@ use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::yaml::{self, Document, Position, Positions, SyntaxError};
 
+pub use crate::compat::cli_paths::cli_inputs_manifest::*;
+
 /// A Kubernetes object with its source location.
 #[derive(Debug, Clone)]
 pub struct Manifest {

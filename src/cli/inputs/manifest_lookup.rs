@@ -17,8 +17,8 @@ use crate::policy::spec::GROUP;
 /// API group and kind.
 type Kind = (String, String);
 
-/// API group and kind of CRDs.
-const CRD: (&str, &str) = ("apiextensions.k8s.io", "CustomResourceDefinition");
+const CRD_GROUP: &str = "apiextensions.k8s.io";
+const CRD_KIND: &str = "CustomResourceDefinition";
 /// Label that identifies the Service of a CloudNativePG plugin.
 const PLUGIN_LABEL: &str = "cnpg.io/pluginName";
 /// API group of the Barman Cloud plugin's kinds.
@@ -54,7 +54,7 @@ impl ManifestLookup {
     /// Returns the schema for the API version of an object, if its CRD is among the manifests.
     #[must_use]
     pub fn schema(&self, object: &ObjectRef) -> Option<Schema> {
-        let mut crds = self.all(CRD.0, CRD.1).iter();
+        let mut crds = self.all(CRD_GROUP, CRD_KIND).iter();
         let crd = crds.find(|it| defines(it.value(), &object.group, &object.kind))?;
         Schema::of(crd.value(), &object.version)
     }
@@ -126,7 +126,7 @@ impl ClusterLookup for ManifestLookup {
 
 fn is_relevant(object: &Object) -> bool {
     let group = object.reference().group.as_str();
-    if object.is(CRD.0, CRD.1) {
+    if object.is(CRD_GROUP, CRD_KIND) {
         return backup::kinds().any(|it| defines(object.value(), it.group, it.kind));
     }
     object.is("", "Namespace")

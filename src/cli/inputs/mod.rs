@@ -28,6 +28,8 @@ use manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure, SkippedDocume
 use manifest_lookup::{ManifestLookup, database_kind};
 use policies::{ActivePolicies, WorldPolicies};
 
+pub use crate::compat::cli_paths::cli_inputs::*;
+
 /// The built-in policies, used when no others are given.
 pub const DEFAULT_POLICIES: &str = include_str!("../../../policies/default.yaml");
 

@@ -11,6 +11,8 @@ use crate::object::Object;
 use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
 
+pub use crate::compat::cli_paths::cli_inputs_policies::*;
+
 /// The firebreak kinds that other objects are judged by.
 const POLICY_KINDS: [&str; 3] = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
 /// All other firebreak kinds.

@@ -20,6 +20,8 @@ use crate::policy::PolicySet;
 use crate::request::{Request, User};
 use report::{GroupPlan, Plan, PlanReport, PlanSummary};
 
+pub use crate::compat::cli_paths::cli_plan::*;
+
 /// Arguments of `plan`.
 #[derive(Debug, Clone, Args)]
 pub struct PlanArgs {

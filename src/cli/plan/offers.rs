@@ -21,6 +21,8 @@ use crate::cli::style::Paint;
 use crate::cli::{Format, footer};
 use crate::object::Object;
 
+pub use crate::compat::cli_paths::cli_plan_offers::*;
+
 /// Output of `plan --backup --format json`.
 #[derive(Debug, Serialize)]
 struct OfferReport {

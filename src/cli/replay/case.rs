@@ -20,6 +20,8 @@ use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::request::{Operation, User};
 use crate::webhook::record::{RecordedReview, ReplayInputs as Recorded};
 
+pub use crate::compat::cli_paths::cli_replay_case::*;
+
 /// Metadata fields that the API server and tools add.
 const GENERATED_METADATA: &[&str] = &[
     "creationTimestamp",
@@ -72,7 +74,9 @@ pub fn to_test(recording: &RecordedReview) -> anyhow::Result<String> {
         let text = render_test(
             recording,
             &recorded,
-            (&setup, &request_block, &verdict_summary),
+            &setup,
+            &request_block,
+            &verdict_summary,
         );
         if passes(&text, &verdict_summary) {
             return Ok(text);
@@ -214,9 +218,10 @@ fn request_blocks(recording: &RecordedReview, recorded: &Recorded) -> anyhow::Re
 fn render_test(
     recording: &RecordedReview,
     recorded: &Recorded,
-    parts: (&[Block], &Block, &ActualVerdict),
+    setup: &[Block],
+    request_block: &Block,
+    verdict_summary: &ActualVerdict,
 ) -> String {
-    let (setup, request_block, verdict_summary) = parts;
     let (target, now, uid) = (&recorded.request.target, recorded.now, &recording.uid);
     let outcome = match verdict_summary.decision {
         "Deny" => "is denied",

@@ -19,6 +19,8 @@ use crate::policy::PolicySet;
 use crate::webhook::record::RecordedReview;
 use report::{ReplayReport, ReplayResult, ReplaySummary};
 
+pub use crate::compat::cli_paths::cli_replay::*;
+
 /// File extensions of recordings.
 const EXTENSIONS: &[&str] = &["json"];
 

@@ -11,6 +11,8 @@ use crate::object::escape_to_one_line;
 use crate::policy::PolicySet;
 use crate::webhook::record::RecordedReview;
 
+pub use crate::compat::cli_paths::cli_replay_report::*;
+
 /// Output of `replay --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]

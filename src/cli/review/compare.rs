@@ -13,6 +13,8 @@ use crate::object::Object;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::policy::{Enforcement, PolicySet, Violation};
 
+pub use crate::compat::cli_paths::cli_review_compare::*;
+
 /// Verdicts of both versions on one object.
 pub struct VerdictPair {
     /// Source location of the object.

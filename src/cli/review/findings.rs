@@ -11,6 +11,8 @@ use crate::cli::formats::location::{FileLocation, RepoRoot};
 use crate::cli::formats::{EntryStatus, Finding, Findings, ReportEntry, Severity};
 use crate::cli::report::SourceLocation;
 
+pub use crate::compat::cli_paths::cli_review_findings::*;
+
 /// Converts a report to findings, located in the new version `after`. `fails` selects the changes
 /// that fail the command.
 #[must_use]

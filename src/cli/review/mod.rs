@@ -24,6 +24,8 @@ use objects::ReviewInputArgs;
 use report::{ChangeKind, ReviewReport, review};
 use version::PolicyVersion;
 
+pub use crate::compat::cli_paths::cli_review::*;
+
 /// Arguments of `review`.
 #[derive(Debug, Clone, Args)]
 pub struct ReviewArgs {

@@ -19,6 +19,8 @@ use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::request::User;
 
+pub use crate::compat::cli_paths::cli_review_objects::*;
+
 /// Arguments that select the chaos objects and the cluster.
 #[derive(Debug, Clone, Args)]
 pub struct ReviewInputArgs {

@@ -16,6 +16,8 @@ use crate::cli::report::{
 use crate::judge::Verdict;
 use crate::policy::{Enforcement, Reason};
 
+pub use crate::compat::cli_paths::cli_review_report::*;
+
 /// Output of `review --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]

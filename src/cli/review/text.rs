@@ -12,6 +12,8 @@ use crate::cli::report::{ReportedViolation, SourceLocation};
 use crate::cli::style::Paint;
 use crate::judge::Decision;
 
+pub use crate::compat::cli_paths::cli_review_text::*;
+
 /// Maximum number of lines in a list. `--format json` has no limit.
 const MAX_LIST_LINES: usize = 50;
 

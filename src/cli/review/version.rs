@@ -13,6 +13,8 @@ use crate::policy::PolicySet;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::yaml::Position;
 
+pub use crate::compat::cli_paths::cli_review_version::*;
+
 /// One version of the policies and Exemptions.
 pub struct PolicyVersion {
     /// The path or revision, as given.

@@ -25,6 +25,8 @@ use crate::run::spec::status::{
     WatchStatus,
 };
 
+pub use crate::compat::cli_paths::cli_runs_follow::*;
+
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Maximum time to keep retrying while the API server is unavailable.
 const RETRY_TIMEOUT: Duration = Duration::from_mins(1);

@@ -28,6 +28,8 @@ use crate::run::spec::{ExperimentRun, SanctionedExperiment};
 use crate::run::state::STOP_REASON;
 use follow::RunFollower;
 
+pub use crate::compat::cli_paths::cli_runs::*;
+
 /// Name of the EmergencyStop that `stop --all` creates.
 const STOP_ALL_NAME: &str = "stop-all";
 

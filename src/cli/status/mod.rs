@@ -20,6 +20,8 @@ use crate::run::spec::status::{RunOutcome, RunPhase};
 use crate::run::spec::{EmergencyStop, ExperimentRun};
 use table::{Screen, Table};
 
+pub use crate::compat::cli_paths::cli_status::*;
+
 const EMERGENCY_STOP_KIND: &str = "EmergencyStop";
 
 /// Interval between polls with `--watch`.

@@ -13,6 +13,8 @@ use crate::cli::report::{InputFailure, SourceLocation};
 use crate::judge::judge;
 use crate::request::Request;
 
+pub use crate::compat::cli_paths::cli_test_case::*;
+
 /// Error for a test without a policy.
 const NO_POLICY: &str = "test has no policy, expected `policy` in the test, a policy file with the same base name as \
  the Markdown file, or --policy";

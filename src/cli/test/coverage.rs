@@ -14,6 +14,8 @@ use crate::judge::Verdict;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::policy::{PolicyCase, applicable_policies};
 
+pub use crate::compat::cli_paths::cli_test_coverage::*;
+
 /// Identifies a limit or rule by file, line, policy name and clause name.
 type ClauseKey = (String, usize, String, String);
 

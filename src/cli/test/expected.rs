@@ -9,6 +9,8 @@ use serde::Serialize;
 use crate::judge::Verdict;
 use crate::policy::Violation;
 
+pub use crate::compat::cli_paths::cli_test_expected::*;
+
 /// The decisions that a verdict can start with. `NotJudged` is distinct from `Allow`.
 pub const DECISIONS: [&str; 4] = ["Allow", "Warn", "Deny", "NotJudged"];
 

@@ -11,6 +11,8 @@ use crate::cli::report::{InputFailure, SourceLocation};
 use crate::cli::style::Paint;
 use crate::object::{escape_invisible, escape_to_one_line};
 
+pub use crate::compat::cli_paths::cli_test_report::*;
+
 /// Output of `test --format json`.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]

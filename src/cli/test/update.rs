@@ -8,6 +8,8 @@ use super::yaml::format_expect;
 use crate::cli::inputs::files::{self, MANIFEST_EXTENSIONS};
 use crate::cli::report::InputFailure;
 
+pub use crate::compat::cli_paths::cli_test_update::*;
+
 /// Replacement for a range of lines.
 pub struct LineEdit {
     span: LineSpan,

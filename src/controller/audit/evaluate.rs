@@ -134,8 +134,13 @@ impl AuditContext<'_> {
                 return reject("spec", &problems.join("; "));
             }
         };
-        let cluster = (self.inventory, self.policies);
-        match preview_policies(&sanctioned, self.account, cluster.0, cluster.1, self.now) {
+        match preview_policies(
+            &sanctioned,
+            self.account,
+            self.inventory,
+            self.policies,
+            self.now,
+        ) {
             Err(message) => reject("spec", &message),
             Ok(preview) => AuditVerdict {
                 verdict: Verdict::of(&request, preview.violations),
@@ -181,9 +186,13 @@ impl AuditContext<'_> {
             ..NativeSpec::default()
         };
         let experiment = native::experiment(&kill, &request.target, &[victim]);
-        let cluster = (self.inventory, self.policies);
-        let (violations, _) =
-            evaluate_experiment(&experiment, request, cluster.0, cluster.1, self.now);
+        let (violations, _) = evaluate_experiment(
+            &experiment,
+            request,
+            self.inventory,
+            self.policies,
+            self.now,
+        );
         let about_backups = violations.into_iter();
         let about_backups = about_backups.filter(|it| BACKUP_REASONS.contains(&it.reason));
         about_backups

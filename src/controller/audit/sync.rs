@@ -86,7 +86,8 @@ impl<'a> ReportClient<'a> {
     /// Lists the metadata of firebreak's reports, by name. Returns `None` if the CRD is not
     /// installed.
     async fn list(&self) -> Result<Option<BTreeMap<String, ObjectMeta>>, String> {
-        let selector = format!("{}={}", MANAGED_BY.0, MANAGED_BY.1);
+        let (label, value) = MANAGED_BY;
+        let selector = format!("{label}={value}");
         let selector = ListParams::default().labels(&selector).match_any();
         let all = self.api("");
         let existing = match timeout(REQUEST_TIMEOUT, all.list_metadata(&selector)).await {

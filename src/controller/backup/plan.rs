@@ -104,9 +104,9 @@ fn creation_time(object: &Object) -> Option<Timestamp> {
 fn managed_objects(database: &Object, cache: &BackupCache) -> Vec<Object> {
     let it = database.reference();
     let kinds = COMPANIONS.iter().filter(|(group, _)| *group == it.group);
-    let all = kinds.flat_map(|kind| {
+    let all = kinds.flat_map(|(group, kind)| {
         cache
-            .objects_of_kind(kind.0, kind.1, &it.namespace)
+            .objects_of_kind(group, kind, &it.namespace)
             .unwrap_or_default()
     });
     all.filter(|object| is_managed_for(object, database))

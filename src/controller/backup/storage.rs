@@ -146,15 +146,15 @@ fn condition(
     generation: Option<i64>,
     now: Timestamp,
 ) -> Condition {
-    let reason_and_message = match result {
+    let (reason, message) = match result {
         Ok(()) => ("WrittenAndDeleted", "wrote and deleted a test object"),
         Err(error) => (error.reason, error.message.as_str()),
     };
     Condition::with_status(
         STORAGE_REACHABLE,
         result.is_ok(),
-        reason_and_message.0,
-        reason_and_message.1,
+        reason,
+        message,
         generation,
         now,
     )

@@ -13,9 +13,10 @@ const MIN_TTL_SECONDS: u64 = 600;
 /// Job.
 pub(super) async fn desired_job(
     client: &DynamicClient,
-    key: (&str, &str),
+    namespace: &str,
+    cron_job: &str,
 ) -> Result<(Value, Value), ApiError> {
-    let it = named_ref("batch", "v1", "CronJob", key.0, key.1);
+    let it = named_ref("batch", "v1", "CronJob", namespace, cron_job);
     let found = client.get(&it).await?;
     let found = found.ok_or_else(|| ApiError::Unavailable(format!("{it} not found")))?;
     job_from_template(&found).map_err(ApiError::Unavailable)

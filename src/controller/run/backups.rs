@@ -172,15 +172,15 @@ pub(super) async fn request(
     let silent = ApiError::Unavailable;
     let method = backup_method(group).map_err(silent)?;
     let it = reference(&method, group, name);
-    let desired = match &method {
+    let (spec, owners) = match &method {
         BackupMethod::Object(kind) => (kind.spec(group, cache).map_err(silent)?, Value::Null),
         BackupMethod::Manual => return backup_manual::request(client, &it, name).await,
         BackupMethod::Job(namespace, cron_job) => {
-            backup_jobs::desired_job(client, (namespace, cron_job)).await?
+            backup_jobs::desired_job(client, namespace, cron_job).await?
         }
     };
-    let object = backup_object(&loaded.run.name, &loaded.run.uid, &it, desired.0, desired.1)
-        .map_err(silent)?;
+    let object =
+        backup_object(&loaded.run.name, &loaded.run.uid, &it, spec, owners).map_err(silent)?;
     match client.create(&object, false).await {
         Ok(_) => Ok(()),
         Err(error) if error.is_conflict() => Ok(()),
@@ -366,7 +366,7 @@ mod tests {
         /// Returns the request body that is sent to the API server.
         fn request_body(&self, method: &BackupMethod<'_>) -> Value {
             let it = reference(method, self.group(), "drill-1");
-            let desired = match method {
+            let (spec, owners) = match method {
                 BackupMethod::Object(kind) => {
                     (kind.spec(self.group(), &self.cache).unwrap(), Value::Null)
                 }
@@ -375,7 +375,7 @@ mod tests {
                 }
                 BackupMethod::Job(..) => backup_jobs::job_from_template(&self.objects[1]).unwrap(),
             };
-            let object = backup_object("drill-1", "u", &it, desired.0, desired.1).unwrap();
+            let object = backup_object("drill-1", "u", &it, spec, owners).unwrap();
             object.value().clone()
         }
 

@@ -50,8 +50,8 @@ fn desired_value(undo: &UndoStatus, scale_down_by: usize) -> Value {
 
 /// Returns a reference to the object that an undo entry restores.
 fn reference(undo: &UndoStatus) -> ObjectRef {
-    let api = group_version(&undo.api_version);
-    named_ref(api.0, api.1, &undo.kind, &undo.namespace, &undo.name)
+    let (group, version) = group_version(&undo.api_version);
+    named_ref(group, version, &undo.kind, &undo.namespace, &undo.name)
 }
 
 /// Returns a merge patch that sets the changed field of `kind` to `value`.
@@ -169,14 +169,15 @@ async fn apply_one(
 pub(super) async fn dry_run(
     client: &DynamicClient,
     undo: &[UndoStatus],
-    run: (usize, RunRef<'_>),
+    scale_down_by: usize,
+    run: RunRef<'_>,
 ) -> Result<(), TargetingError> {
     for same_type in undo.chunk_by(|one, other| one.what == other.what) {
         let mut changes = Vec::new();
         for batch in same_type.chunks(MAX_CONCURRENT_CHANGES) {
             let plans = batch
                 .iter()
-                .map(|undo| plan_change(client, undo, run.0, run.1));
+                .map(|undo| plan_change(client, undo, scale_down_by, run));
             changes.extend(try_join_all(plans).await?);
         }
         if let Some((it, patch)) = changes.first() {

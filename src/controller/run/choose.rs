@@ -251,7 +251,7 @@ async fn dry_run_native(
         return dry_run_create(client, object).await.map(drop);
     }
     removal::dry_run(client, spec, members).await?;
-    changes::dry_run(client, undo, (members.len(), run)).await
+    changes::dry_run(client, undo, members.len(), run).await
 }
 
 /// Dry-runs the creation of an object through every webhook, including firebreak's, and returns it
@@ -306,7 +306,7 @@ fn check_policies(
     let Some(fault) = NativeFault::new(loaded, &as_victims(members), context.account) else {
         return Ok(());
     };
-    let violations = fault.violations((inventory, policies), context.now);
+    let violations = fault.violations(inventory, policies, context.now);
     let denying = violations
         .iter()
         .filter(|it| it.enforcement == Enforcement::Deny && it.exempted_by.is_none());

@@ -147,7 +147,7 @@ impl<'a> Reconciles<'a> {
             let snapshot = Arc::clone(snapshot);
             self.in_flight.push(Box::pin(async move {
                 let reconcile =
-                    scheduler.reconcile((&namespace, &name), &snapshot.stops, ReplicaRole::Leader);
+                    scheduler.reconcile(&namespace, &name, &snapshot.stops, ReplicaRole::Leader);
                 let result = timeout(RECONCILE_TIMEOUT, reconcile).await;
                 // Requeue immediately after a timeout.
                 (uid, now, result.unwrap_or((Some(now), String::new())))
@@ -307,8 +307,9 @@ pub(super) async fn run_monitor(scheduler: &Scheduler) {
         let runs = snapshot.runs.iter();
         let runs = runs.filter(|run| needs_any_replica(run, &snapshot.stops, &before));
         let reconciles = runs.map(|run| async {
-            let key = (run.namespace(), run.name());
-            let reconcile = Box::pin(scheduler.reconcile(key, &snapshot.stops, ReplicaRole::Any));
+            let (namespace, name) = (run.namespace(), run.name());
+            let reconcile =
+                Box::pin(scheduler.reconcile(namespace, name, &snapshot.stops, ReplicaRole::Any));
             // The next pass retries whatever timed out.
             drop(timeout(RECONCILE_TIMEOUT, reconcile).await);
         });

@@ -68,10 +68,9 @@ impl Scheduler {
             RunEffect::Sweep => self.sweep_run(loaded).await,
             RunEffect::Halt { reason } => self.halt(loaded, reason).await,
             RunEffect::Tell { reason, message } => {
-                let event = (reason.as_str(), message.as_str());
                 // Do not wait for the Event: a request that hangs must not delay the end of a
                 // fault.
-                drop(self.emit_event(&loaded.stored.object, event.0, event.1));
+                drop(self.emit_event(&loaded.stored.object, reason, message));
                 Ok(())
             }
         }

@@ -44,10 +44,11 @@ impl NativeFault {
     /// Returns the policy violations of the fault.
     pub(super) fn violations(
         &self,
-        cluster: (&Inventory, &PolicySet),
+        inventory: &Inventory,
+        policies: &PolicySet,
         now: Timestamp,
     ) -> Vec<Violation> {
-        evaluate_experiment(&self.experiment, &self.request, cluster.0, cluster.1, now).0
+        evaluate_experiment(&self.experiment, &self.request, inventory, policies, now).0
     }
 }
 
@@ -83,7 +84,7 @@ mod tests {
         let policies = PolicySet::compile([&Object::new(policy).unwrap()]).unwrap();
         let now = Timestamp::UNIX_EPOCH;
         let fault = NativeFault::pinned(&loaded, "somebody").unwrap();
-        assert_eq!(fault.violations((&inventory, &policies), now), Vec::new());
+        assert_eq!(fault.violations(&inventory, &policies, now), Vec::new());
         let request = Request::create(ledger_object(&loaded).unwrap(), User::named("somebody"));
         let other = judge(&inventory, &policies, &request, now);
         assert_eq!(other.decision, Decision::Deny);

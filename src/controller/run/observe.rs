@@ -63,7 +63,7 @@ impl Scheduler {
             self.observe_restored(loaded),
             self.has_leftovers(loaded),
             self.reservations.observe(loaded, &view, now),
-            self.observe_backup(loaded, (id.map(|id| inventory.group(id)), &cache)),
+            self.observe_backup(loaded, id.map(|id| inventory.group(id)), &cache),
         );
         let subject = self.with_generation(subject, id.map(|id| inventory.group(id)), phase);
         let probes = self.probe_results(loaded, &subject, role).await;
@@ -89,9 +89,10 @@ impl Scheduler {
     async fn observe_backup(
         &self,
         loaded: &LoadedRun,
-        database: (Option<&Group>, &BackupCache),
+        group: Option<&Group>,
+        cache: &BackupCache,
     ) -> BackupState {
-        let found = backups::observe(&self.client, loaded, database.0, database.1).await;
+        let found = backups::observe(&self.client, loaded, group, cache).await;
         let refused = self.backup_errors.get(&loaded.run.uid);
         match refused.filter(|_| found == BackupState::Never) {
             Some(message) => BackupState::Failed(message),
@@ -232,10 +233,8 @@ impl Scheduler {
         } else {
             Duration::ZERO
         };
-        let target = (&*view.inventory, group);
-        let run = (loaded.run.namespace.as_str(), loaded.run.name.as_str());
         let object = match &loaded.sanctioned {
-            Ok(sanctioned) => sanctioned.judged_object(run.0, run.1),
+            Ok(sanctioned) => sanctioned.judged_object(&loaded.run.namespace, &loaded.run.name),
             Err(_) => loaded.stored.object.reference().clone(),
         };
         let requester = Requester {
@@ -245,8 +244,8 @@ impl Scheduler {
         let found = closed_windows(
             &view.policies,
             requester,
-            target.0,
-            target.1,
+            &view.inventory,
+            group,
             ((self.now)(), duration),
         );
         let window = found.into_iter().next()?;

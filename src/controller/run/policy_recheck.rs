@@ -60,7 +60,7 @@ pub(super) fn current_denial(
     let denied = |at: Timestamp| {
         let mut verdict = judge_again(&inventory_without, &view.policies, &request, at);
         if let Some(fault) = &fault {
-            verdict.set_violations(fault.violations((&inventory_without, &view.policies), at));
+            verdict.set_violations(fault.violations(&inventory_without, &view.policies, at));
         }
         let mut denying = verdict.enforced(Enforcement::Deny);
         let violation = denying

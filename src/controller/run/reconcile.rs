@@ -88,14 +88,14 @@ impl Scheduler {
     /// continue.
     pub(super) async fn reconcile(
         &self,
-        key: (&str, &str),
+        namespace: &str,
+        name: &str,
         stops: &Stops,
         role: ReplicaRole,
     ) -> ReconcileResult {
-        match Box::pin(self.try_reconcile(key, stops, role)).await {
+        match Box::pin(self.try_reconcile(namespace, name, stops, role)).await {
             Ok(result) => result,
             Err(failure) => {
-                let (namespace, name) = key;
                 tracing::warn!(namespace, name, %failure, "failed to reconcile ExperimentRun");
                 (Some((self.now)()), String::new())
             }
@@ -104,14 +104,15 @@ impl Scheduler {
 
     async fn try_reconcile(
         &self,
-        key: (&str, &str),
+        namespace: &str,
+        name: &str,
         stops: &Stops,
         role: ReplicaRole,
     ) -> Result<ReconcileResult, ApiError> {
         let immediately = Some((self.now)());
         let found = self
             .client
-            .get(&firebreak_ref(RUN_KIND, key.0, key.1))
+            .get(&firebreak_ref(RUN_KIND, namespace, name))
             .await?;
         let Some(found) = found else {
             return Ok((None, String::new()));
@@ -146,10 +147,10 @@ impl Scheduler {
         for effect in &step.effects {
             self.execute(&loaded, effect).await;
         }
-        let group = run_target::find(&loaded.spec, key.0, &view.inventory);
+        let group = run_target::find(&loaded.spec, namespace, &view.inventory);
         if let (Ok(group), ReplicaRole::Leader) = (group, role) {
             let now = (self.now)();
-            self.reservations.renew(&loaded, (&view, group), now).await;
+            self.reservations.renew(&loaded, &view, group, now).await;
         }
         let version = loaded.stored.resource_version().to_owned();
         Ok((step.wake, version))

@@ -79,15 +79,17 @@ async fn dry_run_one(
     member: &Member,
     method: PodRemoval,
 ) -> Result<(), TargetingError> {
-    let key = (member.namespace.as_str(), member.name.as_str());
+    let Member {
+        namespace, name, ..
+    } = member;
     let result = match method {
         PodRemoval::Delete => {
-            let it = named_ref("", "v1", "Pod", key.0, key.1);
+            let it = named_ref("", "v1", "Pod", namespace, name);
             client.dry_run_delete(&it, &member.uid).await
         }
         PodRemoval::Evict => {
             let options = delete_options(&member.uid, None);
-            post_eviction(client, key.0, key.1, &options, true).await
+            post_eviction(client, namespace, name, &options, true).await
         }
     };
     result.map_err(|failure| {

@@ -123,7 +123,7 @@ impl RunReservations {
         let fault = NativeFault::pinned(loaded, &self.account);
         let verdict = verdict(fault.as_ref(), &request, view, now);
         let violations = |fault: &NativeFault, inventory: &Inventory| {
-            fault.violations((inventory, &view.policies), now)
+            fault.violations(inventory, &view.policies, now)
         };
         let fault = fault.as_ref();
         let instead = fault.map(|it| move |inventory: &Inventory| violations(it, inventory));
@@ -153,7 +153,13 @@ impl RunReservations {
 
     /// Renews the reservation of a run with a native fault. Its stand-in never appears in the
     /// cluster, and a reservation whose object is never observed expires.
-    pub(super) async fn renew(&self, loaded: &LoadedRun, at: (&View, GroupId), now: Timestamp) {
+    pub(super) async fn renew(
+        &self,
+        loaded: &LoadedRun,
+        view: &View,
+        group: GroupId,
+        now: Timestamp,
+    ) {
         let status = &loaded.run.status;
         let is_running = status.phase >= RunPhase::Injecting && status.phase <= RunPhase::Verifying;
         let has_injected = status.phase == RunPhase::Closing && status.injected_at.is_some();
@@ -166,7 +172,8 @@ impl RunReservations {
             return;
         }
         let result = if is_running {
-            self.renew_in_ledgers(loaded, object, at, now).await
+            self.renew_in_ledgers(loaded, object, view, group, now)
+                .await
         } else {
             self.mark_releasing(object.reference()).await
         };
@@ -185,7 +192,8 @@ impl RunReservations {
         &self,
         loaded: &LoadedRun,
         object: Object,
-        (view, group): (&View, GroupId),
+        view: &View,
+        group: GroupId,
         now: Timestamp,
     ) -> Result<(), StoreError> {
         let pinned = loaded.run.status.pinned.iter().flatten();
@@ -281,7 +289,7 @@ fn verdict(fault: Option<&NativeFault>, request: &Request, view: &View, now: Tim
     let mut verdict = judge(inventory, policies, request, now);
     let can_judge = inventory.unavailable().is_none() && policies.broken().is_empty();
     if let Some(fault) = fault.filter(|_| can_judge) {
-        verdict.set_violations(fault.violations((inventory, policies), now));
+        verdict.set_violations(fault.violations(inventory, policies, now));
     }
     verdict
 }

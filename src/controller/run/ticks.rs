@@ -234,18 +234,11 @@ fn ready_condition(
     generation: Option<i64>,
     now: Timestamp,
 ) -> Condition {
-    let reason_and_message = match validity {
+    let (reason, message) = match validity {
         Ok(()) => ("Compiled", "the spec is valid and its ticks start runs"),
         Err(message) => ("Invalid", message.as_str()),
     };
-    Condition::with_status(
-        "Ready",
-        validity.is_ok(),
-        reason_and_message.0,
-        reason_and_message.1,
-        generation,
-        now,
-    )
+    Condition::with_status("Ready", validity.is_ok(), reason, message, generation, now)
 }
 
 /// Builds a run from the current spec of an experiment. The experiment owns the run, so deleting

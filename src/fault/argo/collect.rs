@@ -5,9 +5,9 @@ use serde_json::Value;
 use super::commands;
 use super::fragment::Fragment;
 use super::manifests::{mentions_chaos_group, scan_manifests};
-use super::scope::UNTOLD;
 use super::walk::all_strings;
 use super::{MAX_DEPTH, is_argo_kind};
+use crate::fault::shell::RUNTIME_VALUE;
 use crate::fault::{Overlap, Unreadable, is_tool_object};
 use crate::object::Object;
 
@@ -147,7 +147,7 @@ impl EmbeddedObjects {
         let namespace_unknown =
             object.reference().namespace.is_empty() && context.namespace.is_none();
         let unresolved = namespace_unknown || has_runtime_value(object.value());
-        let object = object.in_namespace(context.namespace.unwrap_or(UNTOLD));
+        let object = object.in_namespace(context.namespace.unwrap_or(RUNTIME_VALUE));
         let belongs_to_tool = is_tool_object(&object) || is_argo_kind(&object);
         // Objects nested in a tool's object are left to that tool's reader.
         if context.verb == Verb::Apply && !belongs_to_tool {
@@ -241,7 +241,7 @@ fn has_runtime_value(value: &Value) -> bool {
     let namespace = value.pointer("/metadata/namespace");
     let relevant = rest.map(|(_, value)| value).chain(namespace);
     let mut texts = relevant.flat_map(|value| all_strings(value, ""));
-    texts.any(|(_, text)| text.contains(UNTOLD))
+    texts.any(|(_, text)| text.contains(RUNTIME_VALUE))
 }
 
 #[cfg(test)]

@@ -2,9 +2,8 @@
 
 use serde_json::Value;
 
-use super::scope::UNTOLD;
 use crate::fault::TOOL_GROUPS;
-use crate::fault::shell::{Script, basename};
+use crate::fault::shell::{RUNTIME_VALUE, Script, basename};
 
 const KUBECTL: &str = "kubectl";
 
@@ -154,7 +153,7 @@ pub(super) fn namespace(template: &Value, workflow_namespace: &str) -> Option<St
         _ => return None,
     };
     let is_resolved =
-        !chosen.is_empty() && !chosen.contains(UNTOLD) && !chosen.contains(['$', '{']);
+        !chosen.is_empty() && !chosen.contains(RUNTIME_VALUE) && !chosen.contains(['$', '{']);
     is_resolved.then_some(chosen)
 }
 

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::collect::{EmbeddedObject, EmbeddedObjects, Verb};
-use super::scope::UNTOLD;
 use super::{GROUP, is_argo_kind, read_nested};
+use crate::fault::shell::RUNTIME_VALUE;
 use crate::fault::{
     self, Experiment, Fault, FaultTarget, LITMUS, Note, Overlap, ReadResult, Recurrence,
     ReferencedObjects, Unreadable,
@@ -102,7 +102,9 @@ impl EmbeddedReader {
         let unresolved = embedded.unresolved || self.runs_unresolved_experiment(&embedded.object);
         let reference = embedded.object.reference();
         let kind_unresolved = [&reference.group, &reference.kind];
-        let kind_unresolved = kind_unresolved.iter().any(|name| name.contains(UNTOLD));
+        let kind_unresolved = kind_unresolved
+            .iter()
+            .any(|name| name.contains(RUNTIME_VALUE));
         match (self.read(embedded), unresolved) {
             (Ok(None), _) if self.suspicious && kind_unresolved => {
                 findings.add_unresolved(embedded)
@@ -143,7 +145,8 @@ impl EmbeddedReader {
         object.is(LITMUS, "ChaosEngine")
             && names.any(|name| {
                 let is_match = |(experiment_namespace, it): &(String, String)| {
-                    (experiment_namespace == namespace || experiment_namespace.contains(UNTOLD))
+                    (experiment_namespace == namespace
+                        || experiment_namespace.contains(RUNTIME_VALUE))
                         && it == name
                 };
                 self.unresolved.iter().any(is_match)
@@ -157,7 +160,8 @@ impl EmbeddedReader {
         }
         match fault::read_removal(&embedded.object, None) {
             Ok(Some(_))
-                if embedded.unresolved || embedded.object.reference().name.contains(UNTOLD) =>
+                if embedded.unresolved
+                    || embedded.object.reference().name.contains(RUNTIME_VALUE) =>
             {
                 findings.add_unresolved(embedded);
             }
@@ -321,10 +325,10 @@ mod tests {
     fn unresolved_object_is_an_unknown_fault_in_a_chaos_workflow() {
         let cases: &[(&str, &str, &str, &[bool])] = &[
             ("delete", "Pod", "pg-0", &[false]),
-            ("delete", "Pod", UNTOLD, &[true]),
+            ("delete", "Pod", RUNTIME_VALUE, &[true]),
             ("delete", "ConfigMap", "x", &[true]),
             ("apply", "ConfigMap", "x", &[]),
-            ("apply", UNTOLD, "x", &[true]),
+            ("apply", RUNTIME_VALUE, "x", &[true]),
         ];
         for (action, kind, name, expected) in cases {
             let manifest = format!("apiVersion: v1\nkind: {kind}\nmetadata:\n  name: {name}\n");
@@ -359,7 +363,7 @@ mod tests {
             ("db", "pod-delete", true),
             ("db", "disk-fill", false),
             ("web", "pod-delete", false),
-            (UNTOLD, "pod-delete", true),
+            (RUNTIME_VALUE, "pod-delete", true),
         ] {
             let reader = EmbeddedReader {
                 referenced: ReferencedObjects::default(),

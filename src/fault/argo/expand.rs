@@ -14,7 +14,8 @@ use super::calls::{self, Call, Callee, TemplateRef};
 use super::fragment::{Fragment, FragmentLocation, PartialFragment, assign_paths};
 use super::library::{LibraryCache, TemplateLibrary};
 use super::runs::{self, Edge};
-use super::scope::{ByteBudget, Scope, UNTOLD, Values};
+use super::scope::{ByteBudget, Scope, Values};
+use crate::fault::shell::RUNTIME_VALUE;
 use crate::fault::{Overlap, ReferencedObjects};
 use crate::object::{Field, Object};
 
@@ -235,7 +236,7 @@ impl Expander<'_> {
 
     /// Calls a template of the same spec, or all of them if the name is only known at run time.
     fn call_local(&mut self, from: usize, call: &Call, name: &str) {
-        let unresolved = name.contains(UNTOLD);
+        let unresolved = name.contains(RUNTIME_VALUE);
         let mut callees = Vec::new();
         for entry in self.same_workflow(from) {
             let location = &self.fragments[entry].location;
@@ -252,8 +253,8 @@ impl Expander<'_> {
                 format!("template \"{name}\" does not exist, so its effect cannot be determined");
             self.missing.push(MissingTemplate { path, reason });
         }
-        for entry in callees {
-            self.call_template(from, call, entry.0, entry.1);
+        for (location, index) in callees {
+            self.call_template(from, call, location, index);
         }
     }
 

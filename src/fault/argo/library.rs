@@ -7,8 +7,8 @@ use serde_json::{Map, Value};
 use super::GROUP;
 use super::calls::TemplateRef;
 use super::expand::without;
-use super::scope::UNTOLD;
 use crate::fault::ReferencedObjects;
+use crate::fault::shell::RUNTIME_VALUE;
 use crate::object::Object;
 
 /// A workflow spec with its templates.
@@ -94,7 +94,7 @@ impl<'a> LibraryCache<'a> {
             return Ok(self.add(TemplateLibrary::new(key, spec, "spec")));
         }
         let namespace_unknown = !reference.cluster && namespace.is_empty();
-        let unresolved = namespace_unknown || reference.name.contains(UNTOLD);
+        let unresolved = namespace_unknown || reference.name.contains(RUNTIME_VALUE);
         Err(match (unresolved, self.referenced.knows(kind)) {
             (true, _) => format!(
                 "{reference} cannot be resolved before the workflow runs; the chaos it applies is judged when it is created"
@@ -200,7 +200,7 @@ mod tests {
     fn template_is_reported_missing_only_if_the_reference_resolves() {
         for (namespace, cluster, name, unresolved) in [
             ("db", false, "t", false),
-            ("db", false, UNTOLD, true),
+            ("db", false, RUNTIME_VALUE, true),
             ("", false, "t", true),
             ("", true, "t", false),
         ] {

@@ -6,8 +6,8 @@ use super::Pass;
 use super::commands::{containers, is_chaos_kind, is_disruptive, positional_args};
 use super::embedded::{WorkflowFindings, map_field_paths};
 use super::fragment::Fragment;
-use super::scope::UNTOLD;
 use super::walk::all_strings;
+use crate::fault::shell::RUNTIME_VALUE;
 use crate::fault::workload::merge;
 use crate::fault::{self, Experiment, ReferencedObjects, Unreadable};
 use crate::object::Object;
@@ -235,7 +235,7 @@ fn has_runtime_value(pod: &Map<String, Value>, container: &Value) -> bool {
         .flatten()
         .chain(pod.values())
         .flat_map(|it| all_strings(it, ""));
-    texts.any(|(_, text)| text.contains(UNTOLD))
+    texts.any(|(_, text)| text.contains(RUNTIME_VALUE))
 }
 
 /// Converts a script template into the container that runs it.

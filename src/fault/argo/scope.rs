@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use serde_json::{Map, Value};
 
-pub(super) use crate::fault::shell::RUNTIME_VALUE as UNTOLD;
+use crate::fault::shell::RUNTIME_VALUE;
 
 /// Bytes that substitution may still produce. Bounds the growth of strings that reference each
 /// other.
@@ -135,7 +135,7 @@ impl Scope {
     }
 
     fn set(&mut self, name: &str, value: Option<String>) {
-        let value = value.filter(|value| !value.contains(UNTOLD));
+        let value = value.filter(|value| !value.contains(RUNTIME_VALUE));
         self.local.insert(name.to_owned(), value);
     }
 
@@ -151,7 +151,7 @@ impl Scope {
             Value::Bool(flag) => flag.to_string(),
             Value::Null | Value::Array(_) | Value::Object(_) => return None,
         };
-        (!value.contains(UNTOLD)).then_some(value)
+        (!value.contains(RUNTIME_VALUE)).then_some(value)
     }
 
     /// Replaces each `{{…}}` variable in a string with its value.
@@ -167,16 +167,16 @@ impl Scope {
             let name = name.strip_prefix('=').map_or(name, str::trim);
             let resolved = self.local.get(name).or_else(|| self.global.get(name));
             let resolved = resolved.and_then(Option::as_deref);
-            let value = resolved.unwrap_or(UNTOLD);
+            let value = resolved.unwrap_or(RUNTIME_VALUE);
             if !budget.take(before.len().saturating_add(value.len())) {
-                return UNTOLD.to_owned();
+                return RUNTIME_VALUE.to_owned();
             }
             output.push_str(before);
             output.push_str(value);
             rest = tail;
         }
         if !budget.take(rest.len()) {
-            return UNTOLD.to_owned();
+            return RUNTIME_VALUE.to_owned();
         }
         output.push_str(rest);
         output
@@ -242,7 +242,7 @@ mod tests {
     #[test]
     fn string_may_use_the_entire_remaining_budget() {
         let fill = |budget: usize| Scope::default().substitute("pg", &mut ByteBudget(budget));
-        assert_eq!([1, 2].map(fill), [UNTOLD, "pg"]);
+        assert_eq!([1, 2].map(fill), [RUNTIME_VALUE, "pg"]);
     }
 
     #[test]
@@ -253,7 +253,7 @@ mod tests {
             scope.set(&input_variable("app"), Some(app.to_owned()));
             scope
         };
-        for (inner, expected) in [("pg", "pg"), ("web", UNTOLD)] {
+        for (inner, expected) in [("pg", "pg"), ("web", RUNTIME_VALUE)] {
             let merged = scope("pg").for_inline(scope(inner));
             let output = merged.substitute("{{inputs.parameters.app}}", &mut budget);
             assert_eq!(output, expected, "pg and {inner}");
@@ -263,7 +263,7 @@ mod tests {
     #[test]
     fn value_over_budget_is_unresolved() {
         let template = json!({"inputs": {"parameters": [{"name": "app", "value": "pg"}]}});
-        for (budget, expected) in [(ENTRY_COST - 1, UNTOLD), (1 << 20, "pg")] {
+        for (budget, expected) in [(ENTRY_COST - 1, RUNTIME_VALUE), (1 << 20, "pg")] {
             let called =
                 Scope::default().for_template(&template, &Value::Null, &mut ByteBudget(budget));
             let scope = called.with_item(&json!({"app": "pg"}), &mut ByteBudget(budget));
@@ -280,6 +280,6 @@ mod tests {
     #[test]
     fn unclosed_braces_are_literal() {
         let output = Scope::default().substitute("{{a}} and {{b", &mut ByteBudget(1 << 20));
-        assert_eq!(output.strip_prefix(UNTOLD), Some(" and {{b"));
+        assert_eq!(output.strip_prefix(RUNTIME_VALUE), Some(" and {{b"));
     }
 }

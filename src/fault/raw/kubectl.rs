@@ -1,9 +1,9 @@
 //! Derives the faults of kubectl commands from their arguments.
 
 use super::call::{Certainty, KubectlCall, is_name, is_resolved};
-use super::fault;
 use super::kinds::{ResourceKind, is_crd, kind_of};
 use super::patch::WorkloadPatch;
+use super::{FaultKind, fault};
 use crate::fault::shell::Command;
 use crate::fault::{
     Action, DATABASE_RESOURCES, DatabaseResource, Effect, Fault, FaultTarget, Lifetime, Mode,
@@ -37,10 +37,10 @@ const TERMINATED_SELECTORS: &[&str] = &["status.phase=Failed", "status.phase=Suc
 /// A resource as written, and the names of its objects unless flags select them.
 type ResourceArg<'w> = (&'w str, Option<Vec<String>>);
 
-const KILL: (Action, Effect) = (Action::PodKill, Effect::Down);
-const DAMAGE: (Action, Effect) = (Action::VolumeLoss, Effect::Corrupting);
-const SCALE: (Action, Effect) = (Action::Scale, Effect::Down);
-const DRAIN: (Action, Effect) = (Action::NodeDrain, Effect::Down);
+const KILL: FaultKind = FaultKind::new(Action::PodKill, Effect::Down);
+const DAMAGE: FaultKind = FaultKind::new(Action::VolumeLoss, Effect::Corrupting);
+const SCALE: FaultKind = FaultKind::new(Action::Scale, Effect::Down);
+const DRAIN: FaultKind = FaultKind::new(Action::NodeDrain, Effect::Down);
 
 /// Returns the faults of a command whose default namespace is `namespace`; `None` if its effect
 /// cannot be determined.
@@ -106,9 +106,9 @@ impl KubectlCall<'_> {
         }
     }
 
-    fn pod_fault(&self, query: PodQuery, kind: (Action, Effect), lifetime: Lifetime) -> Fault {
+    fn pod_fault(&self, query: PodQuery, kind: FaultKind, lifetime: Lifetime) -> Fault {
         let targets = FaultTarget::Pods(Target::all_of(query, self.field));
-        fault(self.field, kind.0, kind.1, targets, lifetime)
+        fault(self.field, kind, targets, lifetime)
     }
 
     /// Returns the faults of `delete` with `TYPE NAME...`, `TYPE/NAME...` or `TYPE,TYPE`.
@@ -354,7 +354,7 @@ impl KubectlCall<'_> {
         Some(first.split(',').map(named).collect())
     }
 
-    fn node_faults(&self, names: &[&str], kind: (Action, Effect)) -> Option<Vec<Fault>> {
+    fn node_faults(&self, names: &[&str], kind: FaultKind) -> Option<Vec<Fault>> {
         let node_name = |name: &&str| {
             let name = name.strip_prefix("node/").unwrap_or(name);
             is_name(name).then(|| name.to_owned())
@@ -375,13 +375,7 @@ impl KubectlCall<'_> {
             field: self.field.to_owned(),
         };
         let targets = FaultTarget::Nodes(target);
-        Some(vec![fault(
-            self.field,
-            kind.0,
-            kind.1,
-            targets,
-            Lifetime::Forever,
-        )])
+        Some(vec![fault(self.field, kind, targets, Lifetime::Forever)])
     }
 
     /// Returns the faults of `drain`, which evicts all pods from the nodes.

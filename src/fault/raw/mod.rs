@@ -46,17 +46,24 @@ pub(crate) fn is_marked(object: &Object) -> bool {
         || TEMPLATE_METADATA.into_iter().any(declares)
 }
 
-/// Creates a fault at `field` that selects its targets when it runs.
-fn fault(
-    field: &str,
+/// Action of a fault and its effect on the targets.
+#[derive(Clone, Copy)]
+struct FaultKind {
     action: Action,
     effect: Effect,
-    target: FaultTarget,
-    lifetime: Lifetime,
-) -> Fault {
+}
+
+impl FaultKind {
+    const fn new(action: Action, effect: Effect) -> Self {
+        Self { action, effect }
+    }
+}
+
+/// Creates a fault at `field` that selects its targets when it runs.
+fn fault(field: &str, kind: FaultKind, target: FaultTarget, lifetime: Lifetime) -> Fault {
     Fault {
-        action,
-        effect,
+        action: kind.action,
+        effect: kind.effect,
         aim: target,
         lifetime,
         overlap: Overlap::AtMost(1),

@@ -4,7 +4,7 @@ use super::container::{ParsedContainer, argv, is_privileged, mentions};
 use super::findings::Findings;
 use super::load::{is_stressor, load_faults, parse_seconds};
 use super::workload_spec::WorkloadSpec;
-use super::{fault, placement};
+use super::{FaultKind, fault, placement};
 use crate::fault::shell::{Command, is_literal};
 use crate::fault::workload::image;
 use crate::fault::{Action, Effect, Fault, FaultTarget, Lifetime, Unreadable};
@@ -36,11 +36,11 @@ const PUMBA_COMMANDS: &[(&str, Action, Effect)] = &[
     ("stress", Action::NodeStress, Effect::Down),
 ];
 
-const ARBITRARY_CODE: (Action, Effect) = (Action::ArbitraryCode, Effect::Corrupting);
-const PARTITION: (Action, Effect) = (Action::NetworkPartition, Effect::Isolated);
-const FILL: (Action, Effect) = (Action::DiskFill, Effect::Down);
-const OVERWRITE: (Action, Effect) = (Action::DiskCorruption, Effect::Corrupting);
-const LOAD: (Action, Effect) = (Action::NodeStress, Effect::Degraded);
+const ARBITRARY_CODE: FaultKind = FaultKind::new(Action::ArbitraryCode, Effect::Corrupting);
+const PARTITION: FaultKind = FaultKind::new(Action::NetworkPartition, Effect::Isolated);
+const FILL: FaultKind = FaultKind::new(Action::DiskFill, Effect::Down);
+const OVERWRITE: FaultKind = FaultKind::new(Action::DiskCorruption, Effect::Corrupting);
+const LOAD: FaultKind = FaultKind::new(Action::NodeStress, Effect::Degraded);
 
 const PUMBA_NAME: &str = "pumba";
 pub(super) const NSENTER: &str = "nsenter";
@@ -96,13 +96,7 @@ pub(super) fn read(
     }
     if mentions(&parsed.script.unparsed, &[NSENTER]) && workload.has_host_pid() {
         let target = FaultTarget::Nodes(placement::nodes(workload)?);
-        let entered = fault(
-            container.path(),
-            ARBITRARY_CODE.0,
-            ARBITRARY_CODE.1,
-            target,
-            Lifetime::Forever,
-        );
+        let entered = fault(container.path(), ARBITRARY_CODE, target, Lifetime::Forever);
         findings.faults.push(entered);
     }
     Ok(findings)
@@ -120,18 +114,14 @@ fn pumba(
         .filter_map(|arg| PUMBA_COMMANDS.iter().find(|row| row.0 == arg));
     let kind = subcommands
         .next()
-        .map_or(ARBITRARY_CODE, |row| (row.1, row.2));
+        .map_or(ARBITRARY_CODE, |&(_, action, effect)| {
+            FaultKind::new(action, effect)
+        });
     let target = FaultTarget::Nodes(placement::nodes(workload)?);
     let lifetime = workload.lifetime(None)?;
     Ok(Findings {
         declared: true,
-        ..Findings::possible(vec![fault(
-            container.path(),
-            kind.0,
-            kind.1,
-            target,
-            lifetime,
-        )])
+        ..Findings::possible(vec![fault(container.path(), kind, target, lifetime)])
     })
 }
 
@@ -224,21 +214,17 @@ impl ContainerContext<'_> {
         }
         let limit = command.limit.as_deref().and_then(parse_seconds);
         let lifetime = self.workload.lifetime(limit)?;
-        let (action, effect) = if SINKS.contains(&to) { LOAD } else { FILL };
+        let FaultKind { action, effect } = if SINKS.contains(&to) { LOAD } else { FILL };
         let bounded = self
             .workload
             .is_bounded(self.container, "ephemeral-storage");
         let effect = if bounded { Effect::Degraded } else { effect };
-        self.node_faults((action, effect), lifetime)
+        self.node_faults(FaultKind { action, effect }, lifetime)
     }
 
-    fn node_faults(
-        &self,
-        kind: (Action, Effect),
-        lifetime: Lifetime,
-    ) -> Result<Vec<Fault>, Unreadable> {
+    fn node_faults(&self, kind: FaultKind, lifetime: Lifetime) -> Result<Vec<Fault>, Unreadable> {
         let target = FaultTarget::Nodes(placement::nodes(self.workload)?);
-        let mut fault = fault(self.container.path(), kind.0, kind.1, target, lifetime);
+        let mut fault = fault(self.container.path(), kind, target, lifetime);
         self.workload
             .deadline()
             .path()

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::fault;
 use super::rbac_risk::{GROUP, RbacRisk, RbacRule, RiskyPermission, allow_all, rules};
 use super::workload_spec::WorkloadSpec;
+use super::{FaultKind, fault};
 use crate::fault::{
     Fault, FaultTarget, Lifetime, Mode, Namespaces, NodeQuery, NodeTarget, Permission, PodQuery,
     ReferencedObjects, Target,
@@ -272,7 +272,7 @@ impl AccountGrants {
         }
         let fault = |(risk, target): (RbacRisk, FaultTarget)| {
             let (action, effect) = risk.fault_kind();
-            fault(field, action, effect, target, lifetime)
+            fault(field, FaultKind { action, effect }, target, lifetime)
         };
         distinct.into_iter().map(fault).collect()
     }

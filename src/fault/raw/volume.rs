@@ -4,7 +4,7 @@
 use super::container::is_privileged;
 use super::findings::Findings;
 use super::workload_spec::WorkloadSpec;
-use super::{fault, placement};
+use super::{FaultKind, fault, placement};
 use crate::fault::shell::is_literal;
 use crate::fault::{Action, Effect, FaultTarget, Namespaces, PodQuery, Target, Unreadable};
 use crate::object::Field;
@@ -25,7 +25,7 @@ const KERNEL_PATHS: &[&str] = &["/proc", "/sys/fs/cgroup"];
 
 const SOCKET_SUFFIX: &str = ".sock";
 
-const DAMAGE: (Action, Effect) = (Action::DiskCorruption, Effect::Corrupting);
+const DAMAGE: FaultKind = FaultKind::new(Action::DiskCorruption, Effect::Corrupting);
 
 /// Reads the damage that a workload may do through its volumes. PVCs always count, because only a
 /// database member should mount its PVC. Host directories count only if something else indicates
@@ -46,7 +46,7 @@ pub(super) fn read(workload: &WorkloadSpec<'_>, is_chaos: bool) -> Result<Findin
             };
             let lifetime = workload.lifetime(None)?;
             let target = FaultTarget::Pods(Target::all_of(query, volume.path()));
-            let damage = vec![fault(volume.path(), DAMAGE.0, DAMAGE.1, target, lifetime)];
+            let damage = vec![fault(volume.path(), DAMAGE, target, lifetime)];
             findings.add(Findings::new(damage, is_literal(pvc)));
         }
         // A socket contains no data; its use is judged from the container's commands.
@@ -59,7 +59,7 @@ pub(super) fn read(workload: &WorkloadSpec<'_>, is_chaos: bool) -> Result<Findin
             let lifetime = workload.lifetime(None)?;
             findings
                 .faults
-                .push(fault(volume.path(), DAMAGE.0, DAMAGE.1, target, lifetime));
+                .push(fault(volume.path(), DAMAGE, target, lifetime));
         }
     }
     Ok(findings)

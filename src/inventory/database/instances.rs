@@ -74,12 +74,18 @@ impl OperatorProfile {
         let role_names = std::iter::once(self.leader).chain(std::iter::repeat("replica"));
         let roles = all.take(limit).zip(role_names);
         roles
-            .map(|((set, name, index), role)| self.instance(object, set, (&name, index, role)))
+            .map(|((set, name, index), role)| self.instance(object, set, &name, index, role))
             .collect()
     }
 
-    fn instance(&self, object: &Object, set: &Value, which: (&str, u32, &str)) -> Pod {
-        let (set_name, index, role) = which;
+    fn instance(
+        &self,
+        object: &Object,
+        set: &Value,
+        set_name: &str,
+        index: u32,
+        role: &str,
+    ) -> Pod {
         let cluster = &object.reference().name;
         let stem = format!("{cluster}-{set_name}");
         let name = format!("{stem}-{}", suffix(&stem, index));

@@ -136,7 +136,9 @@ fn expand(object: &Object) -> Vec<Pod> {
         .iter()
         .filter(|(component, _)| enabled(component));
     components
-        .flat_map(|it| component_for(object, it.0, it.1).pods(object))
+        .flat_map(|(component, containers)| {
+            component_for(object, component, containers).pods(object)
+        })
         .collect()
 }
 

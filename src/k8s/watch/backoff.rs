@@ -16,6 +16,20 @@ pub(super) fn up_to(max: Duration) -> Duration {
     max.mul_f64(fastrand::f64())
 }
 
+/// Bounds of a duration that is chosen at random.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct DurationRange {
+    pub(super) min: Duration,
+    pub(super) max: Duration,
+}
+
+impl DurationRange {
+    /// Returns a random duration within the range.
+    pub(super) fn random(self) -> Duration {
+        between(self.min, self.max)
+    }
+}
+
 /// Returns a random duration between `min` and `max`.
 pub(super) fn between(min: Duration, max: Duration) -> Duration {
     min + up_to(max.saturating_sub(min))

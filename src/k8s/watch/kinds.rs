@@ -8,7 +8,7 @@ use anyhow::bail;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout_at};
 
-use super::backoff;
+use super::backoff::{self, DurationRange};
 use super::discover::{self, Discovery, GroupVersions};
 use super::health::{HealthRegistry, WatchHealth};
 use super::list_watch::{Change, ListWatch, WatchContext};
@@ -17,7 +17,10 @@ use super::served::ServedKind;
 use crate::policy::spec::{GROUP, VERSION};
 
 /// Range of the interval between two runs of API discovery.
-const DISCOVERY_INTERVAL: (Duration, Duration) = (Duration::from_mins(3), Duration::from_mins(5));
+const DISCOVERY_INTERVAL: DurationRange = DurationRange {
+    min: Duration::from_mins(3),
+    max: Duration::from_mins(5),
+};
 /// Delays at which discovery is repeated after a CRD changes. Each API server updates its discovery
 /// data independently, a little after the change.
 const REDISCOVERY_DELAYS: [Duration; 3] = [
@@ -77,7 +80,7 @@ impl WatchManager {
                 Err(_) => failures + 1,
             };
             let pause = match failures {
-                0 => backoff::between(DISCOVERY_INTERVAL.0, DISCOVERY_INTERVAL.1),
+                0 => DISCOVERY_INTERVAL.random(),
                 _ => backoff::after(failures),
             };
             self.wait_for_discovery(Instant::now() + pause, &mut rediscoveries)

@@ -7,7 +7,7 @@ use kube::Client;
 use tokio::sync::{Notify, Semaphore, mpsc, watch};
 use tokio::time::{Instant, sleep, timeout};
 
-use super::backoff::{self, Backoff};
+use super::backoff::{Backoff, DurationRange};
 use super::decode::{self, Event, Status};
 use super::health::{HealthRegistry, WatchHealth};
 use super::requests::{self, Lines, WatchError, WatchStart};
@@ -71,7 +71,7 @@ pub(super) struct WatchContext {
     /// Maximum age of the cache.
     pub(super) staleness: Duration,
     /// Range of `timeoutSeconds` for watch requests.
-    pub(super) watch_timeout: (Duration, Duration),
+    pub(super) watch_timeout: DurationRange,
     /// Triggers API discovery.
     pub(super) rediscover: Arc<Notify>,
     /// Notifies all watches that the API server responds again.
@@ -147,7 +147,7 @@ impl ListWatch {
             if matches!(end, Err(StepError::WriterStopped)) {
                 return;
             }
-            if started.elapsed() >= MIN_HEALTHY_DURATION.min(self.shared.watch_timeout.0) {
+            if started.elapsed() >= MIN_HEALTHY_DURATION.min(self.shared.watch_timeout.min) {
                 self.backoff.after_success().await;
             } else {
                 self.backoff.after_failure().await;
@@ -167,7 +167,7 @@ impl ListWatch {
         self.on_connected().await?;
         let end = self.forward_events(lines).await;
         // Half, because the API server started its timer before the response arrived.
-        let lasted = end.is_ok() && opened.elapsed() >= self.shared.watch_timeout.0 / 2;
+        let lasted = end.is_ok() && opened.elapsed() >= self.shared.watch_timeout.min / 2;
         self.early_ends = if lasted { 0 } else { self.early_ends + 1 };
         end
     }
@@ -178,8 +178,7 @@ impl ListWatch {
 
     async fn open(&self, start: WatchStart<'_>) -> Result<Lines, WatchError> {
         let _permit = self.shared.open_permits.acquire().await;
-        let watch_timeout =
-            backoff::between(self.shared.watch_timeout.0, self.shared.watch_timeout.1);
+        let watch_timeout = self.shared.watch_timeout.random();
         requests::watch(&self.shared.client, self.served(), start, watch_timeout).await
     }
 
@@ -246,7 +245,7 @@ impl ListWatch {
         let mut lines = self.open(WatchStart::InitialEvents).await?;
         let mut list = empty_cluster(self.shared.recording);
         loop {
-            let silence = backoff::between(MAX_SILENCE.0, MAX_SILENCE.1);
+            let silence = MAX_SILENCE.random();
             let next = timeout(silence, self.next(&mut lines)).await;
             let Some(event) = next.unwrap_or(Err(WatchError::Timeout(silence)))? else {
                 let reason = "watch ended before the initial list was complete".to_owned();
@@ -369,7 +368,7 @@ impl ListWatch {
                 "firebreak is forbidden to list {resource}: grant the RBAC verbs list and watch"
             );
             self.mark_unlistable(reason).await?;
-        } else if is_persistent && self.shared.registry.any_active(MAX_SILENCE.1) {
+        } else if is_persistent && self.shared.registry.any_active(MAX_SILENCE.max) {
             // Other watches work, so only this kind is failing. An API server outage would make all
             // of them stale.
             self.mark_unlistable(format!("{resource} cannot be listed: {code}: {message}"))

@@ -74,7 +74,7 @@ fn min_healthy_violation(
             ..violation
         };
     }
-    with_remedy(context, reached, (spare, impact.size), violation)
+    with_remedy(context, reached, spare, impact.size, violation)
 }
 
 /// Adds the remedy: wait for another live experiment if there is one, since it already uses up the
@@ -82,13 +82,12 @@ fn min_healthy_violation(
 fn with_remedy(
     context: &LimitContext<'_>,
     reached: ReachedGroup<'_>,
-    fewer: (u32, u32),
+    permitted: u32,
+    size: u32,
     violation: Violation,
 ) -> Violation {
     match context.wait_for_other_remedy(reached.impact.group) {
-        None => {
-            with_fewer_pods_remedy(context, &reached.impact.faults, fewer.0, fewer.1, violation)
-        }
+        None => with_fewer_pods_remedy(context, &reached.impact.faults, permitted, size, violation),
         Some(remedy) => Violation {
             remedy,
             ..violation
@@ -163,10 +162,16 @@ fn check_count(
 }
 
 pub(super) fn max_pods(context: &LimitContext<'_>) -> Vec<Violation> {
-    let numbers = (context.case.blast.pods, context.policy.limits.max_pods);
-    let limit = (Reason::MaxPodsExceeded, "maxPods");
-    let mut exceeded = check_count(context, numbers.0, numbers.1, "pod", limit.0, limit.1);
-    if let (Some(violation), Some(limit)) = (&mut exceeded, numbers.1) {
+    let limit = context.policy.limits.max_pods;
+    let mut exceeded = check_count(
+        context,
+        context.case.blast.pods,
+        limit,
+        "pod",
+        Reason::MaxPodsExceeded,
+        "maxPods",
+    );
+    if let (Some(violation), Some(limit)) = (&mut exceeded, limit) {
         let faults: Vec<usize> = (0..context.case.experiment.faults.len()).collect();
         let candidates = u32::try_from(context.case.blast.candidates.len()).unwrap_or(u32::MAX);
         let largest = LargestFault::of(context, &faults);
@@ -182,17 +187,29 @@ pub(super) fn max_pods(context: &LimitContext<'_>) -> Vec<Violation> {
 }
 
 pub(super) fn max_nodes(context: &LimitContext<'_>) -> Vec<Violation> {
-    let numbers = (context.case.blast.nodes, context.policy.limits.max_nodes);
-    let limit = (Reason::MaxNodesExceeded, "maxNodes");
-    let violation = check_count(context, numbers.0, numbers.1, "node", limit.0, limit.1);
+    let limit = context.policy.limits.max_nodes;
+    let violation = check_count(
+        context,
+        context.case.blast.nodes,
+        limit,
+        "node",
+        Reason::MaxNodesExceeded,
+        "maxNodes",
+    );
     violation.into_iter().collect()
 }
 
 pub(super) fn max_namespaces(context: &LimitContext<'_>) -> Vec<Violation> {
     let reached = u32::try_from(context.case.blast.namespaces.len()).unwrap_or(u32::MAX);
-    let numbers = (reached, context.policy.limits.max_namespaces);
-    let limit = (Reason::MaxNamespacesExceeded, "maxNamespaces");
-    let violation = check_count(context, numbers.0, numbers.1, "namespace", limit.0, limit.1);
+    let limit = context.policy.limits.max_namespaces;
+    let violation = check_count(
+        context,
+        reached,
+        limit,
+        "namespace",
+        Reason::MaxNamespacesExceeded,
+        "maxNamespaces",
+    );
     violation.into_iter().collect()
 }
 
@@ -259,7 +276,7 @@ fn budget_violation(
                 group: Some(reached.impact.group),
                 ..violation
             };
-            let advised = with_remedy(context, *reached, (allowed, covered), violation);
+            let advised = with_remedy(context, *reached, allowed, covered, violation);
             let largest = LargestFault::of(context, &impact.faults);
             let field = largest.filter(|_| advised.field.is_empty());
             Violation {

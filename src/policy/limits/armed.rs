@@ -33,7 +33,7 @@ pub(super) fn armed(context: &LimitContext<'_>) -> Vec<Violation> {
             let empty = empty.map(|(_, it)| (&it.group, None));
             let all = addressable.chain(empty);
             let later =
-                all.map(|group| later_match_violation(context, *applicable, group.0, group.1));
+                all.map(|(group, id)| later_match_violation(context, *applicable, group, id));
             endless.into_iter().chain(later).collect::<Vec<_>>()
         })
         .collect()

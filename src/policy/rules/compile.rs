@@ -142,10 +142,10 @@ impl Compiler {
         &mut self,
         location: &ExpressionLocation<'_>,
         source: &str,
-        kind: &Type,
-        expected: &str,
+        result: ResultType,
     ) -> Option<Program> {
         let program = self.compile_expression(location, source)?;
+        let ResultType { kind, expected } = result;
         if program.output() == kind {
             return Some(program);
         }
@@ -184,8 +184,7 @@ impl Compiler {
                 kind: "condition",
                 name: &it.name,
             };
-            let program =
-                self.compile_typed(&location, &it.expression, BOOL_RESULT.0, BOOL_RESULT.1);
+            let program = self.compile_typed(&location, &it.expression, BOOL_RESULT);
             conditions.extend(program.map(|program| NamedProgram {
                 name: it.name.clone(),
                 compile_expression: program,
@@ -240,21 +239,10 @@ impl Compiler {
         };
         self.validate_reason_and_message(&location, spec);
         let expression = spec.expression.as_str();
-        let program = self.compile_typed(
-            &location("expression"),
-            expression,
-            BOOL_RESULT.0,
-            BOOL_RESULT.1,
-        );
+        let program = self.compile_typed(&location("expression"), expression, BOOL_RESULT);
         let message_source = spec.message_expression.as_deref();
-        let message_program = message_source.and_then(|it| {
-            self.compile_typed(
-                &location("messageExpression"),
-                it,
-                STRING_RESULT.0,
-                STRING_RESULT.1,
-            )
-        });
+        let message_program = message_source
+            .and_then(|it| self.compile_typed(&location("messageExpression"), it, STRING_RESULT));
         Some(Rule {
             name: spec.name.clone(),
             compile_expression: program?,
@@ -286,12 +274,23 @@ impl Compiler {
     }
 }
 
-const BOOL_RESULT: (&Type, &str) = (&Type::Bool, "a bool expression, such as `value == true`");
+/// Type that an expression must return.
+#[derive(Clone, Copy)]
+struct ResultType {
+    kind: &'static Type,
+    /// Description of a valid expression, for error messages.
+    expected: &'static str,
+}
 
-const STRING_RESULT: (&Type, &str) = (
-    &Type::String,
-    "a string expression, such as `string(value)`",
-);
+const BOOL_RESULT: ResultType = ResultType {
+    kind: &Type::Bool,
+    expected: "a bool expression, such as `value == true`",
+};
+
+const STRING_RESULT: ResultType = ResultType {
+    kind: &Type::String,
+    expected: "a string expression, such as `string(value)`",
+};
 
 fn is_valid_message(text: &str) -> bool {
     !text.trim().is_empty() && !text.contains(['\n', '\r']) && text.len() <= MAX_MESSAGE_BYTES

@@ -125,7 +125,7 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
         let violated: Vec<_> = rules.filter_map(|rule| self.check_rule(rule)).collect();
         let violated = violated.into_iter();
         violated
-            .map(|it| self.violation(context, it.0, it.1))
+            .map(|(rule, outcome)| self.violation(context, rule, outcome))
             .collect()
     }
 

@@ -22,3 +22,5 @@ pub use shapes::{SHAPES, environment};
 pub(super) use compile::CompiledRules;
 pub(super) use evaluate::RuleEvaluator;
 pub(super) use names::is_reason;
+
+pub use crate::compat::core_paths::policy_rules::*;

@@ -19,6 +19,8 @@ use windows::WindowsSpec;
 
 use super::Enforcement;
 
+pub use crate::compat::core_paths::policy_spec::*;
+
 /// API group of firebreak's resources.
 pub const GROUP: &str = "firebreak.dev";
 

@@ -14,6 +14,8 @@ use crate::fault::{Action, Effect};
 use crate::policy::Reason;
 use crate::policy::rules::is_reason;
 
+pub use crate::compat::core_paths::policy_spec_values::*;
+
 /// A value that is serialized as a string.
 trait StringValue: Sized {
     /// Description of the accepted values, for error messages.

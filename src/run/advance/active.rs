@@ -13,11 +13,8 @@ use crate::run::spec::status::{BreachStatus, CheckOutcome, WatchStatus};
 
 /// Reason used when a target was hit more than once.
 pub(super) const EXCESS_KILLS: &str = "ExcessKills";
-/// Reason and message used when a target is about to be hit again.
-pub(super) const RESTARTED: (&str, &str) = (
-    EXCESS_KILLS,
-    "the chaos tool started the fault a second time",
-);
+/// Message used when a target is about to be hit again.
+pub(super) const RESTARTED_MESSAGE: &str = "the chaos tool started the fault a second time";
 
 /// A violated safety condition, and how long it is tolerated.
 struct Breach {
@@ -162,7 +159,7 @@ fn breaches(transition: &Transition<'_>) -> Vec<Breach> {
     all.extend(object_breach(transition));
     let object = transition.observed.object.value().and_then(Option::as_ref);
     let again = object.is_some_and(|it| it.again);
-    all.extend(again.then(|| Breach::immediate(RESTARTED.0, RESTARTED.1)));
+    all.extend(again.then(|| Breach::immediate(EXCESS_KILLS, RESTARTED_MESSAGE)));
     all
 }
 

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use super::active::{RESTARTED, is_any_change_reverted};
+use super::active::{EXCESS_KILLS, RESTARTED_MESSAGE, is_any_change_reverted};
 use super::members::{drift, hit_targets, promoted_target, targets};
 use super::reserving::{health_problem, with_last_failure};
 use super::transition::Transition;
@@ -13,8 +13,9 @@ use crate::run::observed::{ChaosObjectState, Member, Observation, ToolState};
 use crate::run::plan::InjectionEvidence;
 use crate::run::spec::status::{ChaosObject, RunOutcome, RunPhase, WatchStatus};
 
-/// Reason and message used when another object has replaced the one that the run created.
-const REPLACED: (&str, &str) = ("ObjectReplaced", "the chaos object was replaced externally");
+/// Reason used when another object has replaced the one that the run created.
+const OBJECT_REPLACED: &str = "ObjectReplaced";
+const REPLACED_MESSAGE: &str = "the chaos object was replaced externally";
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -130,7 +131,9 @@ fn inject_with_object(transition: &mut Transition<'_>, object: &ChaosObject) {
             transition.close(RunOutcome::Error, "NameTaken", message);
         }
         // The run's own object may have existed briefly and had an effect.
-        (Observation::Seen(Some(it)), None) if !it.own => transition.revert(REPLACED.0, REPLACED.1),
+        (Observation::Seen(Some(it)), None) if !it.own => {
+            transition.revert(OBJECT_REPLACED, REPLACED_MESSAGE)
+        }
         (Observation::Seen(Some(it)), None) => {
             if let Some(object) = &mut transition.next.chaos_object {
                 object.uid = Some(it.uid.clone());
@@ -139,7 +142,7 @@ fn inject_with_object(transition: &mut Transition<'_>, object: &ChaosObject) {
             transition.wait(Duration::ZERO);
         }
         (Observation::Seen(Some(it)), Some(uid)) if it.uid != *uid || !it.own => {
-            transition.revert(REPLACED.0, REPLACED.1);
+            transition.revert(OBJECT_REPLACED, REPLACED_MESSAGE);
         }
         (Observation::Seen(Some(it)), Some(_)) => confirm(transition, it),
     }
@@ -160,7 +163,7 @@ fn create(transition: &mut Transition<'_>, object: &ChaosObject) {
 
 fn confirm(transition: &mut Transition<'_>, object: &ChaosObjectState) {
     if object.again {
-        return transition.revert(RESTARTED.0, RESTARTED.1);
+        return transition.revert(EXCESS_KILLS, RESTARTED_MESSAGE);
     }
     let has_effect = match transition.plan.evidence {
         InjectionEvidence::ToolAlone => true,
@@ -274,7 +277,7 @@ mod tests {
                 it.uid = "another".to_owned();
             }
             let step = crate::run::advance(&run, &observed, now);
-            assert_eq!(step.status.revert.unwrap().reason, REPLACED.0);
+            assert_eq!(step.status.revert.unwrap().reason, OBJECT_REPLACED);
         }
     }
 

@@ -21,11 +21,8 @@ const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 /// Reason used when something that a run created cannot be removed.
 pub(super) const CLEANUP_STUCK: &str = "CleanupStuck";
 
-/// Reason and message of the Event for a fault that does not end.
-const STUCK: (&str, &str) = (
-    CLEANUP_STUCK,
-    "failed to end the fault; the run keeps its reservations",
-);
+/// Message of the Event for a fault that does not end.
+const STUCK_MESSAGE: &str = "failed to end the fault; the run keeps its reservations";
 
 pub(super) fn step(transition: &mut Transition<'_>) {
     let Some(revert) = transition.run.status.revert.clone() else {
@@ -61,7 +58,7 @@ fn reemit_events(transition: &mut Transition<'_>, revert: &RevertStatus) {
         transition.emit_event(&revert.reason, &message);
     }
     if revert.stuck_since.is_some() {
-        transition.emit_event(STUCK.0, STUCK.1);
+        transition.emit_event(CLEANUP_STUCK, STUCK_MESSAGE);
     }
 }
 
@@ -149,8 +146,8 @@ fn report_stuck(transition: &mut Transition<'_>, revert: &RevertStatus) {
     if let Some(next) = transition.next.revert.as_mut() {
         next.stuck_since = Some(Rfc3339Time(transition.now));
     }
-    transition.record(STUCK.1);
-    transition.emit_event(STUCK.0, STUCK.1);
+    transition.record(STUCK_MESSAGE);
+    transition.emit_event(CLEANUP_STUCK, STUCK_MESSAGE);
 }
 
 /// Enters `Verifying` once nothing of the fault remains.
@@ -292,16 +289,19 @@ mod tests {
             reemit_events(&mut transition, revert);
             transition.finish().effects
         };
-        let event = |(reason, message): (&str, &str)| RunEffect::Tell {
+        let event = |reason: &str, message: &str| RunEffect::Tell {
             reason: reason.to_owned(),
             message: message.to_owned(),
         };
         let mut revert = aborted(0);
-        let abort_event = event(("UserAbort", "aborted by a user"));
+        let abort_event = event("UserAbort", "aborted by a user");
         assert_eq!(emitted(&revert), std::slice::from_ref(&abort_event));
         revert.stuck_since = Some(Rfc3339Time(NOW));
-        assert_eq!(emitted(&revert), [abort_event, event(STUCK)]);
+        assert_eq!(
+            emitted(&revert),
+            [abort_event, event(CLEANUP_STUCK, STUCK_MESSAGE)]
+        );
         revert.reason = DURATION_OVER.to_owned();
-        assert_eq!(emitted(&revert), [event(STUCK)]);
+        assert_eq!(emitted(&revert), [event(CLEANUP_STUCK, STUCK_MESSAGE)]);
     }
 }

@@ -300,17 +300,12 @@ impl ScenarioList {
     /// Checks that each automated scenario compiles to a valid experiment, using a placeholder
     /// target.
     fn check_experiments(&mut self) {
-        let placeholder = ("database", "Cluster", "any");
         for it in self.scenarios.clone() {
             if !it.enabled || self.first_error(&it).is_some() {
                 continue;
             }
-            let object = Object::new(it.to_experiment(
-                "default",
-                placeholder.0,
-                placeholder.1,
-                placeholder.2,
-            ));
+            // The target is a placeholder.
+            let object = Object::new(it.to_experiment("default", "database", "Cluster", "any"));
             let Ok(object) = object else {
                 continue;
             };

@@ -266,13 +266,17 @@ mod tests {
     #[test]
     fn ownership_needs_matching_uid_and_fence() {
         let object = chaos("PodChaos", &json!({}), &json!({}));
-        for (run, own) in [
-            (("run", Some("f")), true),
-            (("run", Some("g")), false),
-            (("run", None), false),
-            (("other", Some("f")), false),
+        for (uid, fence, own) in [
+            ("run", Some("f"), true),
+            ("run", Some("g"), false),
+            ("run", None, false),
+            ("other", Some("f"), false),
         ] {
-            assert_eq!(object_state(&object, run.0, run.1).own, own, "{run:?}");
+            assert_eq!(
+                object_state(&object, uid, fence).own,
+                own,
+                "{uid} {fence:?}"
+            );
         }
     }
 

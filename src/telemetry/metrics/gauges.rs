@@ -130,8 +130,11 @@ impl RunGaugeInput<'_> {
     /// Returns the labels of the run's experiment.
     #[must_use]
     pub fn labels(&self) -> ExperimentLabels {
-        let of = (self.namespace, self.spec.experiment.as_str());
-        ExperimentLabels::new(of.0, of.1, self.spec.frozen.as_deref())
+        ExperimentLabels::new(
+            self.namespace,
+            &self.spec.experiment,
+            self.spec.frozen.as_deref(),
+        )
     }
 }
 

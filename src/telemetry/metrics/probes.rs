@@ -74,15 +74,16 @@ impl Metrics {
         results: &[ProbeResult],
         traffic: &ProbeTraffic,
     ) {
+        let (experiment, run_name) = run_ref;
         self.retain(Family::ProbeSuccess, |labels| match labels {
             [namespace, _, _, _, run, probe]
-                if (namespace, run.as_str()) == (&run_ref.0.namespace, run_ref.1) =>
+                if *namespace == experiment.namespace && run == run_name =>
             {
                 results.iter().any(|it| it.name == *probe)
             }
             _ => true,
         });
-        self.record(&probe_samples(run_ref.0, run_ref.1, results, traffic));
+        self.record(&probe_samples(experiment, run_name, results, traffic));
     }
 
     /// Removes the probe series of all runs for which `is_open(namespace, name)` is false.

@@ -64,19 +64,15 @@ pub fn tick_samples(
     before: &SanctionedExperimentStatus,
     after: &SanctionedExperimentStatus,
 ) -> Vec<Sample> {
+    let (namespace, name) = experiment;
     let missed = after.missed_ticks.saturating_sub(before.missed_ticks);
-    let mut samples = vec![tick_sample(
-        experiment.0,
-        experiment.1,
-        "Missed",
-        to_f64(missed),
-    )];
+    let mut samples = vec![tick_sample(namespace, name, "Missed", to_f64(missed))];
     if let Some(handled) = after.last_handled_tick
         && before.last_handled_tick != Some(handled)
     {
         let skip = after.last_skip.as_ref().filter(|it| it.tick == handled);
         let outcome = skip.map_or("Started", |it| &it.reason);
-        samples.push(tick_sample(experiment.0, experiment.1, outcome, 1.0));
+        samples.push(tick_sample(namespace, name, outcome, 1.0));
     }
     samples
 }

@@ -132,11 +132,8 @@ pub fn experiment_zeros(experiment: &ExperimentLabels) -> Vec<Sample> {
         ]
     });
     let histograms = EXPERIMENT_HISTOGRAMS.map(|family| experiment.sample(family, &[], f64::NAN));
-    let key = (
-        experiment.namespace.as_str(),
-        experiment.experiment.as_str(),
-    );
-    let ticks = ["Started", "Missed"].map(|outcome| tick_sample(key.0, key.1, outcome, 0.0));
+    let ticks = ["Started", "Missed"]
+        .map(|outcome| tick_sample(&experiment.namespace, &experiment.experiment, outcome, 0.0));
     counters
         .chain(finished)
         .chain(histograms)

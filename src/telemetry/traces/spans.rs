@@ -104,11 +104,10 @@ pub fn trace_run(
     }
     let start = before.since.map_or(created, |since| since.0);
     let end = after.since.map_or(start, |since| since.0);
-    let phase_context = (SpanContext::child_of(Some(root)), Some(root));
     let span = Span::with_context(
         format!("{:?}", before.phase),
-        phase_context.0,
-        phase_context.1,
+        SpanContext::child_of(Some(root)),
+        Some(root),
         start,
         end,
     );

@@ -104,10 +104,10 @@ impl ClusterLookup for QueryContext<'_> {
             ("", "Service") => self
                 .listed_objects(BackupQuery::Plugins)
                 .map(<[Object]>::to_vec),
-            kind => {
-                let found = self.cache.objects_of_kind(kind.0, kind.1, namespace);
+            _ => {
+                let found = self.cache.objects_of_kind(group, kind, namespace);
                 if found.is_none() {
-                    *self.unlistable_kind.borrow_mut() = Some(kind.1.to_owned());
+                    *self.unlistable_kind.borrow_mut() = Some(kind.to_owned());
                 }
                 found
             }

@@ -143,14 +143,14 @@ impl PreviewContext<'_> {
             return self.judge_native_run(spec, targets);
         }
         let (inventory, policies) = (self.inventory, self.policies);
-        let cluster = (inventory, inventory.referenced_objects());
+        let referenced = inventory.referenced_objects();
         let run_ref = RunRef {
             namespace: &self.sanctioned.namespace,
             name: &self.sanctioned.name,
             uid: "run",
             fence: "fence",
         };
-        let pinned = pin::pin_template(self.template()?, targets, run_ref, cluster.0, cluster.1);
+        let pinned = pin::pin_template(self.template()?, targets, run_ref, inventory, referenced);
         let pinned = pinned.map_err(|error| error.to_string())?;
         let request = Request::create(pinned, User::named(self.user));
         let verdict = judge(inventory, policies, &request, self.now);
@@ -164,19 +164,19 @@ impl PreviewContext<'_> {
         spec: &NativeSpec,
         targets: &[Victim<'_>],
     ) -> Result<(Vec<Violation>, BTreeSet<String>), String> {
-        let run = (self.sanctioned.namespace.as_str(), &*self.sanctioned.name);
-        let run = self.sanctioned.judged_object(run.0, run.1);
+        let run = self
+            .sanctioned
+            .judged_object(&self.sanctioned.namespace, &self.sanctioned.name);
         let experiment = native::experiment(spec, &run, targets);
         let value = json!({"apiVersion": run.api_version(), "kind": run.kind,
             "metadata": {"namespace": run.namespace, "name": run.name}});
         let object = Object::new(value).map_err(|error| error.to_string())?;
         let request = Request::create(object, User::named(self.user));
-        let cluster = (self.inventory, self.policies);
         Ok(evaluate_experiment(
             &experiment,
             &request,
-            cluster.0,
-            cluster.1,
+            self.inventory,
+            self.policies,
             self.now,
         ))
     }

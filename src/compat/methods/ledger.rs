@@ -1,0 +1,12 @@
+//! Old methods of the types in `ledger`.
+
+use crate::ledger::spec::BlastLedgerSpec;
+use crate::ledger::{Ledger, Reservation};
+
+impl Ledger {
+    deprecated! {
+        pub fn read(spec: BlastLedgerSpec) -> Result<Self, String> { Self::from_spec(spec) }
+        pub fn write(&self) -> BlastLedgerSpec { self.to_spec() }
+        pub fn enter(&mut self, new: Reservation) { self.insert(new) }
+    }
+}
