@@ -442,7 +442,7 @@ mod tests {
         )
         .unwrap_err();
         assert_eq!(error.field, "kind");
-        assert_eq!(error.found, "\"MoonChaos\" of chaos-mesh.org");
+        assert_eq!(error.found, "\"MoonChaos\" in chaos-mesh.org");
     }
 
     #[test]
