@@ -1,4 +1,4 @@
-# Generated; `firebreak manifests` prints the same.
+# Generated; do not edit. Also printed by `firebreak manifests`.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration

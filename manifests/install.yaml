@@ -1,6 +1,7 @@
-# Generated from the files that kustomization.yaml lists.
+# Generated from the files listed in kustomization.yaml; do not edit.
 ---
-# Restricted, so that nothing here can hide what disturbs a node: see docs/install.md.
+# The webhook skips most workloads in this namespace, so Pod Security `restricted` keeps out pods that could
+# disrupt a node. See docs/install.md.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -13,7 +14,7 @@ metadata:
     pod-security.kubernetes.io/audit: restricted
     pod-security.kubernetes.io/warn: restricted
 ---
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -49,42 +50,48 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: The backups that a database gets which is applied without any.
+        description: Backup configuration that is added to databases that are applied without any.
         properties:
           spec:
-            description: >-
-              The backups that a database gets which is applied without any. Of several that
-              apply to a database the most specific counts.
+            description: |-
+              Backup configuration that is added to databases that are applied without any. If several
+              BackupDefaults match a database, the most specific one is used.
             properties:
               allowRestart:
                 default: false
-                description: Whether a change may also do so where the operator then restarts the database.
+                description: |-
+                  Allows adding backups on update even if the operator then restarts the database. Defaults to
+                  false.
                 type: boolean
               appliesTo:
-                description: To which databases.
+                description: Selects the databases that these defaults apply to.
                 properties:
                   databases:
-                    description: "Those of these kinds: `PerconaXtraDBCluster`, or with the API group `Cluster.postgresql.cnpg.io`; `*` for every database."
+                    description: |-
+                      Database kinds, such as `PerconaXtraDBCluster` or, with the API group,
+                      `Cluster.postgresql.cnpg.io`. `*` matches every supported kind.
                     items:
                       type: string
                     maxItems: 64
                     minItems: 1
                     type: array
                   namespaces:
-                    description: "Those in namespaces with these labels; absent: in every namespace. A database or namespace with the annotation `firebreak.dev/backup-defaults: ignore` is left alone."
+                    description: |-
+                      Label selector for the namespaces of the databases. Defaults to all namespaces. Databases
+                      and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are skipped.
                     properties:
                       matchExpressions:
-                        description: Conditions on single labels.
+                        description: Label selector requirements.
                         items:
-                          description: A condition on one label.
+                          description: A requirement on one label.
                           properties:
                             key:
-                              description: The label's key.
+                              description: Key of the label.
                               maxLength: 317
                               minLength: 1
                               type: string
                             operator:
-                              description: How it is compared.
+                              description: Relationship between the label and `values`.
                               enum:
                               - In
                               - NotIn
@@ -92,7 +99,7 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: With what; only for `In` and `NotIn`.
+                              description: Values to compare the label with. Only for `In` and `NotIn`.
                               items:
                                 type: string
                               maxItems: 64
@@ -106,7 +113,7 @@ spec:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels and the values they must have.
+                        description: Labels and their required values.
                         type: object
                     type: object
                 required:
@@ -117,29 +124,32 @@ spec:
                   additionalProperties:
                     type: string
                   type: object
-                description: >-
-                  Images that make backups, by kind of database and then by release of its
-                  server, such as `8.4`; by a whole image of a server where its tag tells no release; `*`
-                  for any.
+                description: |-
+                  Backup images, keyed by database kind and then by server release, such as `8.4`. Use the
+                  full server image as the key if its tag contains no release, or `*` to match any server.
                 type: object
               jitterMinutes:
                 default: 0
-                description: >-
-                  By up to how many minutes the minute of a schedule is moved within its hour, by
-                  the name of the database, so that not all begin at once.
+                description: |-
+                  Maximum number of minutes by which a schedule is shifted within its hour, so that backups do
+                  not all start at once. The shift is derived from the namespace and name of the database.
                 maximum: 59.0
                 minimum: 0.0
                 type: integer
               missingSecret:
                 default: Skip
-                description: "What is done where the secret of the storage is absent or lacks a key; absent: `Skip`."
+                description: >-
+                  Action to take if the storage Secret does not exist or lacks a key. Defaults to
+                  `Skip`.
                 enum:
                 - Skip
                 - Inject
                 type: string
               onUpdate:
                 default: Never
-                description: "Whether a change of a database without backups gives it backups too; absent: `Never`, only its creation does."
+                description: |-
+                  Whether backups are also added when an existing database without backups is updated.
+                  Defaults to `Never`: they are only added on creation.
                 enum:
                 - Never
                 - Inject
@@ -148,18 +158,18 @@ spec:
                 additionalProperties:
                   type: object
                   x-kubernetes-preserve-unknown-fields: true
-                description: >-
-                  Fields of the operator's backup section for which there is no word here,
-                  verbatim, by kind of database.
+                description: |-
+                  Additional fields for the operator's backup section that have no equivalent in this API,
+                  keyed by database kind. They are copied verbatim.
                 type: object
               pointInTime:
-                description: "Whether the logs are stored too, so that any instant can be restored; absent: they are not."
+                description: Log archiving for point-in-time recovery. Disabled if unset.
                 properties:
                   enabled:
-                    description: Whether they are.
+                    description: Whether logs are archived.
                     type: boolean
                   interval:
-                    description: "How often; absent: as the operator does."
+                    description: Interval between log uploads. Defaults to the operator's own default.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
@@ -167,30 +177,33 @@ spec:
                 - enabled
                 type: object
               recoveryWindow:
-                description: "How far back a database can be restored, such as `30d`, `8w` or `12m`, for operators that keep by one window instead of counts; absent: as far as the oldest backup of the schedules."
+                description: |-
+                  How far back a database can be restored, such as `30d`, `8w` or `12m`. Used for operators
+                  that retain backups by a single time window instead of by count. Defaults to the age of the
+                  oldest backup that the schedules keep.
                 maxLength: 16
                 pattern: ^[1-9][0-9]*[dwm]$
                 type: string
               schedules:
-                description: When a backup is made, and how many are kept.
+                description: Backup schedules, each with the number of backups to keep.
                 items:
-                  description: When a backup is made, and how many are kept.
+                  description: A backup schedule and the number of backups to keep.
                   properties:
                     keep:
-                      description: How many of its backups are kept.
+                      description: Number of backups to keep for this schedule.
                       maximum: 1000.0
                       minimum: 1.0
                       type: integer
                     name:
-                      description: Its name.
+                      description: Name of the schedule.
                       maxLength: 32
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     schedule:
-                      description: >-
-                        When, in five fields or as `@daily`. It counts in the time zone of the
-                        operator, mostly UTC.
+                      description: |-
+                        Five-field cron expression, or a descriptor such as `@daily`. Evaluated in the time zone of
+                        the operator, usually UTC.
                       maxLength: 128
                       minLength: 1
                       type: string
@@ -206,57 +219,64 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               storage:
-                description: Where backups are stored.
+                description: Storage that backups are written to.
                 properties:
                   deleteData:
-                    description: "Whether the data of a backup goes with it when it is one too many; absent: it does. Needs the right to delete in the bucket."
+                    description: |-
+                      Whether the data of a backup is deleted from the bucket when the backup exceeds the
+                      retention count. Requires permission to delete objects in the bucket. Defaults to true.
                     type: boolean
                   epoch:
-                    description: "A part of every path that is changed when a database begins anew under its old name; absent: `1`. The annotation `firebreak.dev/backup-epoch` of a database says it for that one."
+                    description: |-
+                      Segment of every backup path. Change it when a database is recreated under its old name.
+                      Defaults to `1`. The annotation `firebreak.dev/backup-epoch` on a database overrides it for
+                      that database.
                     maxLength: 32
                     minLength: 1
                     pattern: ^[A-Za-z0-9][A-Za-z0-9_.-]*$
                     type: string
                   name:
-                    description: >-
-                      What the storage is called in the database; the name of the ObjectStore where
-                      an operator has such.
+                    description: |-
+                      Name of the storage in the database's spec. For operators that use ObjectStores, the name of
+                      the ObjectStore.
                     maxLength: 48
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     type: string
                   s3:
-                    description: A bucket that speaks the protocol of S3.
+                    description: S3-compatible bucket.
                     properties:
                       bucket:
-                        description: Its name.
+                        description: Name of the bucket.
                         maxLength: 63
                         minLength: 1
                         type: string
                       credentialsSecret:
-                        description: >-
-                          The secret with `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, in the
+                        description: |-
+                          Name of the Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, in the
                           namespace of the database.
                         maxLength: 253
                         minLength: 1
                         type: string
                       endpointUrl:
-                        description: "The URL of the server; absent: the one of AWS."
+                        description: URL of the S3 endpoint. Defaults to AWS.
                         maxLength: 512
                         pattern: ^https?://[^/\s]+/?$
                         type: string
                       prefix:
-                        description: "The path within the bucket, in which `{namespace}` and `{name}` must stand for those of the database; absent: `{namespace}/{name}`."
+                        description: |-
+                          Path within the bucket. Must contain `{namespace}` and `{name}`, which are replaced with
+                          those of the database. Defaults to `{namespace}/{name}`.
                         maxLength: 512
                         minLength: 1
                         type: string
                       region:
-                        description: Its region.
+                        description: Region of the bucket.
                         maxLength: 63
                         minLength: 1
                         type: string
                       verifyTls:
-                        description: "Whether the certificate of the server is verified; absent: it is."
+                        description: Whether to verify the TLS certificate of the endpoint. Defaults to true.
                         type: boolean
                     required:
                     - bucket
@@ -272,33 +292,35 @@ spec:
             - storage
             type: object
           status:
-            description: What is known of defaults.
+            description: Observed state of BackupDefaults.
             properties:
               conditions:
-                description: "`Ready`: whether they can be used. `StorageReachable`: whether an object could be stored and deleted."
+                description: |-
+                  `Ready` reports whether the defaults can be used. `StorageReachable` reports whether a test
+                  object could be written to the storage and deleted.
                 items:
-                  description: Something that holds or does not.
+                  description: One aspect of the current state of a resource.
                   properties:
                     lastTransitionTime:
-                      description: Since when it is as it is.
+                      description: Time at which the status last changed.
                       format: date-time
                       maxLength: 40
                       type: string
                     message:
-                      description: Why, for people.
+                      description: Human-readable explanation of the status.
                       type: string
                     observedGeneration:
-                      description: The generation of the object that it is about.
+                      description: Generation of the object that the condition was computed from.
                       format: int64
                       type: integer
                     reason:
-                      description: Why, one word for machines.
+                      description: Machine-readable reason for the status.
                       type: string
                     status:
-                      description: "`True` or `False`."
+                      description: "Status of the condition: `True` or `False`."
                       type: string
                     type:
-                      description: What it is about, such as `Ready`.
+                      description: Type of the condition, such as `Ready`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -309,29 +331,29 @@ spec:
                   type: object
                 type: array
               injected:
-                description: How many databases have backups of these defaults.
+                description: Number of databases that have backups from these defaults.
                 minimum: 0.0
                 type: integer
               observedGeneration:
-                description: The generation that the conditions are about.
+                description: Generation that the conditions refer to.
                 format: int64
                 type: integer
               unprotected:
-                description: Databases without backups to which these defaults apply.
+                description: Databases that match these defaults but have no backups.
                 items:
                   description: A database without backups.
                   properties:
                     kind:
-                      description: Its kind.
+                      description: Kind of the database.
                       type: string
                     name:
-                      description: Its name.
+                      description: Name of the database.
                       type: string
                     namespace:
-                      description: Its namespace.
+                      description: Namespace of the database.
                       type: string
                     reason:
-                      description: Why it has none.
+                      description: Reason why the database has no backups.
                       type: string
                   required:
                   - kind
@@ -350,7 +372,7 @@ spec:
     subresources:
       status: {}
 ---
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -382,46 +404,48 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          What experiments are promised of one database or workload. Written by firebreak
-          alone.
+          Reservations that experiments hold on one database or workload. Written only by
+          firebreak.
         properties:
           spec:
             description: |-
-              What experiments are promised of one database or workload. Written by firebreak alone, with a
-              compare-and-swap, so that two experiments that are admitted at once cannot breach together what each
-              of them keeps.
+              Reservations that experiments hold on one database or workload. Only firebreak writes it, using
+              compare-and-swap, so that two experiments admitted concurrently cannot together exceed a limit
+              that each satisfies alone.
             properties:
               healthy:
                 description: |-
-                  How many of its pods were healthy before anything was promised of it. What is over is let go when as many are
-                  again.
+                  Number of healthy pods before the first reservation. The reservation of a finished
+                  experiment is released once this many are healthy again.
                 minimum: 0.0
                 type: integer
               of:
-                description: The database or workload, such as `StatefulSet payments/ledger`.
+                description: >-
+                  The database or workload that this ledger covers, such as `StatefulSet
+                  payments/ledger`.
                 type: string
               reservations:
-                description: Who holds how much of it, oldest first.
+                description: Current reservations, oldest first.
                 items:
-                  description: What one experiment is promised.
+                  description: The reservation held by one admitted experiment.
                   properties:
                     holder:
-                      description: The chaos object.
+                      description: The chaos object that holds the reservation.
                       properties:
                         apiVersion:
-                          description: API version with the group.
+                          description: API version, including the group.
                           type: string
                         kind:
-                          description: Kind.
+                          description: Kind of the object.
                           type: string
                         name:
-                          description: Name.
+                          description: Name of the object.
                           type: string
                         namespace:
-                          description: Namespace, empty where the kind has none.
+                          description: Namespace of the object; empty for cluster-scoped kinds.
                           type: string
                         uid:
-                          description: Its uid, where the API server told it.
+                          description: UID of the object, if the API server provided one.
                           type: string
                       required:
                       - apiVersion
@@ -430,20 +454,26 @@ spec:
                       type: object
                     object:
                       description: >-
-                        The chaos object as it was admitted, without its status. What it may do is read
-                        from it.
+                        The chaos object as it was admitted, without its status. The worst case is
+                        computed from it.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     pods:
-                      description: Pods that it may hit at worst, `namespace/name`, for people.
+                      description: >-
+                        Pods that the experiment may hit in the worst case, as `namespace/name`.
+                        Informational.
                       items:
                         type: string
                       type: array
                     since:
-                      description: "When it was admitted, by the clock of whoever admitted it, RFC 3339. For people: nothing expires by it."
+                      description: |-
+                        Time of admission (RFC 3339), by the clock of the replica that admitted the object.
+                        Informational: expiry does not depend on it.
                       type: string
                     state:
-                      description: Whether the object has been seen in the cluster.
+                      description: |-
+                        `Tentative`: admitted but not yet observed in the cluster. `Confirmed`: observed.
+                        `Releasing`: finished or deleted, but its victims have not all recovered.
                       enum:
                       - Tentative
                       - Confirmed
@@ -466,7 +496,7 @@ spec:
     served: true
     storage: true
 ---
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -503,16 +533,18 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: What chaos may do to the pods that it protects.
+        description: BlastRadiusPolicy limits what chaos may do to the pods that it protects.
         properties:
           spec:
-            description: >-
-              What chaos may do to the pods that it protects. Every policy that protects a
-              victim applies, so that the strictest wins.
+            description: |-
+              Limits on what chaos may do to the protected pods. Every policy that protects an affected pod
+              applies, so the strictest one wins.
             properties:
               enforcement:
                 default: Deny
-                description: "How its violations count; absent: `Deny`."
+                description: |-
+                  Action to take on a violation: `Deny` rejects the request, `Warn` returns a warning, and
+                  `Audit` only records it. Defaults to `Deny`.
                 enum:
                 - Deny
                 - Warn
@@ -520,15 +552,17 @@ spec:
                 type: string
               limits:
                 default: {}
-                description: What is permitted.
+                description: Limits on chaos that affects the protected pods.
                 properties:
                   accounts:
-                    description: "Who may start chaos here; absent: anyone who may create the object."
+                    description: |-
+                      Users that may start chaos on the protected pods. Defaults to anyone who is authorized to
+                      create the chaos object.
                     properties:
                       allow:
-                        description: >-
-                          Names of users, such as `system:serviceaccount:chaos-*:*`, and groups, such as
-                          `group:sre`. `*` stands for any text.
+                        description: |-
+                          User names, such as `system:serviceaccount:chaos-*:*`, and groups, such as `group:sre`. `*`
+                          matches any string.
                         items:
                           type: string
                         maxItems: 256
@@ -537,10 +571,10 @@ spec:
                     - allow
                     type: object
                   actions:
-                    description: "Which actions are permitted; absent: all."
+                    description: Allowed actions. Defaults to all actions.
                     properties:
                       allow:
-                        description: Only these.
+                        description: Actions to allow. All others are denied.
                         items:
                           enum:
                           - PodKill
@@ -578,7 +612,7 @@ spec:
                         maxItems: 64
                         type: array
                       deny:
-                        description: All but these.
+                        description: Actions to deny. All others are allowed.
                         items:
                           enum:
                           - PodKill
@@ -617,73 +651,82 @@ spec:
                         type: array
                     type: object
                     x-kubernetes-validations:
-                    - message: either allow or deny
+                    - message: exactly one of allow and deny must be set
                       rule: has(self.allow) != has(self.deny)
                   database:
-                    description: What holds for databases beside the limits above.
+                    description: Additional limits that apply to databases.
                     properties:
                       backup:
-                        description: Which backup it must have.
+                        description: Requirements on the backups of the database.
                         properties:
                           maxAge:
-                            description: How old its newest finished backup may be.
+                            description: Maximum age of the latest completed backup.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           onUnknown:
                             default: Deny
-                            description: "What follows when its backups cannot be told; absent: `Deny`."
+                            description: >-
+                              Action to take if the backup status of the database is unknown. Defaults to
+                              `Deny`.
                             enum:
                             - Deny
                             - Warn
                             - Allow
                             type: string
                           requirePointInTime:
-                            description: Whether it must be restorable to a point in time.
+                            description: If true, the database must support point-in-time recovery.
                             type: boolean
                         type: object
                       maxReplicationLag:
-                        description: >-
-                          How far its replicas may lag behind. Where nothing tells the lag it counts as
-                          too long.
+                        description: Maximum replication lag. Unknown lag exceeds the limit.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       maxUnits:
-                        description: >-
-                          Units of one resource that one experiment may hit at once, such as the shards
-                          of a sharded cluster and its config servers. Most resources are a single database,
-                          and have none.
+                        description: |-
+                          Maximum number of units of one resource that one experiment may hit at once, such as the
+                          shards and config servers of a sharded cluster. Most resources are a single database and
+                          have no units.
                         minimum: 1.0
                         type: integer
                       minStandbys:
-                        description: "Healthy members able to take over that must be left whenever the primary is hit; absent: 1."
+                        description: |-
+                          Minimum number of healthy members, able to take over, that must remain whenever the primary
+                          is hit. Defaults to 1.
                         minimum: 1.0
                         type: integer
                       primary:
                         default: Never
-                        description: "Whether the primary may be hit; absent: `Never`. Where any member may be written to, `quorum` decides; where one is and nothing tells which, every member is guarded."
+                        description: |-
+                          Whether the primary may be hit. Defaults to `Never`. If every member accepts writes,
+                          `quorum` applies instead. If there is a single primary but it cannot be identified, every
+                          member is protected.
                         enum:
                         - Never
                         - WithHealthyStandby
                         type: string
                       quorum:
                         default: Keep
-                        description: "Whether a database that needs a majority, or a number of standbys, to serve must keep it; absent: `Keep`."
+                        description: |-
+                          Whether a database that needs a majority of members, or a number of standbys, to serve must
+                          keep them in the worst case. Defaults to `Keep`.
                         enum:
                         - Keep
                         - Ignore
                         type: string
                       state:
                         default: Any
-                        description: "In which state a database may be hit; absent: `Any`."
+                        description: State that a database must be in before it may be hit. Defaults to `Any`.
                         enum:
                         - Healthy
                         - Any
                         type: string
                     type: object
                   effects:
-                    description: "Which effects are permitted; absent: all but `Corrupting`, which on a database takes an Exemption even where it is listed."
+                    description: |-
+                      Allowed effects. Defaults to all except `Corrupting`. On a database, `Corrupting` requires
+                      an Exemption even if it is listed here.
                     items:
                       enum:
                       - Degraded
@@ -694,42 +737,42 @@ spec:
                     maxItems: 4
                     type: array
                   intensity:
-                    description: >-
-                      How strong a fault may be. One that does not say how strong it is is over the
-                      bound for its action.
+                    description: |-
+                      Maximum intensity of a fault. A fault that does not specify its intensity exceeds the limit
+                      for its action.
                     properties:
                       cpuPercent:
-                        description: Load on the processor, in percent.
+                        description: Maximum CPU load, in percent.
                         minimum: 0.0
                         type: integer
                       diskFillPercent:
-                        description: Disk filled, in percent.
+                        description: Maximum disk fill, in percent.
                         minimum: 0.0
                         type: integer
                       latency:
-                        description: Delay added to each packet, call or file operation.
+                        description: Maximum delay added to each packet, call or file operation.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       lossPercent:
-                        description: Packets lost or corrupted, in percent.
+                        description: Maximum percentage of packets that are lost or corrupted.
                         minimum: 0.0
                         type: integer
                       memoryPercent:
-                        description: Memory taken, in percent of the limit.
+                        description: Maximum memory consumption, as a percentage of the memory limit.
                         minimum: 0.0
                         type: integer
                     type: object
                   maxConcurrent:
                     description: >-
-                      Experiments that may be live at once on one workload or database, the new one
-                      included.
+                      Maximum number of concurrent experiments on one workload or database, including
+                      the new one.
                     minimum: 1.0
                     type: integer
                   maxDuration:
-                    description: >-
-                      How long a fault may last. A fault that nothing ends is over every bound; one
-                      that acts in an instant is under all.
+                    description: |-
+                      Maximum duration of a fault. A fault that never ends exceeds any limit, and an instantaneous
+                      fault satisfies any limit.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
@@ -738,9 +781,9 @@ spec:
                       maxLength: 32
                       pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                       type: string
-                    description: >-
-                      How long a fault may last, by action. Where `maxDuration` bounds it too, the
-                      smaller one counts.
+                    description: |-
+                      Maximum duration of a fault, by action. If `maxDuration` is also set, the smaller limit
+                      applies.
                     maxProperties: 31
                     type: object
                     x-kubernetes-validations:
@@ -753,54 +796,59 @@ spec:
                         'DnsRandom', 'KernelFault', 'HttpFault', 'JvmFault', 'Scale', 'NodeDrain', 'NodeRestart',
                         'NodeStop', 'NodeStress', 'VolumeLoss', 'MachineFault', 'ArbitraryCode'])
                   maxNamespaces:
-                    description: Namespaces in which one experiment may hit pods.
+                    description: Maximum number of namespaces in which one experiment may hit pods.
                     minimum: 0.0
                     type: integer
                   maxNodes:
-                    description: Nodes that one experiment may take at once.
+                    description: Maximum number of nodes that one experiment may affect at once.
                     minimum: 0.0
                     type: integer
                   maxPods:
-                    description: Pods that one experiment may hit at once, at worst.
+                    description: Maximum number of pods that one experiment may hit at once, in the worst case.
                     minimum: 0.0
                     type: integer
                   maxSharePercent:
                     description: >-
-                      The share of each workload or database that one experiment may hit at once, in
-                      percent of its size.
+                      Maximum percentage of each workload or database that one experiment may hit at
+                      once.
                     maximum: 100.0
                     minimum: 0.0
                     type: integer
                   minHealthy:
-                    description: "Healthy pods of each workload or database that must be left in the worst case: a number such as `2`, or a percentage of its size such as `60%`, rounded up. Experiments that are live already count too."
+                    description: |-
+                      Minimum number of healthy pods that must remain in each workload or database in the worst
+                      case: a number such as `2`, or a percentage of its size such as `60%`, rounded up.
+                      Experiments that are already live are taken into account.
                     minimum: 0.0
                     pattern: ^([0-9]|[1-9][0-9]|100)%$
                     x-kubernetes-int-or-string: true
                   minInterval:
-                    description: >-
-                      The shortest time between two runs of a schedule, and between the start of an
-                      experiment and the next one on the same workload or database.
+                    description: |-
+                      Minimum time between two runs of a schedule, and between the start of one experiment and the
+                      next on the same workload or database.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   optIn:
-                    description: Chaos may reach only pods, or namespaces, that carry this label.
+                    description: Label that pods or their namespace must have before chaos may reach them.
                     properties:
                       label:
-                        description: The label's key.
+                        description: Key of the label.
                         maxLength: 317
                         minLength: 1
                         type: string
                       scope:
                         default: Either
-                        description: "What must carry it; absent: `Either`. (Not `on`, which YAML reads as `true`.)"
+                        description: |-
+                          Objects that must have the label: `Namespace`, `Pod` or `Either`. Defaults to `Either`. (The
+                          field is not called `on`, which YAML parses as `true`.)
                         enum:
                         - Namespace
                         - Pod
                         - Either
                         type: string
                       value:
-                        description: The value it must have.
+                        description: Required value of the label.
                         maxLength: 63
                         type: string
                     required:
@@ -808,27 +856,29 @@ spec:
                     - value
                     type: object
                   protected:
-                    description: "`true`: no chaos may reach these pods at all."
+                    description: If true, no chaos may reach the protected pods.
                     type: boolean
                   respectBudgets:
-                    description: "`true`: the worst case may not break a PodDisruptionBudget, although chaos tools bypass budgets."
+                    description: |-
+                      If true, the worst case must not violate any PodDisruptionBudget. Chaos tools themselves
+                      bypass PodDisruptionBudgets.
                     type: boolean
                 type: object
               matchConditions:
-                description: >-
-                  The policy is not asked, its limits neither, unless all of them are true. They
-                  see what rules see but `variables`. One that errs is a violation, unless another
-                  is false.
+                description: |-
+                  CEL conditions that must all be true for the policy, including its limits, to apply. They
+                  have the same inputs as rules, except for `variables`. A condition that fails to evaluate is
+                  a violation, unless another one is false.
                 items:
-                  description: A condition in CEL under which a policy is asked.
+                  description: A CEL condition that determines whether a policy applies.
                   properties:
                     expression:
-                      description: The expression that must be true, of type bool.
+                      description: CEL expression of type bool that must be true for the policy to apply.
                       maxLength: 16384
                       minLength: 1
                       type: string
                     name:
-                      description: Its name.
+                      description: Name of the condition.
                       maxLength: 317
                       minLength: 1
                       pattern: ^([a-z0-9.-]+/)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$
@@ -844,30 +894,38 @@ spec:
                 x-kubernetes-list-type: map
               protects:
                 default: {}
-                description: "Whose pods; absent: all. Decided by the victim, never by where the chaos object lies."
+                description: |-
+                  Selects the pods that the policy protects. Matching uses the affected pods, never the
+                  namespace of the chaos object. Defaults to all pods.
                 properties:
                   databases:
-                    description: "Databases of these kinds only: `PerconaXtraDBCluster`, or with the API group `Cluster.postgresql.cnpg.io`; `StatefulSet` for those recognised without an operator; `*` for every database. Absent: databases and workloads alike."
+                    description: |-
+                      Restricts the policy to databases of these kinds, such as `PerconaXtraDBCluster` or, with
+                      the API group, `Cluster.postgresql.cnpg.io`. Use `StatefulSet` for databases that are
+                      recognized without an operator, and `*` for all databases. If unset, both databases and
+                      other workloads are protected.
                     items:
                       type: string
                     maxItems: 64
                     minItems: 1
                     type: array
                   namespaces:
-                    description: "Those in namespaces with these labels; absent: in every namespace."
+                    description: >-
+                      Label selector for the namespace of the workload or database. Defaults to all
+                      namespaces.
                     properties:
                       matchExpressions:
-                        description: Conditions on single labels.
+                        description: Label selector requirements.
                         items:
-                          description: A condition on one label.
+                          description: A requirement on one label.
                           properties:
                             key:
-                              description: The label's key.
+                              description: Key of the label.
                               maxLength: 317
                               minLength: 1
                               type: string
                             operator:
-                              description: How it is compared.
+                              description: Relationship between the label and `values`.
                               enum:
                               - In
                               - NotIn
@@ -875,7 +933,7 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: With what; only for `In` and `NotIn`.
+                              description: Values to compare the label with. Only for `In` and `NotIn`.
                               items:
                                 type: string
                               maxItems: 64
@@ -889,24 +947,26 @@ spec:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels and the values they must have.
+                        description: Labels and their required values.
                         type: object
                     type: object
                   pods:
-                    description: "Those of which any pod has these labels; absent: all."
+                    description: |-
+                      Label selector for pods. A workload or database is protected if any of its pods matches.
+                      Defaults to all pods.
                     properties:
                       matchExpressions:
-                        description: Conditions on single labels.
+                        description: Label selector requirements.
                         items:
-                          description: A condition on one label.
+                          description: A requirement on one label.
                           properties:
                             key:
-                              description: The label's key.
+                              description: Key of the label.
                               maxLength: 317
                               minLength: 1
                               type: string
                             operator:
-                              description: How it is compared.
+                              description: Relationship between the label and `values`.
                               enum:
                               - In
                               - NotIn
@@ -914,7 +974,7 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: With what; only for `In` and `NotIn`.
+                              description: Values to compare the label with. Only for `In` and `NotIn`.
                               items:
                                 type: string
                               maxItems: 64
@@ -928,42 +988,48 @@ spec:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels and the values they must have.
+                        description: Labels and their required values.
                         type: object
                     type: object
                 type: object
               rules:
-                description: >-
-                  Rules of your own in CEL, for what no limit says. Each that is not true is a
-                  violation; so is one whose expression errs, or takes more than 1,000,000 steps.
+                description: |-
+                  Custom CEL rules, for checks that the built-in limits do not cover. A rule is violated if it
+                  is not true, fails to evaluate, or takes more than 1,000,000 steps.
                 items:
-                  description: A rule in CEL.
+                  description: A custom CEL rule.
                   properties:
                     expression:
-                      description: The expression that must be true, of type bool. `firebreak rules eval` tries it.
+                      description: >-
+                        CEL expression of type bool that must be true. Use `firebreak rules eval` to
+                        try it out.
                       maxLength: 16384
                       minLength: 1
                       type: string
                     message:
-                      description: "What is said where it is not true, one line; absent: the expression."
+                      description: >-
+                        Single-line message that is reported if the rule is violated. Defaults to the
+                        expression.
                       maxLength: 1024
                       minLength: 1
                       type: string
                     messageExpression:
-                      description: >-
-                        An expression for the message, of type string. Where it errs, or gives an empty
-                        text or more than one line, `message` stands in its place.
+                      description: |-
+                        CEL expression of type string that produces the violation message. If it fails, or returns
+                        an empty or multi-line string, `message` is used instead.
                       maxLength: 16384
                       minLength: 1
                       type: string
                     name:
-                      description: Its name.
+                      description: Name of the rule.
                       maxLength: 317
                       minLength: 1
                       pattern: ^([a-z0-9.-]+/)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$
                       type: string
                     reason:
-                      description: "The word for machines in PascalCase, which an Exemption permits; absent: `RuleNotKept`."
+                      description: |-
+                        Machine-readable reason in PascalCase, which an Exemption can list in `permits`. Defaults to
+                        `RuleNotKept`.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[A-Z][A-Za-z0-9]*$
@@ -978,26 +1044,26 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               suspectedChaos:
-                description: How violations count.
+                description: Action to take on a violation.
                 enum:
                 - Deny
                 - Warn
                 - Audit
                 type: string
               variables:
-                description: >-
-                  Names for parts of rules. A rule reads one as `variables.owner`, and a variable
-                  those before it. Each is worked out when it is first read, and once.
+                description: |-
+                  Named CEL expressions for use in rules, for example as `variables.owner`. A variable can
+                  refer to those defined before it. Each is evaluated at most once, on first use.
                 items:
-                  description: "A variable: a name for an expression in CEL."
+                  description: A named CEL expression.
                   properties:
                     expression:
-                      description: The expression, of any type.
+                      description: CEL expression of any type.
                       maxLength: 16384
                       minLength: 1
                       type: string
                     name:
-                      description: Its name, as expressions spell it.
+                      description: Name by which expressions refer to the variable.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[A-Za-z_][A-Za-z0-9_]*$
@@ -1012,15 +1078,15 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               windows:
-                description: "When it is permitted; absent: always."
+                description: Times at which chaos is allowed. If unset, chaos is allowed at any time.
                 properties:
                   allow:
-                    description: "The hours in which chaos is allowed; absent: all."
+                    description: Hours during which chaos is allowed. Defaults to all hours.
                     items:
-                      description: Hours of some days of the week.
+                      description: A time range on some days of the week.
                       properties:
                         days:
-                          description: "Which days; absent: every day."
+                          description: Days of the week. Defaults to every day.
                           items:
                             description: A day of the week.
                             enum:
@@ -1036,14 +1102,14 @@ spec:
                           minItems: 1
                           type: array
                         from:
-                          description: When it opens, such as `09:00`.
+                          description: Start time, such as `09:00`.
                           maxLength: 5
                           pattern: ^([01][0-9]|2[0-3]):[0-5][0-9]$
                           type: string
                         to:
-                          description: >-
-                            When it closes, such as `16:00`; `24:00` is the end of the day. At or before
-                            `from` it closes on the next day.
+                          description: |-
+                            End time, such as `16:00`. `24:00` is the end of the day. A time at or before `from` refers
+                            to the next day.
                           maxLength: 5
                           pattern: ^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$
                           type: string
@@ -1055,40 +1121,50 @@ spec:
                     minItems: 1
                     type: array
                   blackouts:
-                    description: When no chaos may run, not even a part of it.
+                    description: >-
+                      Periods during which no chaos may run. An experiment must not overlap one, even
+                      partly.
                     items:
-                      description: "A time in which no chaos may run: recurring (`schedule` and `duration`), once (`from` and `to`), or while the database backs itself up (`fromDatabaseBackups`)."
+                      description: |-
+                        A period during which no chaos may run. It is recurring (`schedule` and `duration`), one-time
+                        (`from` and `to`), or follows the database's backup schedule (`fromDatabaseBackups`).
                       properties:
                         duration:
-                          description: "How long it lasts, where it has a `schedule`; how long a backup is taken to last, where it is `fromDatabaseBackups` (absent: 1h)."
+                          description: |-
+                            Duration of a recurring blackout. With `fromDatabaseBackups`, the assumed duration of a
+                            backup, which defaults to 1h.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         from:
-                          description: When it begins, where it happens once.
+                          description: Start of a one-time blackout.
                           format: date-time
                           maxLength: 40
                           type: string
                         fromDatabaseBackups:
                           default: false
-                          description: "`true`: it is open while a schedule of the database's own backups says that one runs."
+                          description: |-
+                            If true, the blackout is in effect while a backup is due to be running according to the
+                            database's own backup schedules.
                           type: boolean
                         haltRunning:
                           default: false
-                          description: "`true`: what runs when it begins is stopped."
+                          description: If true, experiments that are running when the blackout starts are stopped.
                           type: boolean
                         name:
-                          description: Its name, for messages.
+                          description: Name of the blackout, shown in messages.
                           maxLength: 63
                           minLength: 1
                           type: string
                         schedule:
-                          description: "When it begins: five cron fields, such as `0 0 28 * *`."
+                          description: >-
+                            Start of a recurring blackout, as a five-field cron expression such as `0 0 28
+                            * *`.
                           maxLength: 256
                           minLength: 1
                           type: string
                         to:
-                          description: When it ends, where it happens once.
+                          description: End of a one-time blackout.
                           format: date-time
                           maxLength: 40
                           type: string
@@ -1096,49 +1172,53 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: "one of: schedule with duration, from with to, fromDatabaseBackups: true"
+                      - message: "exactly one of schedule and duration, from and to, or fromDatabaseBackups: true must be set"
                         rule: "(has(self.schedule) ? 1 : 0) + (has(self.from) || has(self.to) ? 1 : 0) + (has(self.fromDatabaseBackups) && self.fromDatabaseBackups ? 1 : 0) == 1"
-                      - message: a schedule needs a duration
+                      - message: duration is required when schedule is set
                         rule: "!has(self.schedule) || has(self.duration)"
-                      - message: from and to belong together
+                      - message: from and to must be set together
                         rule: has(self.from) == has(self.to)
                     maxItems: 64
                     type: array
                   timeZone:
-                    description: "IANA zone of the hours and schedules below; absent: `UTC`."
+                    description: >-
+                      IANA time zone for the allowed hours and the blackout schedules. Defaults to
+                      `UTC`.
                     maxLength: 64
                     minLength: 1
                     type: string
                 type: object
             type: object
           status:
-            description: What is known of a policy.
+            description: Observed state of a BlastRadiusPolicy.
             properties:
               conditions:
-                description: "`Ready`: whether it can be held against chaos objects. `Audited`: what the last audit found by it."
+                description: |-
+                  Conditions of the policy. `Ready` reports whether the policy is valid and can be evaluated.
+                  `Audited` reports the findings of the last audit for this policy.
                 items:
-                  description: Something that holds or does not.
+                  description: One aspect of the current state of a resource.
                   properties:
                     lastTransitionTime:
-                      description: Since when it is as it is.
+                      description: Time at which the status last changed.
                       format: date-time
                       maxLength: 40
                       type: string
                     message:
-                      description: Why, for people.
+                      description: Human-readable explanation of the status.
                       type: string
                     observedGeneration:
-                      description: The generation of the object that it is about.
+                      description: Generation of the object that the condition was computed from.
                       format: int64
                       type: integer
                     reason:
-                      description: Why, one word for machines.
+                      description: Machine-readable reason for the status.
                       type: string
                     status:
-                      description: "`True` or `False`."
+                      description: "Status of the condition: `True` or `False`."
                       type: string
                     type:
-                      description: What it is about, such as `Ready`.
+                      description: Type of the condition, such as `Ready`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -1149,15 +1229,15 @@ spec:
                   type: object
                 type: array
               databases:
-                description: Databases that it protects now.
+                description: Number of databases that the policy currently protects.
                 minimum: 0.0
                 type: integer
               observedGeneration:
-                description: The generation that the conditions are about.
+                description: Generation of the policy that the conditions describe.
                 format: int64
                 type: integer
               workloads:
-                description: Workloads that it protects now.
+                description: Number of workloads that the policy currently protects.
                 minimum: 0.0
                 type: integer
             type: object
@@ -1170,7 +1250,7 @@ spec:
     subresources:
       status: {}
 ---
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -1203,41 +1283,45 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: While it exists nothing starts in its scope, and what runs there is aborted.
+        description: >-
+          While an EmergencyStop exists, no experiment starts in its scope and running
+          ones are aborted.
         properties:
           spec:
-            description: >-
-              While it exists nothing starts in its scope, and what runs there is aborted.
-              Deleting it releases.
+            description: |-
+              While an EmergencyStop exists, no experiment starts in its scope and running ones are aborted.
+              Delete it to lift the stop.
             properties:
               reason:
-                description: Why.
+                description: Human-readable reason for the stop.
                 maxLength: 1024
                 type: string
               scope:
-                description: "What it stops; absent: everything."
+                description: Experiments to stop. Defaults to all.
                 properties:
                   database:
-                    description: "Experiments that hit this database or workload; absent: every one."
+                    description: Selects experiments that hit this database or workload. Defaults to all.
                     properties:
                       kind:
-                        description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                        description: |-
+                          Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                          `Cluster.postgresql.cnpg.io`.
                         maxLength: 253
                         minLength: 1
                         type: string
                       name:
-                        description: Name.
+                        description: Name of the resource.
                         maxLength: 253
                         minLength: 1
                         type: string
                       namespace:
-                        description: "Namespace; absent: that of the experiment."
+                        description: Namespace of the resource. Defaults to the experiment's namespace.
                         maxLength: 63
                         minLength: 1
                         type: string
                       unit:
                         description: >-
-                          The part of it, such as a replica set, where one resource stands for several
+                          Part of the resource, such as a replica set, if one resource represents several
                           databases.
                         maxLength: 253
                         minLength: 1
@@ -1247,20 +1331,22 @@ spec:
                     - name
                     type: object
                   namespaces:
-                    description: "Experiments that hit pods in namespaces with these labels; absent: in every namespace."
+                    description: |-
+                      Selects experiments that hit pods in namespaces with these labels. Defaults to all
+                      namespaces.
                     properties:
                       matchExpressions:
-                        description: Conditions on single labels.
+                        description: Label selector requirements.
                         items:
-                          description: A condition on one label.
+                          description: A requirement on one label.
                           properties:
                             key:
-                              description: The label's key.
+                              description: Key of the label.
                               maxLength: 317
                               minLength: 1
                               type: string
                             operator:
-                              description: How it is compared.
+                              description: Relationship between the label and `values`.
                               enum:
                               - In
                               - NotIn
@@ -1268,7 +1354,7 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: With what; only for `In` and `NotIn`.
+                              description: Values to compare the label with. Only for `In` and `NotIn`.
                               items:
                                 type: string
                               maxItems: 64
@@ -1282,27 +1368,27 @@ spec:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels and the values they must have.
+                        description: Labels and their required values.
                         type: object
                     type: object
                 type: object
             type: object
           status:
-            description: What an EmergencyStop has stopped.
+            description: Observed state of an EmergencyStop.
             properties:
               since:
-                description: Since when it is in force.
+                description: Time since which the stop has been in force.
                 format: date-time
                 maxLength: 40
                 type: string
               stopped:
                 default: 0
-                description: How many were.
+                description: Number of runs that have been stopped.
                 minimum: 0.0
                 type: integer
               stopping:
                 default: 0
-                description: How many runs are being stopped.
+                description: Number of runs that are being stopped.
                 minimum: 0.0
                 type: integer
             type: object
@@ -1315,7 +1401,7 @@ spec:
     subresources:
       status: {}
 ---
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -1360,21 +1446,21 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          A named, reasoned and expiring permission to exceed named limits of named
+          Exemption is a time-limited permission to exceed specific limits of specific
           policies.
         properties:
           spec:
             description: >-
-              A named, reasoned and expiring permission to exceed named limits of named
-              policies.
+              A time-limited permission, with a stated reason, to exceed specific limits of
+              specific policies.
             properties:
               accounts:
-                description: "Whose requests it is meant for; absent: anyone's."
+                description: Users whose requests the exemption applies to. Defaults to all users.
                 properties:
                   allow:
-                    description: >-
-                      Names of users, such as `system:serviceaccount:chaos-*:*`, and groups, such as
-                      `group:sre`. `*` stands for any text.
+                    description: |-
+                      User names, such as `system:serviceaccount:chaos-*:*`, and groups, such as `group:sre`. `*`
+                      matches any string.
                     items:
                       type: string
                     maxItems: 256
@@ -1383,35 +1469,37 @@ spec:
                 - allow
                 type: object
               approvedBy:
-                description: Who approved it.
+                description: Name of the approver.
                 maxLength: 256
                 minLength: 1
                 pattern: \S
                 type: string
               from:
-                description: The instant at which it begins.
+                description: Time at which the exemption takes effect.
                 format: date-time
                 maxLength: 40
                 type: string
               objects:
-                description: The chaos objects it is meant for. At least one condition must be given.
+                description: >-
+                  Selects the chaos objects that the exemption applies to. At least one field
+                  must be set.
                 properties:
                   kinds:
-                    description: "Of these kinds; absent: of any."
+                    description: Kinds of the objects. Defaults to all kinds.
                     items:
                       type: string
                     maxItems: 64
                     minItems: 1
                     type: array
                   names:
-                    description: "With these names, in which `*` stands for any text; absent: with any."
+                    description: Names of the objects, in which `*` matches any string. Defaults to all names.
                     items:
                       type: string
                     maxItems: 64
                     minItems: 1
                     type: array
                   namespaces:
-                    description: "In these namespaces; absent: in any."
+                    description: Namespaces of the objects. Defaults to all namespaces.
                     items:
                       type: string
                     maxItems: 64
@@ -1419,10 +1507,12 @@ spec:
                     type: array
                 type: object
                 x-kubernetes-validations:
-                - message: at least one of kinds, namespaces, names
+                - message: at least one of kinds, namespaces and names must be set
                   rule: has(self.kinds) || has(self.namespaces) || has(self.names)
               permits:
-                description: "The reasons of the violations it lifts: those of `docs/checks.md`, and those that rules give themselves."
+                description: |-
+                  Reasons of the violations to lift: those listed in `docs/checks.md`, or the custom reasons
+                  of rules.
                 items:
                   maxLength: 63
                   pattern: ^[A-Z][A-Za-z0-9]*$
@@ -1431,25 +1521,27 @@ spec:
                 minItems: 1
                 type: array
               policies:
-                description: The policies whose violations it lifts, by name.
+                description: Names of the policies whose violations are lifted.
                 items:
                   type: string
                 maxItems: 64
                 minItems: 1
                 type: array
               primary:
-                description: "That the primary of a database may be hit: said once more on purpose, because neither this nor `permits: [PrimaryAtRisk]` is accepted without the other."
+                description: |-
+                  Confirms that the primary of a database may be hit. The redundancy is deliberate: neither this
+                  nor `permits: [PrimaryAtRisk]` is accepted without the other.
                 enum:
                 - Allowed
                 type: string
               reason:
-                description: Why it is needed, for whoever reads the record.
+                description: Justification for the exemption, for the audit trail.
                 maxLength: 1024
                 minLength: 1
                 pattern: \S
                 type: string
               until:
-                description: The instant at which it has ended, at most 30 days after `from`.
+                description: Time at which the exemption expires, at most 30 days after `from`.
                 format: date-time
                 maxLength: 40
                 type: string
@@ -1464,29 +1556,29 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .until
-              message: until must be after from, by at most 30 days
+              message: until must be after from and at most 30 days later
               rule: self.until > self.from && self.until - self.from <= duration('720h')
-            - message: "primary: Allowed and permits PrimaryAtRisk belong together"
+            - message: primary must be Allowed if and only if permits includes PrimaryAtRisk
               rule: has(self.primary) == self.permits.exists(reason, reason == 'PrimaryAtRisk')
           status:
-            description: What is known of an exemption.
+            description: Observed state of an Exemption.
             properties:
               lastUsed:
-                description: When the last of them was.
+                description: Time of the last such request.
                 format: date-time
                 maxLength: 40
                 type: string
               state:
-                description: Where an exemption is in its life.
+                description: Lifecycle state of an exemption.
                 enum:
                 - Pending
                 - Active
                 - Expired
                 type: string
               uses:
-                description: >-
-                  How many requests were admitted of which it lifted a violation; dry runs do not
-                  count.
+                description: |-
+                  Number of admitted requests for which the exemption lifted a violation. Dry runs are not
+                  counted.
                 minimum: 0.0
                 type: integer
             type: object
@@ -1499,7 +1591,7 @@ spec:
     subresources:
       status: {}
 ---
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -1542,35 +1634,42 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: One execution of a sanctioned experiment. Its status tells all that happened.
+        description: >-
+          One execution of a sanctioned experiment. Its status records everything that
+          happened.
         properties:
           spec:
-            description: One execution of a sanctioned experiment. Its status tells all that happened.
+            description: >-
+              One execution of a sanctioned experiment. Its status records everything that
+              happened.
             properties:
               abort:
                 default: false
-                description: "`true`: it is to be aborted."
+                description: Set to true to abort the run.
                 type: boolean
               approvedBy:
-                description: Who agreed to it.
+                description: Name of the user who approved the run.
                 maxLength: 253
                 minLength: 1
                 type: string
               dryRun:
                 default: false
-                description: "`true`: everything is checked and nothing is injected."
+                description: If true, all checks are performed but nothing is injected.
                 type: boolean
               experiment:
-                description: The sanctioned experiment, in the same namespace.
+                description: Name of the SanctionedExperiment, in the same namespace.
                 maxLength: 63
                 minLength: 1
                 type: string
               frozen:
-                description: The experiment as it was when the run was made; written by firebreak.
+                description: Snapshot of the experiment's spec when the run was created. Set by firebreak.
                 properties:
                   approval:
                     default: Never
-                    description: "Whether a person has to agree; absent: `Never`."
+                    description: |-
+                      Whether a person must approve runs. `Once` requires the annotation `firebreak.dev/approved`
+                      to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
+                      before its starting deadline. Defaults to `Never`.
                     enum:
                     - Never
                     - Once
@@ -1579,50 +1678,60 @@ spec:
                   backup:
                     default:
                       before: Never
-                    description: Whether a backup is made before; for databases alone.
+                    description: Backup requirements before injection. Only for databases.
                     properties:
                       before:
                         default: Never
-                        description: "When; absent: `Never`."
+                        description: |-
+                          Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
+                          `maxAge`) or `Always`. Defaults to `Never`.
                         enum:
                         - Never
                         - IfStale
                         - Always
                         type: string
                       maxAge:
-                        description: "How old the newest backup may be, for `IfStale` and for `Never`; absent: `24h` for `IfStale`, any age for `Never`."
+                        description: |-
+                          Maximum age of the latest backup. With `IfStale` an older backup causes a new one, and the
+                          default is `24h`. With `Never` it causes the run to be skipped, and by default any age is
+                          accepted.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                     type: object
                   concurrency:
                     default: Forbid
-                    description: "What happens at a tick while another run is open; absent: `Forbid`."
+                    description: |-
+                      Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
+                      aborts the open run and starts a new one once it has closed, if that is within the starting
+                      deadline. Defaults to `Forbid`.
                     enum:
                     - Forbid
                     - Replace
                     type: string
                   database:
-                    description: The database that it is aimed at.
+                    description: The database to target.
                     properties:
                       kind:
-                        description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                        description: |-
+                          Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                          `Cluster.postgresql.cnpg.io`.
                         maxLength: 253
                         minLength: 1
                         type: string
                       name:
-                        description: Name.
+                        description: Name of the resource.
                         maxLength: 253
                         minLength: 1
                         type: string
                       namespace:
-                        description: "Namespace; absent: that of the experiment."
+                        description: Namespace of the resource. Defaults to the experiment's namespace.
                         maxLength: 63
                         minLength: 1
                         type: string
                       unit:
                         description: >-
-                          The part of it, such as a replica set, where one resource stands for several
+                          Part of the resource, such as a replica set, if one resource represents several
                           databases.
                         maxLength: 253
                         minLength: 1
@@ -1633,73 +1742,80 @@ spec:
                     type: object
                   history:
                     default: {}
-                    description: How many closed runs are kept.
+                    description: Number of closed runs to retain.
                     properties:
                       failed:
-                        description: "Of the others; absent: 10."
+                        description: Number of runs with any other outcome to retain. Defaults to 10.
                         minimum: 0.0
                         type: integer
                       passed:
-                        description: "Of those that passed or were skipped; absent: 10."
+                        description: Number of passed or skipped runs to retain. Defaults to 10.
                         minimum: 0.0
                         type: integer
                     type: object
                   hypothesis:
-                    description: What is expected to hold, a sentence.
+                    description: A sentence that states the expected behaviour.
                     maxLength: 1024
                     minLength: 1
                     type: string
                   jitter:
-                    description: "By up to how much the beginning of a run is put off, the same for the same tick; absent: not at all."
+                    description: |-
+                      Maximum random delay added to the start of a run. A given tick always gets the same delay.
+                      Defaults to no delay.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   minimumInterval:
-                    description: "The least time between the ticks of two runs on one database, or since one was made by hand; absent: twice the deadline of recovery, and at least `10m`."
+                    description: |-
+                      Minimum time between two runs on the same database, measured from a run's tick, or from its
+                      creation if it was started manually. Defaults to twice the recovery deadline, and at least
+                      `10m`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   native:
-                    description: What firebreak does itself, without a chaos tool.
+                    description: A fault that firebreak injects itself, without a chaos tool.
                     properties:
                       drain:
-                        description: The nodes of the pods are cordoned, and where asked drained.
+                        description: Cordons the nodes of the pods, and optionally evicts the pods.
                         properties:
                           count:
-                            description: "How many pods, whose nodes are meant; absent: 1."
+                            description: Number of pods whose nodes are cordoned. Defaults to 1.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           duration:
-                            description: For how long.
+                            description: Time for which the nodes stay cordoned.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           evict:
                             default: false
-                            description: "Whether the pods of the database or workload are evicted from there; absent: they are not, only new ones are kept away."
+                            description: |-
+                              Whether to also evict the pods of the database or workload from these nodes. Defaults to
+                              false, which only prevents new pods from being scheduled there.
                             type: boolean
                         required:
                         - duration
                         type: object
                       partition:
-                        description: Pods are cut off by a NetworkPolicy.
+                        description: Isolates pods with a NetworkPolicy.
                         properties:
                           count:
-                            description: "How many pods; absent: 1."
+                            description: Number of pods. Defaults to 1.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           direction:
                             default: Both
-                            description: "In which direction; absent: `Both`."
+                            description: "Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`."
                             enum:
                             - Ingress
                             - Egress
                             - Both
                             type: string
                           duration:
-                            description: For how long.
+                            description: Duration of the partition.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
@@ -1707,36 +1823,38 @@ spec:
                         - duration
                         type: object
                       podDelete:
-                        description: Pods are deleted or evicted.
+                        description: Deletes or evicts pods.
                         properties:
                           count:
-                            description: "How many; absent: 1."
+                            description: Number of pods. Defaults to 1.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           grace:
-                            description: "How long a pod may take to stop; absent: what the pod itself says. `0s` kills it at once."
+                            description: >-
+                              Termination grace period. Defaults to the pod's own. `0s` kills the pod
+                              immediately.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           how:
                             default: Delete
-                            description: "How; absent: `Delete`."
+                            description: "`Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`."
                             enum:
                             - Delete
                             - Evict
                             type: string
                         type: object
                       scale:
-                        description: The workload is scaled down, and back.
+                        description: Scales the workload down, then back up.
                         properties:
                           by:
-                            description: By how many replicas.
+                            description: Number of replicas to remove.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           duration:
-                            description: For how long.
+                            description: Time for which the workload stays scaled down.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
@@ -1745,34 +1863,36 @@ spec:
                         - duration
                         type: object
                       stress:
-                        description: A Job takes processor or memory on the nodes of the pods.
+                        description: Runs a Job that consumes CPU or memory on the nodes of the pods.
                         properties:
                           command:
-                            description: What runs in it.
+                            description: Command to run in the container.
                             items:
                               type: string
                             maxItems: 64
                             minItems: 1
                             type: array
                           count:
-                            description: "How many pods; absent: 1."
+                            description: Number of pods whose nodes are stressed. Defaults to 1.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           duration:
-                            description: For how long.
+                            description: Duration of the stress.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           image:
-                            description: The image; it is started with `command`.
+                            description: Container image of the Job.
                             maxLength: 512
                             minLength: 1
                             type: string
                           limits:
                             additionalProperties:
                               type: string
-                            description: "What it may take at most, such as `cpu: \"2\"`, `memory: 1Gi`. Both are required by firebreak."
+                            description: |-
+                              Resource limits of the container, such as `cpu: "2"`, `memory: 1Gi`. firebreak requires
+                              both.
                             type: object
                         required:
                         - command
@@ -1782,51 +1902,52 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: one of podDelete, partition, stress, scale, drain
+                    - message: exactly one of podDelete, partition, stress, scale and drain must be set
                       rule: "[has(self.podDelete), has(self.partition), has(self.stress), has(self.scale), has(self.drain)].filter(it, it).size() == 1"
                   preflight:
                     default: {}
-                    description: What must hold before.
+                    description: Checks that must pass before the fault is injected.
                     properties:
                       maxLag:
                         description: |-
-                          How far replicas may lag behind, where anything tells; absent: `10s`. Once it is written, a run is skipped where
-                          nothing does: that is known of a MariaDB that replicates.
+                          Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
+                          explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
+                          replication.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       probes:
-                        description: Probes that must succeed.
+                        description: Probes that must succeed before injection.
                         items:
-                          description: >-
-                            Something that is asked again and again, and either succeeds or not. One of
-                            `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                          description: |-
+                            A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                            `prometheus` and `condition` must be set.
                           properties:
                             condition:
-                              description: A condition in the status of an object.
+                              description: Checks a status condition of an object.
                               properties:
                                 apiVersion:
-                                  description: API version with the group.
+                                  description: API version of the object, including the group.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 kind:
-                                  description: Kind.
+                                  description: Kind of the object.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 name:
-                                  description: Name.
+                                  description: Name of the object.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 namespace:
-                                  description: Namespace.
+                                  description: Namespace of the object. Defaults to the experiment's namespace.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "Its status; absent: `True`."
+                                  description: Expected status of the condition. Defaults to `True`.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -1842,23 +1963,27 @@ spec:
                               - type
                               type: object
                             exec:
-                              description: A command in a pod.
+                              description: Runs a command in a pod.
                               properties:
                                 command:
-                                  description: The command and its arguments, without a shell.
+                                  description: The command and its arguments. It is not run in a shell.
                                   items:
                                     type: string
                                   maxItems: 64
                                   minItems: 1
                                   type: array
                                 container:
-                                  description: "In which container; absent: the one that `kubectl exec` takes."
+                                  description: >-
+                                    Container in which the command runs. Defaults to the one that `kubectl exec`
+                                    would use.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 member:
                                   default: Replicas
-                                  description: In which member of the database or workload, the first by name that is ready.
+                                  description: |-
+                                    Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                    ready member by name with that role is used.
                                   enum:
                                   - Replicas
                                   - Primary
@@ -1868,25 +1993,32 @@ spec:
                               - command
                               type: object
                             http:
-                              description: A GET.
+                              description: Sends an HTTP GET request.
                               properties:
                                 authoritySecret:
-                                  description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                                  description: Deprecated alias of `caSecret`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                    Defaults to the public CAs.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 contains:
-                                  description: "What the body must contain; absent: anything."
+                                  description: Text that the response body must contain. By default the body is not checked.
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "The status that is success; absent: any from 200 to 299."
+                                  description: Expected status code. Defaults to any from 200 to 299.
                                   maximum: 599.0
                                   minimum: 100.0
                                   type: integer
                                 url:
-                                  description: Where, `http` or `https`.
+                                  description: URL to request, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -1894,48 +2026,54 @@ spec:
                               - url
                               type: object
                             interval:
-                              description: "How often; absent: `5s`, at least `100ms`."
+                              description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             maxFailedPercent:
-                              description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                              description: |-
+                                Percentage of failed attempts above which the probe is breached while an experiment runs.
+                                Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                               maximum: 100.0
                               minimum: 0.0
                               type: integer
                             name:
-                              description: Its name, of its own within the experiment.
+                              description: Name of the probe, unique within the experiment.
                               maxLength: 63
                               minLength: 1
                               type: string
                             over:
-                              description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                              description: |-
+                                Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                                to `60s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             prometheus:
-                              description: A figure within its bounds.
+                              description: Checks that the result of a PromQL query is within bounds.
                               properties:
                                 for:
-                                  description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                                  description: |-
+                                    Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                    consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
                                 over:
-                                  description: A value above is a breach; a number.
+                                  description: "Upper bound: a value above this number is a breach."
                                   format: double
                                   type: number
                                 query:
-                                  description: The query. Every value of its answer counts.
+                                  description: The PromQL query. Every value in the result is checked.
                                   maxLength: 4096
                                   minLength: 1
                                   type: string
                                 under:
-                                  description: A value below is a breach; a number.
+                                  description: "Lower bound: a value below this number is a breach."
                                   format: double
                                   type: number
                                 url:
-                                  description: The Prometheus, `http` or `https`.
+                                  description: URL of the Prometheus server, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -1944,46 +2082,51 @@ spec:
                               - url
                               type: object
                             sql:
-                              description: A statement, or a write that is read again.
+                              description: Runs a SQL query, or writes a row and reads it back.
                               properties:
                                 credentialsSecret:
-                                  description: >-
-                                    A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                    where the server has an authority of its own.
+                                  description: |-
+                                    Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                    `ca.crt` if the server uses a private CA.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Database.
+                                  description: Name of the database.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 engine:
-                                  description: Which protocol it speaks.
+                                  description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                                   enum:
                                   - PostgreSQL
                                   - MySQL
                                   type: string
                                 host:
-                                  description: Host.
+                                  description: Host of the database server.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 mode:
                                   default: Read
-                                  description: "What it does; absent: `Read`."
+                                  description: |-
+                                    `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                    `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                    `Read`.
                                   enum:
                                   - Read
                                   - WriteThenRead
                                   type: string
                                 port:
-                                  description: "Port; absent: the engine's own."
+                                  description: Port of the database server. Defaults to the engine's standard port.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
                                 tls:
                                   default: Verify
-                                  description: "Whether the connection is encrypted; absent: `Verify`."
+                                  description: |-
+                                    `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                    verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                                   enum:
                                   - Verify
                                   - Encrypt
@@ -1996,15 +2139,15 @@ spec:
                               - host
                               type: object
                             tcp:
-                              description: A connection.
+                              description: Opens a TCP connection.
                               properties:
                                 host:
-                                  description: Host.
+                                  description: Host to connect to.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 port:
-                                  description: Port.
+                                  description: Port to connect to.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
@@ -2013,7 +2156,9 @@ spec:
                               - port
                               type: object
                             timeout:
-                              description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                              description: |-
+                                Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                                shorter.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
@@ -2021,68 +2166,74 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: one of http, tcp, exec, sql, prometheus, condition
+                          - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                             rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                         maxItems: 16
                         type: array
                       stableFor:
-                        description: "How long the database must have been healthy, seen in samples; absent: `45s`."
+                        description: >-
+                          Time for which the database must be observed as continuously healthy. Defaults
+                          to `45s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                     type: object
                   recovery:
                     default: {}
-                    description: What recovery is, and by when.
+                    description: Criteria and deadline for recovery.
                     properties:
                       deadline:
-                        description: "By when, counted from `from`; absent: `120s`."
+                        description: >-
+                          Time allowed for recovery, measured from the point set by `from`. Defaults to
+                          `120s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       from:
-                        description: From when recovery is counted.
+                        description: Point from which recovery time is measured.
                         enum:
                         - Injection
                         - Revert
                         type: string
                       poll:
-                        description: "How often it is looked at; absent: `15s`, or half the deadline where that is less."
+                        description: |-
+                          Interval between recovery checks. Defaults to `15s`, or to half the deadline if that is
+                          shorter.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       probes:
-                        description: Probes that must succeed beside the database itself.
+                        description: Probes that must succeed, in addition to the health checks of the database.
                         items:
-                          description: >-
-                            Something that is asked again and again, and either succeeds or not. One of
-                            `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                          description: |-
+                            A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                            `prometheus` and `condition` must be set.
                           properties:
                             condition:
-                              description: A condition in the status of an object.
+                              description: Checks a status condition of an object.
                               properties:
                                 apiVersion:
-                                  description: API version with the group.
+                                  description: API version of the object, including the group.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 kind:
-                                  description: Kind.
+                                  description: Kind of the object.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 name:
-                                  description: Name.
+                                  description: Name of the object.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 namespace:
-                                  description: Namespace.
+                                  description: Namespace of the object. Defaults to the experiment's namespace.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "Its status; absent: `True`."
+                                  description: Expected status of the condition. Defaults to `True`.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -2098,23 +2249,27 @@ spec:
                               - type
                               type: object
                             exec:
-                              description: A command in a pod.
+                              description: Runs a command in a pod.
                               properties:
                                 command:
-                                  description: The command and its arguments, without a shell.
+                                  description: The command and its arguments. It is not run in a shell.
                                   items:
                                     type: string
                                   maxItems: 64
                                   minItems: 1
                                   type: array
                                 container:
-                                  description: "In which container; absent: the one that `kubectl exec` takes."
+                                  description: >-
+                                    Container in which the command runs. Defaults to the one that `kubectl exec`
+                                    would use.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 member:
                                   default: Replicas
-                                  description: In which member of the database or workload, the first by name that is ready.
+                                  description: |-
+                                    Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                    ready member by name with that role is used.
                                   enum:
                                   - Replicas
                                   - Primary
@@ -2124,25 +2279,32 @@ spec:
                               - command
                               type: object
                             http:
-                              description: A GET.
+                              description: Sends an HTTP GET request.
                               properties:
                                 authoritySecret:
-                                  description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                                  description: Deprecated alias of `caSecret`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                    Defaults to the public CAs.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 contains:
-                                  description: "What the body must contain; absent: anything."
+                                  description: Text that the response body must contain. By default the body is not checked.
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "The status that is success; absent: any from 200 to 299."
+                                  description: Expected status code. Defaults to any from 200 to 299.
                                   maximum: 599.0
                                   minimum: 100.0
                                   type: integer
                                 url:
-                                  description: Where, `http` or `https`.
+                                  description: URL to request, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -2150,48 +2312,54 @@ spec:
                               - url
                               type: object
                             interval:
-                              description: "How often; absent: `5s`, at least `100ms`."
+                              description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             maxFailedPercent:
-                              description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                              description: |-
+                                Percentage of failed attempts above which the probe is breached while an experiment runs.
+                                Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                               maximum: 100.0
                               minimum: 0.0
                               type: integer
                             name:
-                              description: Its name, of its own within the experiment.
+                              description: Name of the probe, unique within the experiment.
                               maxLength: 63
                               minLength: 1
                               type: string
                             over:
-                              description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                              description: |-
+                                Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                                to `60s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             prometheus:
-                              description: A figure within its bounds.
+                              description: Checks that the result of a PromQL query is within bounds.
                               properties:
                                 for:
-                                  description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                                  description: |-
+                                    Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                    consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
                                 over:
-                                  description: A value above is a breach; a number.
+                                  description: "Upper bound: a value above this number is a breach."
                                   format: double
                                   type: number
                                 query:
-                                  description: The query. Every value of its answer counts.
+                                  description: The PromQL query. Every value in the result is checked.
                                   maxLength: 4096
                                   minLength: 1
                                   type: string
                                 under:
-                                  description: A value below is a breach; a number.
+                                  description: "Lower bound: a value below this number is a breach."
                                   format: double
                                   type: number
                                 url:
-                                  description: The Prometheus, `http` or `https`.
+                                  description: URL of the Prometheus server, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -2200,46 +2368,51 @@ spec:
                               - url
                               type: object
                             sql:
-                              description: A statement, or a write that is read again.
+                              description: Runs a SQL query, or writes a row and reads it back.
                               properties:
                                 credentialsSecret:
-                                  description: >-
-                                    A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                    where the server has an authority of its own.
+                                  description: |-
+                                    Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                    `ca.crt` if the server uses a private CA.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Database.
+                                  description: Name of the database.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 engine:
-                                  description: Which protocol it speaks.
+                                  description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                                   enum:
                                   - PostgreSQL
                                   - MySQL
                                   type: string
                                 host:
-                                  description: Host.
+                                  description: Host of the database server.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 mode:
                                   default: Read
-                                  description: "What it does; absent: `Read`."
+                                  description: |-
+                                    `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                    `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                    `Read`.
                                   enum:
                                   - Read
                                   - WriteThenRead
                                   type: string
                                 port:
-                                  description: "Port; absent: the engine's own."
+                                  description: Port of the database server. Defaults to the engine's standard port.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
                                 tls:
                                   default: Verify
-                                  description: "Whether the connection is encrypted; absent: `Verify`."
+                                  description: |-
+                                    `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                    verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                                   enum:
                                   - Verify
                                   - Encrypt
@@ -2252,15 +2425,15 @@ spec:
                               - host
                               type: object
                             tcp:
-                              description: A connection.
+                              description: Opens a TCP connection.
                               properties:
                                 host:
-                                  description: Host.
+                                  description: Host to connect to.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 port:
-                                  description: Port.
+                                  description: Port to connect to.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
@@ -2269,7 +2442,9 @@ spec:
                               - port
                               type: object
                             timeout:
-                              description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                              description: |-
+                                Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                                shorter.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
@@ -2277,53 +2452,55 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: one of http, tcp, exec, sql, prometheus, condition
+                          - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                             rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                         maxItems: 16
                         type: array
                       stableFor:
-                        description: "How long everything must have been good; absent: `30s`."
+                        description: Time for which all checks must pass to count as recovered. Defaults to `30s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                     type: object
                   safety:
                     default: {}
-                    description: What must hold during it, else it is aborted.
+                    description: Conditions that must hold while the fault is in effect. A breach aborts the run.
                     properties:
                       circuitBreakers:
-                        description: Figures that must stay within their bounds.
+                        description: Metrics that must stay within their bounds.
                         items:
-                          description: A figure that must stay within its bounds while an experiment runs.
+                          description: "A circuit breaker: a metric that must stay within its bounds while an experiment runs."
                           properties:
                             name:
-                              description: Its name, of its own within the experiment.
+                              description: Name of the circuit breaker, unique within the experiment.
                               maxLength: 63
                               minLength: 1
                               type: string
                             prometheus:
-                              description: The figure.
+                              description: The PromQL query and its bounds.
                               properties:
                                 for:
-                                  description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                                  description: |-
+                                    Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                    consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
                                 over:
-                                  description: A value above is a breach; a number.
+                                  description: "Upper bound: a value above this number is a breach."
                                   format: double
                                   type: number
                                 query:
-                                  description: The query. Every value of its answer counts.
+                                  description: The PromQL query. Every value in the result is checked.
                                   maxLength: 4096
                                   minLength: 1
                                   type: string
                                 under:
-                                  description: A value below is a breach; a number.
+                                  description: "Lower bound: a value below this number is a breach."
                                   format: double
                                   type: number
                                 url:
-                                  description: The Prometheus, `http` or `https`.
+                                  description: URL of the Prometheus server, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -2338,47 +2515,49 @@ spec:
                         maxItems: 16
                         type: array
                       maxNoPrimary:
-                        description: "How long no member may be writable; absent: `60s`."
+                        description: Maximum time without a writable member. Defaults to `60s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       minHealthy:
-                        description: "How many members must be healthy beside those that it hits; absent: what the quorum of the database needs, for a workload 1."
+                        description: |-
+                          Minimum number of healthy members, not counting those that are hit. Defaults to the quorum
+                          of a database, and to 1 for a workload.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       probes:
-                        description: Probes that must succeed.
+                        description: Probes that must succeed while the fault is in effect.
                         items:
-                          description: >-
-                            Something that is asked again and again, and either succeeds or not. One of
-                            `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                          description: |-
+                            A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                            `prometheus` and `condition` must be set.
                           properties:
                             condition:
-                              description: A condition in the status of an object.
+                              description: Checks a status condition of an object.
                               properties:
                                 apiVersion:
-                                  description: API version with the group.
+                                  description: API version of the object, including the group.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 kind:
-                                  description: Kind.
+                                  description: Kind of the object.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 name:
-                                  description: Name.
+                                  description: Name of the object.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 namespace:
-                                  description: Namespace.
+                                  description: Namespace of the object. Defaults to the experiment's namespace.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "Its status; absent: `True`."
+                                  description: Expected status of the condition. Defaults to `True`.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -2394,23 +2573,27 @@ spec:
                               - type
                               type: object
                             exec:
-                              description: A command in a pod.
+                              description: Runs a command in a pod.
                               properties:
                                 command:
-                                  description: The command and its arguments, without a shell.
+                                  description: The command and its arguments. It is not run in a shell.
                                   items:
                                     type: string
                                   maxItems: 64
                                   minItems: 1
                                   type: array
                                 container:
-                                  description: "In which container; absent: the one that `kubectl exec` takes."
+                                  description: >-
+                                    Container in which the command runs. Defaults to the one that `kubectl exec`
+                                    would use.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 member:
                                   default: Replicas
-                                  description: In which member of the database or workload, the first by name that is ready.
+                                  description: |-
+                                    Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                    ready member by name with that role is used.
                                   enum:
                                   - Replicas
                                   - Primary
@@ -2420,25 +2603,32 @@ spec:
                               - command
                               type: object
                             http:
-                              description: A GET.
+                              description: Sends an HTTP GET request.
                               properties:
                                 authoritySecret:
-                                  description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                                  description: Deprecated alias of `caSecret`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                    Defaults to the public CAs.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 contains:
-                                  description: "What the body must contain; absent: anything."
+                                  description: Text that the response body must contain. By default the body is not checked.
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "The status that is success; absent: any from 200 to 299."
+                                  description: Expected status code. Defaults to any from 200 to 299.
                                   maximum: 599.0
                                   minimum: 100.0
                                   type: integer
                                 url:
-                                  description: Where, `http` or `https`.
+                                  description: URL to request, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -2446,48 +2636,54 @@ spec:
                               - url
                               type: object
                             interval:
-                              description: "How often; absent: `5s`, at least `100ms`."
+                              description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             maxFailedPercent:
-                              description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                              description: |-
+                                Percentage of failed attempts above which the probe is breached while an experiment runs.
+                                Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                               maximum: 100.0
                               minimum: 0.0
                               type: integer
                             name:
-                              description: Its name, of its own within the experiment.
+                              description: Name of the probe, unique within the experiment.
                               maxLength: 63
                               minLength: 1
                               type: string
                             over:
-                              description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                              description: |-
+                                Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                                to `60s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             prometheus:
-                              description: A figure within its bounds.
+                              description: Checks that the result of a PromQL query is within bounds.
                               properties:
                                 for:
-                                  description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                                  description: |-
+                                    Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                    consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
                                 over:
-                                  description: A value above is a breach; a number.
+                                  description: "Upper bound: a value above this number is a breach."
                                   format: double
                                   type: number
                                 query:
-                                  description: The query. Every value of its answer counts.
+                                  description: The PromQL query. Every value in the result is checked.
                                   maxLength: 4096
                                   minLength: 1
                                   type: string
                                 under:
-                                  description: A value below is a breach; a number.
+                                  description: "Lower bound: a value below this number is a breach."
                                   format: double
                                   type: number
                                 url:
-                                  description: The Prometheus, `http` or `https`.
+                                  description: URL of the Prometheus server, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -2496,46 +2692,51 @@ spec:
                               - url
                               type: object
                             sql:
-                              description: A statement, or a write that is read again.
+                              description: Runs a SQL query, or writes a row and reads it back.
                               properties:
                                 credentialsSecret:
-                                  description: >-
-                                    A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                    where the server has an authority of its own.
+                                  description: |-
+                                    Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                    `ca.crt` if the server uses a private CA.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Database.
+                                  description: Name of the database.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 engine:
-                                  description: Which protocol it speaks.
+                                  description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                                   enum:
                                   - PostgreSQL
                                   - MySQL
                                   type: string
                                 host:
-                                  description: Host.
+                                  description: Host of the database server.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 mode:
                                   default: Read
-                                  description: "What it does; absent: `Read`."
+                                  description: |-
+                                    `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                    `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                    `Read`.
                                   enum:
                                   - Read
                                   - WriteThenRead
                                   type: string
                                 port:
-                                  description: "Port; absent: the engine's own."
+                                  description: Port of the database server. Defaults to the engine's standard port.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
                                 tls:
                                   default: Verify
-                                  description: "Whether the connection is encrypted; absent: `Verify`."
+                                  description: |-
+                                    `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                    verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                                   enum:
                                   - Verify
                                   - Encrypt
@@ -2548,15 +2749,15 @@ spec:
                               - host
                               type: object
                             tcp:
-                              description: A connection.
+                              description: Opens a TCP connection.
                               properties:
                                 host:
-                                  description: Host.
+                                  description: Host to connect to.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 port:
-                                  description: Port.
+                                  description: Port to connect to.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
@@ -2565,7 +2766,9 @@ spec:
                               - port
                               type: object
                             timeout:
-                              description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                              description: |-
+                                Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                                shorter.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
@@ -2573,15 +2776,15 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: one of http, tcp, exec, sql, prometheus, condition
+                          - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                             rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                         maxItems: 16
                         type: array
                     type: object
                   schedules:
-                    description: "When it runs; absent: only when somebody asks for it."
+                    description: Schedules that start runs. Without any, the experiment runs only on request.
                     items:
-                      description: When an experiment runs.
+                      description: A schedule on which an experiment runs.
                       properties:
                         schedule:
                           description: >-
@@ -2591,7 +2794,7 @@ spec:
                           minLength: 1
                           type: string
                         timeZone:
-                          description: "IANA zone; absent: `UTC`."
+                          description: IANA time zone. Defaults to `UTC`.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -2601,55 +2804,57 @@ spec:
                     maxItems: 16
                     type: array
                   startingDeadline:
-                    description: "How late a run may begin; absent: `5m`, at least `10s`."
+                    description: Maximum delay before a run starts, at least `10s`. Defaults to `5m`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   stopAfterFailures:
                     description: |-
-                      After how many failures in a row ticks start nothing any more, until its spec is changed; absent: 1, 0: never. A run
-                      that injects nothing is none.
+                      Number of consecutive failed runs after which ticks start no more runs until the spec is
+                      changed. Runs that inject nothing do not count. Defaults to 1; 0 means no limit.
                     minimum: 0.0
                     type: integer
                   suspend:
                     default: false
-                    description: "`true`: no tick starts a run."
+                    description: If true, ticks do not start runs.
                     type: boolean
                   targets:
                     default: Replicas
-                    description: "Whom it may hit; absent: `Replicas`."
+                    description: "Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`."
                     enum:
                     - Replicas
                     - Primary
                     - Any
                     type: string
                   template:
-                    description: >-
-                      The chaos object of another tool, with `apiVersion`, `kind` and `spec`. Its
-                      selection is replaced by the pods that a run is pinned to.
+                    description: |-
+                      Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
+                      selector with the pods that the run is pinned to.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   workload:
-                    description: The workload that it is aimed at, where that is no database.
+                    description: The workload to target, if the target is not a database.
                     properties:
                       kind:
-                        description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                        description: |-
+                          Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                          `Cluster.postgresql.cnpg.io`.
                         maxLength: 253
                         minLength: 1
                         type: string
                       name:
-                        description: Name.
+                        description: Name of the resource.
                         maxLength: 253
                         minLength: 1
                         type: string
                       namespace:
-                        description: "Namespace; absent: that of the experiment."
+                        description: Namespace of the resource. Defaults to the experiment's namespace.
                         maxLength: 63
                         minLength: 1
                         type: string
                       unit:
                         description: >-
-                          The part of it, such as a replica set, where one resource stands for several
+                          Part of the resource, such as a replica set, if one resource represents several
                           databases.
                         maxLength: 253
                         minLength: 1
@@ -2662,12 +2867,14 @@ spec:
                 - hypothesis
                 type: object
                 x-kubernetes-validations:
-                - message: one of database and workload
+                - message: exactly one of database and workload must be set
                   rule: has(self.database) != has(self.workload)
-                - message: one of template and native
+                - message: exactly one of template and native must be set
                   rule: has(self.template) != has(self.native)
               tick:
-                description: "The tick that it runs for; absent: somebody asked for it."
+                description: >-
+                  Scheduled time that the run was created for. Absent if the run was started
+                  manually.
                 format: date-time
                 maxLength: 40
                 type: string
@@ -2675,62 +2882,62 @@ spec:
             - experiment
             type: object
             x-kubernetes-validations:
-            - message: what runs is not changed; make another run
+            - message: experiment and dryRun are immutable; create a new run
               rule: self.experiment == oldSelf.experiment && self.dryRun == oldSelf.dryRun
-            - message: the tick is not changed; make another run
+            - message: tick is immutable once set; create a new run
               rule: "!has(oldSelf.tick) || has(self.tick) && self.tick == oldSelf.tick"
-            - message: what is frozen stays as it is
+            - message: frozen is immutable once set
               rule: "!has(oldSelf.frozen) || has(self.frozen) && self.frozen == oldSelf.frozen"
-            - message: an abort is not taken back
+            - message: abort cannot be unset
               rule: "!oldSelf.abort || self.abort"
           status:
-            description: What a run tells of itself.
+            description: Observed state of a run.
             properties:
               askedAt:
-                description: >-
-                  When the fault was first asked for. What happens to its targets before is not
-                  its work.
+                description: |-
+                  Time at which injection was first requested. Earlier changes to the targets are not
+                  attributed to the fault.
                 format: date-time
                 maxLength: 40
                 type: string
               backup:
-                description: The backup that was made or found.
+                description: The backup that the run took, or the existing one that it accepted.
                 properties:
                   finishedAt:
-                    description: When it was finished.
+                    description: Time at which the backup finished.
                     format: date-time
                     maxLength: 40
                     type: string
                   name:
-                    description: Its name, where the run asked for it.
+                    description: Name of the backup, if the run requested it.
                     type: string
                 type: object
               before:
-                description: How the members were before.
+                description: State of all members when the targets were chosen.
                 items:
-                  description: A member, as it was.
+                  description: State of a member when the targets were chosen.
                   properties:
                     name:
-                      description: Name.
+                      description: Name of the pod.
                       type: string
                     namespace:
-                      description: Namespace.
+                      description: Namespace of the pod.
                       type: string
                     primary:
                       default: false
-                      description: Whether it was the primary, or may have been.
+                      description: Whether the pod was, or may have been, the primary.
                       type: boolean
                     ready:
                       default: false
-                      description: Whether it was ready.
+                      description: Whether the pod was ready.
                       type: boolean
                     restarts:
                       default: 0
-                      description: How often its containers had been restarted.
+                      description: Total restart count of the pod's containers.
                       minimum: 0.0
                       type: integer
                     uid:
-                      description: Its uid.
+                      description: UID of the pod.
                       type: string
                   required:
                   - name
@@ -2739,26 +2946,26 @@ spec:
                   type: object
                 type: array
               chaosObject:
-                description: The chaos object.
+                description: The chaos object that injects the fault.
                 properties:
                   apiVersion:
-                    description: API version with the group.
+                    description: API version of the object, including the group.
                     type: string
                   kind:
-                    description: Kind.
+                    description: Kind of the object.
                     type: string
                   name:
-                    description: Name.
+                    description: Name of the object.
                     type: string
                   namespace:
-                    description: Namespace.
+                    description: Namespace of the object.
                     type: string
                   object:
-                    description: It, as it is to be made.
+                    description: The full manifest to create.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   uid:
-                    description: Its uid, once it was made.
+                    description: UID of the object, once it has been created.
                     type: string
                 required:
                 - apiVersion
@@ -2768,20 +2975,22 @@ spec:
                 - object
                 type: object
               checks:
-                description: What was looked at before, and what was found.
+                description: Results of the pre-flight checks.
                 items:
-                  description: Something that was looked at.
+                  description: Result of one pre-flight check.
                   properties:
                     at:
-                      description: When.
+                      description: Time since which the check has had this result.
                       format: date-time
                       maxLength: 40
                       type: string
                     name:
-                      description: What.
+                      description: Name of the check.
                       type: string
                     result:
-                      description: What was found.
+                      description: |-
+                        `Good`: passed. `Bad`: failed. `Waiting`: not passed yet, and awaited. `Unknown`: could not
+                        be determined.
                       enum:
                       - Good
                       - Bad
@@ -2789,7 +2998,7 @@ spec:
                       - Unknown
                       type: string
                     seen:
-                      description: What was seen, for people.
+                      description: Human-readable description of what was observed.
                       type: string
                   required:
                   - at
@@ -2799,104 +3008,108 @@ spec:
                   type: object
                 type: array
               epoch:
-                description: How often it changed.
+                description: Counter that is incremented on every change of this status.
                 minimum: 0.0
                 type: integer
               faultEndsAt:
-                description: When the fault ends by itself.
+                description: Time at which the fault is due to end.
                 format: date-time
                 maxLength: 40
                 type: string
               fence:
-                description: What a chaos object must carry to be taken for this run's.
+                description: |-
+                  Token that a chaos object must carry, in the annotation `firebreak.dev/fence`, to count as
+                  this run's.
                 type: string
               generation:
-                description: The generation of the database's resource before.
+                description: "`metadata.generation` of the database when the targets were chosen."
                 format: int64
                 type: integer
               goodLooks:
-                description: At how many looks in a row all of that was good.
+                description: Number of consecutive observations in which all pre-flight checks passed.
                 minimum: 0.0
                 type: integer
               goodSince:
-                description: Since when all of that has been good without a break.
+                description: Time since which all pre-flight checks have passed continuously.
                 format: date-time
                 maxLength: 40
                 type: string
               injectBy:
-                description: By when it must be injected.
+                description: Deadline for injecting the fault.
                 format: date-time
                 maxLength: 40
                 type: string
               injectedAt:
-                description: When the fault was seen to be in effect.
+                description: Time at which the fault was observed to be in effect.
                 format: date-time
                 maxLength: 40
                 type: string
               message:
-                description: Why, for people.
+                description: Human-readable explanation of the outcome.
                 type: string
               metrics:
-                description: What it measured.
+                description: Measurements of the run.
                 properties:
                   dataInconsistent:
-                    description: Whether data was lost, doubled or different between members.
+                    description: Whether data was lost, duplicated or inconsistent between members.
                     type: boolean
                   dataLossBytes:
-                    description: Data that was acknowledged and is lost, in bytes.
+                    description: Bytes of acknowledged data that were lost.
                     minimum: 0.0
                     type: integer
                   downtimeSeconds:
                     description: >-
-                      For how long nothing could be written, or a probe got no good answer, in
-                      seconds.
+                      Seconds during which no write was possible, or a probe had no successful
+                      response.
                     format: double
                     type: number
                   failedRequests:
-                    description: How many requests of probes failed.
+                    description: Number of failed probe requests.
                     minimum: 0.0
                     type: integer
                   latencyP50Seconds:
-                    description: The median of answers of probes, in seconds.
+                    description: Median probe latency, in seconds.
                     format: double
                     type: number
                   latencyP99Seconds:
-                    description: The 99th percentile of answers of probes, in seconds.
+                    description: 99th percentile of probe latency, in seconds.
                     format: double
                     type: number
                   replicationLagSeconds:
-                    description: The longest lag of a replica, in seconds.
+                    description: Highest replication lag, in seconds.
                     format: double
                     type: number
                   roleChangeSeconds:
                     description: >-
-                      From the injection until another member had taken over the writes, at most, in
-                      seconds.
+                      Upper bound of the seconds from injection until another member took over as
+                      primary.
                     format: double
                     type: number
                   splitBrainEvents:
-                    description: How often more than one member took writes.
+                    description: Number of times that more than one member accepted writes.
                     minimum: 0.0
                     type: integer
                   successRate:
-                    description: The share of requests of probes that succeeded, from 0 to 1.
+                    description: Fraction of probe requests that succeeded, from 0 to 1.
                     format: double
                     type: number
                   throughputDropRatio:
-                    description: By which share probes got fewer answers than before, from 0 to 1.
+                    description: >-
+                      Fraction by which probe throughput dropped compared with before the fault, from
+                      0 to 1.
                     format: double
                     type: number
                   timeToDetectionSeconds:
-                    description: From the injection until it was noticed by a member or a probe, in seconds.
+                    description: Seconds from injection until a member or a probe showed the fault.
                     format: double
                     type: number
                   timeToRecoverySeconds:
-                    description: From the start of the clock until recovery, at most, in seconds.
+                    description: Upper bound of the seconds from `recovery.clockStart` until recovery.
                     format: double
                     type: number
                 type: object
               outcome:
-                description: How a run ended.
+                description: Outcome of a run.
                 enum:
                 - Passed
                 - Failed
@@ -2907,7 +3120,7 @@ spec:
                 type: string
               phase:
                 default: Pending
-                description: Where it is.
+                description: Current phase. Phases only advance, from `Pending` to `Closed`.
                 enum:
                 - Pending
                 - Preflight
@@ -2921,25 +3134,25 @@ spec:
                 - Closed
                 type: string
               pinned:
-                description: The pods that it may hit.
+                description: The pods that the run may hit.
                 items:
-                  description: A pod that may be hit, and no other instance of it.
+                  description: A pod that the run may hit. A replacement with the same name may not be hit.
                   properties:
                     name:
-                      description: Name.
+                      description: Name of the pod.
                       type: string
                     namespace:
-                      description: Namespace.
+                      description: Namespace of the pod.
                       type: string
                     node:
-                      description: The node that it ran on.
+                      description: Node that the pod ran on.
                       type: string
                     primary:
                       default: false
-                      description: Whether it was the primary, or may have been.
+                      description: Whether the pod was, or may have been, the primary when it was chosen.
                       type: boolean
                     uid:
-                      description: Its uid.
+                      description: UID of the pod.
                       type: string
                   required:
                   - name
@@ -2948,60 +3161,62 @@ spec:
                   type: object
                 type: array
               policies:
-                description: "The policies that permitted it: a digest of all that they and the exemptions say."
+                description: Digest of the policies and exemptions under which the run was allowed.
                 type: string
               primaryTold:
-                description: Whether it was told then who takes writes.
+                description: True if the primary was known when the targets were chosen.
                 type: boolean
               reason:
-                description: Why, for machines.
+                description: Machine-readable reason for the outcome.
                 type: string
               recovery:
-                description: How it recovered.
+                description: Progress and duration of the recovery.
                 properties:
                   blindSeconds:
-                    description: The longest time in which nothing could be seen.
+                    description: |-
+                      Longest gap between two observations, in seconds. Set only if a gap was too long to measure
+                      recovery reliably.
                     minimum: 0.0
                     type: integer
                   clockStart:
-                    description: From when it is counted.
+                    description: Time from which recovery is measured.
                     format: date-time
                     maxLength: 40
                     type: string
                   deadline:
-                    description: By when it must be over.
+                    description: Time by which the target must have recovered.
                     format: date-time
                     maxLength: 40
                     type: string
                   firstGood:
-                    description: When it was first seen to be good and stayed so.
+                    description: Time of the first observation since which all checks have passed.
                     format: date-time
                     maxLength: 40
                     type: string
                   lastBad:
-                    description: When it was last seen not to be good.
+                    description: Time of the last observation in which a check failed.
                     format: date-time
                     maxLength: 40
                     type: string
                   lastSample:
-                    description: When it was last looked at.
+                    description: Time of the last observation.
                     format: date-time
                     maxLength: 40
                     type: string
                   missing:
-                    description: What was not good when it was last looked at.
+                    description: Checks and probes that did not pass in the last observation.
                     items:
                       type: string
                     type: array
                   seconds:
-                    description: How long it took, at least and at most.
+                    description: Lower and upper bound of the recovery time, in seconds.
                     properties:
                       high:
-                        description: At most.
+                        description: Upper bound.
                         minimum: 0.0
                         type: integer
                       low:
-                        description: At least.
+                        description: Lower bound.
                         minimum: 0.0
                         type: integer
                     required:
@@ -3009,35 +3224,35 @@ spec:
                     - low
                     type: object
                   took:
-                    description: The same, for people.
+                    description: Recovery time as a human-readable range, such as `15-30s`.
                     type: string
                 required:
                 - clockStart
                 - deadline
                 type: object
               revert:
-                description: How it is being ended.
+                description: Reason for ending the fault, and progress of the revert.
                 properties:
                   deletedAt:
-                    description: When it was first tried to delete the chaos object, because it did not stop.
+                    description: Time of the first attempt to delete the chaos object because it did not stop.
                     format: date-time
                     maxLength: 40
                     type: string
                   reason:
-                    description: "Why: `DurationOver`, or the reason of an abort."
+                    description: "Reason for ending the fault: `DurationOver`, or the reason of an abort."
                     type: string
                   requestedAt:
-                    description: When that was decided.
+                    description: Time at which the run decided to end the fault.
                     format: date-time
                     maxLength: 40
                     type: string
                   revertedAt:
-                    description: When nothing of the fault was left.
+                    description: Time at which nothing of the fault remained.
                     format: date-time
                     maxLength: 40
                     type: string
                   stuckSince:
-                    description: Since when it is stuck, and somebody has to look.
+                    description: Time since which the revert is stuck and needs manual attention.
                     format: date-time
                     maxLength: 40
                     type: string
@@ -3046,26 +3261,26 @@ spec:
                 - requestedAt
                 type: object
               score:
-                description: The share of what was looked at that was good, in percent.
+                description: Percentage of the run's checks that passed.
                 minimum: 0.0
                 type: integer
               since:
-                description: When its phase began.
+                description: Time at which the current phase started.
                 format: date-time
                 maxLength: 40
                 type: string
               timeline:
-                description: What happened, oldest first.
+                description: Notable events of the run, oldest first.
                 items:
-                  description: Something that happened.
+                  description: One entry in the timeline of a run.
                   properties:
                     at:
-                      description: When.
+                      description: Time of the event.
                       format: date-time
                       maxLength: 40
                       type: string
                     phase:
-                      description: In which phase.
+                      description: Phase in which the event occurred.
                       enum:
                       - Pending
                       - Preflight
@@ -3079,7 +3294,7 @@ spec:
                       - Closed
                       type: string
                     what:
-                      description: What.
+                      description: Human-readable description of the event.
                       type: string
                   required:
                   - at
@@ -3088,32 +3303,35 @@ spec:
                   type: object
                 type: array
               undo:
-                description: What has to be put back, written before anything is changed.
+                description: Changes to revert when the fault ends. Recorded before anything is changed.
                 items:
-                  description: Something that has to be put back.
+                  description: A change to revert when the fault ends.
                   properties:
                     apiVersion:
-                      description: API version with the group.
+                      description: API version of the object, including the group.
                       type: string
                     done:
                       default: false
-                      description: Whether it was seen to be as before.
+                      description: Whether the object was observed to be back in its original state.
                       type: boolean
                     kind:
-                      description: Kind.
+                      description: Kind of the object.
                       type: string
                     name:
-                      description: Name.
+                      description: Name of the object.
                       type: string
                     namespace:
-                      description: Namespace, empty where the kind has none.
+                      description: Namespace of the object; empty for cluster-scoped kinds.
                       type: string
                     replicas:
-                      description: The number of replicas, where it is scaled.
+                      description: Replica count to restore, for `Scale`.
                       minimum: 0.0
                       type: integer
                     what:
-                      description: What is done.
+                      description: |-
+                        Action that reverts the change. `Rank` restores a pod's deletion cost, `Scale` restores a
+                        replica count, and `Uncordon` uncordons a node. `Delete` deletes a created object, and is no
+                        longer written.
                       enum:
                       - Delete
                       - Rank
@@ -3128,25 +3346,25 @@ spec:
                   type: object
                 type: array
               watch:
-                description: What the watch has seen.
+                description: Observations made while the fault was in effect.
                 properties:
                   breaches:
-                    description: What does not hold, and since when.
+                    description: Safety conditions that are currently violated.
                     items:
-                      description: Something that does not hold.
+                      description: A violated safety condition.
                       properties:
                         reason:
-                          description: What, as the reason of an abort.
+                          description: The condition, named by the reason with which it aborts the run.
                           type: string
                         samples:
-                          description: How often in a row.
+                          description: Number of consecutive observations of the violation.
                           minimum: 0.0
                           type: integer
                         seen:
-                          description: What was seen.
+                          description: Human-readable description of what was observed.
                           type: string
                         since:
-                          description: Since when.
+                          description: Time at which the violation was first observed.
                           format: date-time
                           maxLength: 40
                           type: string
@@ -3158,48 +3376,52 @@ spec:
                       type: object
                     type: array
                   hit:
-                    description: Pods that were seen to be gone, restarted or unready for the fault.
+                    description: Pods that were observed to be gone, restarted or not ready because of the fault.
                     items:
                       type: string
                     type: array
                   lastSample:
-                    description: When it last saw everything it needs.
+                    description: Time of the last complete observation.
                     format: date-time
                     maxLength: 40
                     type: string
                   successors:
-                    description: "The instances that took the place of pinned pods, each as name and uid: one for each is what a fault may cost."
+                    description: |-
+                      Pods that replaced pinned pods, each as name and UID. A fault may cause at most one
+                      replacement per pinned pod.
                     items:
                       type: string
                     type: array
                 type: object
               worst:
-                description: The worst that was seen since the injection.
+                description: Worst values observed since injection.
                 properties:
                   lagSeconds:
-                    description: The longest lag of a replica, in seconds.
+                    description: Highest replication lag, in seconds.
                     format: double
                     type: number
                   roleChangeSeconds:
                     description: >-
-                      From the injection until another member than before was first seen to take the
-                      writes alone, in seconds.
+                      Seconds from injection until a different member was first observed as the only
+                      primary.
                     format: double
                     type: number
                   splitBrains:
-                    description: How often more than one member took writes, where it is told who does.
+                    description: |-
+                      Number of times that more than one member accepted writes. Set only if member roles are
+                      reported.
                     minimum: 0.0
                     type: integer
                 type: object
             type: object
             x-kubernetes-validations:
-            - message: a run only goes forward
+            - message: phase cannot move backwards
               rule: "!has(oldSelf.phase) || has(self.phase) && {'Pending': 0, 'Preflight': 1, 'BackingUp': 2, 'Reserving': 3, 'Injecting': 4, 'Active': 5, 'Reverting': 6, 'Verifying': 7, 'Closing': 8, 'Closed': 9}[self.phase] >= {'Pending': 0, 'Preflight': 1, 'BackingUp': 2, 'Reserving': 3, 'Injecting': 4, 'Active': 5, 'Reverting': 6, 'Verifying': 7, 'Closing': 8, 'Closed': 9}[oldSelf.phase]"
-            - message: the fence is written once
+            - message: fence is immutable once set
               rule: "!has(oldSelf.fence) || has(self.fence) && self.fence == oldSelf.fence"
-            - message: what is pinned is written once
+            - message: pinned is immutable once set
               rule: "!has(oldSelf.pinned) || has(self.pinned) && self.pinned == oldSelf.pinned"
-            - message: the epoch does not go back
+            - message: epoch cannot decrease
               rule: "!has(oldSelf.epoch) || has(self.epoch) && self.epoch >= oldSelf.epoch"
         required:
         - spec
@@ -3210,7 +3432,7 @@ spec:
     subresources:
       status: {}
 ---
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -3252,14 +3474,17 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: "An experiment that may run by itself: what it does, to which database, when, and under which care."
+        description: "An experiment that may run unattended: its fault, target, schedule and safety checks."
         properties:
           spec:
-            description: "An experiment that may run by itself: what it does, to which database, when, and under which care."
+            description: "An experiment that may run unattended: its fault, target, schedule and safety checks."
             properties:
               approval:
                 default: Never
-                description: "Whether a person has to agree; absent: `Never`."
+                description: |-
+                  Whether a person must approve runs. `Once` requires the annotation `firebreak.dev/approved`
+                  to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
+                  before its starting deadline. Defaults to `Never`.
                 enum:
                 - Never
                 - Once
@@ -3268,50 +3493,60 @@ spec:
               backup:
                 default:
                   before: Never
-                description: Whether a backup is made before; for databases alone.
+                description: Backup requirements before injection. Only for databases.
                 properties:
                   before:
                     default: Never
-                    description: "When; absent: `Never`."
+                    description: |-
+                      Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
+                      `maxAge`) or `Always`. Defaults to `Never`.
                     enum:
                     - Never
                     - IfStale
                     - Always
                     type: string
                   maxAge:
-                    description: "How old the newest backup may be, for `IfStale` and for `Never`; absent: `24h` for `IfStale`, any age for `Never`."
+                    description: |-
+                      Maximum age of the latest backup. With `IfStale` an older backup causes a new one, and the
+                      default is `24h`. With `Never` it causes the run to be skipped, and by default any age is
+                      accepted.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                 type: object
               concurrency:
                 default: Forbid
-                description: "What happens at a tick while another run is open; absent: `Forbid`."
+                description: |-
+                  Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
+                  aborts the open run and starts a new one once it has closed, if that is within the starting
+                  deadline. Defaults to `Forbid`.
                 enum:
                 - Forbid
                 - Replace
                 type: string
               database:
-                description: The database that it is aimed at.
+                description: The database to target.
                 properties:
                   kind:
-                    description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                    description: |-
+                      Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                      `Cluster.postgresql.cnpg.io`.
                     maxLength: 253
                     minLength: 1
                     type: string
                   name:
-                    description: Name.
+                    description: Name of the resource.
                     maxLength: 253
                     minLength: 1
                     type: string
                   namespace:
-                    description: "Namespace; absent: that of the experiment."
+                    description: Namespace of the resource. Defaults to the experiment's namespace.
                     maxLength: 63
                     minLength: 1
                     type: string
                   unit:
                     description: >-
-                      The part of it, such as a replica set, where one resource stands for several
+                      Part of the resource, such as a replica set, if one resource represents several
                       databases.
                     maxLength: 253
                     minLength: 1
@@ -3322,73 +3557,80 @@ spec:
                 type: object
               history:
                 default: {}
-                description: How many closed runs are kept.
+                description: Number of closed runs to retain.
                 properties:
                   failed:
-                    description: "Of the others; absent: 10."
+                    description: Number of runs with any other outcome to retain. Defaults to 10.
                     minimum: 0.0
                     type: integer
                   passed:
-                    description: "Of those that passed or were skipped; absent: 10."
+                    description: Number of passed or skipped runs to retain. Defaults to 10.
                     minimum: 0.0
                     type: integer
                 type: object
               hypothesis:
-                description: What is expected to hold, a sentence.
+                description: A sentence that states the expected behaviour.
                 maxLength: 1024
                 minLength: 1
                 type: string
               jitter:
-                description: "By up to how much the beginning of a run is put off, the same for the same tick; absent: not at all."
+                description: |-
+                  Maximum random delay added to the start of a run. A given tick always gets the same delay.
+                  Defaults to no delay.
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 type: string
               minimumInterval:
-                description: "The least time between the ticks of two runs on one database, or since one was made by hand; absent: twice the deadline of recovery, and at least `10m`."
+                description: |-
+                  Minimum time between two runs on the same database, measured from a run's tick, or from its
+                  creation if it was started manually. Defaults to twice the recovery deadline, and at least
+                  `10m`.
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 type: string
               native:
-                description: What firebreak does itself, without a chaos tool.
+                description: A fault that firebreak injects itself, without a chaos tool.
                 properties:
                   drain:
-                    description: The nodes of the pods are cordoned, and where asked drained.
+                    description: Cordons the nodes of the pods, and optionally evicts the pods.
                     properties:
                       count:
-                        description: "How many pods, whose nodes are meant; absent: 1."
+                        description: Number of pods whose nodes are cordoned. Defaults to 1.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       duration:
-                        description: For how long.
+                        description: Time for which the nodes stay cordoned.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       evict:
                         default: false
-                        description: "Whether the pods of the database or workload are evicted from there; absent: they are not, only new ones are kept away."
+                        description: |-
+                          Whether to also evict the pods of the database or workload from these nodes. Defaults to
+                          false, which only prevents new pods from being scheduled there.
                         type: boolean
                     required:
                     - duration
                     type: object
                   partition:
-                    description: Pods are cut off by a NetworkPolicy.
+                    description: Isolates pods with a NetworkPolicy.
                     properties:
                       count:
-                        description: "How many pods; absent: 1."
+                        description: Number of pods. Defaults to 1.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       direction:
                         default: Both
-                        description: "In which direction; absent: `Both`."
+                        description: "Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`."
                         enum:
                         - Ingress
                         - Egress
                         - Both
                         type: string
                       duration:
-                        description: For how long.
+                        description: Duration of the partition.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
@@ -3396,36 +3638,38 @@ spec:
                     - duration
                     type: object
                   podDelete:
-                    description: Pods are deleted or evicted.
+                    description: Deletes or evicts pods.
                     properties:
                       count:
-                        description: "How many; absent: 1."
+                        description: Number of pods. Defaults to 1.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       grace:
-                        description: "How long a pod may take to stop; absent: what the pod itself says. `0s` kills it at once."
+                        description: >-
+                          Termination grace period. Defaults to the pod's own. `0s` kills the pod
+                          immediately.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       how:
                         default: Delete
-                        description: "How; absent: `Delete`."
+                        description: "`Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`."
                         enum:
                         - Delete
                         - Evict
                         type: string
                     type: object
                   scale:
-                    description: The workload is scaled down, and back.
+                    description: Scales the workload down, then back up.
                     properties:
                       by:
-                        description: By how many replicas.
+                        description: Number of replicas to remove.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       duration:
-                        description: For how long.
+                        description: Time for which the workload stays scaled down.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
@@ -3434,34 +3678,36 @@ spec:
                     - duration
                     type: object
                   stress:
-                    description: A Job takes processor or memory on the nodes of the pods.
+                    description: Runs a Job that consumes CPU or memory on the nodes of the pods.
                     properties:
                       command:
-                        description: What runs in it.
+                        description: Command to run in the container.
                         items:
                           type: string
                         maxItems: 64
                         minItems: 1
                         type: array
                       count:
-                        description: "How many pods; absent: 1."
+                        description: Number of pods whose nodes are stressed. Defaults to 1.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       duration:
-                        description: For how long.
+                        description: Duration of the stress.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       image:
-                        description: The image; it is started with `command`.
+                        description: Container image of the Job.
                         maxLength: 512
                         minLength: 1
                         type: string
                       limits:
                         additionalProperties:
                           type: string
-                        description: "What it may take at most, such as `cpu: \"2\"`, `memory: 1Gi`. Both are required by firebreak."
+                        description: |-
+                          Resource limits of the container, such as `cpu: "2"`, `memory: 1Gi`. firebreak requires
+                          both.
                         type: object
                     required:
                     - command
@@ -3471,51 +3717,52 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: one of podDelete, partition, stress, scale, drain
+                - message: exactly one of podDelete, partition, stress, scale and drain must be set
                   rule: "[has(self.podDelete), has(self.partition), has(self.stress), has(self.scale), has(self.drain)].filter(it, it).size() == 1"
               preflight:
                 default: {}
-                description: What must hold before.
+                description: Checks that must pass before the fault is injected.
                 properties:
                   maxLag:
                     description: |-
-                      How far replicas may lag behind, where anything tells; absent: `10s`. Once it is written, a run is skipped where
-                      nothing does: that is known of a MariaDB that replicates.
+                      Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
+                      explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
+                      replication.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   probes:
-                    description: Probes that must succeed.
+                    description: Probes that must succeed before injection.
                     items:
-                      description: >-
-                        Something that is asked again and again, and either succeeds or not. One of
-                        `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                      description: |-
+                        A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                        `prometheus` and `condition` must be set.
                       properties:
                         condition:
-                          description: A condition in the status of an object.
+                          description: Checks a status condition of an object.
                           properties:
                             apiVersion:
-                              description: API version with the group.
+                              description: API version of the object, including the group.
                               maxLength: 253
                               minLength: 1
                               type: string
                             kind:
-                              description: Kind.
+                              description: Kind of the object.
                               maxLength: 63
                               minLength: 1
                               type: string
                             name:
-                              description: Name.
+                              description: Name of the object.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
-                              description: Namespace.
+                              description: Namespace of the object. Defaults to the experiment's namespace.
                               maxLength: 63
                               minLength: 1
                               type: string
                             status:
-                              description: "Its status; absent: `True`."
+                              description: Expected status of the condition. Defaults to `True`.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3531,23 +3778,27 @@ spec:
                           - type
                           type: object
                         exec:
-                          description: A command in a pod.
+                          description: Runs a command in a pod.
                           properties:
                             command:
-                              description: The command and its arguments, without a shell.
+                              description: The command and its arguments. It is not run in a shell.
                               items:
                                 type: string
                               maxItems: 64
                               minItems: 1
                               type: array
                             container:
-                              description: "In which container; absent: the one that `kubectl exec` takes."
+                              description: >-
+                                Container in which the command runs. Defaults to the one that `kubectl exec`
+                                would use.
                               maxLength: 63
                               minLength: 1
                               type: string
                             member:
                               default: Replicas
-                              description: In which member of the database or workload, the first by name that is ready.
+                              description: |-
+                                Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                ready member by name with that role is used.
                               enum:
                               - Replicas
                               - Primary
@@ -3557,25 +3808,32 @@ spec:
                           - command
                           type: object
                         http:
-                          description: A GET.
+                          description: Sends an HTTP GET request.
                           properties:
                             authoritySecret:
-                              description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                              description: Deprecated alias of `caSecret`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                Defaults to the public CAs.
                               maxLength: 253
                               minLength: 1
                               type: string
                             contains:
-                              description: "What the body must contain; absent: anything."
+                              description: Text that the response body must contain. By default the body is not checked.
                               maxLength: 1024
                               minLength: 1
                               type: string
                             status:
-                              description: "The status that is success; absent: any from 200 to 299."
+                              description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
                               minimum: 100.0
                               type: integer
                             url:
-                              description: Where, `http` or `https`.
+                              description: URL to request, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -3583,48 +3841,54 @@ spec:
                           - url
                           type: object
                         interval:
-                          description: "How often; absent: `5s`, at least `100ms`."
+                          description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         maxFailedPercent:
-                          description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                          description: |-
+                            Percentage of failed attempts above which the probe is breached while an experiment runs.
+                            Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                           maximum: 100.0
                           minimum: 0.0
                           type: integer
                         name:
-                          description: Its name, of its own within the experiment.
+                          description: Name of the probe, unique within the experiment.
                           maxLength: 63
                           minLength: 1
                           type: string
                         over:
-                          description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                          description: |-
+                            Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                            to `60s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         prometheus:
-                          description: A figure within its bounds.
+                          description: Checks that the result of a PromQL query is within bounds.
                           properties:
                             for:
-                              description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                              description: |-
+                                Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                consecutive results. Missing results always count after three in a row.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             over:
-                              description: A value above is a breach; a number.
+                              description: "Upper bound: a value above this number is a breach."
                               format: double
                               type: number
                             query:
-                              description: The query. Every value of its answer counts.
+                              description: The PromQL query. Every value in the result is checked.
                               maxLength: 4096
                               minLength: 1
                               type: string
                             under:
-                              description: A value below is a breach; a number.
+                              description: "Lower bound: a value below this number is a breach."
                               format: double
                               type: number
                             url:
-                              description: The Prometheus, `http` or `https`.
+                              description: URL of the Prometheus server, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -3633,46 +3897,51 @@ spec:
                           - url
                           type: object
                         sql:
-                          description: A statement, or a write that is read again.
+                          description: Runs a SQL query, or writes a row and reads it back.
                           properties:
                             credentialsSecret:
-                              description: >-
-                                A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                where the server has an authority of its own.
+                              description: |-
+                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                `ca.crt` if the server uses a private CA.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Database.
+                              description: Name of the database.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: Which protocol it speaks.
+                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host.
+                              description: Host of the database server.
                               maxLength: 253
                               minLength: 1
                               type: string
                             mode:
                               default: Read
-                              description: "What it does; absent: `Read`."
+                              description: |-
+                                `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                `Read`.
                               enum:
                               - Read
                               - WriteThenRead
                               type: string
                             port:
-                              description: "Port; absent: the engine's own."
+                              description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
                             tls:
                               default: Verify
-                              description: "Whether the connection is encrypted; absent: `Verify`."
+                              description: |-
+                                `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                               enum:
                               - Verify
                               - Encrypt
@@ -3685,15 +3954,15 @@ spec:
                           - host
                           type: object
                         tcp:
-                          description: A connection.
+                          description: Opens a TCP connection.
                           properties:
                             host:
-                              description: Host.
+                              description: Host to connect to.
                               maxLength: 253
                               minLength: 1
                               type: string
                             port:
-                              description: Port.
+                              description: Port to connect to.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
@@ -3702,7 +3971,9 @@ spec:
                           - port
                           type: object
                         timeout:
-                          description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                          description: |-
+                            Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                            shorter.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
@@ -3710,68 +3981,74 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: one of http, tcp, exec, sql, prometheus, condition
+                      - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                         rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                     maxItems: 16
                     type: array
                   stableFor:
-                    description: "How long the database must have been healthy, seen in samples; absent: `45s`."
+                    description: >-
+                      Time for which the database must be observed as continuously healthy. Defaults
+                      to `45s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                 type: object
               recovery:
                 default: {}
-                description: What recovery is, and by when.
+                description: Criteria and deadline for recovery.
                 properties:
                   deadline:
-                    description: "By when, counted from `from`; absent: `120s`."
+                    description: >-
+                      Time allowed for recovery, measured from the point set by `from`. Defaults to
+                      `120s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   from:
-                    description: From when recovery is counted.
+                    description: Point from which recovery time is measured.
                     enum:
                     - Injection
                     - Revert
                     type: string
                   poll:
-                    description: "How often it is looked at; absent: `15s`, or half the deadline where that is less."
+                    description: |-
+                      Interval between recovery checks. Defaults to `15s`, or to half the deadline if that is
+                      shorter.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   probes:
-                    description: Probes that must succeed beside the database itself.
+                    description: Probes that must succeed, in addition to the health checks of the database.
                     items:
-                      description: >-
-                        Something that is asked again and again, and either succeeds or not. One of
-                        `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                      description: |-
+                        A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                        `prometheus` and `condition` must be set.
                       properties:
                         condition:
-                          description: A condition in the status of an object.
+                          description: Checks a status condition of an object.
                           properties:
                             apiVersion:
-                              description: API version with the group.
+                              description: API version of the object, including the group.
                               maxLength: 253
                               minLength: 1
                               type: string
                             kind:
-                              description: Kind.
+                              description: Kind of the object.
                               maxLength: 63
                               minLength: 1
                               type: string
                             name:
-                              description: Name.
+                              description: Name of the object.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
-                              description: Namespace.
+                              description: Namespace of the object. Defaults to the experiment's namespace.
                               maxLength: 63
                               minLength: 1
                               type: string
                             status:
-                              description: "Its status; absent: `True`."
+                              description: Expected status of the condition. Defaults to `True`.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -3787,23 +4064,27 @@ spec:
                           - type
                           type: object
                         exec:
-                          description: A command in a pod.
+                          description: Runs a command in a pod.
                           properties:
                             command:
-                              description: The command and its arguments, without a shell.
+                              description: The command and its arguments. It is not run in a shell.
                               items:
                                 type: string
                               maxItems: 64
                               minItems: 1
                               type: array
                             container:
-                              description: "In which container; absent: the one that `kubectl exec` takes."
+                              description: >-
+                                Container in which the command runs. Defaults to the one that `kubectl exec`
+                                would use.
                               maxLength: 63
                               minLength: 1
                               type: string
                             member:
                               default: Replicas
-                              description: In which member of the database or workload, the first by name that is ready.
+                              description: |-
+                                Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                ready member by name with that role is used.
                               enum:
                               - Replicas
                               - Primary
@@ -3813,25 +4094,32 @@ spec:
                           - command
                           type: object
                         http:
-                          description: A GET.
+                          description: Sends an HTTP GET request.
                           properties:
                             authoritySecret:
-                              description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                              description: Deprecated alias of `caSecret`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                Defaults to the public CAs.
                               maxLength: 253
                               minLength: 1
                               type: string
                             contains:
-                              description: "What the body must contain; absent: anything."
+                              description: Text that the response body must contain. By default the body is not checked.
                               maxLength: 1024
                               minLength: 1
                               type: string
                             status:
-                              description: "The status that is success; absent: any from 200 to 299."
+                              description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
                               minimum: 100.0
                               type: integer
                             url:
-                              description: Where, `http` or `https`.
+                              description: URL to request, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -3839,48 +4127,54 @@ spec:
                           - url
                           type: object
                         interval:
-                          description: "How often; absent: `5s`, at least `100ms`."
+                          description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         maxFailedPercent:
-                          description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                          description: |-
+                            Percentage of failed attempts above which the probe is breached while an experiment runs.
+                            Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                           maximum: 100.0
                           minimum: 0.0
                           type: integer
                         name:
-                          description: Its name, of its own within the experiment.
+                          description: Name of the probe, unique within the experiment.
                           maxLength: 63
                           minLength: 1
                           type: string
                         over:
-                          description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                          description: |-
+                            Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                            to `60s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         prometheus:
-                          description: A figure within its bounds.
+                          description: Checks that the result of a PromQL query is within bounds.
                           properties:
                             for:
-                              description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                              description: |-
+                                Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                consecutive results. Missing results always count after three in a row.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             over:
-                              description: A value above is a breach; a number.
+                              description: "Upper bound: a value above this number is a breach."
                               format: double
                               type: number
                             query:
-                              description: The query. Every value of its answer counts.
+                              description: The PromQL query. Every value in the result is checked.
                               maxLength: 4096
                               minLength: 1
                               type: string
                             under:
-                              description: A value below is a breach; a number.
+                              description: "Lower bound: a value below this number is a breach."
                               format: double
                               type: number
                             url:
-                              description: The Prometheus, `http` or `https`.
+                              description: URL of the Prometheus server, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -3889,46 +4183,51 @@ spec:
                           - url
                           type: object
                         sql:
-                          description: A statement, or a write that is read again.
+                          description: Runs a SQL query, or writes a row and reads it back.
                           properties:
                             credentialsSecret:
-                              description: >-
-                                A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                where the server has an authority of its own.
+                              description: |-
+                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                `ca.crt` if the server uses a private CA.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Database.
+                              description: Name of the database.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: Which protocol it speaks.
+                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host.
+                              description: Host of the database server.
                               maxLength: 253
                               minLength: 1
                               type: string
                             mode:
                               default: Read
-                              description: "What it does; absent: `Read`."
+                              description: |-
+                                `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                `Read`.
                               enum:
                               - Read
                               - WriteThenRead
                               type: string
                             port:
-                              description: "Port; absent: the engine's own."
+                              description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
                             tls:
                               default: Verify
-                              description: "Whether the connection is encrypted; absent: `Verify`."
+                              description: |-
+                                `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                               enum:
                               - Verify
                               - Encrypt
@@ -3941,15 +4240,15 @@ spec:
                           - host
                           type: object
                         tcp:
-                          description: A connection.
+                          description: Opens a TCP connection.
                           properties:
                             host:
-                              description: Host.
+                              description: Host to connect to.
                               maxLength: 253
                               minLength: 1
                               type: string
                             port:
-                              description: Port.
+                              description: Port to connect to.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
@@ -3958,7 +4257,9 @@ spec:
                           - port
                           type: object
                         timeout:
-                          description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                          description: |-
+                            Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                            shorter.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
@@ -3966,53 +4267,55 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: one of http, tcp, exec, sql, prometheus, condition
+                      - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                         rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                     maxItems: 16
                     type: array
                   stableFor:
-                    description: "How long everything must have been good; absent: `30s`."
+                    description: Time for which all checks must pass to count as recovered. Defaults to `30s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                 type: object
               safety:
                 default: {}
-                description: What must hold during it, else it is aborted.
+                description: Conditions that must hold while the fault is in effect. A breach aborts the run.
                 properties:
                   circuitBreakers:
-                    description: Figures that must stay within their bounds.
+                    description: Metrics that must stay within their bounds.
                     items:
-                      description: A figure that must stay within its bounds while an experiment runs.
+                      description: "A circuit breaker: a metric that must stay within its bounds while an experiment runs."
                       properties:
                         name:
-                          description: Its name, of its own within the experiment.
+                          description: Name of the circuit breaker, unique within the experiment.
                           maxLength: 63
                           minLength: 1
                           type: string
                         prometheus:
-                          description: The figure.
+                          description: The PromQL query and its bounds.
                           properties:
                             for:
-                              description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                              description: |-
+                                Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                consecutive results. Missing results always count after three in a row.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             over:
-                              description: A value above is a breach; a number.
+                              description: "Upper bound: a value above this number is a breach."
                               format: double
                               type: number
                             query:
-                              description: The query. Every value of its answer counts.
+                              description: The PromQL query. Every value in the result is checked.
                               maxLength: 4096
                               minLength: 1
                               type: string
                             under:
-                              description: A value below is a breach; a number.
+                              description: "Lower bound: a value below this number is a breach."
                               format: double
                               type: number
                             url:
-                              description: The Prometheus, `http` or `https`.
+                              description: URL of the Prometheus server, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -4027,47 +4330,49 @@ spec:
                     maxItems: 16
                     type: array
                   maxNoPrimary:
-                    description: "How long no member may be writable; absent: `60s`."
+                    description: Maximum time without a writable member. Defaults to `60s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   minHealthy:
-                    description: "How many members must be healthy beside those that it hits; absent: what the quorum of the database needs, for a workload 1."
+                    description: |-
+                      Minimum number of healthy members, not counting those that are hit. Defaults to the quorum
+                      of a database, and to 1 for a workload.
                     minimum: 0.0
                     pattern: ^([0-9]|[1-9][0-9]|100)%$
                     x-kubernetes-int-or-string: true
                   probes:
-                    description: Probes that must succeed.
+                    description: Probes that must succeed while the fault is in effect.
                     items:
-                      description: >-
-                        Something that is asked again and again, and either succeeds or not. One of
-                        `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                      description: |-
+                        A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                        `prometheus` and `condition` must be set.
                       properties:
                         condition:
-                          description: A condition in the status of an object.
+                          description: Checks a status condition of an object.
                           properties:
                             apiVersion:
-                              description: API version with the group.
+                              description: API version of the object, including the group.
                               maxLength: 253
                               minLength: 1
                               type: string
                             kind:
-                              description: Kind.
+                              description: Kind of the object.
                               maxLength: 63
                               minLength: 1
                               type: string
                             name:
-                              description: Name.
+                              description: Name of the object.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
-                              description: Namespace.
+                              description: Namespace of the object. Defaults to the experiment's namespace.
                               maxLength: 63
                               minLength: 1
                               type: string
                             status:
-                              description: "Its status; absent: `True`."
+                              description: Expected status of the condition. Defaults to `True`.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -4083,23 +4388,27 @@ spec:
                           - type
                           type: object
                         exec:
-                          description: A command in a pod.
+                          description: Runs a command in a pod.
                           properties:
                             command:
-                              description: The command and its arguments, without a shell.
+                              description: The command and its arguments. It is not run in a shell.
                               items:
                                 type: string
                               maxItems: 64
                               minItems: 1
                               type: array
                             container:
-                              description: "In which container; absent: the one that `kubectl exec` takes."
+                              description: >-
+                                Container in which the command runs. Defaults to the one that `kubectl exec`
+                                would use.
                               maxLength: 63
                               minLength: 1
                               type: string
                             member:
                               default: Replicas
-                              description: In which member of the database or workload, the first by name that is ready.
+                              description: |-
+                                Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                ready member by name with that role is used.
                               enum:
                               - Replicas
                               - Primary
@@ -4109,25 +4418,32 @@ spec:
                           - command
                           type: object
                         http:
-                          description: A GET.
+                          description: Sends an HTTP GET request.
                           properties:
                             authoritySecret:
-                              description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                              description: Deprecated alias of `caSecret`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                Defaults to the public CAs.
                               maxLength: 253
                               minLength: 1
                               type: string
                             contains:
-                              description: "What the body must contain; absent: anything."
+                              description: Text that the response body must contain. By default the body is not checked.
                               maxLength: 1024
                               minLength: 1
                               type: string
                             status:
-                              description: "The status that is success; absent: any from 200 to 299."
+                              description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
                               minimum: 100.0
                               type: integer
                             url:
-                              description: Where, `http` or `https`.
+                              description: URL to request, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -4135,48 +4451,54 @@ spec:
                           - url
                           type: object
                         interval:
-                          description: "How often; absent: `5s`, at least `100ms`."
+                          description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         maxFailedPercent:
-                          description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                          description: |-
+                            Percentage of failed attempts above which the probe is breached while an experiment runs.
+                            Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                           maximum: 100.0
                           minimum: 0.0
                           type: integer
                         name:
-                          description: Its name, of its own within the experiment.
+                          description: Name of the probe, unique within the experiment.
                           maxLength: 63
                           minLength: 1
                           type: string
                         over:
-                          description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                          description: |-
+                            Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                            to `60s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         prometheus:
-                          description: A figure within its bounds.
+                          description: Checks that the result of a PromQL query is within bounds.
                           properties:
                             for:
-                              description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                              description: |-
+                                Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                consecutive results. Missing results always count after three in a row.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             over:
-                              description: A value above is a breach; a number.
+                              description: "Upper bound: a value above this number is a breach."
                               format: double
                               type: number
                             query:
-                              description: The query. Every value of its answer counts.
+                              description: The PromQL query. Every value in the result is checked.
                               maxLength: 4096
                               minLength: 1
                               type: string
                             under:
-                              description: A value below is a breach; a number.
+                              description: "Lower bound: a value below this number is a breach."
                               format: double
                               type: number
                             url:
-                              description: The Prometheus, `http` or `https`.
+                              description: URL of the Prometheus server, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -4185,46 +4507,51 @@ spec:
                           - url
                           type: object
                         sql:
-                          description: A statement, or a write that is read again.
+                          description: Runs a SQL query, or writes a row and reads it back.
                           properties:
                             credentialsSecret:
-                              description: >-
-                                A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                where the server has an authority of its own.
+                              description: |-
+                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                `ca.crt` if the server uses a private CA.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Database.
+                              description: Name of the database.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: Which protocol it speaks.
+                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host.
+                              description: Host of the database server.
                               maxLength: 253
                               minLength: 1
                               type: string
                             mode:
                               default: Read
-                              description: "What it does; absent: `Read`."
+                              description: |-
+                                `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                `Read`.
                               enum:
                               - Read
                               - WriteThenRead
                               type: string
                             port:
-                              description: "Port; absent: the engine's own."
+                              description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
                             tls:
                               default: Verify
-                              description: "Whether the connection is encrypted; absent: `Verify`."
+                              description: |-
+                                `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                               enum:
                               - Verify
                               - Encrypt
@@ -4237,15 +4564,15 @@ spec:
                           - host
                           type: object
                         tcp:
-                          description: A connection.
+                          description: Opens a TCP connection.
                           properties:
                             host:
-                              description: Host.
+                              description: Host to connect to.
                               maxLength: 253
                               minLength: 1
                               type: string
                             port:
-                              description: Port.
+                              description: Port to connect to.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
@@ -4254,7 +4581,9 @@ spec:
                           - port
                           type: object
                         timeout:
-                          description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                          description: |-
+                            Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                            shorter.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
@@ -4262,15 +4591,15 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: one of http, tcp, exec, sql, prometheus, condition
+                      - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                         rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                     maxItems: 16
                     type: array
                 type: object
               schedules:
-                description: "When it runs; absent: only when somebody asks for it."
+                description: Schedules that start runs. Without any, the experiment runs only on request.
                 items:
-                  description: When an experiment runs.
+                  description: A schedule on which an experiment runs.
                   properties:
                     schedule:
                       description: >-
@@ -4280,7 +4609,7 @@ spec:
                       minLength: 1
                       type: string
                     timeZone:
-                      description: "IANA zone; absent: `UTC`."
+                      description: IANA time zone. Defaults to `UTC`.
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -4290,55 +4619,57 @@ spec:
                 maxItems: 16
                 type: array
               startingDeadline:
-                description: "How late a run may begin; absent: `5m`, at least `10s`."
+                description: Maximum delay before a run starts, at least `10s`. Defaults to `5m`.
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 type: string
               stopAfterFailures:
                 description: |-
-                  After how many failures in a row ticks start nothing any more, until its spec is changed; absent: 1, 0: never. A run
-                  that injects nothing is none.
+                  Number of consecutive failed runs after which ticks start no more runs until the spec is
+                  changed. Runs that inject nothing do not count. Defaults to 1; 0 means no limit.
                 minimum: 0.0
                 type: integer
               suspend:
                 default: false
-                description: "`true`: no tick starts a run."
+                description: If true, ticks do not start runs.
                 type: boolean
               targets:
                 default: Replicas
-                description: "Whom it may hit; absent: `Replicas`."
+                description: "Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`."
                 enum:
                 - Replicas
                 - Primary
                 - Any
                 type: string
               template:
-                description: >-
-                  The chaos object of another tool, with `apiVersion`, `kind` and `spec`. Its
-                  selection is replaced by the pods that a run is pinned to.
+                description: |-
+                  Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
+                  selector with the pods that the run is pinned to.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               workload:
-                description: The workload that it is aimed at, where that is no database.
+                description: The workload to target, if the target is not a database.
                 properties:
                   kind:
-                    description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                    description: |-
+                      Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                      `Cluster.postgresql.cnpg.io`.
                     maxLength: 253
                     minLength: 1
                     type: string
                   name:
-                    description: Name.
+                    description: Name of the resource.
                     maxLength: 253
                     minLength: 1
                     type: string
                   namespace:
-                    description: "Namespace; absent: that of the experiment."
+                    description: Namespace of the resource. Defaults to the experiment's namespace.
                     maxLength: 63
                     minLength: 1
                     type: string
                   unit:
                     description: >-
-                      The part of it, such as a replica set, where one resource stands for several
+                      Part of the resource, such as a replica set, if one resource represents several
                       databases.
                     maxLength: 253
                     minLength: 1
@@ -4351,43 +4682,45 @@ spec:
             - hypothesis
             type: object
             x-kubernetes-validations:
-            - message: one of database and workload
+            - message: exactly one of database and workload must be set
               rule: has(self.database) != has(self.workload)
-            - message: one of template and native
+            - message: exactly one of template and native must be set
               rule: has(self.template) != has(self.native)
           status:
-            description: What became of an experiment so far.
+            description: Observed state of a sanctioned experiment.
             properties:
               active:
-                description: Runs that are open.
+                description: Names of the runs that are not yet closed.
                 items:
                   type: string
                 type: array
               conditions:
-                description: "`Ready`: it is valid, and its ticks start runs."
+                description: >-
+                  Conditions of the experiment. `Ready` means that it is valid and that its ticks
+                  start runs.
                 items:
-                  description: Something that holds or does not.
+                  description: One aspect of the current state of a resource.
                   properties:
                     lastTransitionTime:
-                      description: Since when it is as it is.
+                      description: Time at which the status last changed.
                       format: date-time
                       maxLength: 40
                       type: string
                     message:
-                      description: Why, for people.
+                      description: Human-readable explanation of the status.
                       type: string
                     observedGeneration:
-                      description: The generation of the object that it is about.
+                      description: Generation of the object that the condition was computed from.
                       format: int64
                       type: integer
                     reason:
-                      description: Why, one word for machines.
+                      description: Machine-readable reason for the status.
                       type: string
                     status:
-                      description: "`True` or `False`."
+                      description: "Status of the condition: `True` or `False`."
                       type: string
                     type:
-                      description: What it is about, such as `Ready`.
+                      description: Type of the condition, such as `Ready`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -4399,20 +4732,20 @@ spec:
                 type: array
               consecutiveFailures:
                 default: 0
-                description: How many runs failed in a row.
+                description: Number of consecutive failed runs.
                 minimum: 0.0
                 type: integer
               countedGeneration:
-                description: The generation of the spec at which failures began to be counted.
+                description: Generation of the spec for which `consecutiveFailures` is counted.
                 format: int64
                 type: integer
               lastHandledTick:
-                description: The newest tick that was dealt with, whether it started a run or not.
+                description: The latest tick that was processed, whether or not it started a run.
                 format: date-time
                 maxLength: 40
                 type: string
               lastOutcome:
-                description: How a run ended.
+                description: Outcome of a run.
                 enum:
                 - Passed
                 - Failed
@@ -4422,16 +4755,16 @@ spec:
                 - Error
                 type: string
               lastSkip:
-                description: Why the newest tick started no run.
+                description: The most recent tick that started no run, and the reason.
                 properties:
                   message:
-                    description: Why, for people.
+                    description: Human-readable message.
                     type: string
                   reason:
-                    description: Why, for machines.
+                    description: Machine-readable reason.
                     type: string
                   tick:
-                    description: The tick.
+                    description: Time of the tick.
                     format: date-time
                     maxLength: 40
                     type: string
@@ -4442,22 +4775,24 @@ spec:
                 type: object
               missedTicks:
                 default: 0
-                description: How many ticks passed while nobody was there.
+                description: Number of ticks that were missed while the controller was not running.
                 minimum: 0.0
                 type: integer
               nextTicks:
-                description: The ticks to come.
+                description: Upcoming ticks.
                 items:
                   format: date-time
                   maxLength: 40
                   type: string
                 type: array
               observedGeneration:
-                description: The generation of the spec that this is about.
+                description: Generation of the spec that this status reflects.
                 format: int64
                 type: integer
               target:
-                description: Whom it is aimed at, such as `PerconaXtraDBCluster percona/cluster1`.
+                description: >-
+                  The targeted database or workload, such as `PerconaXtraDBCluster
+                  percona/cluster1`.
                 type: string
             type: object
         required:
@@ -4477,7 +4812,7 @@ metadata:
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
-# The pods say for themselves that they need a token.
+# The Deployment opts in to the token in its pod spec.
 automountServiceAccountToken: false
 # Generated; `firebreak manifests` prints the same.
 ---
@@ -5596,8 +5931,8 @@ spec:
       protocol: TCP
       targetPort: ops
 ---
-# Bounds nothing. Some clusters, such as those of GKE, take pods of a critical priority only where a quota
-# speaks of them.
+# Sets no limits. Some clusters, such as GKE, admit pods of a critical PriorityClass only in namespaces
+# that have a ResourceQuota for that class.
 apiVersion: v1
 kind: ResourceQuota
 metadata:
@@ -5624,14 +5959,14 @@ metadata:
     app.kubernetes.io/part-of: firebreak
 spec:
   maxUnavailable: 1
-  # A pod that does not answer keeps no node from being drained.
+  # An unready pod must not block a node drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       app.kubernetes.io/name: firebreak
 ---
-# The API server and the kubelet have addresses that no selector knows, so that ports say it: who may
-# come in at all, and where we go: to names and to the API server.
+# No selector can match the API server or the kubelet, so these rules filter by port only.
+# Ingress: the webhook and ops ports. Egress: DNS and the API server.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -5659,7 +5994,7 @@ spec:
           protocol: UDP
         - port: 53
           protocol: TCP
-        # OpenShift resolves names here: its rules see the port of the pod, and not that of the Service.
+        # OpenShift's DNS pods listen on 5353, and NetworkPolicies match the pod's port, not the Service's.
         - port: 5353
           protocol: UDP
         - port: 5353
@@ -5702,7 +6037,7 @@ spec:
       serviceAccountName: firebreak
       automountServiceAccountToken: true
       priorityClassName: system-cluster-critical
-      # Another is made half a minute after a node is lost, and not after five minutes: both may have been there.
+      # Replace a pod 30 seconds after its node is lost, not the default five minutes: both replicas may be on that node.
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -5712,7 +6047,7 @@ spec:
           operator: Exists
           effect: NoExecute
           tolerationSeconds: 30
-      # Longer than the drain of the configuration, delay and timeout together.
+      # Must exceed drain.delay plus drain.timeout in the ConfigMap.
       terminationGracePeriodSeconds: 40
       securityContext:
         runAsNonRoot: true
@@ -5730,7 +6065,7 @@ spec:
                 labelSelector:
                   matchLabels:
                     app.kubernetes.io/name: firebreak
-      # Counted by themselves: those that an upgrade replaces are still there while the new ones find their nodes.
+      # Spread each revision separately: during a rollout, the old pods still exist while the new ones are scheduled.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone

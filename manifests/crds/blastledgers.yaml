@@ -1,4 +1,4 @@
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -30,46 +30,48 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          What experiments are promised of one database or workload. Written by firebreak
-          alone.
+          Reservations that experiments hold on one database or workload. Written only by
+          firebreak.
         properties:
           spec:
             description: |-
-              What experiments are promised of one database or workload. Written by firebreak alone, with a
-              compare-and-swap, so that two experiments that are admitted at once cannot breach together what each
-              of them keeps.
+              Reservations that experiments hold on one database or workload. Only firebreak writes it, using
+              compare-and-swap, so that two experiments admitted concurrently cannot together exceed a limit
+              that each satisfies alone.
             properties:
               healthy:
                 description: |-
-                  How many of its pods were healthy before anything was promised of it. What is over is let go when as many are
-                  again.
+                  Number of healthy pods before the first reservation. The reservation of a finished
+                  experiment is released once this many are healthy again.
                 minimum: 0.0
                 type: integer
               of:
-                description: The database or workload, such as `StatefulSet payments/ledger`.
+                description: >-
+                  The database or workload that this ledger covers, such as `StatefulSet
+                  payments/ledger`.
                 type: string
               reservations:
-                description: Who holds how much of it, oldest first.
+                description: Current reservations, oldest first.
                 items:
-                  description: What one experiment is promised.
+                  description: The reservation held by one admitted experiment.
                   properties:
                     holder:
-                      description: The chaos object.
+                      description: The chaos object that holds the reservation.
                       properties:
                         apiVersion:
-                          description: API version with the group.
+                          description: API version, including the group.
                           type: string
                         kind:
-                          description: Kind.
+                          description: Kind of the object.
                           type: string
                         name:
-                          description: Name.
+                          description: Name of the object.
                           type: string
                         namespace:
-                          description: Namespace, empty where the kind has none.
+                          description: Namespace of the object; empty for cluster-scoped kinds.
                           type: string
                         uid:
-                          description: Its uid, where the API server told it.
+                          description: UID of the object, if the API server provided one.
                           type: string
                       required:
                       - apiVersion
@@ -78,20 +80,26 @@ spec:
                       type: object
                     object:
                       description: >-
-                        The chaos object as it was admitted, without its status. What it may do is read
-                        from it.
+                        The chaos object as it was admitted, without its status. The worst case is
+                        computed from it.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     pods:
-                      description: Pods that it may hit at worst, `namespace/name`, for people.
+                      description: >-
+                        Pods that the experiment may hit in the worst case, as `namespace/name`.
+                        Informational.
                       items:
                         type: string
                       type: array
                     since:
-                      description: "When it was admitted, by the clock of whoever admitted it, RFC 3339. For people: nothing expires by it."
+                      description: |-
+                        Time of admission (RFC 3339), by the clock of the replica that admitted the object.
+                        Informational: expiry does not depend on it.
                       type: string
                     state:
-                      description: Whether the object has been seen in the cluster.
+                      description: |-
+                        `Tentative`: admitted but not yet observed in the cluster. `Confirmed`: observed.
+                        `Releasing`: finished or deleted, but its victims have not all recovered.
                       enum:
                       - Tentative
                       - Confirmed

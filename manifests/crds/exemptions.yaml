@@ -1,4 +1,4 @@
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -43,21 +43,21 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          A named, reasoned and expiring permission to exceed named limits of named
+          Exemption is a time-limited permission to exceed specific limits of specific
           policies.
         properties:
           spec:
             description: >-
-              A named, reasoned and expiring permission to exceed named limits of named
-              policies.
+              A time-limited permission, with a stated reason, to exceed specific limits of
+              specific policies.
             properties:
               accounts:
-                description: "Whose requests it is meant for; absent: anyone's."
+                description: Users whose requests the exemption applies to. Defaults to all users.
                 properties:
                   allow:
-                    description: >-
-                      Names of users, such as `system:serviceaccount:chaos-*:*`, and groups, such as
-                      `group:sre`. `*` stands for any text.
+                    description: |-
+                      User names, such as `system:serviceaccount:chaos-*:*`, and groups, such as `group:sre`. `*`
+                      matches any string.
                     items:
                       type: string
                     maxItems: 256
@@ -66,35 +66,37 @@ spec:
                 - allow
                 type: object
               approvedBy:
-                description: Who approved it.
+                description: Name of the approver.
                 maxLength: 256
                 minLength: 1
                 pattern: \S
                 type: string
               from:
-                description: The instant at which it begins.
+                description: Time at which the exemption takes effect.
                 format: date-time
                 maxLength: 40
                 type: string
               objects:
-                description: The chaos objects it is meant for. At least one condition must be given.
+                description: >-
+                  Selects the chaos objects that the exemption applies to. At least one field
+                  must be set.
                 properties:
                   kinds:
-                    description: "Of these kinds; absent: of any."
+                    description: Kinds of the objects. Defaults to all kinds.
                     items:
                       type: string
                     maxItems: 64
                     minItems: 1
                     type: array
                   names:
-                    description: "With these names, in which `*` stands for any text; absent: with any."
+                    description: Names of the objects, in which `*` matches any string. Defaults to all names.
                     items:
                       type: string
                     maxItems: 64
                     minItems: 1
                     type: array
                   namespaces:
-                    description: "In these namespaces; absent: in any."
+                    description: Namespaces of the objects. Defaults to all namespaces.
                     items:
                       type: string
                     maxItems: 64
@@ -102,10 +104,12 @@ spec:
                     type: array
                 type: object
                 x-kubernetes-validations:
-                - message: at least one of kinds, namespaces, names
+                - message: at least one of kinds, namespaces and names must be set
                   rule: has(self.kinds) || has(self.namespaces) || has(self.names)
               permits:
-                description: "The reasons of the violations it lifts: those of `docs/checks.md`, and those that rules give themselves."
+                description: |-
+                  Reasons of the violations to lift: those listed in `docs/checks.md`, or the custom reasons
+                  of rules.
                 items:
                   maxLength: 63
                   pattern: ^[A-Z][A-Za-z0-9]*$
@@ -114,25 +118,27 @@ spec:
                 minItems: 1
                 type: array
               policies:
-                description: The policies whose violations it lifts, by name.
+                description: Names of the policies whose violations are lifted.
                 items:
                   type: string
                 maxItems: 64
                 minItems: 1
                 type: array
               primary:
-                description: "That the primary of a database may be hit: said once more on purpose, because neither this nor `permits: [PrimaryAtRisk]` is accepted without the other."
+                description: |-
+                  Confirms that the primary of a database may be hit. The redundancy is deliberate: neither this
+                  nor `permits: [PrimaryAtRisk]` is accepted without the other.
                 enum:
                 - Allowed
                 type: string
               reason:
-                description: Why it is needed, for whoever reads the record.
+                description: Justification for the exemption, for the audit trail.
                 maxLength: 1024
                 minLength: 1
                 pattern: \S
                 type: string
               until:
-                description: The instant at which it has ended, at most 30 days after `from`.
+                description: Time at which the exemption expires, at most 30 days after `from`.
                 format: date-time
                 maxLength: 40
                 type: string
@@ -147,29 +153,29 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .until
-              message: until must be after from, by at most 30 days
+              message: until must be after from and at most 30 days later
               rule: self.until > self.from && self.until - self.from <= duration('720h')
-            - message: "primary: Allowed and permits PrimaryAtRisk belong together"
+            - message: primary must be Allowed if and only if permits includes PrimaryAtRisk
               rule: has(self.primary) == self.permits.exists(reason, reason == 'PrimaryAtRisk')
           status:
-            description: What is known of an exemption.
+            description: Observed state of an Exemption.
             properties:
               lastUsed:
-                description: When the last of them was.
+                description: Time of the last such request.
                 format: date-time
                 maxLength: 40
                 type: string
               state:
-                description: Where an exemption is in its life.
+                description: Lifecycle state of an exemption.
                 enum:
                 - Pending
                 - Active
                 - Expired
                 type: string
               uses:
-                description: >-
-                  How many requests were admitted of which it lifted a violation; dry runs do not
-                  count.
+                description: |-
+                  Number of admitted requests for which the exemption lifted a violation. Dry runs are not
+                  counted.
                 minimum: 0.0
                 type: integer
             type: object

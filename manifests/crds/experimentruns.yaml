@@ -1,4 +1,4 @@
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -41,35 +41,42 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: One execution of a sanctioned experiment. Its status tells all that happened.
+        description: >-
+          One execution of a sanctioned experiment. Its status records everything that
+          happened.
         properties:
           spec:
-            description: One execution of a sanctioned experiment. Its status tells all that happened.
+            description: >-
+              One execution of a sanctioned experiment. Its status records everything that
+              happened.
             properties:
               abort:
                 default: false
-                description: "`true`: it is to be aborted."
+                description: Set to true to abort the run.
                 type: boolean
               approvedBy:
-                description: Who agreed to it.
+                description: Name of the user who approved the run.
                 maxLength: 253
                 minLength: 1
                 type: string
               dryRun:
                 default: false
-                description: "`true`: everything is checked and nothing is injected."
+                description: If true, all checks are performed but nothing is injected.
                 type: boolean
               experiment:
-                description: The sanctioned experiment, in the same namespace.
+                description: Name of the SanctionedExperiment, in the same namespace.
                 maxLength: 63
                 minLength: 1
                 type: string
               frozen:
-                description: The experiment as it was when the run was made; written by firebreak.
+                description: Snapshot of the experiment's spec when the run was created. Set by firebreak.
                 properties:
                   approval:
                     default: Never
-                    description: "Whether a person has to agree; absent: `Never`."
+                    description: |-
+                      Whether a person must approve runs. `Once` requires the annotation `firebreak.dev/approved`
+                      to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
+                      before its starting deadline. Defaults to `Never`.
                     enum:
                     - Never
                     - Once
@@ -78,50 +85,60 @@ spec:
                   backup:
                     default:
                       before: Never
-                    description: Whether a backup is made before; for databases alone.
+                    description: Backup requirements before injection. Only for databases.
                     properties:
                       before:
                         default: Never
-                        description: "When; absent: `Never`."
+                        description: |-
+                          Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
+                          `maxAge`) or `Always`. Defaults to `Never`.
                         enum:
                         - Never
                         - IfStale
                         - Always
                         type: string
                       maxAge:
-                        description: "How old the newest backup may be, for `IfStale` and for `Never`; absent: `24h` for `IfStale`, any age for `Never`."
+                        description: |-
+                          Maximum age of the latest backup. With `IfStale` an older backup causes a new one, and the
+                          default is `24h`. With `Never` it causes the run to be skipped, and by default any age is
+                          accepted.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                     type: object
                   concurrency:
                     default: Forbid
-                    description: "What happens at a tick while another run is open; absent: `Forbid`."
+                    description: |-
+                      Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
+                      aborts the open run and starts a new one once it has closed, if that is within the starting
+                      deadline. Defaults to `Forbid`.
                     enum:
                     - Forbid
                     - Replace
                     type: string
                   database:
-                    description: The database that it is aimed at.
+                    description: The database to target.
                     properties:
                       kind:
-                        description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                        description: |-
+                          Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                          `Cluster.postgresql.cnpg.io`.
                         maxLength: 253
                         minLength: 1
                         type: string
                       name:
-                        description: Name.
+                        description: Name of the resource.
                         maxLength: 253
                         minLength: 1
                         type: string
                       namespace:
-                        description: "Namespace; absent: that of the experiment."
+                        description: Namespace of the resource. Defaults to the experiment's namespace.
                         maxLength: 63
                         minLength: 1
                         type: string
                       unit:
                         description: >-
-                          The part of it, such as a replica set, where one resource stands for several
+                          Part of the resource, such as a replica set, if one resource represents several
                           databases.
                         maxLength: 253
                         minLength: 1
@@ -132,73 +149,80 @@ spec:
                     type: object
                   history:
                     default: {}
-                    description: How many closed runs are kept.
+                    description: Number of closed runs to retain.
                     properties:
                       failed:
-                        description: "Of the others; absent: 10."
+                        description: Number of runs with any other outcome to retain. Defaults to 10.
                         minimum: 0.0
                         type: integer
                       passed:
-                        description: "Of those that passed or were skipped; absent: 10."
+                        description: Number of passed or skipped runs to retain. Defaults to 10.
                         minimum: 0.0
                         type: integer
                     type: object
                   hypothesis:
-                    description: What is expected to hold, a sentence.
+                    description: A sentence that states the expected behaviour.
                     maxLength: 1024
                     minLength: 1
                     type: string
                   jitter:
-                    description: "By up to how much the beginning of a run is put off, the same for the same tick; absent: not at all."
+                    description: |-
+                      Maximum random delay added to the start of a run. A given tick always gets the same delay.
+                      Defaults to no delay.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   minimumInterval:
-                    description: "The least time between the ticks of two runs on one database, or since one was made by hand; absent: twice the deadline of recovery, and at least `10m`."
+                    description: |-
+                      Minimum time between two runs on the same database, measured from a run's tick, or from its
+                      creation if it was started manually. Defaults to twice the recovery deadline, and at least
+                      `10m`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   native:
-                    description: What firebreak does itself, without a chaos tool.
+                    description: A fault that firebreak injects itself, without a chaos tool.
                     properties:
                       drain:
-                        description: The nodes of the pods are cordoned, and where asked drained.
+                        description: Cordons the nodes of the pods, and optionally evicts the pods.
                         properties:
                           count:
-                            description: "How many pods, whose nodes are meant; absent: 1."
+                            description: Number of pods whose nodes are cordoned. Defaults to 1.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           duration:
-                            description: For how long.
+                            description: Time for which the nodes stay cordoned.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           evict:
                             default: false
-                            description: "Whether the pods of the database or workload are evicted from there; absent: they are not, only new ones are kept away."
+                            description: |-
+                              Whether to also evict the pods of the database or workload from these nodes. Defaults to
+                              false, which only prevents new pods from being scheduled there.
                             type: boolean
                         required:
                         - duration
                         type: object
                       partition:
-                        description: Pods are cut off by a NetworkPolicy.
+                        description: Isolates pods with a NetworkPolicy.
                         properties:
                           count:
-                            description: "How many pods; absent: 1."
+                            description: Number of pods. Defaults to 1.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           direction:
                             default: Both
-                            description: "In which direction; absent: `Both`."
+                            description: "Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`."
                             enum:
                             - Ingress
                             - Egress
                             - Both
                             type: string
                           duration:
-                            description: For how long.
+                            description: Duration of the partition.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
@@ -206,36 +230,38 @@ spec:
                         - duration
                         type: object
                       podDelete:
-                        description: Pods are deleted or evicted.
+                        description: Deletes or evicts pods.
                         properties:
                           count:
-                            description: "How many; absent: 1."
+                            description: Number of pods. Defaults to 1.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           grace:
-                            description: "How long a pod may take to stop; absent: what the pod itself says. `0s` kills it at once."
+                            description: >-
+                              Termination grace period. Defaults to the pod's own. `0s` kills the pod
+                              immediately.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           how:
                             default: Delete
-                            description: "How; absent: `Delete`."
+                            description: "`Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`."
                             enum:
                             - Delete
                             - Evict
                             type: string
                         type: object
                       scale:
-                        description: The workload is scaled down, and back.
+                        description: Scales the workload down, then back up.
                         properties:
                           by:
-                            description: By how many replicas.
+                            description: Number of replicas to remove.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           duration:
-                            description: For how long.
+                            description: Time for which the workload stays scaled down.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
@@ -244,34 +270,36 @@ spec:
                         - duration
                         type: object
                       stress:
-                        description: A Job takes processor or memory on the nodes of the pods.
+                        description: Runs a Job that consumes CPU or memory on the nodes of the pods.
                         properties:
                           command:
-                            description: What runs in it.
+                            description: Command to run in the container.
                             items:
                               type: string
                             maxItems: 64
                             minItems: 1
                             type: array
                           count:
-                            description: "How many pods; absent: 1."
+                            description: Number of pods whose nodes are stressed. Defaults to 1.
                             minimum: 0.0
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           duration:
-                            description: For how long.
+                            description: Duration of the stress.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           image:
-                            description: The image; it is started with `command`.
+                            description: Container image of the Job.
                             maxLength: 512
                             minLength: 1
                             type: string
                           limits:
                             additionalProperties:
                               type: string
-                            description: "What it may take at most, such as `cpu: \"2\"`, `memory: 1Gi`. Both are required by firebreak."
+                            description: |-
+                              Resource limits of the container, such as `cpu: "2"`, `memory: 1Gi`. firebreak requires
+                              both.
                             type: object
                         required:
                         - command
@@ -281,51 +309,52 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: one of podDelete, partition, stress, scale, drain
+                    - message: exactly one of podDelete, partition, stress, scale and drain must be set
                       rule: "[has(self.podDelete), has(self.partition), has(self.stress), has(self.scale), has(self.drain)].filter(it, it).size() == 1"
                   preflight:
                     default: {}
-                    description: What must hold before.
+                    description: Checks that must pass before the fault is injected.
                     properties:
                       maxLag:
                         description: |-
-                          How far replicas may lag behind, where anything tells; absent: `10s`. Once it is written, a run is skipped where
-                          nothing does: that is known of a MariaDB that replicates.
+                          Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
+                          explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
+                          replication.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       probes:
-                        description: Probes that must succeed.
+                        description: Probes that must succeed before injection.
                         items:
-                          description: >-
-                            Something that is asked again and again, and either succeeds or not. One of
-                            `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                          description: |-
+                            A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                            `prometheus` and `condition` must be set.
                           properties:
                             condition:
-                              description: A condition in the status of an object.
+                              description: Checks a status condition of an object.
                               properties:
                                 apiVersion:
-                                  description: API version with the group.
+                                  description: API version of the object, including the group.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 kind:
-                                  description: Kind.
+                                  description: Kind of the object.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 name:
-                                  description: Name.
+                                  description: Name of the object.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 namespace:
-                                  description: Namespace.
+                                  description: Namespace of the object. Defaults to the experiment's namespace.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "Its status; absent: `True`."
+                                  description: Expected status of the condition. Defaults to `True`.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -341,23 +370,27 @@ spec:
                               - type
                               type: object
                             exec:
-                              description: A command in a pod.
+                              description: Runs a command in a pod.
                               properties:
                                 command:
-                                  description: The command and its arguments, without a shell.
+                                  description: The command and its arguments. It is not run in a shell.
                                   items:
                                     type: string
                                   maxItems: 64
                                   minItems: 1
                                   type: array
                                 container:
-                                  description: "In which container; absent: the one that `kubectl exec` takes."
+                                  description: >-
+                                    Container in which the command runs. Defaults to the one that `kubectl exec`
+                                    would use.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 member:
                                   default: Replicas
-                                  description: In which member of the database or workload, the first by name that is ready.
+                                  description: |-
+                                    Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                    ready member by name with that role is used.
                                   enum:
                                   - Replicas
                                   - Primary
@@ -367,25 +400,32 @@ spec:
                               - command
                               type: object
                             http:
-                              description: A GET.
+                              description: Sends an HTTP GET request.
                               properties:
                                 authoritySecret:
-                                  description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                                  description: Deprecated alias of `caSecret`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                    Defaults to the public CAs.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 contains:
-                                  description: "What the body must contain; absent: anything."
+                                  description: Text that the response body must contain. By default the body is not checked.
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "The status that is success; absent: any from 200 to 299."
+                                  description: Expected status code. Defaults to any from 200 to 299.
                                   maximum: 599.0
                                   minimum: 100.0
                                   type: integer
                                 url:
-                                  description: Where, `http` or `https`.
+                                  description: URL to request, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -393,48 +433,54 @@ spec:
                               - url
                               type: object
                             interval:
-                              description: "How often; absent: `5s`, at least `100ms`."
+                              description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             maxFailedPercent:
-                              description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                              description: |-
+                                Percentage of failed attempts above which the probe is breached while an experiment runs.
+                                Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                               maximum: 100.0
                               minimum: 0.0
                               type: integer
                             name:
-                              description: Its name, of its own within the experiment.
+                              description: Name of the probe, unique within the experiment.
                               maxLength: 63
                               minLength: 1
                               type: string
                             over:
-                              description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                              description: |-
+                                Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                                to `60s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             prometheus:
-                              description: A figure within its bounds.
+                              description: Checks that the result of a PromQL query is within bounds.
                               properties:
                                 for:
-                                  description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                                  description: |-
+                                    Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                    consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
                                 over:
-                                  description: A value above is a breach; a number.
+                                  description: "Upper bound: a value above this number is a breach."
                                   format: double
                                   type: number
                                 query:
-                                  description: The query. Every value of its answer counts.
+                                  description: The PromQL query. Every value in the result is checked.
                                   maxLength: 4096
                                   minLength: 1
                                   type: string
                                 under:
-                                  description: A value below is a breach; a number.
+                                  description: "Lower bound: a value below this number is a breach."
                                   format: double
                                   type: number
                                 url:
-                                  description: The Prometheus, `http` or `https`.
+                                  description: URL of the Prometheus server, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -443,46 +489,51 @@ spec:
                               - url
                               type: object
                             sql:
-                              description: A statement, or a write that is read again.
+                              description: Runs a SQL query, or writes a row and reads it back.
                               properties:
                                 credentialsSecret:
-                                  description: >-
-                                    A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                    where the server has an authority of its own.
+                                  description: |-
+                                    Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                    `ca.crt` if the server uses a private CA.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Database.
+                                  description: Name of the database.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 engine:
-                                  description: Which protocol it speaks.
+                                  description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                                   enum:
                                   - PostgreSQL
                                   - MySQL
                                   type: string
                                 host:
-                                  description: Host.
+                                  description: Host of the database server.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 mode:
                                   default: Read
-                                  description: "What it does; absent: `Read`."
+                                  description: |-
+                                    `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                    `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                    `Read`.
                                   enum:
                                   - Read
                                   - WriteThenRead
                                   type: string
                                 port:
-                                  description: "Port; absent: the engine's own."
+                                  description: Port of the database server. Defaults to the engine's standard port.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
                                 tls:
                                   default: Verify
-                                  description: "Whether the connection is encrypted; absent: `Verify`."
+                                  description: |-
+                                    `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                    verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                                   enum:
                                   - Verify
                                   - Encrypt
@@ -495,15 +546,15 @@ spec:
                               - host
                               type: object
                             tcp:
-                              description: A connection.
+                              description: Opens a TCP connection.
                               properties:
                                 host:
-                                  description: Host.
+                                  description: Host to connect to.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 port:
-                                  description: Port.
+                                  description: Port to connect to.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
@@ -512,7 +563,9 @@ spec:
                               - port
                               type: object
                             timeout:
-                              description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                              description: |-
+                                Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                                shorter.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
@@ -520,68 +573,74 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: one of http, tcp, exec, sql, prometheus, condition
+                          - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                             rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                         maxItems: 16
                         type: array
                       stableFor:
-                        description: "How long the database must have been healthy, seen in samples; absent: `45s`."
+                        description: >-
+                          Time for which the database must be observed as continuously healthy. Defaults
+                          to `45s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                     type: object
                   recovery:
                     default: {}
-                    description: What recovery is, and by when.
+                    description: Criteria and deadline for recovery.
                     properties:
                       deadline:
-                        description: "By when, counted from `from`; absent: `120s`."
+                        description: >-
+                          Time allowed for recovery, measured from the point set by `from`. Defaults to
+                          `120s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       from:
-                        description: From when recovery is counted.
+                        description: Point from which recovery time is measured.
                         enum:
                         - Injection
                         - Revert
                         type: string
                       poll:
-                        description: "How often it is looked at; absent: `15s`, or half the deadline where that is less."
+                        description: |-
+                          Interval between recovery checks. Defaults to `15s`, or to half the deadline if that is
+                          shorter.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       probes:
-                        description: Probes that must succeed beside the database itself.
+                        description: Probes that must succeed, in addition to the health checks of the database.
                         items:
-                          description: >-
-                            Something that is asked again and again, and either succeeds or not. One of
-                            `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                          description: |-
+                            A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                            `prometheus` and `condition` must be set.
                           properties:
                             condition:
-                              description: A condition in the status of an object.
+                              description: Checks a status condition of an object.
                               properties:
                                 apiVersion:
-                                  description: API version with the group.
+                                  description: API version of the object, including the group.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 kind:
-                                  description: Kind.
+                                  description: Kind of the object.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 name:
-                                  description: Name.
+                                  description: Name of the object.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 namespace:
-                                  description: Namespace.
+                                  description: Namespace of the object. Defaults to the experiment's namespace.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "Its status; absent: `True`."
+                                  description: Expected status of the condition. Defaults to `True`.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -597,23 +656,27 @@ spec:
                               - type
                               type: object
                             exec:
-                              description: A command in a pod.
+                              description: Runs a command in a pod.
                               properties:
                                 command:
-                                  description: The command and its arguments, without a shell.
+                                  description: The command and its arguments. It is not run in a shell.
                                   items:
                                     type: string
                                   maxItems: 64
                                   minItems: 1
                                   type: array
                                 container:
-                                  description: "In which container; absent: the one that `kubectl exec` takes."
+                                  description: >-
+                                    Container in which the command runs. Defaults to the one that `kubectl exec`
+                                    would use.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 member:
                                   default: Replicas
-                                  description: In which member of the database or workload, the first by name that is ready.
+                                  description: |-
+                                    Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                    ready member by name with that role is used.
                                   enum:
                                   - Replicas
                                   - Primary
@@ -623,25 +686,32 @@ spec:
                               - command
                               type: object
                             http:
-                              description: A GET.
+                              description: Sends an HTTP GET request.
                               properties:
                                 authoritySecret:
-                                  description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                                  description: Deprecated alias of `caSecret`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                    Defaults to the public CAs.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 contains:
-                                  description: "What the body must contain; absent: anything."
+                                  description: Text that the response body must contain. By default the body is not checked.
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "The status that is success; absent: any from 200 to 299."
+                                  description: Expected status code. Defaults to any from 200 to 299.
                                   maximum: 599.0
                                   minimum: 100.0
                                   type: integer
                                 url:
-                                  description: Where, `http` or `https`.
+                                  description: URL to request, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -649,48 +719,54 @@ spec:
                               - url
                               type: object
                             interval:
-                              description: "How often; absent: `5s`, at least `100ms`."
+                              description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             maxFailedPercent:
-                              description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                              description: |-
+                                Percentage of failed attempts above which the probe is breached while an experiment runs.
+                                Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                               maximum: 100.0
                               minimum: 0.0
                               type: integer
                             name:
-                              description: Its name, of its own within the experiment.
+                              description: Name of the probe, unique within the experiment.
                               maxLength: 63
                               minLength: 1
                               type: string
                             over:
-                              description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                              description: |-
+                                Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                                to `60s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             prometheus:
-                              description: A figure within its bounds.
+                              description: Checks that the result of a PromQL query is within bounds.
                               properties:
                                 for:
-                                  description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                                  description: |-
+                                    Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                    consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
                                 over:
-                                  description: A value above is a breach; a number.
+                                  description: "Upper bound: a value above this number is a breach."
                                   format: double
                                   type: number
                                 query:
-                                  description: The query. Every value of its answer counts.
+                                  description: The PromQL query. Every value in the result is checked.
                                   maxLength: 4096
                                   minLength: 1
                                   type: string
                                 under:
-                                  description: A value below is a breach; a number.
+                                  description: "Lower bound: a value below this number is a breach."
                                   format: double
                                   type: number
                                 url:
-                                  description: The Prometheus, `http` or `https`.
+                                  description: URL of the Prometheus server, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -699,46 +775,51 @@ spec:
                               - url
                               type: object
                             sql:
-                              description: A statement, or a write that is read again.
+                              description: Runs a SQL query, or writes a row and reads it back.
                               properties:
                                 credentialsSecret:
-                                  description: >-
-                                    A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                    where the server has an authority of its own.
+                                  description: |-
+                                    Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                    `ca.crt` if the server uses a private CA.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Database.
+                                  description: Name of the database.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 engine:
-                                  description: Which protocol it speaks.
+                                  description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                                   enum:
                                   - PostgreSQL
                                   - MySQL
                                   type: string
                                 host:
-                                  description: Host.
+                                  description: Host of the database server.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 mode:
                                   default: Read
-                                  description: "What it does; absent: `Read`."
+                                  description: |-
+                                    `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                    `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                    `Read`.
                                   enum:
                                   - Read
                                   - WriteThenRead
                                   type: string
                                 port:
-                                  description: "Port; absent: the engine's own."
+                                  description: Port of the database server. Defaults to the engine's standard port.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
                                 tls:
                                   default: Verify
-                                  description: "Whether the connection is encrypted; absent: `Verify`."
+                                  description: |-
+                                    `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                    verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                                   enum:
                                   - Verify
                                   - Encrypt
@@ -751,15 +832,15 @@ spec:
                               - host
                               type: object
                             tcp:
-                              description: A connection.
+                              description: Opens a TCP connection.
                               properties:
                                 host:
-                                  description: Host.
+                                  description: Host to connect to.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 port:
-                                  description: Port.
+                                  description: Port to connect to.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
@@ -768,7 +849,9 @@ spec:
                               - port
                               type: object
                             timeout:
-                              description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                              description: |-
+                                Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                                shorter.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
@@ -776,53 +859,55 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: one of http, tcp, exec, sql, prometheus, condition
+                          - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                             rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                         maxItems: 16
                         type: array
                       stableFor:
-                        description: "How long everything must have been good; absent: `30s`."
+                        description: Time for which all checks must pass to count as recovered. Defaults to `30s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                     type: object
                   safety:
                     default: {}
-                    description: What must hold during it, else it is aborted.
+                    description: Conditions that must hold while the fault is in effect. A breach aborts the run.
                     properties:
                       circuitBreakers:
-                        description: Figures that must stay within their bounds.
+                        description: Metrics that must stay within their bounds.
                         items:
-                          description: A figure that must stay within its bounds while an experiment runs.
+                          description: "A circuit breaker: a metric that must stay within its bounds while an experiment runs."
                           properties:
                             name:
-                              description: Its name, of its own within the experiment.
+                              description: Name of the circuit breaker, unique within the experiment.
                               maxLength: 63
                               minLength: 1
                               type: string
                             prometheus:
-                              description: The figure.
+                              description: The PromQL query and its bounds.
                               properties:
                                 for:
-                                  description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                                  description: |-
+                                    Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                    consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
                                 over:
-                                  description: A value above is a breach; a number.
+                                  description: "Upper bound: a value above this number is a breach."
                                   format: double
                                   type: number
                                 query:
-                                  description: The query. Every value of its answer counts.
+                                  description: The PromQL query. Every value in the result is checked.
                                   maxLength: 4096
                                   minLength: 1
                                   type: string
                                 under:
-                                  description: A value below is a breach; a number.
+                                  description: "Lower bound: a value below this number is a breach."
                                   format: double
                                   type: number
                                 url:
-                                  description: The Prometheus, `http` or `https`.
+                                  description: URL of the Prometheus server, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -837,47 +922,49 @@ spec:
                         maxItems: 16
                         type: array
                       maxNoPrimary:
-                        description: "How long no member may be writable; absent: `60s`."
+                        description: Maximum time without a writable member. Defaults to `60s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       minHealthy:
-                        description: "How many members must be healthy beside those that it hits; absent: what the quorum of the database needs, for a workload 1."
+                        description: |-
+                          Minimum number of healthy members, not counting those that are hit. Defaults to the quorum
+                          of a database, and to 1 for a workload.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       probes:
-                        description: Probes that must succeed.
+                        description: Probes that must succeed while the fault is in effect.
                         items:
-                          description: >-
-                            Something that is asked again and again, and either succeeds or not. One of
-                            `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                          description: |-
+                            A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                            `prometheus` and `condition` must be set.
                           properties:
                             condition:
-                              description: A condition in the status of an object.
+                              description: Checks a status condition of an object.
                               properties:
                                 apiVersion:
-                                  description: API version with the group.
+                                  description: API version of the object, including the group.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 kind:
-                                  description: Kind.
+                                  description: Kind of the object.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 name:
-                                  description: Name.
+                                  description: Name of the object.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 namespace:
-                                  description: Namespace.
+                                  description: Namespace of the object. Defaults to the experiment's namespace.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "Its status; absent: `True`."
+                                  description: Expected status of the condition. Defaults to `True`.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -893,23 +980,27 @@ spec:
                               - type
                               type: object
                             exec:
-                              description: A command in a pod.
+                              description: Runs a command in a pod.
                               properties:
                                 command:
-                                  description: The command and its arguments, without a shell.
+                                  description: The command and its arguments. It is not run in a shell.
                                   items:
                                     type: string
                                   maxItems: 64
                                   minItems: 1
                                   type: array
                                 container:
-                                  description: "In which container; absent: the one that `kubectl exec` takes."
+                                  description: >-
+                                    Container in which the command runs. Defaults to the one that `kubectl exec`
+                                    would use.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 member:
                                   default: Replicas
-                                  description: In which member of the database or workload, the first by name that is ready.
+                                  description: |-
+                                    Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                    ready member by name with that role is used.
                                   enum:
                                   - Replicas
                                   - Primary
@@ -919,25 +1010,32 @@ spec:
                               - command
                               type: object
                             http:
-                              description: A GET.
+                              description: Sends an HTTP GET request.
                               properties:
                                 authoritySecret:
-                                  description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                                  description: Deprecated alias of `caSecret`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                    Defaults to the public CAs.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 contains:
-                                  description: "What the body must contain; absent: anything."
+                                  description: Text that the response body must contain. By default the body is not checked.
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
                                 status:
-                                  description: "The status that is success; absent: any from 200 to 299."
+                                  description: Expected status code. Defaults to any from 200 to 299.
                                   maximum: 599.0
                                   minimum: 100.0
                                   type: integer
                                 url:
-                                  description: Where, `http` or `https`.
+                                  description: URL to request, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -945,48 +1043,54 @@ spec:
                               - url
                               type: object
                             interval:
-                              description: "How often; absent: `5s`, at least `100ms`."
+                              description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             maxFailedPercent:
-                              description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                              description: |-
+                                Percentage of failed attempts above which the probe is breached while an experiment runs.
+                                Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                               maximum: 100.0
                               minimum: 0.0
                               type: integer
                             name:
-                              description: Its name, of its own within the experiment.
+                              description: Name of the probe, unique within the experiment.
                               maxLength: 63
                               minLength: 1
                               type: string
                             over:
-                              description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                              description: |-
+                                Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                                to `60s`.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             prometheus:
-                              description: A figure within its bounds.
+                              description: Checks that the result of a PromQL query is within bounds.
                               properties:
                                 for:
-                                  description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                                  description: |-
+                                    Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                    consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
                                 over:
-                                  description: A value above is a breach; a number.
+                                  description: "Upper bound: a value above this number is a breach."
                                   format: double
                                   type: number
                                 query:
-                                  description: The query. Every value of its answer counts.
+                                  description: The PromQL query. Every value in the result is checked.
                                   maxLength: 4096
                                   minLength: 1
                                   type: string
                                 under:
-                                  description: A value below is a breach; a number.
+                                  description: "Lower bound: a value below this number is a breach."
                                   format: double
                                   type: number
                                 url:
-                                  description: The Prometheus, `http` or `https`.
+                                  description: URL of the Prometheus server, with scheme `http` or `https`.
                                   maxLength: 2048
                                   minLength: 1
                                   type: string
@@ -995,46 +1099,51 @@ spec:
                               - url
                               type: object
                             sql:
-                              description: A statement, or a write that is read again.
+                              description: Runs a SQL query, or writes a row and reads it back.
                               properties:
                                 credentialsSecret:
-                                  description: >-
-                                    A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                    where the server has an authority of its own.
+                                  description: |-
+                                    Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                    `ca.crt` if the server uses a private CA.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Database.
+                                  description: Name of the database.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 engine:
-                                  description: Which protocol it speaks.
+                                  description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                                   enum:
                                   - PostgreSQL
                                   - MySQL
                                   type: string
                                 host:
-                                  description: Host.
+                                  description: Host of the database server.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 mode:
                                   default: Read
-                                  description: "What it does; absent: `Read`."
+                                  description: |-
+                                    `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                    `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                    `Read`.
                                   enum:
                                   - Read
                                   - WriteThenRead
                                   type: string
                                 port:
-                                  description: "Port; absent: the engine's own."
+                                  description: Port of the database server. Defaults to the engine's standard port.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
                                 tls:
                                   default: Verify
-                                  description: "Whether the connection is encrypted; absent: `Verify`."
+                                  description: |-
+                                    `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                    verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                                   enum:
                                   - Verify
                                   - Encrypt
@@ -1047,15 +1156,15 @@ spec:
                               - host
                               type: object
                             tcp:
-                              description: A connection.
+                              description: Opens a TCP connection.
                               properties:
                                 host:
-                                  description: Host.
+                                  description: Host to connect to.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 port:
-                                  description: Port.
+                                  description: Port to connect to.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
@@ -1064,7 +1173,9 @@ spec:
                               - port
                               type: object
                             timeout:
-                              description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                              description: |-
+                                Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                                shorter.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
@@ -1072,15 +1183,15 @@ spec:
                           - name
                           type: object
                           x-kubernetes-validations:
-                          - message: one of http, tcp, exec, sql, prometheus, condition
+                          - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                             rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                         maxItems: 16
                         type: array
                     type: object
                   schedules:
-                    description: "When it runs; absent: only when somebody asks for it."
+                    description: Schedules that start runs. Without any, the experiment runs only on request.
                     items:
-                      description: When an experiment runs.
+                      description: A schedule on which an experiment runs.
                       properties:
                         schedule:
                           description: >-
@@ -1090,7 +1201,7 @@ spec:
                           minLength: 1
                           type: string
                         timeZone:
-                          description: "IANA zone; absent: `UTC`."
+                          description: IANA time zone. Defaults to `UTC`.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -1100,55 +1211,57 @@ spec:
                     maxItems: 16
                     type: array
                   startingDeadline:
-                    description: "How late a run may begin; absent: `5m`, at least `10s`."
+                    description: Maximum delay before a run starts, at least `10s`. Defaults to `5m`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   stopAfterFailures:
                     description: |-
-                      After how many failures in a row ticks start nothing any more, until its spec is changed; absent: 1, 0: never. A run
-                      that injects nothing is none.
+                      Number of consecutive failed runs after which ticks start no more runs until the spec is
+                      changed. Runs that inject nothing do not count. Defaults to 1; 0 means no limit.
                     minimum: 0.0
                     type: integer
                   suspend:
                     default: false
-                    description: "`true`: no tick starts a run."
+                    description: If true, ticks do not start runs.
                     type: boolean
                   targets:
                     default: Replicas
-                    description: "Whom it may hit; absent: `Replicas`."
+                    description: "Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`."
                     enum:
                     - Replicas
                     - Primary
                     - Any
                     type: string
                   template:
-                    description: >-
-                      The chaos object of another tool, with `apiVersion`, `kind` and `spec`. Its
-                      selection is replaced by the pods that a run is pinned to.
+                    description: |-
+                      Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
+                      selector with the pods that the run is pinned to.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   workload:
-                    description: The workload that it is aimed at, where that is no database.
+                    description: The workload to target, if the target is not a database.
                     properties:
                       kind:
-                        description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                        description: |-
+                          Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                          `Cluster.postgresql.cnpg.io`.
                         maxLength: 253
                         minLength: 1
                         type: string
                       name:
-                        description: Name.
+                        description: Name of the resource.
                         maxLength: 253
                         minLength: 1
                         type: string
                       namespace:
-                        description: "Namespace; absent: that of the experiment."
+                        description: Namespace of the resource. Defaults to the experiment's namespace.
                         maxLength: 63
                         minLength: 1
                         type: string
                       unit:
                         description: >-
-                          The part of it, such as a replica set, where one resource stands for several
+                          Part of the resource, such as a replica set, if one resource represents several
                           databases.
                         maxLength: 253
                         minLength: 1
@@ -1161,12 +1274,14 @@ spec:
                 - hypothesis
                 type: object
                 x-kubernetes-validations:
-                - message: one of database and workload
+                - message: exactly one of database and workload must be set
                   rule: has(self.database) != has(self.workload)
-                - message: one of template and native
+                - message: exactly one of template and native must be set
                   rule: has(self.template) != has(self.native)
               tick:
-                description: "The tick that it runs for; absent: somebody asked for it."
+                description: >-
+                  Scheduled time that the run was created for. Absent if the run was started
+                  manually.
                 format: date-time
                 maxLength: 40
                 type: string
@@ -1174,62 +1289,62 @@ spec:
             - experiment
             type: object
             x-kubernetes-validations:
-            - message: what runs is not changed; make another run
+            - message: experiment and dryRun are immutable; create a new run
               rule: self.experiment == oldSelf.experiment && self.dryRun == oldSelf.dryRun
-            - message: the tick is not changed; make another run
+            - message: tick is immutable once set; create a new run
               rule: "!has(oldSelf.tick) || has(self.tick) && self.tick == oldSelf.tick"
-            - message: what is frozen stays as it is
+            - message: frozen is immutable once set
               rule: "!has(oldSelf.frozen) || has(self.frozen) && self.frozen == oldSelf.frozen"
-            - message: an abort is not taken back
+            - message: abort cannot be unset
               rule: "!oldSelf.abort || self.abort"
           status:
-            description: What a run tells of itself.
+            description: Observed state of a run.
             properties:
               askedAt:
-                description: >-
-                  When the fault was first asked for. What happens to its targets before is not
-                  its work.
+                description: |-
+                  Time at which injection was first requested. Earlier changes to the targets are not
+                  attributed to the fault.
                 format: date-time
                 maxLength: 40
                 type: string
               backup:
-                description: The backup that was made or found.
+                description: The backup that the run took, or the existing one that it accepted.
                 properties:
                   finishedAt:
-                    description: When it was finished.
+                    description: Time at which the backup finished.
                     format: date-time
                     maxLength: 40
                     type: string
                   name:
-                    description: Its name, where the run asked for it.
+                    description: Name of the backup, if the run requested it.
                     type: string
                 type: object
               before:
-                description: How the members were before.
+                description: State of all members when the targets were chosen.
                 items:
-                  description: A member, as it was.
+                  description: State of a member when the targets were chosen.
                   properties:
                     name:
-                      description: Name.
+                      description: Name of the pod.
                       type: string
                     namespace:
-                      description: Namespace.
+                      description: Namespace of the pod.
                       type: string
                     primary:
                       default: false
-                      description: Whether it was the primary, or may have been.
+                      description: Whether the pod was, or may have been, the primary.
                       type: boolean
                     ready:
                       default: false
-                      description: Whether it was ready.
+                      description: Whether the pod was ready.
                       type: boolean
                     restarts:
                       default: 0
-                      description: How often its containers had been restarted.
+                      description: Total restart count of the pod's containers.
                       minimum: 0.0
                       type: integer
                     uid:
-                      description: Its uid.
+                      description: UID of the pod.
                       type: string
                   required:
                   - name
@@ -1238,26 +1353,26 @@ spec:
                   type: object
                 type: array
               chaosObject:
-                description: The chaos object.
+                description: The chaos object that injects the fault.
                 properties:
                   apiVersion:
-                    description: API version with the group.
+                    description: API version of the object, including the group.
                     type: string
                   kind:
-                    description: Kind.
+                    description: Kind of the object.
                     type: string
                   name:
-                    description: Name.
+                    description: Name of the object.
                     type: string
                   namespace:
-                    description: Namespace.
+                    description: Namespace of the object.
                     type: string
                   object:
-                    description: It, as it is to be made.
+                    description: The full manifest to create.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   uid:
-                    description: Its uid, once it was made.
+                    description: UID of the object, once it has been created.
                     type: string
                 required:
                 - apiVersion
@@ -1267,20 +1382,22 @@ spec:
                 - object
                 type: object
               checks:
-                description: What was looked at before, and what was found.
+                description: Results of the pre-flight checks.
                 items:
-                  description: Something that was looked at.
+                  description: Result of one pre-flight check.
                   properties:
                     at:
-                      description: When.
+                      description: Time since which the check has had this result.
                       format: date-time
                       maxLength: 40
                       type: string
                     name:
-                      description: What.
+                      description: Name of the check.
                       type: string
                     result:
-                      description: What was found.
+                      description: |-
+                        `Good`: passed. `Bad`: failed. `Waiting`: not passed yet, and awaited. `Unknown`: could not
+                        be determined.
                       enum:
                       - Good
                       - Bad
@@ -1288,7 +1405,7 @@ spec:
                       - Unknown
                       type: string
                     seen:
-                      description: What was seen, for people.
+                      description: Human-readable description of what was observed.
                       type: string
                   required:
                   - at
@@ -1298,104 +1415,108 @@ spec:
                   type: object
                 type: array
               epoch:
-                description: How often it changed.
+                description: Counter that is incremented on every change of this status.
                 minimum: 0.0
                 type: integer
               faultEndsAt:
-                description: When the fault ends by itself.
+                description: Time at which the fault is due to end.
                 format: date-time
                 maxLength: 40
                 type: string
               fence:
-                description: What a chaos object must carry to be taken for this run's.
+                description: |-
+                  Token that a chaos object must carry, in the annotation `firebreak.dev/fence`, to count as
+                  this run's.
                 type: string
               generation:
-                description: The generation of the database's resource before.
+                description: "`metadata.generation` of the database when the targets were chosen."
                 format: int64
                 type: integer
               goodLooks:
-                description: At how many looks in a row all of that was good.
+                description: Number of consecutive observations in which all pre-flight checks passed.
                 minimum: 0.0
                 type: integer
               goodSince:
-                description: Since when all of that has been good without a break.
+                description: Time since which all pre-flight checks have passed continuously.
                 format: date-time
                 maxLength: 40
                 type: string
               injectBy:
-                description: By when it must be injected.
+                description: Deadline for injecting the fault.
                 format: date-time
                 maxLength: 40
                 type: string
               injectedAt:
-                description: When the fault was seen to be in effect.
+                description: Time at which the fault was observed to be in effect.
                 format: date-time
                 maxLength: 40
                 type: string
               message:
-                description: Why, for people.
+                description: Human-readable explanation of the outcome.
                 type: string
               metrics:
-                description: What it measured.
+                description: Measurements of the run.
                 properties:
                   dataInconsistent:
-                    description: Whether data was lost, doubled or different between members.
+                    description: Whether data was lost, duplicated or inconsistent between members.
                     type: boolean
                   dataLossBytes:
-                    description: Data that was acknowledged and is lost, in bytes.
+                    description: Bytes of acknowledged data that were lost.
                     minimum: 0.0
                     type: integer
                   downtimeSeconds:
                     description: >-
-                      For how long nothing could be written, or a probe got no good answer, in
-                      seconds.
+                      Seconds during which no write was possible, or a probe had no successful
+                      response.
                     format: double
                     type: number
                   failedRequests:
-                    description: How many requests of probes failed.
+                    description: Number of failed probe requests.
                     minimum: 0.0
                     type: integer
                   latencyP50Seconds:
-                    description: The median of answers of probes, in seconds.
+                    description: Median probe latency, in seconds.
                     format: double
                     type: number
                   latencyP99Seconds:
-                    description: The 99th percentile of answers of probes, in seconds.
+                    description: 99th percentile of probe latency, in seconds.
                     format: double
                     type: number
                   replicationLagSeconds:
-                    description: The longest lag of a replica, in seconds.
+                    description: Highest replication lag, in seconds.
                     format: double
                     type: number
                   roleChangeSeconds:
                     description: >-
-                      From the injection until another member had taken over the writes, at most, in
-                      seconds.
+                      Upper bound of the seconds from injection until another member took over as
+                      primary.
                     format: double
                     type: number
                   splitBrainEvents:
-                    description: How often more than one member took writes.
+                    description: Number of times that more than one member accepted writes.
                     minimum: 0.0
                     type: integer
                   successRate:
-                    description: The share of requests of probes that succeeded, from 0 to 1.
+                    description: Fraction of probe requests that succeeded, from 0 to 1.
                     format: double
                     type: number
                   throughputDropRatio:
-                    description: By which share probes got fewer answers than before, from 0 to 1.
+                    description: >-
+                      Fraction by which probe throughput dropped compared with before the fault, from
+                      0 to 1.
                     format: double
                     type: number
                   timeToDetectionSeconds:
-                    description: From the injection until it was noticed by a member or a probe, in seconds.
+                    description: Seconds from injection until a member or a probe showed the fault.
                     format: double
                     type: number
                   timeToRecoverySeconds:
-                    description: From the start of the clock until recovery, at most, in seconds.
+                    description: Upper bound of the seconds from `recovery.clockStart` until recovery.
                     format: double
                     type: number
                 type: object
               outcome:
-                description: How a run ended.
+                description: Outcome of a run.
                 enum:
                 - Passed
                 - Failed
@@ -1406,7 +1527,7 @@ spec:
                 type: string
               phase:
                 default: Pending
-                description: Where it is.
+                description: Current phase. Phases only advance, from `Pending` to `Closed`.
                 enum:
                 - Pending
                 - Preflight
@@ -1420,25 +1541,25 @@ spec:
                 - Closed
                 type: string
               pinned:
-                description: The pods that it may hit.
+                description: The pods that the run may hit.
                 items:
-                  description: A pod that may be hit, and no other instance of it.
+                  description: A pod that the run may hit. A replacement with the same name may not be hit.
                   properties:
                     name:
-                      description: Name.
+                      description: Name of the pod.
                       type: string
                     namespace:
-                      description: Namespace.
+                      description: Namespace of the pod.
                       type: string
                     node:
-                      description: The node that it ran on.
+                      description: Node that the pod ran on.
                       type: string
                     primary:
                       default: false
-                      description: Whether it was the primary, or may have been.
+                      description: Whether the pod was, or may have been, the primary when it was chosen.
                       type: boolean
                     uid:
-                      description: Its uid.
+                      description: UID of the pod.
                       type: string
                   required:
                   - name
@@ -1447,60 +1568,62 @@ spec:
                   type: object
                 type: array
               policies:
-                description: "The policies that permitted it: a digest of all that they and the exemptions say."
+                description: Digest of the policies and exemptions under which the run was allowed.
                 type: string
               primaryTold:
-                description: Whether it was told then who takes writes.
+                description: True if the primary was known when the targets were chosen.
                 type: boolean
               reason:
-                description: Why, for machines.
+                description: Machine-readable reason for the outcome.
                 type: string
               recovery:
-                description: How it recovered.
+                description: Progress and duration of the recovery.
                 properties:
                   blindSeconds:
-                    description: The longest time in which nothing could be seen.
+                    description: |-
+                      Longest gap between two observations, in seconds. Set only if a gap was too long to measure
+                      recovery reliably.
                     minimum: 0.0
                     type: integer
                   clockStart:
-                    description: From when it is counted.
+                    description: Time from which recovery is measured.
                     format: date-time
                     maxLength: 40
                     type: string
                   deadline:
-                    description: By when it must be over.
+                    description: Time by which the target must have recovered.
                     format: date-time
                     maxLength: 40
                     type: string
                   firstGood:
-                    description: When it was first seen to be good and stayed so.
+                    description: Time of the first observation since which all checks have passed.
                     format: date-time
                     maxLength: 40
                     type: string
                   lastBad:
-                    description: When it was last seen not to be good.
+                    description: Time of the last observation in which a check failed.
                     format: date-time
                     maxLength: 40
                     type: string
                   lastSample:
-                    description: When it was last looked at.
+                    description: Time of the last observation.
                     format: date-time
                     maxLength: 40
                     type: string
                   missing:
-                    description: What was not good when it was last looked at.
+                    description: Checks and probes that did not pass in the last observation.
                     items:
                       type: string
                     type: array
                   seconds:
-                    description: How long it took, at least and at most.
+                    description: Lower and upper bound of the recovery time, in seconds.
                     properties:
                       high:
-                        description: At most.
+                        description: Upper bound.
                         minimum: 0.0
                         type: integer
                       low:
-                        description: At least.
+                        description: Lower bound.
                         minimum: 0.0
                         type: integer
                     required:
@@ -1508,35 +1631,35 @@ spec:
                     - low
                     type: object
                   took:
-                    description: The same, for people.
+                    description: Recovery time as a human-readable range, such as `15-30s`.
                     type: string
                 required:
                 - clockStart
                 - deadline
                 type: object
               revert:
-                description: How it is being ended.
+                description: Reason for ending the fault, and progress of the revert.
                 properties:
                   deletedAt:
-                    description: When it was first tried to delete the chaos object, because it did not stop.
+                    description: Time of the first attempt to delete the chaos object because it did not stop.
                     format: date-time
                     maxLength: 40
                     type: string
                   reason:
-                    description: "Why: `DurationOver`, or the reason of an abort."
+                    description: "Reason for ending the fault: `DurationOver`, or the reason of an abort."
                     type: string
                   requestedAt:
-                    description: When that was decided.
+                    description: Time at which the run decided to end the fault.
                     format: date-time
                     maxLength: 40
                     type: string
                   revertedAt:
-                    description: When nothing of the fault was left.
+                    description: Time at which nothing of the fault remained.
                     format: date-time
                     maxLength: 40
                     type: string
                   stuckSince:
-                    description: Since when it is stuck, and somebody has to look.
+                    description: Time since which the revert is stuck and needs manual attention.
                     format: date-time
                     maxLength: 40
                     type: string
@@ -1545,26 +1668,26 @@ spec:
                 - requestedAt
                 type: object
               score:
-                description: The share of what was looked at that was good, in percent.
+                description: Percentage of the run's checks that passed.
                 minimum: 0.0
                 type: integer
               since:
-                description: When its phase began.
+                description: Time at which the current phase started.
                 format: date-time
                 maxLength: 40
                 type: string
               timeline:
-                description: What happened, oldest first.
+                description: Notable events of the run, oldest first.
                 items:
-                  description: Something that happened.
+                  description: One entry in the timeline of a run.
                   properties:
                     at:
-                      description: When.
+                      description: Time of the event.
                       format: date-time
                       maxLength: 40
                       type: string
                     phase:
-                      description: In which phase.
+                      description: Phase in which the event occurred.
                       enum:
                       - Pending
                       - Preflight
@@ -1578,7 +1701,7 @@ spec:
                       - Closed
                       type: string
                     what:
-                      description: What.
+                      description: Human-readable description of the event.
                       type: string
                   required:
                   - at
@@ -1587,32 +1710,35 @@ spec:
                   type: object
                 type: array
               undo:
-                description: What has to be put back, written before anything is changed.
+                description: Changes to revert when the fault ends. Recorded before anything is changed.
                 items:
-                  description: Something that has to be put back.
+                  description: A change to revert when the fault ends.
                   properties:
                     apiVersion:
-                      description: API version with the group.
+                      description: API version of the object, including the group.
                       type: string
                     done:
                       default: false
-                      description: Whether it was seen to be as before.
+                      description: Whether the object was observed to be back in its original state.
                       type: boolean
                     kind:
-                      description: Kind.
+                      description: Kind of the object.
                       type: string
                     name:
-                      description: Name.
+                      description: Name of the object.
                       type: string
                     namespace:
-                      description: Namespace, empty where the kind has none.
+                      description: Namespace of the object; empty for cluster-scoped kinds.
                       type: string
                     replicas:
-                      description: The number of replicas, where it is scaled.
+                      description: Replica count to restore, for `Scale`.
                       minimum: 0.0
                       type: integer
                     what:
-                      description: What is done.
+                      description: |-
+                        Action that reverts the change. `Rank` restores a pod's deletion cost, `Scale` restores a
+                        replica count, and `Uncordon` uncordons a node. `Delete` deletes a created object, and is no
+                        longer written.
                       enum:
                       - Delete
                       - Rank
@@ -1627,25 +1753,25 @@ spec:
                   type: object
                 type: array
               watch:
-                description: What the watch has seen.
+                description: Observations made while the fault was in effect.
                 properties:
                   breaches:
-                    description: What does not hold, and since when.
+                    description: Safety conditions that are currently violated.
                     items:
-                      description: Something that does not hold.
+                      description: A violated safety condition.
                       properties:
                         reason:
-                          description: What, as the reason of an abort.
+                          description: The condition, named by the reason with which it aborts the run.
                           type: string
                         samples:
-                          description: How often in a row.
+                          description: Number of consecutive observations of the violation.
                           minimum: 0.0
                           type: integer
                         seen:
-                          description: What was seen.
+                          description: Human-readable description of what was observed.
                           type: string
                         since:
-                          description: Since when.
+                          description: Time at which the violation was first observed.
                           format: date-time
                           maxLength: 40
                           type: string
@@ -1657,48 +1783,52 @@ spec:
                       type: object
                     type: array
                   hit:
-                    description: Pods that were seen to be gone, restarted or unready for the fault.
+                    description: Pods that were observed to be gone, restarted or not ready because of the fault.
                     items:
                       type: string
                     type: array
                   lastSample:
-                    description: When it last saw everything it needs.
+                    description: Time of the last complete observation.
                     format: date-time
                     maxLength: 40
                     type: string
                   successors:
-                    description: "The instances that took the place of pinned pods, each as name and uid: one for each is what a fault may cost."
+                    description: |-
+                      Pods that replaced pinned pods, each as name and UID. A fault may cause at most one
+                      replacement per pinned pod.
                     items:
                       type: string
                     type: array
                 type: object
               worst:
-                description: The worst that was seen since the injection.
+                description: Worst values observed since injection.
                 properties:
                   lagSeconds:
-                    description: The longest lag of a replica, in seconds.
+                    description: Highest replication lag, in seconds.
                     format: double
                     type: number
                   roleChangeSeconds:
                     description: >-
-                      From the injection until another member than before was first seen to take the
-                      writes alone, in seconds.
+                      Seconds from injection until a different member was first observed as the only
+                      primary.
                     format: double
                     type: number
                   splitBrains:
-                    description: How often more than one member took writes, where it is told who does.
+                    description: |-
+                      Number of times that more than one member accepted writes. Set only if member roles are
+                      reported.
                     minimum: 0.0
                     type: integer
                 type: object
             type: object
             x-kubernetes-validations:
-            - message: a run only goes forward
+            - message: phase cannot move backwards
               rule: "!has(oldSelf.phase) || has(self.phase) && {'Pending': 0, 'Preflight': 1, 'BackingUp': 2, 'Reserving': 3, 'Injecting': 4, 'Active': 5, 'Reverting': 6, 'Verifying': 7, 'Closing': 8, 'Closed': 9}[self.phase] >= {'Pending': 0, 'Preflight': 1, 'BackingUp': 2, 'Reserving': 3, 'Injecting': 4, 'Active': 5, 'Reverting': 6, 'Verifying': 7, 'Closing': 8, 'Closed': 9}[oldSelf.phase]"
-            - message: the fence is written once
+            - message: fence is immutable once set
               rule: "!has(oldSelf.fence) || has(self.fence) && self.fence == oldSelf.fence"
-            - message: what is pinned is written once
+            - message: pinned is immutable once set
               rule: "!has(oldSelf.pinned) || has(self.pinned) && self.pinned == oldSelf.pinned"
-            - message: the epoch does not go back
+            - message: epoch cannot decrease
               rule: "!has(oldSelf.epoch) || has(self.epoch) && self.epoch >= oldSelf.epoch"
         required:
         - spec

@@ -1,4 +1,4 @@
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -40,14 +40,17 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: "An experiment that may run by itself: what it does, to which database, when, and under which care."
+        description: "An experiment that may run unattended: its fault, target, schedule and safety checks."
         properties:
           spec:
-            description: "An experiment that may run by itself: what it does, to which database, when, and under which care."
+            description: "An experiment that may run unattended: its fault, target, schedule and safety checks."
             properties:
               approval:
                 default: Never
-                description: "Whether a person has to agree; absent: `Never`."
+                description: |-
+                  Whether a person must approve runs. `Once` requires the annotation `firebreak.dev/approved`
+                  to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
+                  before its starting deadline. Defaults to `Never`.
                 enum:
                 - Never
                 - Once
@@ -56,50 +59,60 @@ spec:
               backup:
                 default:
                   before: Never
-                description: Whether a backup is made before; for databases alone.
+                description: Backup requirements before injection. Only for databases.
                 properties:
                   before:
                     default: Never
-                    description: "When; absent: `Never`."
+                    description: |-
+                      Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
+                      `maxAge`) or `Always`. Defaults to `Never`.
                     enum:
                     - Never
                     - IfStale
                     - Always
                     type: string
                   maxAge:
-                    description: "How old the newest backup may be, for `IfStale` and for `Never`; absent: `24h` for `IfStale`, any age for `Never`."
+                    description: |-
+                      Maximum age of the latest backup. With `IfStale` an older backup causes a new one, and the
+                      default is `24h`. With `Never` it causes the run to be skipped, and by default any age is
+                      accepted.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                 type: object
               concurrency:
                 default: Forbid
-                description: "What happens at a tick while another run is open; absent: `Forbid`."
+                description: |-
+                  Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
+                  aborts the open run and starts a new one once it has closed, if that is within the starting
+                  deadline. Defaults to `Forbid`.
                 enum:
                 - Forbid
                 - Replace
                 type: string
               database:
-                description: The database that it is aimed at.
+                description: The database to target.
                 properties:
                   kind:
-                    description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                    description: |-
+                      Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                      `Cluster.postgresql.cnpg.io`.
                     maxLength: 253
                     minLength: 1
                     type: string
                   name:
-                    description: Name.
+                    description: Name of the resource.
                     maxLength: 253
                     minLength: 1
                     type: string
                   namespace:
-                    description: "Namespace; absent: that of the experiment."
+                    description: Namespace of the resource. Defaults to the experiment's namespace.
                     maxLength: 63
                     minLength: 1
                     type: string
                   unit:
                     description: >-
-                      The part of it, such as a replica set, where one resource stands for several
+                      Part of the resource, such as a replica set, if one resource represents several
                       databases.
                     maxLength: 253
                     minLength: 1
@@ -110,73 +123,80 @@ spec:
                 type: object
               history:
                 default: {}
-                description: How many closed runs are kept.
+                description: Number of closed runs to retain.
                 properties:
                   failed:
-                    description: "Of the others; absent: 10."
+                    description: Number of runs with any other outcome to retain. Defaults to 10.
                     minimum: 0.0
                     type: integer
                   passed:
-                    description: "Of those that passed or were skipped; absent: 10."
+                    description: Number of passed or skipped runs to retain. Defaults to 10.
                     minimum: 0.0
                     type: integer
                 type: object
               hypothesis:
-                description: What is expected to hold, a sentence.
+                description: A sentence that states the expected behaviour.
                 maxLength: 1024
                 minLength: 1
                 type: string
               jitter:
-                description: "By up to how much the beginning of a run is put off, the same for the same tick; absent: not at all."
+                description: |-
+                  Maximum random delay added to the start of a run. A given tick always gets the same delay.
+                  Defaults to no delay.
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 type: string
               minimumInterval:
-                description: "The least time between the ticks of two runs on one database, or since one was made by hand; absent: twice the deadline of recovery, and at least `10m`."
+                description: |-
+                  Minimum time between two runs on the same database, measured from a run's tick, or from its
+                  creation if it was started manually. Defaults to twice the recovery deadline, and at least
+                  `10m`.
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 type: string
               native:
-                description: What firebreak does itself, without a chaos tool.
+                description: A fault that firebreak injects itself, without a chaos tool.
                 properties:
                   drain:
-                    description: The nodes of the pods are cordoned, and where asked drained.
+                    description: Cordons the nodes of the pods, and optionally evicts the pods.
                     properties:
                       count:
-                        description: "How many pods, whose nodes are meant; absent: 1."
+                        description: Number of pods whose nodes are cordoned. Defaults to 1.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       duration:
-                        description: For how long.
+                        description: Time for which the nodes stay cordoned.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       evict:
                         default: false
-                        description: "Whether the pods of the database or workload are evicted from there; absent: they are not, only new ones are kept away."
+                        description: |-
+                          Whether to also evict the pods of the database or workload from these nodes. Defaults to
+                          false, which only prevents new pods from being scheduled there.
                         type: boolean
                     required:
                     - duration
                     type: object
                   partition:
-                    description: Pods are cut off by a NetworkPolicy.
+                    description: Isolates pods with a NetworkPolicy.
                     properties:
                       count:
-                        description: "How many pods; absent: 1."
+                        description: Number of pods. Defaults to 1.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       direction:
                         default: Both
-                        description: "In which direction; absent: `Both`."
+                        description: "Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`."
                         enum:
                         - Ingress
                         - Egress
                         - Both
                         type: string
                       duration:
-                        description: For how long.
+                        description: Duration of the partition.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
@@ -184,36 +204,38 @@ spec:
                     - duration
                     type: object
                   podDelete:
-                    description: Pods are deleted or evicted.
+                    description: Deletes or evicts pods.
                     properties:
                       count:
-                        description: "How many; absent: 1."
+                        description: Number of pods. Defaults to 1.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       grace:
-                        description: "How long a pod may take to stop; absent: what the pod itself says. `0s` kills it at once."
+                        description: >-
+                          Termination grace period. Defaults to the pod's own. `0s` kills the pod
+                          immediately.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       how:
                         default: Delete
-                        description: "How; absent: `Delete`."
+                        description: "`Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`."
                         enum:
                         - Delete
                         - Evict
                         type: string
                     type: object
                   scale:
-                    description: The workload is scaled down, and back.
+                    description: Scales the workload down, then back up.
                     properties:
                       by:
-                        description: By how many replicas.
+                        description: Number of replicas to remove.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       duration:
-                        description: For how long.
+                        description: Time for which the workload stays scaled down.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
@@ -222,34 +244,36 @@ spec:
                     - duration
                     type: object
                   stress:
-                    description: A Job takes processor or memory on the nodes of the pods.
+                    description: Runs a Job that consumes CPU or memory on the nodes of the pods.
                     properties:
                       command:
-                        description: What runs in it.
+                        description: Command to run in the container.
                         items:
                           type: string
                         maxItems: 64
                         minItems: 1
                         type: array
                       count:
-                        description: "How many pods; absent: 1."
+                        description: Number of pods whose nodes are stressed. Defaults to 1.
                         minimum: 0.0
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       duration:
-                        description: For how long.
+                        description: Duration of the stress.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       image:
-                        description: The image; it is started with `command`.
+                        description: Container image of the Job.
                         maxLength: 512
                         minLength: 1
                         type: string
                       limits:
                         additionalProperties:
                           type: string
-                        description: "What it may take at most, such as `cpu: \"2\"`, `memory: 1Gi`. Both are required by firebreak."
+                        description: |-
+                          Resource limits of the container, such as `cpu: "2"`, `memory: 1Gi`. firebreak requires
+                          both.
                         type: object
                     required:
                     - command
@@ -259,51 +283,52 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: one of podDelete, partition, stress, scale, drain
+                - message: exactly one of podDelete, partition, stress, scale and drain must be set
                   rule: "[has(self.podDelete), has(self.partition), has(self.stress), has(self.scale), has(self.drain)].filter(it, it).size() == 1"
               preflight:
                 default: {}
-                description: What must hold before.
+                description: Checks that must pass before the fault is injected.
                 properties:
                   maxLag:
                     description: |-
-                      How far replicas may lag behind, where anything tells; absent: `10s`. Once it is written, a run is skipped where
-                      nothing does: that is known of a MariaDB that replicates.
+                      Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
+                      explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
+                      replication.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   probes:
-                    description: Probes that must succeed.
+                    description: Probes that must succeed before injection.
                     items:
-                      description: >-
-                        Something that is asked again and again, and either succeeds or not. One of
-                        `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                      description: |-
+                        A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                        `prometheus` and `condition` must be set.
                       properties:
                         condition:
-                          description: A condition in the status of an object.
+                          description: Checks a status condition of an object.
                           properties:
                             apiVersion:
-                              description: API version with the group.
+                              description: API version of the object, including the group.
                               maxLength: 253
                               minLength: 1
                               type: string
                             kind:
-                              description: Kind.
+                              description: Kind of the object.
                               maxLength: 63
                               minLength: 1
                               type: string
                             name:
-                              description: Name.
+                              description: Name of the object.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
-                              description: Namespace.
+                              description: Namespace of the object. Defaults to the experiment's namespace.
                               maxLength: 63
                               minLength: 1
                               type: string
                             status:
-                              description: "Its status; absent: `True`."
+                              description: Expected status of the condition. Defaults to `True`.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -319,23 +344,27 @@ spec:
                           - type
                           type: object
                         exec:
-                          description: A command in a pod.
+                          description: Runs a command in a pod.
                           properties:
                             command:
-                              description: The command and its arguments, without a shell.
+                              description: The command and its arguments. It is not run in a shell.
                               items:
                                 type: string
                               maxItems: 64
                               minItems: 1
                               type: array
                             container:
-                              description: "In which container; absent: the one that `kubectl exec` takes."
+                              description: >-
+                                Container in which the command runs. Defaults to the one that `kubectl exec`
+                                would use.
                               maxLength: 63
                               minLength: 1
                               type: string
                             member:
                               default: Replicas
-                              description: In which member of the database or workload, the first by name that is ready.
+                              description: |-
+                                Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                ready member by name with that role is used.
                               enum:
                               - Replicas
                               - Primary
@@ -345,25 +374,32 @@ spec:
                           - command
                           type: object
                         http:
-                          description: A GET.
+                          description: Sends an HTTP GET request.
                           properties:
                             authoritySecret:
-                              description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                              description: Deprecated alias of `caSecret`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                Defaults to the public CAs.
                               maxLength: 253
                               minLength: 1
                               type: string
                             contains:
-                              description: "What the body must contain; absent: anything."
+                              description: Text that the response body must contain. By default the body is not checked.
                               maxLength: 1024
                               minLength: 1
                               type: string
                             status:
-                              description: "The status that is success; absent: any from 200 to 299."
+                              description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
                               minimum: 100.0
                               type: integer
                             url:
-                              description: Where, `http` or `https`.
+                              description: URL to request, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -371,48 +407,54 @@ spec:
                           - url
                           type: object
                         interval:
-                          description: "How often; absent: `5s`, at least `100ms`."
+                          description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         maxFailedPercent:
-                          description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                          description: |-
+                            Percentage of failed attempts above which the probe is breached while an experiment runs.
+                            Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                           maximum: 100.0
                           minimum: 0.0
                           type: integer
                         name:
-                          description: Its name, of its own within the experiment.
+                          description: Name of the probe, unique within the experiment.
                           maxLength: 63
                           minLength: 1
                           type: string
                         over:
-                          description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                          description: |-
+                            Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                            to `60s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         prometheus:
-                          description: A figure within its bounds.
+                          description: Checks that the result of a PromQL query is within bounds.
                           properties:
                             for:
-                              description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                              description: |-
+                                Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                consecutive results. Missing results always count after three in a row.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             over:
-                              description: A value above is a breach; a number.
+                              description: "Upper bound: a value above this number is a breach."
                               format: double
                               type: number
                             query:
-                              description: The query. Every value of its answer counts.
+                              description: The PromQL query. Every value in the result is checked.
                               maxLength: 4096
                               minLength: 1
                               type: string
                             under:
-                              description: A value below is a breach; a number.
+                              description: "Lower bound: a value below this number is a breach."
                               format: double
                               type: number
                             url:
-                              description: The Prometheus, `http` or `https`.
+                              description: URL of the Prometheus server, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -421,46 +463,51 @@ spec:
                           - url
                           type: object
                         sql:
-                          description: A statement, or a write that is read again.
+                          description: Runs a SQL query, or writes a row and reads it back.
                           properties:
                             credentialsSecret:
-                              description: >-
-                                A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                where the server has an authority of its own.
+                              description: |-
+                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                `ca.crt` if the server uses a private CA.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Database.
+                              description: Name of the database.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: Which protocol it speaks.
+                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host.
+                              description: Host of the database server.
                               maxLength: 253
                               minLength: 1
                               type: string
                             mode:
                               default: Read
-                              description: "What it does; absent: `Read`."
+                              description: |-
+                                `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                `Read`.
                               enum:
                               - Read
                               - WriteThenRead
                               type: string
                             port:
-                              description: "Port; absent: the engine's own."
+                              description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
                             tls:
                               default: Verify
-                              description: "Whether the connection is encrypted; absent: `Verify`."
+                              description: |-
+                                `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                               enum:
                               - Verify
                               - Encrypt
@@ -473,15 +520,15 @@ spec:
                           - host
                           type: object
                         tcp:
-                          description: A connection.
+                          description: Opens a TCP connection.
                           properties:
                             host:
-                              description: Host.
+                              description: Host to connect to.
                               maxLength: 253
                               minLength: 1
                               type: string
                             port:
-                              description: Port.
+                              description: Port to connect to.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
@@ -490,7 +537,9 @@ spec:
                           - port
                           type: object
                         timeout:
-                          description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                          description: |-
+                            Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                            shorter.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
@@ -498,68 +547,74 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: one of http, tcp, exec, sql, prometheus, condition
+                      - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                         rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                     maxItems: 16
                     type: array
                   stableFor:
-                    description: "How long the database must have been healthy, seen in samples; absent: `45s`."
+                    description: >-
+                      Time for which the database must be observed as continuously healthy. Defaults
+                      to `45s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                 type: object
               recovery:
                 default: {}
-                description: What recovery is, and by when.
+                description: Criteria and deadline for recovery.
                 properties:
                   deadline:
-                    description: "By when, counted from `from`; absent: `120s`."
+                    description: >-
+                      Time allowed for recovery, measured from the point set by `from`. Defaults to
+                      `120s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   from:
-                    description: From when recovery is counted.
+                    description: Point from which recovery time is measured.
                     enum:
                     - Injection
                     - Revert
                     type: string
                   poll:
-                    description: "How often it is looked at; absent: `15s`, or half the deadline where that is less."
+                    description: |-
+                      Interval between recovery checks. Defaults to `15s`, or to half the deadline if that is
+                      shorter.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   probes:
-                    description: Probes that must succeed beside the database itself.
+                    description: Probes that must succeed, in addition to the health checks of the database.
                     items:
-                      description: >-
-                        Something that is asked again and again, and either succeeds or not. One of
-                        `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                      description: |-
+                        A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                        `prometheus` and `condition` must be set.
                       properties:
                         condition:
-                          description: A condition in the status of an object.
+                          description: Checks a status condition of an object.
                           properties:
                             apiVersion:
-                              description: API version with the group.
+                              description: API version of the object, including the group.
                               maxLength: 253
                               minLength: 1
                               type: string
                             kind:
-                              description: Kind.
+                              description: Kind of the object.
                               maxLength: 63
                               minLength: 1
                               type: string
                             name:
-                              description: Name.
+                              description: Name of the object.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
-                              description: Namespace.
+                              description: Namespace of the object. Defaults to the experiment's namespace.
                               maxLength: 63
                               minLength: 1
                               type: string
                             status:
-                              description: "Its status; absent: `True`."
+                              description: Expected status of the condition. Defaults to `True`.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -575,23 +630,27 @@ spec:
                           - type
                           type: object
                         exec:
-                          description: A command in a pod.
+                          description: Runs a command in a pod.
                           properties:
                             command:
-                              description: The command and its arguments, without a shell.
+                              description: The command and its arguments. It is not run in a shell.
                               items:
                                 type: string
                               maxItems: 64
                               minItems: 1
                               type: array
                             container:
-                              description: "In which container; absent: the one that `kubectl exec` takes."
+                              description: >-
+                                Container in which the command runs. Defaults to the one that `kubectl exec`
+                                would use.
                               maxLength: 63
                               minLength: 1
                               type: string
                             member:
                               default: Replicas
-                              description: In which member of the database or workload, the first by name that is ready.
+                              description: |-
+                                Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                ready member by name with that role is used.
                               enum:
                               - Replicas
                               - Primary
@@ -601,25 +660,32 @@ spec:
                           - command
                           type: object
                         http:
-                          description: A GET.
+                          description: Sends an HTTP GET request.
                           properties:
                             authoritySecret:
-                              description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                              description: Deprecated alias of `caSecret`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                Defaults to the public CAs.
                               maxLength: 253
                               minLength: 1
                               type: string
                             contains:
-                              description: "What the body must contain; absent: anything."
+                              description: Text that the response body must contain. By default the body is not checked.
                               maxLength: 1024
                               minLength: 1
                               type: string
                             status:
-                              description: "The status that is success; absent: any from 200 to 299."
+                              description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
                               minimum: 100.0
                               type: integer
                             url:
-                              description: Where, `http` or `https`.
+                              description: URL to request, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -627,48 +693,54 @@ spec:
                           - url
                           type: object
                         interval:
-                          description: "How often; absent: `5s`, at least `100ms`."
+                          description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         maxFailedPercent:
-                          description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                          description: |-
+                            Percentage of failed attempts above which the probe is breached while an experiment runs.
+                            Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                           maximum: 100.0
                           minimum: 0.0
                           type: integer
                         name:
-                          description: Its name, of its own within the experiment.
+                          description: Name of the probe, unique within the experiment.
                           maxLength: 63
                           minLength: 1
                           type: string
                         over:
-                          description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                          description: |-
+                            Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                            to `60s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         prometheus:
-                          description: A figure within its bounds.
+                          description: Checks that the result of a PromQL query is within bounds.
                           properties:
                             for:
-                              description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                              description: |-
+                                Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                consecutive results. Missing results always count after three in a row.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             over:
-                              description: A value above is a breach; a number.
+                              description: "Upper bound: a value above this number is a breach."
                               format: double
                               type: number
                             query:
-                              description: The query. Every value of its answer counts.
+                              description: The PromQL query. Every value in the result is checked.
                               maxLength: 4096
                               minLength: 1
                               type: string
                             under:
-                              description: A value below is a breach; a number.
+                              description: "Lower bound: a value below this number is a breach."
                               format: double
                               type: number
                             url:
-                              description: The Prometheus, `http` or `https`.
+                              description: URL of the Prometheus server, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -677,46 +749,51 @@ spec:
                           - url
                           type: object
                         sql:
-                          description: A statement, or a write that is read again.
+                          description: Runs a SQL query, or writes a row and reads it back.
                           properties:
                             credentialsSecret:
-                              description: >-
-                                A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                where the server has an authority of its own.
+                              description: |-
+                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                `ca.crt` if the server uses a private CA.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Database.
+                              description: Name of the database.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: Which protocol it speaks.
+                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host.
+                              description: Host of the database server.
                               maxLength: 253
                               minLength: 1
                               type: string
                             mode:
                               default: Read
-                              description: "What it does; absent: `Read`."
+                              description: |-
+                                `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                `Read`.
                               enum:
                               - Read
                               - WriteThenRead
                               type: string
                             port:
-                              description: "Port; absent: the engine's own."
+                              description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
                             tls:
                               default: Verify
-                              description: "Whether the connection is encrypted; absent: `Verify`."
+                              description: |-
+                                `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                               enum:
                               - Verify
                               - Encrypt
@@ -729,15 +806,15 @@ spec:
                           - host
                           type: object
                         tcp:
-                          description: A connection.
+                          description: Opens a TCP connection.
                           properties:
                             host:
-                              description: Host.
+                              description: Host to connect to.
                               maxLength: 253
                               minLength: 1
                               type: string
                             port:
-                              description: Port.
+                              description: Port to connect to.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
@@ -746,7 +823,9 @@ spec:
                           - port
                           type: object
                         timeout:
-                          description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                          description: |-
+                            Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                            shorter.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
@@ -754,53 +833,55 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: one of http, tcp, exec, sql, prometheus, condition
+                      - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                         rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                     maxItems: 16
                     type: array
                   stableFor:
-                    description: "How long everything must have been good; absent: `30s`."
+                    description: Time for which all checks must pass to count as recovered. Defaults to `30s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                 type: object
               safety:
                 default: {}
-                description: What must hold during it, else it is aborted.
+                description: Conditions that must hold while the fault is in effect. A breach aborts the run.
                 properties:
                   circuitBreakers:
-                    description: Figures that must stay within their bounds.
+                    description: Metrics that must stay within their bounds.
                     items:
-                      description: A figure that must stay within its bounds while an experiment runs.
+                      description: "A circuit breaker: a metric that must stay within its bounds while an experiment runs."
                       properties:
                         name:
-                          description: Its name, of its own within the experiment.
+                          description: Name of the circuit breaker, unique within the experiment.
                           maxLength: 63
                           minLength: 1
                           type: string
                         prometheus:
-                          description: The figure.
+                          description: The PromQL query and its bounds.
                           properties:
                             for:
-                              description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                              description: |-
+                                Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                consecutive results. Missing results always count after three in a row.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             over:
-                              description: A value above is a breach; a number.
+                              description: "Upper bound: a value above this number is a breach."
                               format: double
                               type: number
                             query:
-                              description: The query. Every value of its answer counts.
+                              description: The PromQL query. Every value in the result is checked.
                               maxLength: 4096
                               minLength: 1
                               type: string
                             under:
-                              description: A value below is a breach; a number.
+                              description: "Lower bound: a value below this number is a breach."
                               format: double
                               type: number
                             url:
-                              description: The Prometheus, `http` or `https`.
+                              description: URL of the Prometheus server, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -815,47 +896,49 @@ spec:
                     maxItems: 16
                     type: array
                   maxNoPrimary:
-                    description: "How long no member may be writable; absent: `60s`."
+                    description: Maximum time without a writable member. Defaults to `60s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   minHealthy:
-                    description: "How many members must be healthy beside those that it hits; absent: what the quorum of the database needs, for a workload 1."
+                    description: |-
+                      Minimum number of healthy members, not counting those that are hit. Defaults to the quorum
+                      of a database, and to 1 for a workload.
                     minimum: 0.0
                     pattern: ^([0-9]|[1-9][0-9]|100)%$
                     x-kubernetes-int-or-string: true
                   probes:
-                    description: Probes that must succeed.
+                    description: Probes that must succeed while the fault is in effect.
                     items:
-                      description: >-
-                        Something that is asked again and again, and either succeeds or not. One of
-                        `http`, `tcp`, `exec`, `sql`, `prometheus` and `condition`.
+                      description: |-
+                        A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
+                        `prometheus` and `condition` must be set.
                       properties:
                         condition:
-                          description: A condition in the status of an object.
+                          description: Checks a status condition of an object.
                           properties:
                             apiVersion:
-                              description: API version with the group.
+                              description: API version of the object, including the group.
                               maxLength: 253
                               minLength: 1
                               type: string
                             kind:
-                              description: Kind.
+                              description: Kind of the object.
                               maxLength: 63
                               minLength: 1
                               type: string
                             name:
-                              description: Name.
+                              description: Name of the object.
                               maxLength: 253
                               minLength: 1
                               type: string
                             namespace:
-                              description: Namespace.
+                              description: Namespace of the object. Defaults to the experiment's namespace.
                               maxLength: 63
                               minLength: 1
                               type: string
                             status:
-                              description: "Its status; absent: `True`."
+                              description: Expected status of the condition. Defaults to `True`.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -871,23 +954,27 @@ spec:
                           - type
                           type: object
                         exec:
-                          description: A command in a pod.
+                          description: Runs a command in a pod.
                           properties:
                             command:
-                              description: The command and its arguments, without a shell.
+                              description: The command and its arguments. It is not run in a shell.
                               items:
                                 type: string
                               maxItems: 64
                               minItems: 1
                               type: array
                             container:
-                              description: "In which container; absent: the one that `kubectl exec` takes."
+                              description: >-
+                                Container in which the command runs. Defaults to the one that `kubectl exec`
+                                would use.
                               maxLength: 63
                               minLength: 1
                               type: string
                             member:
                               default: Replicas
-                              description: In which member of the database or workload, the first by name that is ready.
+                              description: |-
+                                Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
+                                ready member by name with that role is used.
                               enum:
                               - Replicas
                               - Primary
@@ -897,25 +984,32 @@ spec:
                           - command
                           type: object
                         http:
-                          description: A GET.
+                          description: Sends an HTTP GET request.
                           properties:
                             authoritySecret:
-                              description: "A ConfigMap or Secret with `ca.crt`, whose authority signed the certificate; absent: the public authorities."
+                              description: Deprecated alias of `caSecret`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
+                                Defaults to the public CAs.
                               maxLength: 253
                               minLength: 1
                               type: string
                             contains:
-                              description: "What the body must contain; absent: anything."
+                              description: Text that the response body must contain. By default the body is not checked.
                               maxLength: 1024
                               minLength: 1
                               type: string
                             status:
-                              description: "The status that is success; absent: any from 200 to 299."
+                              description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
                               minimum: 100.0
                               type: integer
                             url:
-                              description: Where, `http` or `https`.
+                              description: URL to request, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -923,48 +1017,54 @@ spec:
                           - url
                           type: object
                         interval:
-                          description: "How often; absent: `5s`, at least `100ms`."
+                          description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         maxFailedPercent:
-                          description: "What share of failures is a breach while an experiment runs, in percent; absent: 25, for `prometheus` any."
+                          description: |-
+                            Percentage of failed attempts above which the probe is breached while an experiment runs.
+                            Defaults to 25, and to no limit for `prometheus`, which has its own bounds.
                           maximum: 100.0
                           minimum: 0.0
                           type: integer
                         name:
-                          description: Its name, of its own within the experiment.
+                          description: Name of the probe, unique within the experiment.
                           maxLength: 63
                           minLength: 1
                           type: string
                         over:
-                          description: "Over how long that share is taken, from `interval` to `1h`; absent: `60s`."
+                          description: |-
+                            Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
+                            to `60s`.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         prometheus:
-                          description: A figure within its bounds.
+                          description: Checks that the result of a PromQL query is within bounds.
                           properties:
                             for:
-                              description: "For how long before it counts; absent: three answers in a row. That there is no answer counts after three."
+                              description: |-
+                                Time for which the value must be out of bounds to count as a breach. Defaults to three
+                                consecutive results. Missing results always count after three in a row.
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
                             over:
-                              description: A value above is a breach; a number.
+                              description: "Upper bound: a value above this number is a breach."
                               format: double
                               type: number
                             query:
-                              description: The query. Every value of its answer counts.
+                              description: The PromQL query. Every value in the result is checked.
                               maxLength: 4096
                               minLength: 1
                               type: string
                             under:
-                              description: A value below is a breach; a number.
+                              description: "Lower bound: a value below this number is a breach."
                               format: double
                               type: number
                             url:
-                              description: The Prometheus, `http` or `https`.
+                              description: URL of the Prometheus server, with scheme `http` or `https`.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -973,46 +1073,51 @@ spec:
                           - url
                           type: object
                         sql:
-                          description: A statement, or a write that is read again.
+                          description: Runs a SQL query, or writes a row and reads it back.
                           properties:
                             credentialsSecret:
-                              description: >-
-                                A Secret beside the experiment with `username` and `password`, and `ca.crt`
-                                where the server has an authority of its own.
+                              description: |-
+                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
+                                `ca.crt` if the server uses a private CA.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Database.
+                              description: Name of the database.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: Which protocol it speaks.
+                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host.
+                              description: Host of the database server.
                               maxLength: 253
                               minLength: 1
                               type: string
                             mode:
                               default: Read
-                              description: "What it does; absent: `Read`."
+                              description: |-
+                                `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
+                                `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
+                                `Read`.
                               enum:
                               - Read
                               - WriteThenRead
                               type: string
                             port:
-                              description: "Port; absent: the engine's own."
+                              description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
                             tls:
                               default: Verify
-                              description: "Whether the connection is encrypted; absent: `Verify`."
+                              description: |-
+                                `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
+                                verifying, and `Disable` turns TLS off. Defaults to `Verify`.
                               enum:
                               - Verify
                               - Encrypt
@@ -1025,15 +1130,15 @@ spec:
                           - host
                           type: object
                         tcp:
-                          description: A connection.
+                          description: Opens a TCP connection.
                           properties:
                             host:
-                              description: Host.
+                              description: Host to connect to.
                               maxLength: 253
                               minLength: 1
                               type: string
                             port:
-                              description: Port.
+                              description: Port to connect to.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
@@ -1042,7 +1147,9 @@ spec:
                           - port
                           type: object
                         timeout:
-                          description: "How long one answer may take, no longer than `interval`; absent: `2s`, or `interval` where that is less."
+                          description: |-
+                            Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
+                            shorter.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
@@ -1050,15 +1157,15 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: one of http, tcp, exec, sql, prometheus, condition
+                      - message: exactly one of http, tcp, exec, sql, prometheus and condition must be set
                         rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.sql), has(self.prometheus), has(self.condition)].filter(it, it).size() == 1"
                     maxItems: 16
                     type: array
                 type: object
               schedules:
-                description: "When it runs; absent: only when somebody asks for it."
+                description: Schedules that start runs. Without any, the experiment runs only on request.
                 items:
-                  description: When an experiment runs.
+                  description: A schedule on which an experiment runs.
                   properties:
                     schedule:
                       description: >-
@@ -1068,7 +1175,7 @@ spec:
                       minLength: 1
                       type: string
                     timeZone:
-                      description: "IANA zone; absent: `UTC`."
+                      description: IANA time zone. Defaults to `UTC`.
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -1078,55 +1185,57 @@ spec:
                 maxItems: 16
                 type: array
               startingDeadline:
-                description: "How late a run may begin; absent: `5m`, at least `10s`."
+                description: Maximum delay before a run starts, at least `10s`. Defaults to `5m`.
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                 type: string
               stopAfterFailures:
                 description: |-
-                  After how many failures in a row ticks start nothing any more, until its spec is changed; absent: 1, 0: never. A run
-                  that injects nothing is none.
+                  Number of consecutive failed runs after which ticks start no more runs until the spec is
+                  changed. Runs that inject nothing do not count. Defaults to 1; 0 means no limit.
                 minimum: 0.0
                 type: integer
               suspend:
                 default: false
-                description: "`true`: no tick starts a run."
+                description: If true, ticks do not start runs.
                 type: boolean
               targets:
                 default: Replicas
-                description: "Whom it may hit; absent: `Replicas`."
+                description: "Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`."
                 enum:
                 - Replicas
                 - Primary
                 - Any
                 type: string
               template:
-                description: >-
-                  The chaos object of another tool, with `apiVersion`, `kind` and `spec`. Its
-                  selection is replaced by the pods that a run is pinned to.
+                description: |-
+                  Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
+                  selector with the pods that the run is pinned to.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               workload:
-                description: The workload that it is aimed at, where that is no database.
+                description: The workload to target, if the target is not a database.
                 properties:
                   kind:
-                    description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                    description: |-
+                      Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                      `Cluster.postgresql.cnpg.io`.
                     maxLength: 253
                     minLength: 1
                     type: string
                   name:
-                    description: Name.
+                    description: Name of the resource.
                     maxLength: 253
                     minLength: 1
                     type: string
                   namespace:
-                    description: "Namespace; absent: that of the experiment."
+                    description: Namespace of the resource. Defaults to the experiment's namespace.
                     maxLength: 63
                     minLength: 1
                     type: string
                   unit:
                     description: >-
-                      The part of it, such as a replica set, where one resource stands for several
+                      Part of the resource, such as a replica set, if one resource represents several
                       databases.
                     maxLength: 253
                     minLength: 1
@@ -1139,43 +1248,45 @@ spec:
             - hypothesis
             type: object
             x-kubernetes-validations:
-            - message: one of database and workload
+            - message: exactly one of database and workload must be set
               rule: has(self.database) != has(self.workload)
-            - message: one of template and native
+            - message: exactly one of template and native must be set
               rule: has(self.template) != has(self.native)
           status:
-            description: What became of an experiment so far.
+            description: Observed state of a sanctioned experiment.
             properties:
               active:
-                description: Runs that are open.
+                description: Names of the runs that are not yet closed.
                 items:
                   type: string
                 type: array
               conditions:
-                description: "`Ready`: it is valid, and its ticks start runs."
+                description: >-
+                  Conditions of the experiment. `Ready` means that it is valid and that its ticks
+                  start runs.
                 items:
-                  description: Something that holds or does not.
+                  description: One aspect of the current state of a resource.
                   properties:
                     lastTransitionTime:
-                      description: Since when it is as it is.
+                      description: Time at which the status last changed.
                       format: date-time
                       maxLength: 40
                       type: string
                     message:
-                      description: Why, for people.
+                      description: Human-readable explanation of the status.
                       type: string
                     observedGeneration:
-                      description: The generation of the object that it is about.
+                      description: Generation of the object that the condition was computed from.
                       format: int64
                       type: integer
                     reason:
-                      description: Why, one word for machines.
+                      description: Machine-readable reason for the status.
                       type: string
                     status:
-                      description: "`True` or `False`."
+                      description: "Status of the condition: `True` or `False`."
                       type: string
                     type:
-                      description: What it is about, such as `Ready`.
+                      description: Type of the condition, such as `Ready`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -1187,20 +1298,20 @@ spec:
                 type: array
               consecutiveFailures:
                 default: 0
-                description: How many runs failed in a row.
+                description: Number of consecutive failed runs.
                 minimum: 0.0
                 type: integer
               countedGeneration:
-                description: The generation of the spec at which failures began to be counted.
+                description: Generation of the spec for which `consecutiveFailures` is counted.
                 format: int64
                 type: integer
               lastHandledTick:
-                description: The newest tick that was dealt with, whether it started a run or not.
+                description: The latest tick that was processed, whether or not it started a run.
                 format: date-time
                 maxLength: 40
                 type: string
               lastOutcome:
-                description: How a run ended.
+                description: Outcome of a run.
                 enum:
                 - Passed
                 - Failed
@@ -1210,16 +1321,16 @@ spec:
                 - Error
                 type: string
               lastSkip:
-                description: Why the newest tick started no run.
+                description: The most recent tick that started no run, and the reason.
                 properties:
                   message:
-                    description: Why, for people.
+                    description: Human-readable message.
                     type: string
                   reason:
-                    description: Why, for machines.
+                    description: Machine-readable reason.
                     type: string
                   tick:
-                    description: The tick.
+                    description: Time of the tick.
                     format: date-time
                     maxLength: 40
                     type: string
@@ -1230,22 +1341,24 @@ spec:
                 type: object
               missedTicks:
                 default: 0
-                description: How many ticks passed while nobody was there.
+                description: Number of ticks that were missed while the controller was not running.
                 minimum: 0.0
                 type: integer
               nextTicks:
-                description: The ticks to come.
+                description: Upcoming ticks.
                 items:
                   format: date-time
                   maxLength: 40
                   type: string
                 type: array
               observedGeneration:
-                description: The generation of the spec that this is about.
+                description: Generation of the spec that this status reflects.
                 format: int64
                 type: integer
               target:
-                description: Whom it is aimed at, such as `PerconaXtraDBCluster percona/cluster1`.
+                description: >-
+                  The targeted database or workload, such as `PerconaXtraDBCluster
+                  percona/cluster1`.
                 type: string
             type: object
         required:

@@ -1,4 +1,4 @@
-# Generated from the file of rules beside it.
+# Generated from the rule file in this directory; do not edit.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -8,18 +8,18 @@ metadata:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
 spec:
-  # Off unless you load it: names of metrics that dashboards of other chaos frameworks ask for, recorded from ours.
-  # Sums of counters go back when a replica is replaced; for rates ask for the metrics of docs/metrics.md.
+  # Optional recording rules: firebreak's metrics under the names that dashboards of other chaos frameworks query.
+  # Sums of counters drop when a replica is replaced, so compute rates from the metrics in docs/metrics.md.
   groups:
     - name: firebreak-former-names
       rules:
-        # Open runs, by where they are.
+        # Open runs, by phase.
         - record: chaos_experiment_status
           expr: |
             sum by (experiment_type, status) (label_replace(label_replace(
               max by (fault, run, phase) (firebreak_run_phase),
               "experiment_type", "$1", "fault", "(.*)"), "status", "$1", "phase", "(.*)"))
-        # How long runs took on average within a day.
+        # Mean run duration over the last day.
         - record: chaos_experiment_duration_seconds
           expr: |
             sum by (experiment_type) (label_replace(
@@ -62,7 +62,7 @@ spec:
           expr: |
             min by (scenario, check_type) (label_replace(label_replace(
               firebreak_probe_success, "scenario", "$1", "experiment", "(.*)"), "check_type", "$1", "probe", "(.*)"))
-        # With the bounds of buckets, so that histogram_quantile(0.99, cnpg_chaos_recovery_time_seconds) works as it stands.
+        # Keeps the `le` label, so that histogram_quantile(0.99, cnpg_chaos_recovery_time_seconds) works unchanged.
         - record: cnpg_chaos_recovery_time_seconds
           expr: |
             sum by (le) (firebreak_recovery_seconds_bucket{database=~"Cluster .+"})

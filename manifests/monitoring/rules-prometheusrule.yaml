@@ -1,4 +1,4 @@
-# Generated from the file of rules beside it.
+# Generated from the rule file in this directory; do not edit.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -8,8 +8,8 @@ metadata:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
 spec:
-  # Alerts for Prometheus as a file of rules; rules-prometheusrule.yaml is the same for its operator.
-  # Each alert has a page in docs/runbook. Severities: critical wants somebody now, warning the same day.
+  # Prometheus alerting rules. rules-prometheusrule.yaml has the same rules for the Prometheus Operator.
+  # Each alert has a page in docs/runbook. Severities: critical needs action now, warning the same day.
   groups:
     - name: firebreak-runs
       rules:
@@ -24,8 +24,8 @@ spec:
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.experiment }} failed: {{ $labels.reason }}"
             description: >-
-              The last run of {{ $labels.experiment }} on {{ $labels.database }} ended with {{ $labels.reason }}. Where it
-              injected a fault, ticks start nothing until its spec is changed, unless it says otherwise.
+              The last run of {{ $labels.experiment }} on {{ $labels.database }} ended with {{ $labels.reason }}. If it
+              injected a fault, scheduled runs stop by default until the experiment's spec changes.
             runbook_url: docs/runbook/FirebreakRunFailed.md
         - alert: FirebreakRunOverrun
           expr: |
@@ -35,13 +35,13 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.fault }} on {{ $labels.database }} goes on past its end"
+            summary: "{{ $labels.fault }} on {{ $labels.database }} is active past its end time"
             description: >-
-              The fault of {{ $labels.namespace }}/{{ $labels.run }} should have ended {{ $value | humanizeDuration }} ago,
-              and nobody has ended it.
+              The fault of run {{ $labels.namespace }}/{{ $labels.run }} should have ended {{ $value | humanizeDuration }} ago
+              and is still active.
             runbook_url: docs/runbook/FirebreakRunOverrun.md
         - alert: FirebreakRunInconclusive
-          # Three in a week; increase may tell a little more than there was, never less.
+          # Three in a week. increase() extrapolates, so it may slightly overcount, but never undercounts.
           expr: |
             sum by (namespace, experiment, database) (
               increase(firebreak_runs_total{outcome="Inconclusive"}[7d])
@@ -49,15 +49,15 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.experiment }} tells nothing"
+            summary: "{{ $labels.namespace }}/{{ $labels.experiment }} is repeatedly inconclusive"
             description: >-
-              {{ $value | humanize }} runs of {{ $labels.experiment }} were inconclusive within a week: what happened could
-              not be seen well enough.
+              {{ $value | humanize }} runs of {{ $labels.experiment }} were inconclusive within a week: the fault or the
+              recovery could not be observed.
             runbook_url: docs/runbook/FirebreakRunInconclusive.md
     - name: firebreak-safety
       rules:
         - alert: FirebreakRunAborted
-          # What people have ended themselves is no news.
+          # Deliberate aborts do not alert.
           expr: |
             max by (namespace, experiment, database, fault, reason) (
               firebreak_last_run_timestamp_seconds{outcome="Aborted",
@@ -68,7 +68,7 @@ spec:
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.experiment }} was aborted: {{ $labels.reason }}"
             description: >-
-              {{ $labels.fault }} on {{ $labels.database }} was ended before its time, because of {{ $labels.reason }}.
+              {{ $labels.fault }} on {{ $labels.database }} was ended early because of {{ $labels.reason }}.
             runbook_url: docs/runbook/FirebreakRunAborted.md
         - alert: FirebreakSafetyBreach
           expr: |
@@ -81,9 +81,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.database }} has too few healthy members while it is tried"
+            summary: "{{ $labels.database }} has too few healthy members during an experiment"
             description: >-
-              {{ $value }} members of {{ $labels.database }} are healthy while {{ $labels.experiment }} runs, and more must be.
+              Healthy members of {{ $labels.database }} dropped to {{ $value }}, below the required minimum, during experiment
+              {{ $labels.experiment }}.
             runbook_url: docs/runbook/FirebreakSafetyBreach.md
         - alert: FirebreakSplitBrain
           expr: |
@@ -95,10 +96,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "More than one member of {{ $labels.database }} took writes"
+            summary: "More than one member of {{ $labels.database }} accepted writes"
             description: >-
-              While {{ $labels.experiment }} ran, more than one member of {{ $labels.database }} took writes. What was written
-              to one of them may be lost.
+              During experiment {{ $labels.experiment }}, more than one member of {{ $labels.database }} accepted writes.
+              Writes to one of them may be lost.
             runbook_url: docs/runbook/FirebreakSplitBrain.md
         - alert: FirebreakDataInconsistency
           expr: |
@@ -112,9 +113,9 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "Data of {{ $labels.database }} is wrong after {{ $labels.experiment }}"
+            summary: "{{ $labels.database }} has inconsistent data after experiment {{ $labels.experiment }}"
             description: >-
-              Rows that {{ $labels.database }} had acknowledged are lost, doubled or different between members.
+              Rows that {{ $labels.database }} had acknowledged are lost, duplicated or different between members.
             runbook_url: docs/runbook/FirebreakDataInconsistency.md
         - alert: FirebreakWatchBlind
           expr: |
@@ -125,24 +126,24 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "Nobody watches {{ $labels.fault }} on {{ $labels.database }}"
+            summary: "{{ $labels.fault }} on {{ $labels.database }} is unmonitored"
             description: >-
-              The fault of {{ $labels.namespace }}/{{ $labels.run }} is in effect, and for {{ $value | humanizeDuration }}
-              nobody has seen what it does.
+              The fault of run {{ $labels.namespace }}/{{ $labels.run }} is active, and firebreak has not observed the
+              database for {{ $value | humanizeDuration }}.
             runbook_url: docs/runbook/FirebreakWatchBlind.md
     - name: firebreak-rollback
       rules:
         - alert: FirebreakRevertFailed
-          # A fault counts as stuck when it was not over two minutes after it was told to end.
+          # A fault is stuck if it is still active two minutes after firebreak tried to end it.
           expr: |
             max by (namespace, experiment, database) (firebreak_cleanup_stuck) > 0
           labels:
             severity: critical
           annotations:
-            summary: "What {{ $labels.experiment }} did to {{ $labels.database }} does not end"
+            summary: "Failed to revert the fault of {{ $labels.experiment }} on {{ $labels.database }}"
             description: >-
-              A fault of {{ $labels.namespace }}/{{ $labels.experiment }} was told to end and is still there. It is tried again
-              until it is gone; nothing else starts on {{ $labels.database }} meanwhile.
+              A fault of {{ $labels.namespace }}/{{ $labels.experiment }} is still active after firebreak tried to end it.
+              firebreak keeps retrying, and starts no other experiment on {{ $labels.database }} until it succeeds.
             runbook_url: docs/runbook/FirebreakRevertFailed.md
         - alert: FirebreakOrphans
           expr: |
@@ -151,10 +152,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $value }} {{ $labels.kind }} of chaos were left behind"
+            summary: "Leftover chaos objects of kind {{ $labels.kind }}: {{ $value }}"
             description: >-
-              Objects of kind {{ $labels.kind }} belong to runs that are over and cannot be removed, or say that they are chaos
-              and are older than an hour.
+              {{ $labels.kind }} objects belong to finished runs and cannot be deleted, or are labelled as chaos and are more
+              than an hour old.
             runbook_url: docs/runbook/FirebreakOrphans.md
         - alert: FirebreakPostRunUnhealthy
           expr: |
@@ -168,7 +169,7 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.database }} is not whole after an experiment"
+            summary: "{{ $labels.database }} is unhealthy after an experiment"
             description: >-
               An experiment on {{ $labels.database }} ended within the last hour, and only {{ $value }} of its members are
               healthy.
@@ -186,10 +187,11 @@ spec:
           annotations:
             summary: "{{ $labels.database }} took {{ $value | humanizeDuration }} to recover"
             description: >-
-              After {{ $labels.fault }} by {{ $labels.experiment }}, {{ $labels.database }} recovered later than it may.
+              {{ $labels.database }} missed its recovery deadline after {{ $labels.fault }} in experiment
+              {{ $labels.experiment }}.
             runbook_url: docs/runbook/FirebreakRecoverySlow.md
         - alert: FirebreakRecoveryObjective
-          # Of at least twenty recoveries, 99 in a hundred within five minutes. Prometheus looks back as far as it keeps data.
+          # 99% of at least 20 recoveries within five minutes. Prometheus' retention may shorten the 90-day range.
           expr: |
             label_replace(
               sum by (database) (increase(firebreak_recovery_seconds_bucket{le=~"300(\\.0)?"}[90d]))
@@ -202,7 +204,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.database }} misses its objective of recovery"
+            summary: "{{ $labels.database }} is missing its recovery time objective"
             description: >-
               Only {{ $value | humanizePercentage }} of the recoveries of {{ $labels.database }} took five minutes or less.
             runbook_url: docs/runbook/FirebreakRecoveryObjective.md
@@ -214,10 +216,11 @@ spec:
           annotations:
             summary: "{{ $labels.database }} lost data"
             description: >-
-              {{ $value | humanize1024 }}B that {{ $labels.database }} had acknowledged were lost while {{ $labels.experiment }} ran.
+              {{ $labels.database }} lost {{ $value | humanize1024 }}B of acknowledged data during experiment
+              {{ $labels.experiment }}.
             runbook_url: docs/runbook/FirebreakRpoBreach.md
         - alert: FirebreakRpoBreach
-          # The same page, before anything is lost: a day and two hours, for backups that are made once a day.
+          # Early warning, with the same runbook page. 26 hours allows for daily backups.
           expr: |
             time() - max by (namespace, experiment, database) (
               firebreak_last_backup_timestamp_seconds
@@ -229,9 +232,9 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.database }} is tried without a new backup"
+            summary: "{{ $labels.database }} has no recent backup during an experiment"
             description: >-
-              {{ $labels.experiment }} runs on {{ $labels.database }}, whose newest backup is
+              Experiment {{ $labels.experiment }} is running on {{ $labels.database }}, whose latest backup is
               {{ $value | humanizeDuration }} old.
             runbook_url: docs/runbook/FirebreakRpoBreach.md
     - name: firebreak-schedules
@@ -248,9 +251,9 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.experiment }} missed a tick"
+            summary: "{{ $labels.namespace }}/{{ $labels.experiment }} missed a scheduled run"
             description: >-
-              A tick of {{ $labels.experiment }} passed while nobody dealt with it, or was dealt with too late.
+              firebreak did not handle a tick of {{ $labels.experiment }}, or handled it too late.
             runbook_url: docs/runbook/FirebreakScheduleMissed.md
         - alert: FirebreakScheduleStale
           expr: |
@@ -265,7 +268,7 @@ spec:
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.experiment }} has not passed for {{ $value | humanizeDuration }}"
             description: >-
-              More than two ticks of {{ $labels.experiment }} went by without a run that passed.
+              Experiment {{ $labels.experiment }} has had no passing run for more than two ticks of its schedule.
             runbook_url: docs/runbook/FirebreakScheduleStale.md
         - alert: FirebreakEmergencyStopEngaged
           expr: |
@@ -273,9 +276,9 @@ spec:
           labels:
             severity: info
           annotations:
-            summary: "An EmergencyStop has been there for {{ $value | humanizeDuration }}"
+            summary: "An EmergencyStop has been active for {{ $value | humanizeDuration }}"
             description: >-
-              While there is an EmergencyStop no experiment starts in its scope. It may have been forgotten.
+              No experiment starts in the scope of an EmergencyStop. It may have been forgotten.
             runbook_url: docs/runbook/FirebreakEmergencyStopEngaged.md
     - name: firebreak-platform
       rules:
@@ -293,9 +296,9 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "firebreak does not answer, or nobody leads"
+            summary: "firebreak is unreachable or has no leader"
             description: >-
-              For five minutes no replica told anything, none was the leader, or the API server got no answer of the webhook.
+              For five minutes, no replica was scraped, there was no leader, or the API server failed to call the webhook.
             runbook_url: docs/runbook/FirebreakGuardDown.md
         - alert: FirebreakCertificateExpiring
           expr: |
@@ -304,9 +307,9 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "The certificate of the webhook ends in {{ $value | humanizeDuration }}"
+            summary: "The webhook's serving certificate expires in {{ $value | humanizeDuration }}"
             description: >-
-              Once it has ended the API server gets no answer, and chaos objects are refused.
+              After it expires, the API server cannot call the webhook and rejects chaos objects.
             runbook_url: docs/runbook/FirebreakCertificateExpiring.md
         - alert: FirebreakClockSkew
           expr: |
@@ -317,21 +320,21 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "The clock of {{ $labels.instance }} is {{ $value | humanizeDuration }} off"
+            summary: "The clock of {{ $labels.instance }} is off by {{ $value | humanizeDuration }}"
             description: >-
-              Ticks, deadlines and windows are told by the clock of the replica that leads.
+              Ticks, deadlines and policy windows use the leader's clock.
             runbook_url: docs/runbook/FirebreakClockSkew.md
         - alert: FirebreakOutOfSight
-          # The bound that `staleness` has unless it is set.
+          # The threshold is the default of the `staleness` setting.
           expr: |
             max by (instance) (firebreak_watch_staleness_seconds) > 120
           for: 5m
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.instance }} has not seen the cluster for {{ $value | humanizeDuration }}"
+            summary: "The watch cache of {{ $labels.instance }} is {{ $value | humanizeDuration }} out of date"
             description: >-
-              This replica denies all chaos that it is asked about, because it cannot tell what would be hit.
+              This replica denies all chaos, because it cannot determine what would be affected.
             runbook_url: docs/runbook/FirebreakOutOfSight.md
         - alert: FirebreakControllerNotRecognized
           expr: |
@@ -341,12 +344,13 @@ spec:
           annotations:
             summary: "{{ $labels.account }} is not recognized as a controller ({{ $labels.cause }})"
             description: >-
-              If it is the controller of a chaos tool, add it to the setting accounts.tools. Until then only its updates that save records are admitted.
+              If it is a chaos tool's controller, add it to the accounts.tools setting. Until then, only updates that save
+              records are admitted from it.
             runbook_url: docs/runbook/FirebreakControllerNotRecognized.md
     - name: firebreak-inhibition
       rules:
         - alert: FirebreakFaultActive
-          # Nobody is told of it: inhibition.yaml keeps alerts of the database back by it.
+          # Sends no notification. inhibition.yaml uses it to inhibit the database's alerts.
           expr: |
             label_replace(
               max by (database) (
@@ -357,7 +361,7 @@ spec:
           labels:
             severity: none
           annotations:
-            summary: "An experiment is at work on {{ $labels.database }}"
+            summary: "An experiment is running on {{ $labels.database }}"
             description: >-
-              Alerts of {{ $labels.database }} are expected while this is there.
+              Other alerts for {{ $labels.database }} are expected while this one fires.
             runbook_url: docs/runbook/FirebreakFaultActive.md

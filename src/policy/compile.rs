@@ -428,8 +428,8 @@ mod tests {
             ),
             (
                 json!({"protects": {"namespaces": {"matchLabels": {"environment": "staging, test"}}}}),
-                "spec.protects.namespaces: \"staging, test\" is no label value, \
-                 expected keys and values that labels can have",
+                "spec.protects.namespaces: \"staging, test\" is not a valid label value, \
+                 expected valid label keys and values",
             ),
             (
                 json!({"protects": {"databases": ["*", "PerconaXtraDbCluster"]}}),

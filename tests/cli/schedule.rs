@@ -151,7 +151,7 @@ fn windows_of_all_policies_apply_without_a_cluster() {
     for expected in [
         "StatefulSet db/ledger does not exist, so the windows of every policy are applied\n",
         "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z (policy theirs)\n",
-        "13:55:00 UTC  may be skipped: the experiment may still be running at 2026-11-30T14:00:00Z, blackout month-end (policy ours)\n",
+        "13:55:00 UTC  may be skipped: the experiment may still be running at 2026-11-30T14:00:00Z, when blackout month-end starts (policy ours)\n",
     ] {
         assert!(ended.out.contains(expected), "{}", ended.describe());
     }

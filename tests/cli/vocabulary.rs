@@ -8,10 +8,11 @@ use regex::Regex;
 use crate::support::source::{ProjectFile, root, rust_sources, source};
 
 /// Directories whose code compares objects with string literals.
-const LITERAL_DIRS: [&str; 5] = [
+const LITERAL_DIRS: [&str; 6] = [
     "src/calendar",
     "src/fault",
     "src/inventory",
+    "src/ledger",
     "src/policy/spec",
     "src/run",
 ];
@@ -57,8 +58,10 @@ fn literals(code: &str) -> Vec<String> {
 }
 
 fn variants(code: &str) -> Vec<String> {
+    let public_enum = Regex::new(r"(?ms)^pub enum .*?^\}").unwrap();
     let variant = Regex::new(r"(?m)^ +([A-Z][A-Za-z]+)(?:,|\(|\s\{)").unwrap();
-    let found = variant.captures_iter(code);
+    let bodies = public_enum.find_iter(code).map(|it| it.as_str());
+    let found = bodies.flat_map(|body| variant.captures_iter(body));
     found.map(|it| it[1].to_owned()).collect()
 }
 
@@ -97,12 +100,15 @@ fn vocabulary() -> BTreeSet<String> {
 #[test]
 fn preserved_vocabulary_matches_the_source() {
     let path = "src/pseudonymize/vocabulary.txt";
-    let words: Vec<String> = vocabulary().into_iter().collect();
+    // Words are never removed, because that would change pseudonyms that users have stored.
+    let mut words = vocabulary();
+    assert!(words.len() > 800, "{}", words.len());
+    words.extend(source(path).text.lines().map(str::to_owned));
+    let words: Vec<String> = words.into_iter().collect();
     let text = words.join("\n") + "\n";
     if std::env::var_os("UPDATE").is_some() {
         std::fs::write(root().join(path), &text).unwrap();
     }
-    assert!(words.len() > 800, "{}", words.len());
     assert!(
         source(path).text == text,
         "{path} is out of date; run with UPDATE=1 to regenerate it"

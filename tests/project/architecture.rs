@@ -36,7 +36,6 @@ const CRD_TYPES: &[&str] = &[
 const KUBE_USERS: &[&str] = &[
     "src/policy/spec/",
     "src/backup/spec.rs",
-    "src/ledger/spec.rs",
     "src/run/spec/",
     "src/cli/",
     "src/k8s/",

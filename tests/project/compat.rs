@@ -240,6 +240,13 @@ fn stored_runs_and_ledgers_round_trip() {
 }
 
 #[test]
+fn stored_recording_replays_as_changed_under_another_policy() {
+    let recordings = format!("{DATA}/stored/recordings");
+    let replayed = run(&["replay", &recordings, "--policy=policies/strict.yaml"]);
+    assert_eq!(replayed.code, Some(1), "{}", replayed.describe());
+}
+
+#[test]
 fn stored_snapshot_and_recordings_give_the_same_verdicts() {
     let replayed = run(&["replay", &format!("{DATA}/stored/recordings")]);
     assert_eq!(replayed.code, Some(0), "{}", replayed.describe());

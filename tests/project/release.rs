@@ -21,6 +21,7 @@ const BINARY: &str = env!("CARGO_BIN_EXE_firebreak");
 /// it.
 const VERSION_LOCATIONS: &[(&str, &str)] = &[
     ("Dockerfile", "firebreak:"),
+    ("README.md", "firebreak:"),
     ("docs/install.md", "firebreak:"),
     ("docs/pipelines.md", "(?:sre/firebreak@|rev: )v"),
     ("docs/quick-start.md", "firebreak:"),

@@ -1,5 +1,5 @@
-# A certificate for the webhook from cert-manager. Its own authority signs it, so that the one who
-# holds the key of that authority can sign for this Service and for nothing that others trust.
+# The webhook's serving certificate, from cert-manager. A dedicated CA signs it, so the CA's key is
+# trusted only for this Service.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

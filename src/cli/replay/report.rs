@@ -93,8 +93,11 @@ impl ReplayResult {
         } else {
             let replayed = recording.response(&scene.verdict(policies));
             let replayed = replayed.map_err(|error| error.to_string())?;
-            let same = replayed == *recorded;
-            (replayed, if same { "Same" } else { "Different" })
+            if recording.has_response(&replayed) {
+                (recorded.clone(), "Same")
+            } else {
+                (replayed, "Different")
+            }
         };
         Ok(Self {
             file,

@@ -395,6 +395,9 @@ mod tests {
         let mut transition = Transition::new(&run, &observed, now);
         assert!(!may_inject(&mut transition));
         assert_eq!(transition.next.phase, RunPhase::Reverting);
-        assert_eq!(transition.next.message.as_deref(), Some("pg-1 no longer exists"));
+        assert_eq!(
+            transition.next.message.as_deref(),
+            Some("pg-1 no longer exists")
+        );
     }
 }

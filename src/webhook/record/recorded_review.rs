@@ -20,6 +20,10 @@ use crate::webhook::review;
 /// Version of the file format.
 const VERSION: &str = "1";
 
+/// Revision of the wording of responses. Increment it when messages are reworded, so that older
+/// recordings still replay as unchanged.
+const WORDING: u32 = 1;
+
 /// The values of `recognition`.
 pub(super) const RECOGNITIONS: [(&str, Recognition); 4] = [
     ("Tool", Recognition::Tool),
@@ -36,6 +40,9 @@ pub struct RecordedReview {
     pub version: String,
     /// Version of firebreak that handled the request.
     pub firebreak: String,
+    /// Revision of the wording of the response.
+    #[serde(default)]
+    pub(crate) wording: u32,
     /// Time of the verdict.
     pub now: Timestamp,
     /// UID of the review, as in the log.
@@ -104,12 +111,21 @@ pub struct ReplayInputs {
 }
 
 impl RecordedReview {
+    /// Whether `response` equals the recorded one. If that is worded differently from this
+    /// version's responses, messages are not compared.
+    pub(crate) fn has_response(&self, response: &Value) -> bool {
+        let recorded = &self.review["response"];
+        recorded == response
+            || self.wording != WORDING && without_messages(recorded) == without_messages(response)
+    }
+
     /// Creates a recording of a review, without any cluster state.
     #[must_use]
     pub fn new(uid: &str, now: Timestamp, review: Value) -> Self {
         Self {
             version: VERSION.to_owned(),
             firebreak: env!("CARGO_PKG_VERSION").to_owned(),
+            wording: WORDING,
             now,
             uid: uid.to_owned(),
             beyond: None,
@@ -252,5 +268,23 @@ impl ReplayInputs {
         } else {
             judge_with_reservations(&view, request, now, &self.others)
         }
+    }
+}
+
+/// Replaces each human-readable message of a response with null. The decision, the policies,
+/// reasons and fields of the violations, and the number of warnings remain.
+fn without_messages(value: &Value) -> Value {
+    match value {
+        Value::Object(fields) => {
+            let strip = |key: &str, value: &Value| match key {
+                "message" | "worst-case" => Value::Null,
+                "warnings" => value.as_array().map(Vec::len).into(),
+                _ => without_messages(value),
+            };
+            let fields = fields.iter().map(|(key, it)| (key.clone(), strip(key, it)));
+            Value::Object(fields.collect())
+        }
+        Value::Array(items) => items.iter().map(without_messages).collect(),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => value.clone(),
     }
 }

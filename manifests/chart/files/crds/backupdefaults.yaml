@@ -1,4 +1,4 @@
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -34,42 +34,48 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: The backups that a database gets which is applied without any.
+        description: Backup configuration that is added to databases that are applied without any.
         properties:
           spec:
-            description: >-
-              The backups that a database gets which is applied without any. Of several that
-              apply to a database the most specific counts.
+            description: |-
+              Backup configuration that is added to databases that are applied without any. If several
+              BackupDefaults match a database, the most specific one is used.
             properties:
               allowRestart:
                 default: false
-                description: Whether a change may also do so where the operator then restarts the database.
+                description: |-
+                  Allows adding backups on update even if the operator then restarts the database. Defaults to
+                  false.
                 type: boolean
               appliesTo:
-                description: To which databases.
+                description: Selects the databases that these defaults apply to.
                 properties:
                   databases:
-                    description: "Those of these kinds: `PerconaXtraDBCluster`, or with the API group `Cluster.postgresql.cnpg.io`; `*` for every database."
+                    description: |-
+                      Database kinds, such as `PerconaXtraDBCluster` or, with the API group,
+                      `Cluster.postgresql.cnpg.io`. `*` matches every supported kind.
                     items:
                       type: string
                     maxItems: 64
                     minItems: 1
                     type: array
                   namespaces:
-                    description: "Those in namespaces with these labels; absent: in every namespace. A database or namespace with the annotation `firebreak.dev/backup-defaults: ignore` is left alone."
+                    description: |-
+                      Label selector for the namespaces of the databases. Defaults to all namespaces. Databases
+                      and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are skipped.
                     properties:
                       matchExpressions:
-                        description: Conditions on single labels.
+                        description: Label selector requirements.
                         items:
-                          description: A condition on one label.
+                          description: A requirement on one label.
                           properties:
                             key:
-                              description: The label's key.
+                              description: Key of the label.
                               maxLength: 317
                               minLength: 1
                               type: string
                             operator:
-                              description: How it is compared.
+                              description: Relationship between the label and `values`.
                               enum:
                               - In
                               - NotIn
@@ -77,7 +83,7 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: With what; only for `In` and `NotIn`.
+                              description: Values to compare the label with. Only for `In` and `NotIn`.
                               items:
                                 type: string
                               maxItems: 64
@@ -91,7 +97,7 @@ spec:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels and the values they must have.
+                        description: Labels and their required values.
                         type: object
                     type: object
                 required:
@@ -102,29 +108,32 @@ spec:
                   additionalProperties:
                     type: string
                   type: object
-                description: >-
-                  Images that make backups, by kind of database and then by release of its
-                  server, such as `8.4`; by a whole image of a server where its tag tells no release; `*`
-                  for any.
+                description: |-
+                  Backup images, keyed by database kind and then by server release, such as `8.4`. Use the
+                  full server image as the key if its tag contains no release, or `*` to match any server.
                 type: object
               jitterMinutes:
                 default: 0
-                description: >-
-                  By up to how many minutes the minute of a schedule is moved within its hour, by
-                  the name of the database, so that not all begin at once.
+                description: |-
+                  Maximum number of minutes by which a schedule is shifted within its hour, so that backups do
+                  not all start at once. The shift is derived from the namespace and name of the database.
                 maximum: 59.0
                 minimum: 0.0
                 type: integer
               missingSecret:
                 default: Skip
-                description: "What is done where the secret of the storage is absent or lacks a key; absent: `Skip`."
+                description: >-
+                  Action to take if the storage Secret does not exist or lacks a key. Defaults to
+                  `Skip`.
                 enum:
                 - Skip
                 - Inject
                 type: string
               onUpdate:
                 default: Never
-                description: "Whether a change of a database without backups gives it backups too; absent: `Never`, only its creation does."
+                description: |-
+                  Whether backups are also added when an existing database without backups is updated.
+                  Defaults to `Never`: they are only added on creation.
                 enum:
                 - Never
                 - Inject
@@ -133,18 +142,18 @@ spec:
                 additionalProperties:
                   type: object
                   x-kubernetes-preserve-unknown-fields: true
-                description: >-
-                  Fields of the operator's backup section for which there is no word here,
-                  verbatim, by kind of database.
+                description: |-
+                  Additional fields for the operator's backup section that have no equivalent in this API,
+                  keyed by database kind. They are copied verbatim.
                 type: object
               pointInTime:
-                description: "Whether the logs are stored too, so that any instant can be restored; absent: they are not."
+                description: Log archiving for point-in-time recovery. Disabled if unset.
                 properties:
                   enabled:
-                    description: Whether they are.
+                    description: Whether logs are archived.
                     type: boolean
                   interval:
-                    description: "How often; absent: as the operator does."
+                    description: Interval between log uploads. Defaults to the operator's own default.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
@@ -152,30 +161,33 @@ spec:
                 - enabled
                 type: object
               recoveryWindow:
-                description: "How far back a database can be restored, such as `30d`, `8w` or `12m`, for operators that keep by one window instead of counts; absent: as far as the oldest backup of the schedules."
+                description: |-
+                  How far back a database can be restored, such as `30d`, `8w` or `12m`. Used for operators
+                  that retain backups by a single time window instead of by count. Defaults to the age of the
+                  oldest backup that the schedules keep.
                 maxLength: 16
                 pattern: ^[1-9][0-9]*[dwm]$
                 type: string
               schedules:
-                description: When a backup is made, and how many are kept.
+                description: Backup schedules, each with the number of backups to keep.
                 items:
-                  description: When a backup is made, and how many are kept.
+                  description: A backup schedule and the number of backups to keep.
                   properties:
                     keep:
-                      description: How many of its backups are kept.
+                      description: Number of backups to keep for this schedule.
                       maximum: 1000.0
                       minimum: 1.0
                       type: integer
                     name:
-                      description: Its name.
+                      description: Name of the schedule.
                       maxLength: 32
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     schedule:
-                      description: >-
-                        When, in five fields or as `@daily`. It counts in the time zone of the
-                        operator, mostly UTC.
+                      description: |-
+                        Five-field cron expression, or a descriptor such as `@daily`. Evaluated in the time zone of
+                        the operator, usually UTC.
                       maxLength: 128
                       minLength: 1
                       type: string
@@ -191,57 +203,64 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               storage:
-                description: Where backups are stored.
+                description: Storage that backups are written to.
                 properties:
                   deleteData:
-                    description: "Whether the data of a backup goes with it when it is one too many; absent: it does. Needs the right to delete in the bucket."
+                    description: |-
+                      Whether the data of a backup is deleted from the bucket when the backup exceeds the
+                      retention count. Requires permission to delete objects in the bucket. Defaults to true.
                     type: boolean
                   epoch:
-                    description: "A part of every path that is changed when a database begins anew under its old name; absent: `1`. The annotation `firebreak.dev/backup-epoch` of a database says it for that one."
+                    description: |-
+                      Segment of every backup path. Change it when a database is recreated under its old name.
+                      Defaults to `1`. The annotation `firebreak.dev/backup-epoch` on a database overrides it for
+                      that database.
                     maxLength: 32
                     minLength: 1
                     pattern: ^[A-Za-z0-9][A-Za-z0-9_.-]*$
                     type: string
                   name:
-                    description: >-
-                      What the storage is called in the database; the name of the ObjectStore where
-                      an operator has such.
+                    description: |-
+                      Name of the storage in the database's spec. For operators that use ObjectStores, the name of
+                      the ObjectStore.
                     maxLength: 48
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                     type: string
                   s3:
-                    description: A bucket that speaks the protocol of S3.
+                    description: S3-compatible bucket.
                     properties:
                       bucket:
-                        description: Its name.
+                        description: Name of the bucket.
                         maxLength: 63
                         minLength: 1
                         type: string
                       credentialsSecret:
-                        description: >-
-                          The secret with `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, in the
+                        description: |-
+                          Name of the Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, in the
                           namespace of the database.
                         maxLength: 253
                         minLength: 1
                         type: string
                       endpointUrl:
-                        description: "The URL of the server; absent: the one of AWS."
+                        description: URL of the S3 endpoint. Defaults to AWS.
                         maxLength: 512
                         pattern: ^https?://[^/\s]+/?$
                         type: string
                       prefix:
-                        description: "The path within the bucket, in which `{namespace}` and `{name}` must stand for those of the database; absent: `{namespace}/{name}`."
+                        description: |-
+                          Path within the bucket. Must contain `{namespace}` and `{name}`, which are replaced with
+                          those of the database. Defaults to `{namespace}/{name}`.
                         maxLength: 512
                         minLength: 1
                         type: string
                       region:
-                        description: Its region.
+                        description: Region of the bucket.
                         maxLength: 63
                         minLength: 1
                         type: string
                       verifyTls:
-                        description: "Whether the certificate of the server is verified; absent: it is."
+                        description: Whether to verify the TLS certificate of the endpoint. Defaults to true.
                         type: boolean
                     required:
                     - bucket
@@ -257,33 +276,35 @@ spec:
             - storage
             type: object
           status:
-            description: What is known of defaults.
+            description: Observed state of BackupDefaults.
             properties:
               conditions:
-                description: "`Ready`: whether they can be used. `StorageReachable`: whether an object could be stored and deleted."
+                description: |-
+                  `Ready` reports whether the defaults can be used. `StorageReachable` reports whether a test
+                  object could be written to the storage and deleted.
                 items:
-                  description: Something that holds or does not.
+                  description: One aspect of the current state of a resource.
                   properties:
                     lastTransitionTime:
-                      description: Since when it is as it is.
+                      description: Time at which the status last changed.
                       format: date-time
                       maxLength: 40
                       type: string
                     message:
-                      description: Why, for people.
+                      description: Human-readable explanation of the status.
                       type: string
                     observedGeneration:
-                      description: The generation of the object that it is about.
+                      description: Generation of the object that the condition was computed from.
                       format: int64
                       type: integer
                     reason:
-                      description: Why, one word for machines.
+                      description: Machine-readable reason for the status.
                       type: string
                     status:
-                      description: "`True` or `False`."
+                      description: "Status of the condition: `True` or `False`."
                       type: string
                     type:
-                      description: What it is about, such as `Ready`.
+                      description: Type of the condition, such as `Ready`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -294,29 +315,29 @@ spec:
                   type: object
                 type: array
               injected:
-                description: How many databases have backups of these defaults.
+                description: Number of databases that have backups from these defaults.
                 minimum: 0.0
                 type: integer
               observedGeneration:
-                description: The generation that the conditions are about.
+                description: Generation that the conditions refer to.
                 format: int64
                 type: integer
               unprotected:
-                description: Databases without backups to which these defaults apply.
+                description: Databases that match these defaults but have no backups.
                 items:
                   description: A database without backups.
                   properties:
                     kind:
-                      description: Its kind.
+                      description: Kind of the database.
                       type: string
                     name:
-                      description: Its name.
+                      description: Name of the database.
                       type: string
                     namespace:
-                      description: Its namespace.
+                      description: Namespace of the database.
                       type: string
                     reason:
-                      description: Why it has none.
+                      description: Reason why the database has no backups.
                       type: string
                   required:
                   - kind

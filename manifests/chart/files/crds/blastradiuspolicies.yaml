@@ -1,4 +1,4 @@
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -35,16 +35,18 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: What chaos may do to the pods that it protects.
+        description: BlastRadiusPolicy limits what chaos may do to the pods that it protects.
         properties:
           spec:
-            description: >-
-              What chaos may do to the pods that it protects. Every policy that protects a
-              victim applies, so that the strictest wins.
+            description: |-
+              Limits on what chaos may do to the protected pods. Every policy that protects an affected pod
+              applies, so the strictest one wins.
             properties:
               enforcement:
                 default: Deny
-                description: "How its violations count; absent: `Deny`."
+                description: |-
+                  Action to take on a violation: `Deny` rejects the request, `Warn` returns a warning, and
+                  `Audit` only records it. Defaults to `Deny`.
                 enum:
                 - Deny
                 - Warn
@@ -52,15 +54,17 @@ spec:
                 type: string
               limits:
                 default: {}
-                description: What is permitted.
+                description: Limits on chaos that affects the protected pods.
                 properties:
                   accounts:
-                    description: "Who may start chaos here; absent: anyone who may create the object."
+                    description: |-
+                      Users that may start chaos on the protected pods. Defaults to anyone who is authorized to
+                      create the chaos object.
                     properties:
                       allow:
-                        description: >-
-                          Names of users, such as `system:serviceaccount:chaos-*:*`, and groups, such as
-                          `group:sre`. `*` stands for any text.
+                        description: |-
+                          User names, such as `system:serviceaccount:chaos-*:*`, and groups, such as `group:sre`. `*`
+                          matches any string.
                         items:
                           type: string
                         maxItems: 256
@@ -69,10 +73,10 @@ spec:
                     - allow
                     type: object
                   actions:
-                    description: "Which actions are permitted; absent: all."
+                    description: Allowed actions. Defaults to all actions.
                     properties:
                       allow:
-                        description: Only these.
+                        description: Actions to allow. All others are denied.
                         items:
                           enum:
                           - PodKill
@@ -110,7 +114,7 @@ spec:
                         maxItems: 64
                         type: array
                       deny:
-                        description: All but these.
+                        description: Actions to deny. All others are allowed.
                         items:
                           enum:
                           - PodKill
@@ -149,73 +153,82 @@ spec:
                         type: array
                     type: object
                     x-kubernetes-validations:
-                    - message: either allow or deny
+                    - message: exactly one of allow and deny must be set
                       rule: has(self.allow) != has(self.deny)
                   database:
-                    description: What holds for databases beside the limits above.
+                    description: Additional limits that apply to databases.
                     properties:
                       backup:
-                        description: Which backup it must have.
+                        description: Requirements on the backups of the database.
                         properties:
                           maxAge:
-                            description: How old its newest finished backup may be.
+                            description: Maximum age of the latest completed backup.
                             maxLength: 32
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           onUnknown:
                             default: Deny
-                            description: "What follows when its backups cannot be told; absent: `Deny`."
+                            description: >-
+                              Action to take if the backup status of the database is unknown. Defaults to
+                              `Deny`.
                             enum:
                             - Deny
                             - Warn
                             - Allow
                             type: string
                           requirePointInTime:
-                            description: Whether it must be restorable to a point in time.
+                            description: If true, the database must support point-in-time recovery.
                             type: boolean
                         type: object
                       maxReplicationLag:
-                        description: >-
-                          How far its replicas may lag behind. Where nothing tells the lag it counts as
-                          too long.
+                        description: Maximum replication lag. Unknown lag exceeds the limit.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       maxUnits:
-                        description: >-
-                          Units of one resource that one experiment may hit at once, such as the shards
-                          of a sharded cluster and its config servers. Most resources are a single database,
-                          and have none.
+                        description: |-
+                          Maximum number of units of one resource that one experiment may hit at once, such as the
+                          shards and config servers of a sharded cluster. Most resources are a single database and
+                          have no units.
                         minimum: 1.0
                         type: integer
                       minStandbys:
-                        description: "Healthy members able to take over that must be left whenever the primary is hit; absent: 1."
+                        description: |-
+                          Minimum number of healthy members, able to take over, that must remain whenever the primary
+                          is hit. Defaults to 1.
                         minimum: 1.0
                         type: integer
                       primary:
                         default: Never
-                        description: "Whether the primary may be hit; absent: `Never`. Where any member may be written to, `quorum` decides; where one is and nothing tells which, every member is guarded."
+                        description: |-
+                          Whether the primary may be hit. Defaults to `Never`. If every member accepts writes,
+                          `quorum` applies instead. If there is a single primary but it cannot be identified, every
+                          member is protected.
                         enum:
                         - Never
                         - WithHealthyStandby
                         type: string
                       quorum:
                         default: Keep
-                        description: "Whether a database that needs a majority, or a number of standbys, to serve must keep it; absent: `Keep`."
+                        description: |-
+                          Whether a database that needs a majority of members, or a number of standbys, to serve must
+                          keep them in the worst case. Defaults to `Keep`.
                         enum:
                         - Keep
                         - Ignore
                         type: string
                       state:
                         default: Any
-                        description: "In which state a database may be hit; absent: `Any`."
+                        description: State that a database must be in before it may be hit. Defaults to `Any`.
                         enum:
                         - Healthy
                         - Any
                         type: string
                     type: object
                   effects:
-                    description: "Which effects are permitted; absent: all but `Corrupting`, which on a database takes an Exemption even where it is listed."
+                    description: |-
+                      Allowed effects. Defaults to all except `Corrupting`. On a database, `Corrupting` requires
+                      an Exemption even if it is listed here.
                     items:
                       enum:
                       - Degraded
@@ -226,42 +239,42 @@ spec:
                     maxItems: 4
                     type: array
                   intensity:
-                    description: >-
-                      How strong a fault may be. One that does not say how strong it is is over the
-                      bound for its action.
+                    description: |-
+                      Maximum intensity of a fault. A fault that does not specify its intensity exceeds the limit
+                      for its action.
                     properties:
                       cpuPercent:
-                        description: Load on the processor, in percent.
+                        description: Maximum CPU load, in percent.
                         minimum: 0.0
                         type: integer
                       diskFillPercent:
-                        description: Disk filled, in percent.
+                        description: Maximum disk fill, in percent.
                         minimum: 0.0
                         type: integer
                       latency:
-                        description: Delay added to each packet, call or file operation.
+                        description: Maximum delay added to each packet, call or file operation.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
                       lossPercent:
-                        description: Packets lost or corrupted, in percent.
+                        description: Maximum percentage of packets that are lost or corrupted.
                         minimum: 0.0
                         type: integer
                       memoryPercent:
-                        description: Memory taken, in percent of the limit.
+                        description: Maximum memory consumption, as a percentage of the memory limit.
                         minimum: 0.0
                         type: integer
                     type: object
                   maxConcurrent:
                     description: >-
-                      Experiments that may be live at once on one workload or database, the new one
-                      included.
+                      Maximum number of concurrent experiments on one workload or database, including
+                      the new one.
                     minimum: 1.0
                     type: integer
                   maxDuration:
-                    description: >-
-                      How long a fault may last. A fault that nothing ends is over every bound; one
-                      that acts in an instant is under all.
+                    description: |-
+                      Maximum duration of a fault. A fault that never ends exceeds any limit, and an instantaneous
+                      fault satisfies any limit.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
@@ -270,9 +283,9 @@ spec:
                       maxLength: 32
                       pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                       type: string
-                    description: >-
-                      How long a fault may last, by action. Where `maxDuration` bounds it too, the
-                      smaller one counts.
+                    description: |-
+                      Maximum duration of a fault, by action. If `maxDuration` is also set, the smaller limit
+                      applies.
                     maxProperties: 31
                     type: object
                     x-kubernetes-validations:
@@ -285,54 +298,59 @@ spec:
                         'DnsRandom', 'KernelFault', 'HttpFault', 'JvmFault', 'Scale', 'NodeDrain', 'NodeRestart',
                         'NodeStop', 'NodeStress', 'VolumeLoss', 'MachineFault', 'ArbitraryCode'])
                   maxNamespaces:
-                    description: Namespaces in which one experiment may hit pods.
+                    description: Maximum number of namespaces in which one experiment may hit pods.
                     minimum: 0.0
                     type: integer
                   maxNodes:
-                    description: Nodes that one experiment may take at once.
+                    description: Maximum number of nodes that one experiment may affect at once.
                     minimum: 0.0
                     type: integer
                   maxPods:
-                    description: Pods that one experiment may hit at once, at worst.
+                    description: Maximum number of pods that one experiment may hit at once, in the worst case.
                     minimum: 0.0
                     type: integer
                   maxSharePercent:
                     description: >-
-                      The share of each workload or database that one experiment may hit at once, in
-                      percent of its size.
+                      Maximum percentage of each workload or database that one experiment may hit at
+                      once.
                     maximum: 100.0
                     minimum: 0.0
                     type: integer
                   minHealthy:
-                    description: "Healthy pods of each workload or database that must be left in the worst case: a number such as `2`, or a percentage of its size such as `60%`, rounded up. Experiments that are live already count too."
+                    description: |-
+                      Minimum number of healthy pods that must remain in each workload or database in the worst
+                      case: a number such as `2`, or a percentage of its size such as `60%`, rounded up.
+                      Experiments that are already live are taken into account.
                     minimum: 0.0
                     pattern: ^([0-9]|[1-9][0-9]|100)%$
                     x-kubernetes-int-or-string: true
                   minInterval:
-                    description: >-
-                      The shortest time between two runs of a schedule, and between the start of an
-                      experiment and the next one on the same workload or database.
+                    description: |-
+                      Minimum time between two runs of a schedule, and between the start of one experiment and the
+                      next on the same workload or database.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   optIn:
-                    description: Chaos may reach only pods, or namespaces, that carry this label.
+                    description: Label that pods or their namespace must have before chaos may reach them.
                     properties:
                       label:
-                        description: The label's key.
+                        description: Key of the label.
                         maxLength: 317
                         minLength: 1
                         type: string
                       scope:
                         default: Either
-                        description: "What must carry it; absent: `Either`. (Not `on`, which YAML reads as `true`.)"
+                        description: |-
+                          Objects that must have the label: `Namespace`, `Pod` or `Either`. Defaults to `Either`. (The
+                          field is not called `on`, which YAML parses as `true`.)
                         enum:
                         - Namespace
                         - Pod
                         - Either
                         type: string
                       value:
-                        description: The value it must have.
+                        description: Required value of the label.
                         maxLength: 63
                         type: string
                     required:
@@ -340,27 +358,29 @@ spec:
                     - value
                     type: object
                   protected:
-                    description: "`true`: no chaos may reach these pods at all."
+                    description: If true, no chaos may reach the protected pods.
                     type: boolean
                   respectBudgets:
-                    description: "`true`: the worst case may not break a PodDisruptionBudget, although chaos tools bypass budgets."
+                    description: |-
+                      If true, the worst case must not violate any PodDisruptionBudget. Chaos tools themselves
+                      bypass PodDisruptionBudgets.
                     type: boolean
                 type: object
               matchConditions:
-                description: >-
-                  The policy is not asked, its limits neither, unless all of them are true. They
-                  see what rules see but `variables`. One that errs is a violation, unless another
-                  is false.
+                description: |-
+                  CEL conditions that must all be true for the policy, including its limits, to apply. They
+                  have the same inputs as rules, except for `variables`. A condition that fails to evaluate is
+                  a violation, unless another one is false.
                 items:
-                  description: A condition in CEL under which a policy is asked.
+                  description: A CEL condition that determines whether a policy applies.
                   properties:
                     expression:
-                      description: The expression that must be true, of type bool.
+                      description: CEL expression of type bool that must be true for the policy to apply.
                       maxLength: 16384
                       minLength: 1
                       type: string
                     name:
-                      description: Its name.
+                      description: Name of the condition.
                       maxLength: 317
                       minLength: 1
                       pattern: ^([a-z0-9.-]+/)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$
@@ -376,30 +396,38 @@ spec:
                 x-kubernetes-list-type: map
               protects:
                 default: {}
-                description: "Whose pods; absent: all. Decided by the victim, never by where the chaos object lies."
+                description: |-
+                  Selects the pods that the policy protects. Matching uses the affected pods, never the
+                  namespace of the chaos object. Defaults to all pods.
                 properties:
                   databases:
-                    description: "Databases of these kinds only: `PerconaXtraDBCluster`, or with the API group `Cluster.postgresql.cnpg.io`; `StatefulSet` for those recognised without an operator; `*` for every database. Absent: databases and workloads alike."
+                    description: |-
+                      Restricts the policy to databases of these kinds, such as `PerconaXtraDBCluster` or, with
+                      the API group, `Cluster.postgresql.cnpg.io`. Use `StatefulSet` for databases that are
+                      recognized without an operator, and `*` for all databases. If unset, both databases and
+                      other workloads are protected.
                     items:
                       type: string
                     maxItems: 64
                     minItems: 1
                     type: array
                   namespaces:
-                    description: "Those in namespaces with these labels; absent: in every namespace."
+                    description: >-
+                      Label selector for the namespace of the workload or database. Defaults to all
+                      namespaces.
                     properties:
                       matchExpressions:
-                        description: Conditions on single labels.
+                        description: Label selector requirements.
                         items:
-                          description: A condition on one label.
+                          description: A requirement on one label.
                           properties:
                             key:
-                              description: The label's key.
+                              description: Key of the label.
                               maxLength: 317
                               minLength: 1
                               type: string
                             operator:
-                              description: How it is compared.
+                              description: Relationship between the label and `values`.
                               enum:
                               - In
                               - NotIn
@@ -407,7 +435,7 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: With what; only for `In` and `NotIn`.
+                              description: Values to compare the label with. Only for `In` and `NotIn`.
                               items:
                                 type: string
                               maxItems: 64
@@ -421,24 +449,26 @@ spec:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels and the values they must have.
+                        description: Labels and their required values.
                         type: object
                     type: object
                   pods:
-                    description: "Those of which any pod has these labels; absent: all."
+                    description: |-
+                      Label selector for pods. A workload or database is protected if any of its pods matches.
+                      Defaults to all pods.
                     properties:
                       matchExpressions:
-                        description: Conditions on single labels.
+                        description: Label selector requirements.
                         items:
-                          description: A condition on one label.
+                          description: A requirement on one label.
                           properties:
                             key:
-                              description: The label's key.
+                              description: Key of the label.
                               maxLength: 317
                               minLength: 1
                               type: string
                             operator:
-                              description: How it is compared.
+                              description: Relationship between the label and `values`.
                               enum:
                               - In
                               - NotIn
@@ -446,7 +476,7 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: With what; only for `In` and `NotIn`.
+                              description: Values to compare the label with. Only for `In` and `NotIn`.
                               items:
                                 type: string
                               maxItems: 64
@@ -460,42 +490,48 @@ spec:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels and the values they must have.
+                        description: Labels and their required values.
                         type: object
                     type: object
                 type: object
               rules:
-                description: >-
-                  Rules of your own in CEL, for what no limit says. Each that is not true is a
-                  violation; so is one whose expression errs, or takes more than 1,000,000 steps.
+                description: |-
+                  Custom CEL rules, for checks that the built-in limits do not cover. A rule is violated if it
+                  is not true, fails to evaluate, or takes more than 1,000,000 steps.
                 items:
-                  description: A rule in CEL.
+                  description: A custom CEL rule.
                   properties:
                     expression:
-                      description: The expression that must be true, of type bool. `firebreak rules eval` tries it.
+                      description: >-
+                        CEL expression of type bool that must be true. Use `firebreak rules eval` to
+                        try it out.
                       maxLength: 16384
                       minLength: 1
                       type: string
                     message:
-                      description: "What is said where it is not true, one line; absent: the expression."
+                      description: >-
+                        Single-line message that is reported if the rule is violated. Defaults to the
+                        expression.
                       maxLength: 1024
                       minLength: 1
                       type: string
                     messageExpression:
-                      description: >-
-                        An expression for the message, of type string. Where it errs, or gives an empty
-                        text or more than one line, `message` stands in its place.
+                      description: |-
+                        CEL expression of type string that produces the violation message. If it fails, or returns
+                        an empty or multi-line string, `message` is used instead.
                       maxLength: 16384
                       minLength: 1
                       type: string
                     name:
-                      description: Its name.
+                      description: Name of the rule.
                       maxLength: 317
                       minLength: 1
                       pattern: ^([a-z0-9.-]+/)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$
                       type: string
                     reason:
-                      description: "The word for machines in PascalCase, which an Exemption permits; absent: `RuleNotKept`."
+                      description: |-
+                        Machine-readable reason in PascalCase, which an Exemption can list in `permits`. Defaults to
+                        `RuleNotKept`.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[A-Z][A-Za-z0-9]*$
@@ -510,26 +546,26 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               suspectedChaos:
-                description: How violations count.
+                description: Action to take on a violation.
                 enum:
                 - Deny
                 - Warn
                 - Audit
                 type: string
               variables:
-                description: >-
-                  Names for parts of rules. A rule reads one as `variables.owner`, and a variable
-                  those before it. Each is worked out when it is first read, and once.
+                description: |-
+                  Named CEL expressions for use in rules, for example as `variables.owner`. A variable can
+                  refer to those defined before it. Each is evaluated at most once, on first use.
                 items:
-                  description: "A variable: a name for an expression in CEL."
+                  description: A named CEL expression.
                   properties:
                     expression:
-                      description: The expression, of any type.
+                      description: CEL expression of any type.
                       maxLength: 16384
                       minLength: 1
                       type: string
                     name:
-                      description: Its name, as expressions spell it.
+                      description: Name by which expressions refer to the variable.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[A-Za-z_][A-Za-z0-9_]*$
@@ -544,15 +580,15 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               windows:
-                description: "When it is permitted; absent: always."
+                description: Times at which chaos is allowed. If unset, chaos is allowed at any time.
                 properties:
                   allow:
-                    description: "The hours in which chaos is allowed; absent: all."
+                    description: Hours during which chaos is allowed. Defaults to all hours.
                     items:
-                      description: Hours of some days of the week.
+                      description: A time range on some days of the week.
                       properties:
                         days:
-                          description: "Which days; absent: every day."
+                          description: Days of the week. Defaults to every day.
                           items:
                             description: A day of the week.
                             enum:
@@ -568,14 +604,14 @@ spec:
                           minItems: 1
                           type: array
                         from:
-                          description: When it opens, such as `09:00`.
+                          description: Start time, such as `09:00`.
                           maxLength: 5
                           pattern: ^([01][0-9]|2[0-3]):[0-5][0-9]$
                           type: string
                         to:
-                          description: >-
-                            When it closes, such as `16:00`; `24:00` is the end of the day. At or before
-                            `from` it closes on the next day.
+                          description: |-
+                            End time, such as `16:00`. `24:00` is the end of the day. A time at or before `from` refers
+                            to the next day.
                           maxLength: 5
                           pattern: ^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$
                           type: string
@@ -587,40 +623,50 @@ spec:
                     minItems: 1
                     type: array
                   blackouts:
-                    description: When no chaos may run, not even a part of it.
+                    description: >-
+                      Periods during which no chaos may run. An experiment must not overlap one, even
+                      partly.
                     items:
-                      description: "A time in which no chaos may run: recurring (`schedule` and `duration`), once (`from` and `to`), or while the database backs itself up (`fromDatabaseBackups`)."
+                      description: |-
+                        A period during which no chaos may run. It is recurring (`schedule` and `duration`), one-time
+                        (`from` and `to`), or follows the database's backup schedule (`fromDatabaseBackups`).
                       properties:
                         duration:
-                          description: "How long it lasts, where it has a `schedule`; how long a backup is taken to last, where it is `fromDatabaseBackups` (absent: 1h)."
+                          description: |-
+                            Duration of a recurring blackout. With `fromDatabaseBackups`, the assumed duration of a
+                            backup, which defaults to 1h.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
                         from:
-                          description: When it begins, where it happens once.
+                          description: Start of a one-time blackout.
                           format: date-time
                           maxLength: 40
                           type: string
                         fromDatabaseBackups:
                           default: false
-                          description: "`true`: it is open while a schedule of the database's own backups says that one runs."
+                          description: |-
+                            If true, the blackout is in effect while a backup is due to be running according to the
+                            database's own backup schedules.
                           type: boolean
                         haltRunning:
                           default: false
-                          description: "`true`: what runs when it begins is stopped."
+                          description: If true, experiments that are running when the blackout starts are stopped.
                           type: boolean
                         name:
-                          description: Its name, for messages.
+                          description: Name of the blackout, shown in messages.
                           maxLength: 63
                           minLength: 1
                           type: string
                         schedule:
-                          description: "When it begins: five cron fields, such as `0 0 28 * *`."
+                          description: >-
+                            Start of a recurring blackout, as a five-field cron expression such as `0 0 28
+                            * *`.
                           maxLength: 256
                           minLength: 1
                           type: string
                         to:
-                          description: When it ends, where it happens once.
+                          description: End of a one-time blackout.
                           format: date-time
                           maxLength: 40
                           type: string
@@ -628,49 +674,53 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: "one of: schedule with duration, from with to, fromDatabaseBackups: true"
+                      - message: "exactly one of schedule and duration, from and to, or fromDatabaseBackups: true must be set"
                         rule: "(has(self.schedule) ? 1 : 0) + (has(self.from) || has(self.to) ? 1 : 0) + (has(self.fromDatabaseBackups) && self.fromDatabaseBackups ? 1 : 0) == 1"
-                      - message: a schedule needs a duration
+                      - message: duration is required when schedule is set
                         rule: "!has(self.schedule) || has(self.duration)"
-                      - message: from and to belong together
+                      - message: from and to must be set together
                         rule: has(self.from) == has(self.to)
                     maxItems: 64
                     type: array
                   timeZone:
-                    description: "IANA zone of the hours and schedules below; absent: `UTC`."
+                    description: >-
+                      IANA time zone for the allowed hours and the blackout schedules. Defaults to
+                      `UTC`.
                     maxLength: 64
                     minLength: 1
                     type: string
                 type: object
             type: object
           status:
-            description: What is known of a policy.
+            description: Observed state of a BlastRadiusPolicy.
             properties:
               conditions:
-                description: "`Ready`: whether it can be held against chaos objects. `Audited`: what the last audit found by it."
+                description: |-
+                  Conditions of the policy. `Ready` reports whether the policy is valid and can be evaluated.
+                  `Audited` reports the findings of the last audit for this policy.
                 items:
-                  description: Something that holds or does not.
+                  description: One aspect of the current state of a resource.
                   properties:
                     lastTransitionTime:
-                      description: Since when it is as it is.
+                      description: Time at which the status last changed.
                       format: date-time
                       maxLength: 40
                       type: string
                     message:
-                      description: Why, for people.
+                      description: Human-readable explanation of the status.
                       type: string
                     observedGeneration:
-                      description: The generation of the object that it is about.
+                      description: Generation of the object that the condition was computed from.
                       format: int64
                       type: integer
                     reason:
-                      description: Why, one word for machines.
+                      description: Machine-readable reason for the status.
                       type: string
                     status:
-                      description: "`True` or `False`."
+                      description: "Status of the condition: `True` or `False`."
                       type: string
                     type:
-                      description: What it is about, such as `Ready`.
+                      description: Type of the condition, such as `Ready`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -681,15 +731,15 @@ spec:
                   type: object
                 type: array
               databases:
-                description: Databases that it protects now.
+                description: Number of databases that the policy currently protects.
                 minimum: 0.0
                 type: integer
               observedGeneration:
-                description: The generation that the conditions are about.
+                description: Generation of the policy that the conditions describe.
                 format: int64
                 type: integer
               workloads:
-                description: Workloads that it protects now.
+                description: Number of workloads that the policy currently protects.
                 minimum: 0.0
                 type: integer
             type: object

@@ -1,4 +1,4 @@
-# Generated from the `spec` types in src; `firebreak crds` prints the same.
+# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -31,41 +31,45 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: While it exists nothing starts in its scope, and what runs there is aborted.
+        description: >-
+          While an EmergencyStop exists, no experiment starts in its scope and running
+          ones are aborted.
         properties:
           spec:
-            description: >-
-              While it exists nothing starts in its scope, and what runs there is aborted.
-              Deleting it releases.
+            description: |-
+              While an EmergencyStop exists, no experiment starts in its scope and running ones are aborted.
+              Delete it to lift the stop.
             properties:
               reason:
-                description: Why.
+                description: Human-readable reason for the stop.
                 maxLength: 1024
                 type: string
               scope:
-                description: "What it stops; absent: everything."
+                description: Experiments to stop. Defaults to all.
                 properties:
                   database:
-                    description: "Experiments that hit this database or workload; absent: every one."
+                    description: Selects experiments that hit this database or workload. Defaults to all.
                     properties:
                       kind:
-                        description: "Kind, such as `PerconaXtraDBCluster`, or with its API group: `Cluster.postgresql.cnpg.io`."
+                        description: |-
+                          Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                          `Cluster.postgresql.cnpg.io`.
                         maxLength: 253
                         minLength: 1
                         type: string
                       name:
-                        description: Name.
+                        description: Name of the resource.
                         maxLength: 253
                         minLength: 1
                         type: string
                       namespace:
-                        description: "Namespace; absent: that of the experiment."
+                        description: Namespace of the resource. Defaults to the experiment's namespace.
                         maxLength: 63
                         minLength: 1
                         type: string
                       unit:
                         description: >-
-                          The part of it, such as a replica set, where one resource stands for several
+                          Part of the resource, such as a replica set, if one resource represents several
                           databases.
                         maxLength: 253
                         minLength: 1
@@ -75,20 +79,22 @@ spec:
                     - name
                     type: object
                   namespaces:
-                    description: "Experiments that hit pods in namespaces with these labels; absent: in every namespace."
+                    description: |-
+                      Selects experiments that hit pods in namespaces with these labels. Defaults to all
+                      namespaces.
                     properties:
                       matchExpressions:
-                        description: Conditions on single labels.
+                        description: Label selector requirements.
                         items:
-                          description: A condition on one label.
+                          description: A requirement on one label.
                           properties:
                             key:
-                              description: The label's key.
+                              description: Key of the label.
                               maxLength: 317
                               minLength: 1
                               type: string
                             operator:
-                              description: How it is compared.
+                              description: Relationship between the label and `values`.
                               enum:
                               - In
                               - NotIn
@@ -96,7 +102,7 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: With what; only for `In` and `NotIn`.
+                              description: Values to compare the label with. Only for `In` and `NotIn`.
                               items:
                                 type: string
                               maxItems: 64
@@ -110,27 +116,27 @@ spec:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels and the values they must have.
+                        description: Labels and their required values.
                         type: object
                     type: object
                 type: object
             type: object
           status:
-            description: What an EmergencyStop has stopped.
+            description: Observed state of an EmergencyStop.
             properties:
               since:
-                description: Since when it is in force.
+                description: Time since which the stop has been in force.
                 format: date-time
                 maxLength: 40
                 type: string
               stopped:
                 default: 0
-                description: How many were.
+                description: Number of runs that have been stopped.
                 minimum: 0.0
                 type: integer
               stopping:
                 default: 0
-                description: How many runs are being stopped.
+                description: Number of runs that are being stopped.
                 minimum: 0.0
                 type: integer
             type: object
