@@ -15,7 +15,8 @@ use crate::inventory::{
 };
 use crate::object::ObjectRef;
 
-/// A case and the data derived from it once for all policies.
+/// The input of an evaluation ([`PolicyCase`]) and data derived from it, computed once and shared
+/// by all policies.
 pub(super) struct SharedContext<'a> {
     case: &'a PolicyCase<'a>,
     /// The reachable databases and workloads, sorted by ID.

@@ -8,7 +8,7 @@ mod account;
 mod windows;
 mod exemption;
 
-// Evaluation of a case.
+// Evaluation of a `PolicyCase` against limits and rules.
 mod context;
 mod limits;
 pub mod rules;
@@ -16,7 +16,7 @@ mod violation;
 mod remedy;
 mod undeclared;
 
-// Window checks that need no case.
+// Checks of windows and blackouts that need no admission request or blast radius.
 mod closed_windows;
 
 #[cfg(test)]

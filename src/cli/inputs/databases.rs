@@ -28,7 +28,8 @@ pub struct DatabaseQuery<'a> {
     pub subject: &'a InputRequest,
     /// The compiled BackupDefaults.
     pub defaults: &'a Defaults,
-    /// Schema of the database and the cluster state that it depends on.
+    /// Context for injecting backups: the CRD schema of the database, a lookup of related cluster
+    /// objects, and the ServiceAccounts of the operators.
     pub known: &'a InjectionContext<'a>,
     lookup: Option<&'a ManifestLookup>,
 }

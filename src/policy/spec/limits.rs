@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 use super::values::{ActionName, Count, DurationString, EffectName};
 use crate::fault::Action;
 
-/// Limits on chaos. An unset field imposes no limit, except for `effects`.
+/// Limits on chaos. If a field other than `effects` is unset, this policy does not impose that
+/// limit, but another policy may.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Limits {
