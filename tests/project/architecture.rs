@@ -72,7 +72,8 @@ const HTTP_CLIENTS: &[&str] = &[
     "src/controller/backup/bucket.rs",
     "src/tls/http_client.rs",
 ];
-/// Paths that may use HTTP types: those clients and the Kubernetes client.
+/// Paths that may use `http_body_util`. They cover `HTTP_CLIENTS`, the Kubernetes client and the
+/// webhook.
 const HTTP_USERS: &[&str] = &[
     "src/cli/demo/client.rs",
     "src/k8s/",

@@ -44,7 +44,8 @@ fn version_matches_cargo_toml_everywhere() {
     }
 }
 
-/// Runs `release/files` of the given directory with these arguments, optionally as a trial run.
+/// Runs the `release/files` script in `folder`. `trial` sets `TRIAL=1`, which builds the artifacts
+/// even if the tree is not a release.
 fn run_release_script(folder: &Path, arguments: &[&str], trial: bool) -> CommandOutput {
     let mut command = Command::new("bash");
     command.arg(folder.join("release/files")).args(arguments);

@@ -346,7 +346,8 @@ mod tests {
         assert_eq!(count("getMinutes", 5_400_000_000_000), 90);
         assert_eq!(count("getSeconds", -2_900_000_000), -2);
         assert_eq!(count("getMilliseconds", -2_900_000_000), -2_900);
-        // A float cannot represent 9223372036.854775807 seconds exactly.
+        // As in Go, totals are computed in floats, which cannot represent durations this long
+        // exactly. The second one therefore rounds up.
         assert_eq!(count("getSeconds", i64::MAX), 9_223_372_036);
         assert_eq!(
             count("getSeconds", 8_589_934_592_999_999_999),

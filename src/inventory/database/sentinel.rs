@@ -63,8 +63,8 @@ pub(super) fn runs_sentinel(set: &PodSet<'_>) -> bool {
 }
 
 /// Whether a container is a Sentinel: it listens on the Sentinel port, or it has a matching name or
-/// command and a Redis or Valkey image. The image matters because unrelated software has the same
-/// name, and clients mention their Sentinel in their arguments.
+/// command and its image is Redis, Valkey, Sentinel or unset. The image matters because unrelated
+/// software has the same name, and clients mention their Sentinel in their arguments.
 pub(super) fn is_sentinel_container(summary: &ContainerSummary, container: &Value) -> bool {
     let image = by_image(&summary.image);
     let image_fits =
