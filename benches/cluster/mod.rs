@@ -8,7 +8,7 @@ const PER_NAMESPACE: usize = 100;
 const REPLICAS: usize = 5;
 /// Pods per node.
 const PER_NODE: usize = 30;
-/// ReplicaSets in the revision history of each Deployment.
+/// Number of ReplicaSets per Deployment, including the current one.
 const REVISIONS: usize = 10;
 
 const CONDITIONS: [&str; 5] = [

@@ -8,7 +8,7 @@ pub enum SettingType {
     Address,
     /// A string.
     Text,
-    /// A file path.
+    /// The path of a file or directory.
     Path,
     /// An HTTP or HTTPS URL.
     Url,
