@@ -36,7 +36,7 @@ pub enum Victims {
     Nodes(Choice),
     /// Sets of pods that are drawn from independently, with a limit on the total.
     Each {
-        /// The sets.
+        /// The candidate pods of each set, and the maximum number drawn from it.
         sets: Vec<Choice>,
         /// Maximum number of pods over all sets.
         most: u32,

@@ -61,7 +61,7 @@ impl<'a> FaultSet<'a> {
         let (faults, effects) = self.effects(members);
         let hit = self.problem(members, &self.hits);
         let hits = hit.loss(|_| true);
-        // Most experiments take down all that they hit.
+        // Reuse `hit` if the draws are equal. Most experiments take down every pod that they hit.
         let other = (self.losses != self.hits).then(|| self.problem(members, &self.losses));
         let losses = other.as_ref().unwrap_or(&hit);
         let loss = losses.loss(|pod| self.healthy(pod));

@@ -261,9 +261,10 @@ impl Reservation {
         self.object.reference()
     }
 
-    /// Whether this reservation comes from the same request as `other`, or from an earlier attempt
-    /// of it: the same object with the same spec, not yet observed in the cluster. A different spec
-    /// under the same name is a different experiment, and either one may be the one that exists.
+    /// Whether `other` replaces this reservation. Both must have the same holder, and either the
+    /// same known UID (an update), or the same spec while this one is still tentative (a retry).
+    /// Without a matching UID, a different spec under the same name is a different experiment, and
+    /// either one may be the one that exists.
     fn is_superseded_by(&self, other: &Self) -> bool {
         let same_uid = !self.uid.is_empty() && self.uid == other.uid;
         let content = |it: &Self| it.object.value().get("spec").cloned();

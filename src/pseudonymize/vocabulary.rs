@@ -159,7 +159,7 @@ pub(super) fn is_preserved(word: &str) -> bool {
     PRESERVED.contains(word.to_ascii_lowercase().as_str())
 }
 
-/// Splits a word at the first of `SUBSTRINGS` that it contains, into prefix, match and suffix.
+/// Splits a word at the leftmost match of any of `SUBSTRINGS`, into prefix, match and suffix.
 pub(super) fn split_at_preserved(word: &str) -> Option<(&str, &str, &str)> {
     let lower = word.to_ascii_lowercase();
     let found = SUBSTRINGS
