@@ -136,7 +136,7 @@ pub fn exclude_world(inputs: &mut ManifestSet, paths: &[String], world: &[String
     inputs
         .skipped
         .retain(|it| is_outside_world(Path::new(&it.file)));
-    // Drop read errors for `--world` files: `read_world` reads them with a higher size limit.
+    // Drop read errors for `--world` files: `read_world` reads them without the size limit.
     inputs
         .failures
         .retain(|it| is_outside_world(Path::new(&it.file)));
