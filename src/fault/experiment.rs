@@ -203,7 +203,7 @@ impl Lifetime {
 /// Number of draws of one fault that may be in effect together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Overlap {
-    /// At most this many; at least 1.
+    /// Upper bound on the draws that are in effect at the same time. At least 1.
     AtMost(u32),
     /// No bound.
     Unbounded,

@@ -132,8 +132,9 @@ pub fn arms(old: &Object, new: &Object) -> bool {
     }
 }
 
-/// Whether an update stops an experiment without forging anything. Its other changes are judged
-/// when the experiment is resumed.
+/// Whether an update stops an experiment. For a ChaosEngine, the update must not also change
+/// `status.engineStatus`, which would forge its state. Other changes are judged when the experiment
+/// is resumed.
 #[must_use]
 pub fn stops(old: &Object, new: &Object) -> bool {
     if new.reference().group == argo::GROUP {

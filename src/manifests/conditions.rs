@@ -1,8 +1,9 @@
 //! Match conditions, which let the API server skip the webhook for some requests.
 //!
-//! They express a subset of the request classification of `judge` in CEL: every request that they
-//! filter out would be allowed before any lookup. They only reduce traffic and carry no policy. The
-//! validating webhooks trust no user by name; they recognize controllers through `authorizer`.
+//! They express a subset of `judge::request_class` in CEL: every request that they filter out would
+//! be allowed before any lookup. They only reduce traffic and carry no policy. The conditions of
+//! the validating webhooks recognize only Kubernetes system components by username; they recognize
+//! the controllers of chaos tools through `authorizer`.
 
 use crate::backup::OPT_OUT;
 use crate::fault;
@@ -39,7 +40,8 @@ pub enum MatchCondition {
     UndeclaredProgram,
     /// The spec has changed.
     Changed,
-    /// The spec has changed, or the labels that opt a workload in to chaos.
+    /// The spec has changed, or any label of an `apps` workload, because a label can opt the
+    /// workload in to chaos.
     ChangedOrEnrolled,
     /// The taints have changed.
     Tainted,

@@ -1,8 +1,10 @@
 //! Table of the validating webhooks: the operations and kinds that each matches, and its failure
 //! policy.
 //!
-//! Chaos is never urgent, so creating it fails closed. Everything else fails open: a tool that
-//! cannot save its status injects again, and pods must start even while firebreak is down.
+//! Chaos is never urgent, so creating a chaos object or an object labelled as chaos fails closed.
+//! So does `write.policy`, which validates firebreak's own resources. Everything else fails open: a
+//! tool that cannot save its status injects again, and pods must start even while firebreak is
+//! down.
 
 use super::conditions::MatchCondition;
 use crate::fault;

@@ -22,7 +22,8 @@ const MAX_ALIAS_EXPANSION: Size = Size {
     bytes: 8 << 20,
 };
 
-/// Parser error for too many comments whose attachment is ambiguous.
+/// Start of the error that the parser returns for a long run of comments that could belong to more
+/// than one node. [`compose`] then parses the text again without its comments.
 const TOO_MANY_COMMENTS: &str = "too many consecutive comments";
 
 const YAML_TAGS: &str = "tag:yaml.org,2002:";

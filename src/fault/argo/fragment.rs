@@ -1,4 +1,5 @@
-//! Fragments of an expanded workflow, and their paths.
+//! The parts of an Argo workflow after its template calls are expanded and its variables
+//! substituted. Each part, or fragment, gets a unique field path.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
