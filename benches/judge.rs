@@ -124,7 +124,7 @@ fn policies(copies: usize) -> PolicySet {
     PolicySet::compile(&objects).unwrap()
 }
 
-fn benchmark(criterion: &mut Criterion) {
+fn bench_judge_by_cluster_size(criterion: &mut Criterion) {
     let default_policies = policies(1);
     let mut group = criterion.benchmark_group("judge");
     for pods in [1_000, 10_000, 100_000] {
@@ -166,5 +166,5 @@ fn tail_latency(_: &mut Criterion) {
     }
 }
 
-criterion_group!(benches, benchmark, tail_latency);
+criterion_group!(benches, bench_judge_by_cluster_size, tail_latency);
 criterion_main!(benches);

@@ -22,10 +22,10 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Returns the resident set size of the process, in MB.
 fn resident_mb() -> f64 {
-    const PAGE_SIZE: f64 = 4096.0;
+    const OS_PAGE_BYTES: f64 = 4096.0;
     let statm = fs::read_to_string("/proc/self/statm").unwrap();
     let pages: f64 = statm.split(' ').nth(1).unwrap().parse().unwrap();
-    pages * PAGE_SIZE / 1e6
+    pages * OS_PAGE_BYTES / 1e6
 }
 
 /// Measures each size in its own process, because freed memory stays resident.

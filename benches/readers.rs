@@ -21,7 +21,7 @@ use firebreak::request::{Request, User};
 use serde_json::{Value, json};
 
 /// Directory of examples that express the same drill for every chaos tool.
-const DRILL: &str = "one-drill/";
+const DRILL_EXAMPLES_DIR: &str = "one-drill/";
 
 /// Number of mixed manifests, half of which are chaos objects.
 const MIXED: usize = 10_000;
@@ -34,7 +34,10 @@ fn objects_of(values: impl IntoIterator<Item = Value>) -> Vec<Object> {
 /// Returns the objects of the drill, with their file names.
 fn drill_objects() -> Vec<(String, Object)> {
     let drill = examples().unwrap().into_iter().filter_map(|example| {
-        let name = example.file.strip_prefix(DRILL)?.trim_end_matches(".yaml");
+        let name = example
+            .file
+            .strip_prefix(DRILL_EXAMPLES_DIR)?
+            .trim_end_matches(".yaml");
         let object = example.review.pointer("/request/object")?.clone();
         let is_manifest = !name.ends_with(".review") && object.is_object();
         is_manifest.then(|| (name.to_owned(), Object::new(object).unwrap()))

@@ -302,7 +302,7 @@ impl<'c> TrafficChange<'c> {
                         || known.any(|id| traffic.admits(policy, rule, *id))
                 }
             };
-            covers(&rule.ports, "UDP", ports, DNS_PORT_NAMES) && includes_dns()
+            includes_any_port(&rule.ports, "UDP", ports, DNS_PORT_NAMES) && includes_dns()
         };
         rules.iter().any(allows)
     }
@@ -334,7 +334,7 @@ fn reaches_api_server(traffic: &Traffic<'_>, pod: PodId) -> bool {
         return true;
     };
     let allows = |rule: &Rule| {
-        covers(&rule.ports, "TCP", API_SERVER_PORTS, &[])
+        includes_any_port(&rule.ports, "TCP", API_SERVER_PORTS, &[])
             && (rule.peers.is_empty() || rule.peers.iter().any(is_ip_block))
     };
     rules.iter().any(|(_, rule)| allows(rule))
@@ -359,7 +359,7 @@ fn may_be_in_other_namespace(peer: &Peer) -> bool {
 /// Whether `ports` include, for the protocol, one of the numbers or a named port that contains one
 /// of the substrings. A name refers to a port of the destination pod, so it never matches an API
 /// server.
-fn covers(ports: &[Port], protocol: &str, numbers: &[u32], substrings: &[&str]) -> bool {
+fn includes_any_port(ports: &[Port], protocol: &str, numbers: &[u32], substrings: &[&str]) -> bool {
     let covers = |port: &Port| match &port.number {
         PortNumber::Any => true,
         PortNumber::Named(name) => substrings.iter().any(|substring| name.contains(substring)),

@@ -12,7 +12,7 @@ pub struct Problem {
     /// Inner partitions, whose sides both contain members of the group.
     pub(super) cuts: Vec<Cut>,
     /// The items on each node that hosts some, ascending.
-    pub(super) nodes: Vec<Vec<u32>>,
+    pub(super) items_by_node: Vec<Vec<u32>>,
     /// Draws of nodes, by position in `nodes`.
     pub(super) node_draws: Vec<Choice>,
     /// See [`Problem::with_effort`].
@@ -80,7 +80,11 @@ impl Problem {
         let hosted: Vec<_> = hosts.iter().map(|node| classes(&pods_on(*node))).collect();
         let choices: Vec<_> = draws
             .iter()
-            .flat_map(|draw| draw.pods().into_iter().map(|choice| (choice, draw.copies)))
+            .flat_map(|draw| {
+                draw.pod_choices()
+                    .into_iter()
+                    .map(|choice| (choice, draw.copies))
+            })
             .map(|(choice, copies)| (classes(&choice.candidates), choice.most, copies))
             .collect();
         let listed = choices
@@ -88,7 +92,7 @@ impl Problem {
             .map(|(candidates, ..)| candidates)
             .chain(&hosted);
         let mut problem = Self::empty(sorted(listed.flatten().copied().collect()));
-        problem.nodes = hosted
+        problem.items_by_node = hosted
             .iter()
             .map(|ids| positions(&problem.items, ids))
             .collect();
@@ -132,7 +136,7 @@ impl Problem {
             items,
             pods: Vec::new(),
             cuts: Vec::new(),
-            nodes: Vec::new(),
+            items_by_node: Vec::new(),
             node_draws: Vec::new(),
             effort: 1 << 18,
         }
@@ -149,7 +153,7 @@ impl Problem {
             .collect();
         placed.sort_unstable();
         let by_node = || placed.chunk_by(|one, next| one.0 == next.0);
-        self.nodes = by_node()
+        self.items_by_node = by_node()
             .map(|here| here.iter().map(|(_, item)| *item).collect())
             .collect();
         by_node().map(|here| here[0].0).collect()
@@ -184,7 +188,7 @@ impl Draw {
         }
     }
 
-    fn pods(&self) -> Vec<Choice> {
+    fn pod_choices(&self) -> Vec<Choice> {
         match &self.victims {
             Victims::Pods(choice) => vec![choice.clone()],
             Victims::Cut { from, to } => vec![from.clone(), to.clone()],

@@ -58,7 +58,7 @@ impl<'a> Search<'a> {
             .map(|cut| splits(cut, objective))
             .collect();
         let weights = problem
-            .nodes
+            .items_by_node
             .iter()
             .map(|items| objective.count(items))
             .collect();
@@ -96,7 +96,7 @@ impl<'a> Search<'a> {
             let hosts = self.by_weight(&draw.candidates);
             let hosted = hosts
                 .iter()
-                .flat_map(|node| &self.problem.nodes[*node as usize]);
+                .flat_map(|node| &self.problem.items_by_node[*node as usize]);
             let heaviest = hosts
                 .iter()
                 .take(draw.most as usize)
@@ -137,7 +137,7 @@ impl<'a> Search<'a> {
         let mut taken = Vec::new();
         for item in nodes
             .iter()
-            .flat_map(|node| &self.problem.nodes[*node as usize])
+            .flat_map(|node| &self.problem.items_by_node[*node as usize])
         {
             if objective.wants(*item) {
                 objective.exclude(*item);
@@ -176,7 +176,7 @@ impl<'a> Search<'a> {
     /// Returns a greedy joint draw of nodes: each draw takes the fullest ones that are still free.
     fn fullest_nodes(&self) -> Vec<u32> {
         let mut drawn = Vec::new();
-        let mut free = vec![true; self.problem.nodes.len()];
+        let mut free = vec![true; self.problem.items_by_node.len()];
         for draw in &self.problem.node_draws {
             let mut hosts = self.by_weight(&draw.candidates);
             hosts.retain(|node| free[*node as usize]);
@@ -216,7 +216,7 @@ impl<'a> Search<'a> {
 
     /// Returns how many of the nodes one joint draw can take.
     fn drawable(&self, nodes: &[u32]) -> usize {
-        let mut wanted = vec![false; self.problem.nodes.len()];
+        let mut wanted = vec![false; self.problem.items_by_node.len()];
         for node in nodes {
             wanted[*node as usize] = true;
         }

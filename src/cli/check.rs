@@ -304,7 +304,7 @@ impl CheckOutput {
         let chaos = self.judged.into_iter();
         let results = chaos
             .filter(|judged| judged.verdict.passed.is_none())
-            .map(|judged| report::check_result(judged.source, &judged.verdict, assumed))
+            .map(|judged| report::build_check_result(judged.source, &judged.verdict, assumed))
             .collect();
         let report = CheckReport {
             version: VERSION,

@@ -287,7 +287,7 @@ pub fn count_not_judged(not_judged: &mut NotJudged, reason: &'static str, kind: 
 
 /// Builds the report entry for one object.
 #[must_use]
-pub fn check_result(source: SourceLocation, verdict: &Verdict, assumed: bool) -> CheckResult {
+pub fn build_check_result(source: SourceLocation, verdict: &Verdict, assumed: bool) -> CheckResult {
     let changes = verdict
         .suggestion
         .iter()

@@ -147,7 +147,7 @@ aliases! {
     cli_report {
         pub use crate::cli::report::{ReportedViolation as Broken, InputFailure as Failure,
             ReportedObject as Named, SourceLocation as Source, count_not_judged as pass,
-            check_result as result};
+            build_check_result as result};
     }
     cli_review {
         pub use crate::cli::review::ReviewArgs as Reviewing;

@@ -148,7 +148,7 @@ aliases! {
             deprecated! {
                 pub use crate::telemetry::metrics::{FAMILIES, Family, ExpositionFormat as Format,
                     MAX_SERIES as MOST, Metrics, Sample, ExperimentLabels as Whose,
-                    record_injection as injection, metrics, record_verdict as verdict};
+                    record_backup_injection as injection, metrics, record_verdict as verdict};
                 pub mod probes {
                     deprecated! {
                         pub fn probed((experiment, run): (&crate::telemetry::metrics::ExperimentLabels, &str), results: &[crate::run::observed::ProbeResult], traffic: &crate::telemetry::metrics::probes::ProbeTraffic) -> Vec<crate::telemetry::metrics::Sample> { crate::telemetry::metrics::probes::probe_samples(experiment, run, results, traffic) }
@@ -261,7 +261,7 @@ aliases! {
         }
         pub mod telemetry {
             deprecated! {
-                pub use crate::telemetry::logging::{log_injection as injection, init as start,
+                pub use crate::telemetry::logging::{log_backup_injection as injection, init as start,
                     log_verdict as verdict};
             }
         }

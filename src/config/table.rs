@@ -75,15 +75,15 @@ impl SettingType {
     /// Describes the accepted values, for errors and documentation.
     #[must_use]
     pub fn describe(self) -> String {
-        const DURATION: &str = "a duration, such as 20s or 2m";
+        const DURATION_DESCRIPTION: &str = "a duration, such as 20s or 2m";
         match self {
             Self::Address => "an address and a port, such as 0.0.0.0:9443".to_owned(),
             Self::Text => "a string".to_owned(),
             Self::Path => "a file path".to_owned(),
             Self::Url => "a URL, such as http://collector:4318".to_owned(),
             Self::Texts => "a list of strings".to_owned(),
-            Self::Span => DURATION.to_owned(),
-            Self::AtLeast(seconds) => format!("{DURATION}; {seconds}s or more"),
+            Self::Span => DURATION_DESCRIPTION.to_owned(),
+            Self::AtLeast(seconds) => format!("{DURATION_DESCRIPTION}; {seconds}s or more"),
             Self::Bytes => "a size in Mi or Gi, such as 256Mi".to_owned(),
             Self::Word(choices) => choices.join(" or "),
         }

@@ -25,7 +25,7 @@ const CONTROLLERS: &[(Kind, Naming)] = &[
     (kinds::ROLLOUT, replica_slots),
     (kinds::STATEFUL_SET, ordinal_slots),
     (kinds::DAEMON_SET, per_node_slots),
-    (kinds::JOB, job_slots),
+    (kinds::JOB, job_pod_slots),
 ];
 
 /// Returns the pods that the controllers would have, for each controller without recorded pods.
@@ -107,7 +107,7 @@ fn replica_slots(workload: &Workload, _: &[Node]) -> Vec<PodSlot> {
     (0..replicas(workload)).map(slot).collect()
 }
 
-fn job_slots(workload: &Workload, _: &[Node]) -> Vec<PodSlot> {
+fn job_pod_slots(workload: &Workload, _: &[Node]) -> Vec<PodSlot> {
     if workload.suspended {
         return Vec::new();
     }

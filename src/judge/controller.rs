@@ -82,7 +82,7 @@ pub(crate) fn checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
         return Vec::new();
     }
     if is_removal(request) {
-        return removal_checks(request, inventory);
+        return pod_removal_controller_checks(request, inventory);
     }
     let Some(object) = &request.object else {
         return Vec::new();
@@ -197,7 +197,7 @@ fn target_namespaces(object: &Object, referenced: &ReferencedObjects) -> Vec<Opt
 
 /// Every caller that deletes a pod is authorized to, so a controller is recognized by a permission
 /// that only it needs: writing the status of its own resources.
-fn removal_checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
+fn pod_removal_controller_checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
     let (namespace, user) = (request.target.namespace.as_str(), &request.user);
     let pod = inventory.find_pod(namespace, &request.target.name);
     let Some(pod) = pod.filter(|it| is_member(*it, inventory)) else {

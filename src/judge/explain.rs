@@ -137,7 +137,7 @@ pub(super) fn warnings(
         warnings.push(NO_POLICY_WARNING.to_owned());
         warnings.extend(experiment.refusals.iter().map(ToString::to_string));
     }
-    warnings.extend(verdict.enforced(Enforcement::Warn).map(summary));
+    warnings.extend(verdict.enforced(Enforcement::Warn).map(violation_summary));
     for violation in &verdict.violations {
         if let Some(exemption) = &violation.exempted_by {
             let reason = violation.reason_name();
@@ -280,7 +280,7 @@ fn denied_runs_warning(
     ))
 }
 
-pub(super) fn summary(violation: &Violation) -> String {
+pub(super) fn violation_summary(violation: &Violation) -> String {
     format!(
         "{} ({}): {}",
         violation.reason_name(),

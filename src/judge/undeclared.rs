@@ -46,7 +46,9 @@ impl JudgeContext<'_> {
         let warned = findings
             .iter()
             .filter(|it| it.enforcement == Enforcement::Warn);
-        verdict.warnings.extend(warned.map(super::explain::summary));
+        verdict
+            .warnings
+            .extend(warned.map(super::explain::violation_summary));
         let mut violations = std::mem::take(&mut verdict.violations);
         violations.extend(findings);
         verdict.set_violations(violations);

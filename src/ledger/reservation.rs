@@ -373,7 +373,7 @@ mod tests {
     use super::*;
 
     /// Returns a confirmed reservation with the given UID and mode.
-    fn kill(uid: &str, mode: &str) -> Reservation {
+    fn pod_kill_reservation(uid: &str, mode: &str) -> Reservation {
         let object = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "metadata": {"name": "kill", "namespace": "db"}, "spec": {"mode": mode}});
         Reservation {
@@ -389,10 +389,10 @@ mod tests {
     fn display_shows_holder_state_and_admission_time() {
         let expected =
             "PodChaos db/kill (admitted at ten) counts as live: it exists in the cluster";
-        assert_eq!(kill("", "one").to_string(), expected);
+        assert_eq!(pod_kill_reservation("", "one").to_string(), expected);
         let over = Reservation {
             state: State::Releasing,
-            ..kill("", "one")
+            ..pod_kill_reservation("", "one")
         };
         let expected = "(admitted at ten) counts as live: it has ended, but not all of its victims have recovered";
         assert_eq!(over.to_string(), format!("PodChaos db/kill {expected}"));
@@ -402,17 +402,22 @@ mod tests {
     fn update_supersedes_reservation_with_same_uid() {
         // Without a UID the two cannot be identified as the same object.
         for (before, after, expected) in [("a", "a", true), ("a", "b", false), ("", "", false)] {
-            let superseded = kill(before, "one").is_superseded_by(&kill(after, "all"));
+            let superseded = pod_kill_reservation(before, "one")
+                .is_superseded_by(&pod_kill_reservation(after, "all"));
             assert_eq!(superseded, expected, "{before:?} {after:?}");
         }
     }
 
     #[test]
     fn is_same_compares_uid_and_content() {
-        let one = kill("a", "one");
+        let one = pod_kill_reservation("a", "one");
         for (uid, mode, expected) in [("a", "one", true), ("b", "one", false), ("a", "all", false)]
         {
-            assert_eq!(one.is_same(&kill(uid, mode)), expected, "{uid} {mode}");
+            assert_eq!(
+                one.is_same(&pod_kill_reservation(uid, mode)),
+                expected,
+                "{uid} {mode}"
+            );
         }
     }
 

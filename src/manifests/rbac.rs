@@ -37,14 +37,14 @@ pub fn roles_and_bindings() -> Vec<Value> {
         role("ClusterRole", "firebreak-injections", &injection_rules()),
         role("ClusterRole", "firebreak-audits", &report_rules()),
         role("ClusterRole", "firebreak-viewer", &viewer_rules()),
-        in_own_namespace(role("Role", NAME, &namespace_rules())),
+        with_firebreak_namespace(role("Role", NAME, &namespace_rules())),
         binding("ClusterRole", NAME),
         binding("ClusterRole", "firebreak-webhooks"),
         binding("ClusterRole", "firebreak-backups"),
         binding("ClusterRole", "firebreak-companions"),
         binding("ClusterRole", "firebreak-experiments"),
         binding("ClusterRole", "firebreak-audits"),
-        in_own_namespace(binding("Role", NAME)),
+        with_firebreak_namespace(binding("Role", NAME)),
     ]
 }
 
@@ -267,7 +267,7 @@ fn binding(kind: &str, name: &str) -> Value {
     })
 }
 
-fn in_own_namespace(mut object: Value) -> Value {
+fn with_firebreak_namespace(mut object: Value) -> Value {
     object["metadata"]["namespace"] = json!(NAMESPACE);
     object
 }

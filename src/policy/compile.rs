@@ -290,7 +290,7 @@ fn compile_without_rules(
         rules: Arc::default(),
     };
     Ok(Policy {
-        active_limits: limits::set_by(&policy),
+        active_limits: limits::limits_set_by(&policy),
         ..policy
     })
 }

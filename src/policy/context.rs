@@ -197,7 +197,7 @@ impl<'a> LimitContext<'a> {
             .filter(|applicable| {
                 reaches(&applicable.index)
                     || addresses(&applicable.index)
-                    || self.is_unknown(applicable)
+                    || self.has_unknown_target(applicable)
                     || (applicable.armed && is_endless(applicable.fault))
             })
             .collect()
@@ -214,7 +214,7 @@ impl<'a> LimitContext<'a> {
         !self.reached.is_empty() && groups.any(|group| self.has(group))
     }
 
-    fn is_unknown(&self, applicable: &ApplicableFault<'_>) -> bool {
+    fn has_unknown_target(&self, applicable: &ApplicableFault<'_>) -> bool {
         let mut unknown = self.case.blast.unknown.iter();
         matches!(applicable.fault.aim, FaultTarget::Unknown(_))
             || unknown.any(|it| it.fault == Some(applicable.index))

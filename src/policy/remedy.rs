@@ -69,7 +69,7 @@ impl<'a> LargestFault<'a> {
                 ),
             },
             FaultTarget::Pods(target) if self.alone => {
-                self.reduce_draw(context, target, permitted, size)
+                self.reduce_pods_per_draw(context, target, permitted, size)
             }
             FaultTarget::Pods(target)
             | FaultTarget::Each { target, .. }
@@ -93,7 +93,7 @@ impl<'a> LargestFault<'a> {
     }
 
     /// Returns a remedy that keeps a single draw within `permitted`, in terms of the target's mode.
-    fn reduce_draw(
+    fn reduce_pods_per_draw(
         &self,
         context: &LimitContext<'_>,
         target: &Target,

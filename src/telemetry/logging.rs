@@ -88,7 +88,7 @@ fn reasons(verdict: &Verdict) -> String {
 
 /// Logs the outcome of applying backup defaults to a database. An outcome without a patch or
 /// warnings is logged at debug level.
-pub fn log_injection(uid: &str, request: &Request, injection: &Injection, took: Duration) {
+pub fn log_backup_injection(uid: &str, request: &Request, injection: &Injection, took: Duration) {
     let left = injection.left.as_ref();
     macro_rules! line {
         ($level:expr) => {

@@ -90,7 +90,7 @@ impl ServingCert {
     ///
     /// Returns the error in `pair`.
     pub fn set_certificate(&self, pair: Result<CertPair, CertError>) -> Result<(), CertError> {
-        self.update(|state| {
+        self.update_state(|state| {
             state.load_errors[0] = pair
                 .as_ref()
                 .err()
@@ -106,7 +106,7 @@ impl ServingCert {
     ///
     /// Returns the error in `client_ca`.
     pub fn set_client_ca(&self, client_ca: Result<ClientCa, CertError>) -> Result<(), CertError> {
-        self.update(|state| {
+        self.update_state(|state| {
             let describe = |error: &CertError| format!("clientCaFile: {error}");
             state.load_errors[1] = client_ca.as_ref().err().map(describe);
             state.client_auth = ClientAuth::Required(client_ca?);
@@ -114,7 +114,7 @@ impl ServingCert {
         })
     }
 
-    fn update(
+    fn update_state(
         &self,
         apply: impl FnOnce(&mut State) -> Result<(), CertError>,
     ) -> Result<(), CertError> {

@@ -240,8 +240,8 @@ async fn inject_defaults(
         };
     }
     let elapsed = started.elapsed();
-    logging::log_injection(&uid, request, &injection, elapsed);
-    metrics::record_injection(request, &injection, elapsed);
+    logging::log_backup_injection(&uid, request, &injection, elapsed);
+    metrics::record_backup_injection(request, &injection, elapsed);
     traces::trace_injection((trace_parent, &uid, request), &injection, elapsed);
     match review::injection_response(uid, &injection) {
         Ok(response) => reply(&response),

@@ -68,11 +68,11 @@ pub(super) struct OpenCollection {
     pub(super) anchor: usize,
     size: Size,
     height: usize,
-    shape: Shape,
+    shape: CollectionContent,
 }
 
 #[derive(Debug)]
-enum Shape {
+enum CollectionContent {
     List {
         items: Vec<Value>,
         positions: Vec<Positions>,
@@ -95,7 +95,7 @@ enum Key {
 
 impl OpenCollection {
     pub(super) fn list(position: Position, anchor: usize) -> Self {
-        let shape = Shape::List {
+        let shape = CollectionContent::List {
             items: Vec::new(),
             positions: Vec::new(),
         };
@@ -103,7 +103,7 @@ impl OpenCollection {
     }
 
     pub(super) fn map(position: Position, anchor: usize) -> Self {
-        let shape = Shape::Map {
+        let shape = CollectionContent::Map {
             entries: Map::new(),
             positions: Vec::new(),
             merged: BTreeSet::new(),
@@ -112,7 +112,7 @@ impl OpenCollection {
         Self::new(position, anchor, shape)
     }
 
-    fn new(position: Position, anchor: usize, shape: Shape) -> Self {
+    fn new(position: Position, anchor: usize, shape: CollectionContent) -> Self {
         Self {
             start: position,
             anchor,
@@ -125,11 +125,11 @@ impl OpenCollection {
     /// Accepts `<<` as a merge key if a key is expected. Anywhere else it is an ordinary string.
     pub(super) fn take_merge_key(&mut self) -> bool {
         match &mut self.shape {
-            Shape::Map { key, .. } if key.is_none() => {
+            CollectionContent::Map { key, .. } if key.is_none() => {
                 *key = Some(Key::Merge);
                 true
             }
-            Shape::Map { .. } | Shape::List { .. } => false,
+            CollectionContent::Map { .. } | CollectionContent::List { .. } => false,
         }
     }
 
@@ -138,12 +138,12 @@ impl OpenCollection {
         self.size.add(node.size);
         self.height = self.height.max(node.height.saturating_add(1));
         match &mut self.shape {
-            Shape::List { items, positions } => {
+            CollectionContent::List { items, positions } => {
                 items.push(node.value);
                 positions.push(node.positions);
                 Ok(())
             }
-            Shape::Map { key, .. } => match key.take() {
+            CollectionContent::Map { key, .. } => match key.take() {
                 None => {
                     let position = node.positions.start();
                     let name = scalar::key(node.value).map_err(|error| position.error(error.0))?;
@@ -157,7 +157,7 @@ impl OpenCollection {
     }
 
     fn insert(&mut self, name: String, position: Position, node: Node) -> Result<(), SyntaxError> {
-        let Shape::Map {
+        let CollectionContent::Map {
             entries,
             positions,
             merged,
@@ -197,7 +197,7 @@ impl OpenCollection {
 
     /// Merges one map. As in kubectl, it overrides earlier keys and is overridden by later ones.
     fn merge_map(&mut self, from: Map<String, Value>, from_positions: &Positions) {
-        if let Shape::Map {
+        if let CollectionContent::Map {
             entries,
             positions,
             merged,
@@ -213,11 +213,11 @@ impl OpenCollection {
     /// Returns the finished value.
     pub(super) fn close(self) -> Node {
         let (value, positions) = match self.shape {
-            Shape::List { items, positions } => (
+            CollectionContent::List { items, positions } => (
                 Value::Array(items),
                 Positions::of_list(self.start, positions),
             ),
-            Shape::Map {
+            CollectionContent::Map {
                 entries, positions, ..
             } => (
                 Value::Object(entries),

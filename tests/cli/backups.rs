@@ -103,8 +103,8 @@ fn diff_exits_1_on_denial() {
 
 #[test]
 fn missing_crd_is_reported_and_nothing_is_added() {
-    let folder = database_dir(CLUSTER);
-    let ended = folder.run(&[
+    let dir = database_dir(CLUSTER);
+    let ended = dir.run(&[
         "check",
         "database.yaml",
         "--policy",
@@ -121,9 +121,9 @@ fn missing_crd_is_reported_and_nothing_is_added() {
 
 #[test]
 fn secret_in_manifests_is_checked_for_required_keys() {
-    let folder = database_dir(CLUSTER);
+    let dir = database_dir(CLUSTER);
     assert_output(
-        &folder.run(&DIFF_ARGS),
+        &dir.run(&DIFF_ARGS),
         0,
         &[
             "+  backup:\n",
@@ -132,9 +132,9 @@ fn secret_in_manifests_is_checked_for_required_keys() {
     );
     let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: percona-backup-minio-credentials, namespace: shop}\n\
                   stringData: {AWS_ACCESS_KEY_ID: hunter2}\n";
-    folder.add("policies/c.yaml", secret);
-    folder.add("around.yaml", secret);
-    let ended = folder.run(&DIFF_ARGS);
+    dir.add("policies/c.yaml", secret);
+    dir.add("around.yaml", secret);
+    let ended = dir.run(&DIFF_ARGS);
     assert_output(
         &ended,
         0,
@@ -151,17 +151,15 @@ fn secret_in_manifests_is_checked_for_required_keys() {
 
 #[test]
 fn database_without_backups_is_reported_but_not_denied() {
-    let folder = database_dir(CLUSTER);
-    let ended = folder.run(&["check", "database.yaml"]);
+    let dir = database_dir(CLUSTER);
+    let ended = dir.run(&["check", "database.yaml"]);
     let notice = "database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing; \
      no BackupDefaults apply to this database\n";
     assert_output(&ended, 0, &[notice]);
-    let ended = folder.run(&DIFF_ARGS[..6]);
+    let ended = dir.run(&DIFF_ARGS[..6]);
     let notice = "has no backups: spec.backup is missing; BackupDefaults default would add them\n";
     assert_output(&ended, 0, &[notice]);
-    let report = folder
-        .run(&[&DIFF_ARGS[..6], &["-o", "json"]].concat())
-        .json();
+    let report = dir.run(&[&DIFF_ARGS[..6], &["-o", "json"]].concat()).json();
     let expected = json!([{
         "source": {"file": "database.yaml", "line": 1},
         "object": {"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
@@ -173,26 +171,24 @@ fn database_without_backups_is_reported_but_not_denied() {
 
 #[test]
 fn empty_schedule_list_is_reported_as_still_unprotected() {
-    let folder = database_dir(&format!("{CLUSTER}  backup: {{schedule: []}}\n"));
-    let ended = folder.run(&DIFF_ARGS[..6]);
+    let dir = database_dir(&format!("{CLUSTER}  backup: {{schedule: []}}\n"));
+    let ended = dir.run(&DIFF_ARGS[..6]);
     let expected = "PerconaXtraDBCluster shop/orders has no backups: spec.backup.schedule has no entry; the \
      added settings would not take any backups\n";
     assert_output(&ended, 0, &[expected]);
-    let report = folder
-        .run(&[&DIFF_ARGS[..6], &["-o", "json"]].concat())
-        .json();
+    let report = dir.run(&[&DIFF_ARGS[..6], &["-o", "json"]].concat()).json();
     assert_eq!(report["unprotected"][0]["defaults"], Value::Null);
     let expected = "PerconaXtraDBCluster shop/orders still has no backups with BackupDefaults default: \
      spec.backup.schedule has no entry\n";
-    assert_output(&folder.run(&DIFF_ARGS), 0, &[expected, "+    image: "]);
+    assert_output(&dir.run(&DIFF_ARGS), 0, &[expected, "+    image: "]);
 }
 
 #[test]
 fn invalid_backup_defaults_exit_2_and_name_the_field() {
-    let folder = database_dir(CLUSTER);
+    let dir = database_dir(CLUSTER);
     let broken = fs::read_to_string(root().join("policies/backup-defaults.yaml")).unwrap();
-    folder.add("policies/a.yaml", &broken.replace("0 2 * * *", "@every 6h"));
-    let ended = folder.run(&DIFF_ARGS);
+    dir.add("policies/a.yaml", &broken.replace("0 2 * * *", "@every 6h"));
+    let ended = dir.run(&DIFF_ARGS);
     assert_eq!(ended.code, Some(2), "{}", ended.describe());
     let expected = "invalid BackupDefaults:\n  BackupDefaults default: spec.schedules[0].schedule: \"@every 6h\"";
     assert!(ended.err.contains(expected), "{}", ended.describe());
@@ -325,8 +321,8 @@ fn backup_plan_reports_restarts_and_create_only_kinds() {
 
 #[test]
 fn backup_plan_without_paths_uses_databases_of_the_world() {
-    let folder = database_dir(CLUSTER);
-    let ended = folder.run(&["plan", "--backup", "--world", "."]);
+    let dir = database_dir(CLUSTER);
+    let ended = dir.run(&["plan", "--backup", "--world", "."]);
     assert_output(
         &ended,
         0,
@@ -335,20 +331,20 @@ fn backup_plan_without_paths_uses_databases_of_the_world() {
             "kubectl patch",
         ],
     );
-    assert_eq!(folder.run(&["plan", "--backup"]).code, Some(2));
-    assert_eq!(folder.run(&["plan"]).code, Some(2));
+    assert_eq!(dir.run(&["plan", "--backup"]).code, Some(2));
+    assert_eq!(dir.run(&["plan"]).code, Some(2));
 }
 
 #[test]
 fn proposed_kubectl_command_is_shell_quoted() {
     let with_metacharacters = CLUSTER.replace("spec:\n", "spec:\n  \"it's $(x)\": 1\n");
-    let folder = database_dir(&with_metacharacters);
-    let report = folder
+    let dir = database_dir(&with_metacharacters);
+    let report = dir
         .run(&[&PLAN_BACKUP_ARGS[..], &["--format", "json"]].concat())
         .json();
     let command = report["results"][0]["commands"][0].as_str().unwrap();
     let script = format!("kubectl() {{ for last; do :; done; printf %s \"$last\"; }}\n{command}\n");
-    let output = folder
+    let output = dir
         .command("sh")
         .args(["-c", &script])
         .stderr(Stdio::inherit())
@@ -378,8 +374,8 @@ fn demo_shows_backup_injection() {
 #[ignore = "needs upstream"]
 fn resource_of_each_kind_matches_its_crd_name() {
     let mut text = String::new();
-    for folder in fs::read_dir(upstream::require()).unwrap() {
-        for file in fs::read_dir(folder.unwrap().path().join("crds"))
+    for dir in fs::read_dir(upstream::require()).unwrap() {
+        for file in fs::read_dir(dir.unwrap().path().join("crds"))
             .into_iter()
             .flatten()
         {

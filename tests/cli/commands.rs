@@ -339,8 +339,8 @@ fn ten_thousand_manifests_are_judged_in_one_call() {
             "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: c-{number}}}\n"
         );
     }
-    let folder = TempDir::with(&[("policy.yaml", POLICY), ("all.yaml", &text)]);
-    let ended = folder.run(&[
+    let dir = TempDir::with(&[("policy.yaml", POLICY), ("all.yaml", &text)]);
+    let ended = dir.run(&[
         "check",
         "all.yaml",
         "--policy",

@@ -17,24 +17,24 @@ use crate::support::source::root;
 /// A fake API server that listens on a socket, and a directory with its kubeconfig.
 struct LiveCluster {
     fake: FakeWatchApi,
-    folder: TempDir,
+    dir: TempDir,
 }
 
 async fn start_cluster(objects: &[Object]) -> LiveCluster {
     let fake = cluster_of(objects);
     let config = fake.listen().await;
-    let folder = TempDir::with(&[("kubeconfig", &config), ("one.yaml", &kill_one())]);
-    folder.add("half.yaml", &kill_half());
-    LiveCluster { fake, folder }
+    let dir = TempDir::with(&[("kubeconfig", &config), ("one.yaml", &kill_one())]);
+    dir.add("half.yaml", &kill_half());
+    LiveCluster { fake, dir }
 }
 
 impl LiveCluster {
     fn run(&self, arguments: &[&str]) -> CommandOutput {
-        self.folder.run(&[arguments, &LIVE_ARGS].concat())
+        self.dir.run(&[arguments, &LIVE_ARGS].concat())
     }
 
-    fn kubeconfig(&self) -> String {
-        std::fs::read_to_string(self.folder.path().join("kubeconfig")).unwrap()
+    fn read_kubeconfig(&self) -> String {
+        std::fs::read_to_string(self.dir.path().join("kubeconfig")).unwrap()
     }
 
     /// Returns the JSON report for every example directory except `world`.
@@ -48,7 +48,7 @@ impl LiveCluster {
         paths.sort();
         let user_args = ["--as", "engineer", "--as-group", "system:authenticated"];
         let command = command.args(paths).args(user_args).args(cluster_args);
-        let ended = CommandOutput::from(command.current_dir(self.folder.path()).output().unwrap());
+        let ended = CommandOutput::from(command.current_dir(self.dir.path()).output().unwrap());
         assert_eq!(ended.err, "");
         let report = ended.json();
         assert!(report["results"].as_array().unwrap().len() > 60, "{report}");
@@ -130,7 +130,7 @@ async fn snapshot_gives_the_same_verdicts_as_the_cluster() {
     assert_eq!(cluster.verdicts(&["--world", "world"]), live);
     let stream = cluster.run(&["snapshot"]);
     assert_eq!((stream.code, stream.err.as_str()), (Some(0), ""));
-    cluster.folder.add("stream.yaml", &stream.out);
+    cluster.dir.add("stream.yaml", &stream.out);
     assert_eq!(cluster.verdicts(&["--world", "stream.yaml"]), live);
     for uri in cluster.fake.take_requests() {
         assert!(!uri.contains("secrets"), "{uri}");
@@ -157,7 +157,7 @@ async fn snapshot_omits_unneeded_data_and_does_not_overwrite() {
             output.out
         );
     }
-    cluster.folder.add("taken/old.yaml", "");
+    cluster.dir.add("taken/old.yaml", "");
     let failed = cluster.run(&["snapshot", "-o", "taken"]);
     let expected =
         "\"taken/old.yaml\" already exists: --output must be a directory without manifests";
@@ -168,13 +168,13 @@ async fn snapshot_omits_unneeded_data_and_does_not_overwrite() {
 async fn snapshot_is_complete_even_if_stdout_is_closed() {
     let cluster = start_cluster(&ledger_objects()).await;
     let mut command = firebreak_command(&["snapshot", "-o", "unread"]);
-    let command = command.args(LIVE_ARGS).current_dir(cluster.folder.path());
+    let command = command.args(LIVE_ARGS).current_dir(cluster.dir.path());
     let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
     drop(child.stdout.take());
     assert_eq!(child.wait().unwrap().code(), Some(2));
     let output = cluster.run(&["snapshot", "-o", "read"]);
     assert_output(&output, 0, &["read/pods.yaml: 10\n"]);
-    let files = |folder| std::fs::read_dir(cluster.folder.path().join(folder)).unwrap();
+    let files = |dir| std::fs::read_dir(cluster.dir.path().join(dir)).unwrap();
     assert_eq!(files("unread").count(), files("read").count());
 }
 
@@ -190,7 +190,7 @@ async fn cluster_policies_apply_unless_others_are_given() {
     assert_output(&cluster.run(&["check", "one.yaml"]), 0, &[policies_line]);
     let six = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\n\
                metadata: {name: six}\nspec: {limits: {maxPods: 6}}\n";
-    cluster.folder.add("six.yaml", six);
+    cluster.dir.add("six.yaml", six);
     cluster.fake.take_requests();
     let given = cluster.run(&["check", "half.yaml", "--policy", "six.yaml"]);
     assert_output(&given, 0, &["policies: six (given)"]);
@@ -207,7 +207,7 @@ async fn cluster_policies_apply_unless_others_are_given() {
 async fn given_backup_defaults_do_not_replace_cluster_policies() {
     let cluster = start_cluster(&ledger_objects()).await;
     let defaults = std::fs::read_to_string(root().join("policies/backup-defaults.yaml"));
-    cluster.folder.add("defaults.yaml", &defaults.unwrap());
+    cluster.dir.add("defaults.yaml", &defaults.unwrap());
     for command in ["check", "audit"] {
         let ended = cluster.run(&[command, "half.yaml", "--policy", "defaults.yaml"]);
         let policies_line = "policies: production (from the cluster)";
@@ -220,18 +220,18 @@ async fn given_backup_defaults_do_not_replace_cluster_policies() {
 async fn missing_namespace_defaults_as_in_kubectl() {
     let cluster = start_cluster(&ledger_objects()).await;
     let bare = kill_half().replace(", namespace: payments}", "}");
-    cluster.folder.add("bare.yaml", &bare);
+    cluster.dir.add("bare.yaml", &bare);
     let assert_denied_in = |namespace: &str, extra_args: &[&str]| {
         let ended = cluster.run(&[&["check", "bare.yaml"][..], extra_args].concat());
         let denied = format!("PodChaos {namespace}/kill-half is denied");
         assert_output(&ended, 1, &[denied.as_str()]);
     };
     assert_denied_in("default", &[]);
-    let mut value: Value = serde_json::from_str(&cluster.kubeconfig()).unwrap();
+    let mut value: Value = serde_json::from_str(&cluster.read_kubeconfig()).unwrap();
     // kubectl treats an empty namespace as unset.
     for (context_namespace, namespace) in [("", "default"), ("payments", "payments")] {
         value["contexts"][0]["context"]["namespace"] = json!(context_namespace);
-        cluster.folder.add("kubeconfig", &value.to_string());
+        cluster.dir.add("kubeconfig", &value.to_string());
         assert_denied_in(namespace, &[]);
     }
     assert_denied_in("team", &["--namespace", "team"]);
@@ -244,8 +244,8 @@ async fn kubeconfig_can_be_a_pipe() {
     let cluster = start_cluster(&ledger_objects()).await;
     let arguments = ["check", "half.yaml", "--kubeconfig", "/dev/stdin"];
     let ended = cluster
-        .folder
-        .run_with_stdin(&arguments, &cluster.kubeconfig());
+        .dir
+        .run_with_stdin(&arguments, &cluster.read_kubeconfig());
     assert_output(&ended, 1, &["MaxPodsExceeded"]);
 }
 
@@ -261,7 +261,7 @@ async fn forbidden_list_is_reported_and_fails_closed() {
     assert_eq!(ended.err, warning);
     let failed = cluster.run(&["snapshot", "-o", "world"]);
     assert_output(&failed, 2, &["nothing was written", reason]);
-    assert!(!cluster.folder.path().join("world").exists());
+    assert!(!cluster.dir.path().join("world").exists());
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -291,9 +291,7 @@ async fn unlistable_policies_fail_closed_unless_given() {
             "policies: unknown",
         ],
     );
-    cluster
-        .folder
-        .add("policy.yaml", crate::support::shop::POLICY);
+    cluster.dir.add("policy.yaml", crate::support::shop::POLICY);
     let given = cluster.run(&["check", "one.yaml", "--policy", "policy.yaml"]);
     assert_output(&given, 0, &["policies: production (given)"]);
     assert_eq!(given.err, "");
@@ -319,7 +317,7 @@ async fn read_as_is_independent_of_the_requesting_user() {
     let cluster = start_cluster(&ledger_objects()).await;
     let only = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "only"}, "spec": {"accounts": {"allow": [{"users": ["jane"]}]}}});
-    cluster.folder.add("only.yaml", &only.to_string());
+    cluster.dir.add("only.yaml", &only.to_string());
     let check = ["check", "one.yaml", "--as", "jane"];
     let read = ["--read-as", "auditor", "--read-as-group", "readers"];
     assert_eq!(cluster.run(&[&check[..], &read].concat()).code, Some(0));
@@ -330,7 +328,7 @@ async fn read_as_is_independent_of_the_requesting_user() {
 async fn context_flag_selects_named_or_current_context() {
     let cluster = start_cluster(&ledger_objects()).await;
     cluster
-        .folder
+        .dir
         .add("payments/one.yaml", &pod_failure("a", "mode: one"));
     for context in [
         &["--context", "here"][..],
@@ -343,7 +341,7 @@ async fn context_flag_selects_named_or_current_context() {
     let mut bare = firebreak_command(&["check", "one.yaml", "--context"]);
     let bare = bare
         .env("KUBECONFIG", "kubeconfig")
-        .current_dir(cluster.folder.path());
+        .current_dir(cluster.dir.path());
     assert_output(
         &CommandOutput::from(bare.output().unwrap()),
         0,
@@ -390,7 +388,7 @@ async fn unreachable_cluster_exits_2_without_a_verdict() {
     for (arguments, expected) in cases {
         for subcommand in ["check", "plan"] {
             let ended = cluster
-                .folder
+                .dir
                 .run(&[&[subcommand, "one.yaml"], *arguments].concat());
             assert_output(&ended, 2, expected);
             assert_eq!(ended.out, "");
@@ -461,7 +459,7 @@ async fn diff_uses_crds_and_defaults_of_the_live_cluster() {
     let cluster = start_cluster(&unprotected_database_objects()).await;
     let database = std::fs::read_to_string(root().join("examples/databases/percona-xtradb.yaml"));
     let database = database.unwrap().replace("databases", "shop");
-    cluster.folder.add("database.yaml", &database);
+    cluster.dir.add("database.yaml", &database);
     let ended = cluster.run(&["check", "database.yaml", "-o", "diff"]);
     let expected = "database.yaml:4: PerconaXtraDBCluster shop/orders gets backups from BackupDefaults default\n";
     assert_output(&ended, 0, &[expected, "+  backup:\n"]);

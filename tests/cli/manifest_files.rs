@@ -241,9 +241,9 @@ fn explicitly_named_files_must_contain_only_objects() {
 fn upstream_samples_parse_or_fail_for_known_reasons() {
     let upstream = upstream::require();
     let known = ["duplicate key", "expected deeper indentation than its key"];
-    for folder in ["chaos-mesh", "litmus", "argo", "cloudnative-pg"] {
-        let reading = read(&[&upstream.join(folder)], "");
-        assert!(!reading.manifests.is_empty(), "{folder}");
+    for dir in ["chaos-mesh", "litmus", "argo", "cloudnative-pg"] {
+        let reading = read(&[&upstream.join(dir)], "");
+        assert!(!reading.manifests.is_empty(), "{dir}");
         let unknown = |failure: &String| !known.iter().any(|known| failure.contains(known));
         let unknown: Vec<String> = failures(&reading).into_iter().filter(unknown).collect();
         assert!(unknown.is_empty(), "{unknown:#?}");

@@ -114,35 +114,31 @@ fn ci_workspace() -> TempDir {
         "#!/usr/bin/env bash\n[ \"${{*:1:5}}\" = 'install --locked --path . --root' ] || exit 9\n\
          mkdir -p \"$6/bin\" && ln -s '{FIREBREAK}' \"$6/bin/firebreak\"\n"
     );
-    let folder = TempDir::with(&[
+    let dir = TempDir::with(&[
         ("chaos/half.yaml", &denied),
         ("chaos/one.yaml", &allowed),
         ("bin/cargo", &cargo),
     ]);
-    let path_of = |name: &str| folder.path().join(name);
+    let path_of = |name: &str| dir.path().join(name);
     fs::set_permissions(path_of("bin/cargo"), fs::Permissions::from_mode(0o755)).unwrap();
     symlink(FIREBREAK, path_of("bin/firebreak")).unwrap();
     symlink(root().join("examples/world"), path_of("cluster")).unwrap();
-    folder
+    dir
 }
 
 /// Runs a script as CI runners do.
-fn run_script(
-    folder: &TempDir,
-    script: &str,
-    variables: &BTreeMap<String, String>,
-) -> CommandOutput {
+fn run_script(dir: &TempDir, script: &str, variables: &BTreeMap<String, String>) -> CommandOutput {
     let path = std::env::var("PATH").unwrap();
-    let path = format!("{}:{path}", folder.path().join("bin").display());
+    let path = format!("{}:{path}", dir.path().join("bin").display());
     let mut command = Command::new("bash");
     let arguments = ["--noprofile", "--norc", "-eo", "pipefail", "-c", script];
     let command = command.args(arguments).envs(variables).env("PATH", path);
-    let command = command.current_dir(folder.path()).stdin(Stdio::null());
+    let command = command.current_dir(dir.path()).stdin(Stdio::null());
     command.output().unwrap().into()
 }
 
 /// Runs the steps of the action until one fails.
-fn run_action(folder: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
+fn run_action(dir: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
     let action = documents("action.yml").remove(0);
     let given: BTreeMap<&str, &str> = inputs.iter().copied().collect();
     let expression = Regex::new(r"\$\{\{ (\w+)\.(\w+) \}\}").unwrap();
@@ -175,11 +171,11 @@ fn run_action(folder: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
                 )
             })
             .collect();
-        let temporary = folder.path().join("temporary").display().to_string();
+        let temporary = dir.path().join("temporary").display().to_string();
         variables.insert("RUNNER_TEMP".to_owned(), temporary);
         let server = "https://github.com".to_owned();
         variables.insert("GITHUB_SERVER_URL".to_owned(), server);
-        let step = run_script(folder, string(&step["run"]), &variables);
+        let step = run_script(dir, string(&step["run"]), &variables);
         let failed = step.code != Some(0);
         ended = Some(step);
         if failed {
@@ -191,26 +187,19 @@ fn run_action(folder: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
 
 #[test]
 fn action_annotates_denied_objects() {
-    let folder = ci_workspace();
+    let dir = ci_workspace();
     let paths = ("paths", "chaos/half.yaml\nchaos/one.yaml\n");
-    let ended = run_action(
-        &folder,
-        &[paths, ("world", "cluster"), ("binary", FIREBREAK)],
-    );
+    let ended = run_action(&dir, &[paths, ("world", "cluster"), ("binary", FIREBREAK)]);
     let expected = ["::error file=chaos/half.yaml,line=", "2 read: 1 denied"];
     assert_output(&ended, 1, &expected);
     assert!(
-        !folder.path().join("temporary").exists(),
+        !dir.path().join("temporary").exists(),
         "the action must not build firebreak if `binary` is set"
     );
-    let allowed = run_action(
-        &folder,
-        &[("paths", "chaos/one.yaml"), ("world", "cluster")],
-    );
+    let allowed = run_action(&dir, &[("paths", "chaos/one.yaml"), ("world", "cluster")]);
     assert_output(&allowed, 0, &["1 read: 0 denied"]);
     assert!(
-        folder
-            .path()
+        dir.path()
             .join("temporary/firebreak/bin/firebreak")
             .exists()
     );
@@ -218,8 +207,8 @@ fn action_annotates_denied_objects() {
 
 #[test]
 fn action_writes_a_report_file() {
-    let folder = ci_workspace();
-    folder.add("strict.yaml", &POLICY.replace("25", "1"));
+    let dir = ci_workspace();
+    dir.add("strict.yaml", &POLICY.replace("25", "1"));
     let inputs = [
         ("paths", "chaos/one.yaml"),
         ("world", "cluster"),
@@ -228,9 +217,9 @@ fn action_writes_a_report_file() {
         ("output", "firebreak.sarif"),
         ("binary", FIREBREAK),
     ];
-    let ended = run_action(&folder, &inputs);
+    let ended = run_action(&dir, &inputs);
     assert_eq!(ended.describe(), "Some(1)\n");
-    let report = fs::read_to_string(folder.path().join("firebreak.sarif")).unwrap();
+    let report = fs::read_to_string(dir.path().join("firebreak.sarif")).unwrap();
     let version = env!("CARGO_PKG_VERSION");
     let link = format!("/sre/firebreak/blob/v{version}/docs/checks.md#maxshareexceeded");
     assert!(report.contains(&link), "{report}");
@@ -260,14 +249,14 @@ fn action_declares_exactly_the_inputs_it_uses() {
 
 #[test]
 fn gitlab_job_writes_reports_and_fails_on_denial() {
-    let folder = ci_workspace();
+    let dir = ci_workspace();
     let job = &documents("examples/ci/gitlab-ci.yml")[0]["chaos"];
     let script = strings(&job["script"]).join("\n");
-    let ended = run_script(&folder, &script, &BTreeMap::new());
+    let ended = run_script(&dir, &script, &BTreeMap::new());
     assert_output(&ended, 1, &["pod-kill-api-50 is denied"]);
     let reports = job["artifacts"]["reports"].as_object().unwrap();
     for (kind, file) in reports {
-        let report = fs::read_to_string(folder.path().join(string(file))).unwrap();
+        let report = fs::read_to_string(dir.path().join(string(file))).unwrap();
         assert!(report.contains("pod-kill-api-50"), "{kind}: {report}");
     }
 }
@@ -285,7 +274,7 @@ async fn argo_cd_hook_checks_its_manifests_against_the_cluster() {
     let of_kind = |kind: &'static str| documents.iter().filter(move |it| it["kind"] == *kind);
     let pod = &of_kind("Job").next().unwrap()["spec"]["template"]["spec"];
     let container = &pod["containers"][0];
-    let folder = TempDir::with(&[]);
+    let dir = TempDir::with(&[]);
     for mount in container["volumeMounts"].as_array().unwrap() {
         let mut volumes = pod["volumes"].as_array().unwrap().iter();
         let volume = volumes
@@ -297,7 +286,7 @@ async fn argo_cd_hook_checks_its_manifests_against_the_cluster() {
             .as_object()
             .unwrap()
         {
-            folder.add(
+            dir.add(
                 &format!(".{}/{name}", string(&mount["mountPath"])),
                 string(data),
             );
@@ -305,11 +294,11 @@ async fn argo_cd_hook_checks_its_manifests_against_the_cluster() {
     }
     // Point the kubeconfig at a fake API server.
     let config = cluster_of(&example_world()).listen().await;
-    folder.add("access/kubeconfig", &config);
+    dir.add("access/kubeconfig", &config);
     let arguments = strings(&container["args"]).into_iter();
     let arguments: Vec<&str> = arguments.map(|it| it.trim_start_matches('/')).collect();
     assert_output(
-        &folder.run(&arguments),
+        &dir.run(&arguments),
         0,
         &["PodChaos chaos-testing/api-pod-kill is allowed"],
     );

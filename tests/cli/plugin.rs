@@ -45,16 +45,16 @@ fn kubectl_plugin_shows_its_name_and_behaves_the_same() {
 
 #[test]
 fn completions_cover_every_subcommand_in_every_shell() {
-    let folder = TempDir::with(&[]);
+    let dir = TempDir::with(&[]);
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
-        let script = folder.run(&["completions", shell]);
+        let script = dir.run(&["completions", shell]);
         assert_eq!((script.code, script.err.as_str()), (Some(0), ""), "{shell}");
         for command in subcommands() {
             assert!(script.out.contains(&command), "{shell}: {command}");
         }
     }
     assert_output(
-        &folder.run(&["completions", "cmd"]),
+        &dir.run(&["completions", "cmd"]),
         2,
         &["possible values: bash"],
     );
@@ -62,24 +62,24 @@ fn completions_cover_every_subcommand_in_every_shell() {
 
 #[test]
 fn bash_completions_have_valid_syntax() {
-    let folder = TempDir::with(&[]);
-    let script = folder.run(&["completions", "bash"]);
+    let dir = TempDir::with(&[]);
+    let script = dir.run(&["completions", "bash"]);
     assert_output(&script, 0, &["complete "]);
-    folder.add("completions", &script.out);
-    let parsed = folder.command("bash").args(["-n", "completions"]).output();
+    dir.add("completions", &script.out);
+    let parsed = dir.command("bash").args(["-n", "completions"]).output();
     assert_output(&parsed.unwrap().into(), 0, &[]);
 }
 
 #[test]
 fn every_subcommand_has_a_man_page() {
-    let folder = TempDir::with(&[]);
-    let ended = folder.run(&["man", "man/man1"]);
+    let dir = TempDir::with(&[]);
+    let ended = dir.run(&["man", "man/man1"]);
     assert_eq!(
         (ended.code, ended.describe().as_str()),
         (Some(0), "Some(0)\n")
     );
     let page = |name: &str| {
-        let path = folder.path().join("man/man1").join(name);
+        let path = dir.path().join("man/man1").join(name);
         fs::read_to_string(&path).unwrap_or_else(|error| panic!("{name}: {error}"))
     };
     let main_page = page("firebreak.1");
@@ -96,6 +96,6 @@ fn every_subcommand_has_a_man_page() {
             "{command}"
         );
     }
-    let failed = folder.run(&["man", "/dev/null/man"]);
+    let failed = dir.run(&["man", "/dev/null/man"]);
     assert_output(&failed, 2, &["firebreak: /dev/null/man: "]);
 }

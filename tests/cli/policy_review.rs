@@ -32,16 +32,16 @@ fn versions(before: &str, after: &str) -> TempDir {
     ])
 }
 
-fn review(folder: &TempDir, extra_args: &[&str]) -> CommandOutput {
+fn review(dir: &TempDir, extra_args: &[&str]) -> CommandOutput {
     let base_args = ["review", "--from", "old", "--to", "new", "chaos", "world"];
-    folder.run(&[&base_args[..], extra_args].concat())
+    dir.run(&[&base_args[..], extra_args].concat())
 }
 
 #[test]
 fn policy_path_missing_from_both_versions_is_rejected() {
-    let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 2"));
-    folder.add("new/more/values.yaml", "replicas: 3\n");
-    let review_with_policy = |path| review(&folder, &["--policy", "policy.yaml", "--policy", path]);
+    let dir = versions(&policy("maxPods: 1"), &policy("maxPods: 2"));
+    dir.add("new/more/values.yaml", "replicas: 3\n");
+    let review_with_policy = |path| review(&dir, &["--policy", "policy.yaml", "--policy", path]);
     let expected = "--policy \"polices\" not found in old or new";
     assert_output(&review_with_policy("polices"), 2, &[expected]);
     assert_output(&review_with_policy("more"), 0, &["2 compared"]);
@@ -109,8 +109,8 @@ fn fail_on_determines_the_exit_code() {
 
 #[test]
 fn review_markdown_output() {
-    let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
-    let ended = review(&folder, &["--format", "markdown"]);
+    let dir = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
+    let ended = review(&dir, &["--format", "markdown"]);
     let expected = "\
 ### Chaos policies: 0 newly denied, 1 newly allowed
 
@@ -140,7 +140,7 @@ fn review_markdown_output() {
 }
 
 /// Commits all files in the directory.
-fn commit(folder: &TempDir) {
+fn commit(dir: &TempDir) {
     let calls: [&[&str]; 3] = [
         &["init", "--quiet"],
         &["add", "--all"],
@@ -156,7 +156,7 @@ fn commit(folder: &TempDir) {
         ],
     ];
     for arguments in calls {
-        let output = folder.command("git").args(arguments).output().unwrap();
+        let output = dir.command("git").args(arguments).output().unwrap();
         assert!(
             output.status.success(),
             "{}",
@@ -167,7 +167,7 @@ fn commit(folder: &TempDir) {
 
 #[test]
 fn git_revisions_compare_with_each_other_and_the_work_tree() {
-    let folder = TempDir::with(&[
+    let dir = TempDir::with(&[
         ("policies/policy.yaml", &policy("maxPods: 1")),
         (
             "chart/templates/a.yaml",
@@ -176,12 +176,12 @@ fn git_revisions_compare_with_each_other_and_the_work_tree() {
         ("chaos/half.yaml", &kill_half()),
         ("world.yaml", LEDGER),
     ]);
-    commit(&folder);
-    folder.add("policies/policy.yaml", &policy("maxPods: 9"));
-    commit(&folder);
+    commit(&dir);
+    dir.add("policies/policy.yaml", &policy("maxPods: 9"));
+    commit(&dir);
     let run = |arguments: &[&str]| {
         let base_args = ["review", "chaos", "world.yaml", "--from", "HEAD~1"];
-        folder.run(&[&base_args[..], arguments].concat())
+        dir.run(&[&base_args[..], arguments].concat())
     };
     let allowed = [
         "payments/kill-half is newly allowed",
@@ -189,13 +189,13 @@ fn git_revisions_compare_with_each_other_and_the_work_tree() {
     ];
     assert_output(&run(&["--to", "HEAD"]), 1, &allowed);
     assert_output(&run(&[]), 1, &allowed);
-    folder.add("policies/policy.yaml", &policy("maxPods: 1"));
+    dir.add("policies/policy.yaml", &policy("maxPods: 1"));
     assert_output(
         &run(&["--policy", "policies"]),
         0,
         &["HEAD~1 to .: 1 compared", "1 unchanged"],
     );
-    fs::remove_file(folder.path().join("policies/policy.yaml")).unwrap();
+    fs::remove_file(dir.path().join("policies/policy.yaml")).unwrap();
     // A cluster without a policy allows everything.
     assert_output(
         &run(&[]),
@@ -218,17 +218,17 @@ fn git_revisions_compare_with_each_other_and_the_work_tree() {
 
 #[test]
 fn git_revision_yields_the_same_policies_as_its_checkout() {
-    let folder = TempDir::with(&[
+    let dir = TempDir::with(&[
         ("shared/policy.yaml", &policy("maxPods: 1")),
         (".hidden/policy.yaml", &policy("maxPods: 1")),
         ("teams/a/chaos/half.yaml", &kill_half()),
         ("teams/a/world.yaml", LEDGER),
     ]);
-    let team = folder.path().join("teams/a");
+    let team = dir.path().join("teams/a");
     symlink("../../shared", team.join("policies")).unwrap();
-    symlink("../teams", folder.path().join("shared/around")).unwrap();
-    symlink("nowhere", folder.path().join("shared/gone")).unwrap();
-    commit(&folder);
+    symlink("../teams", dir.path().join("shared/around")).unwrap();
+    symlink("nowhere", dir.path().join("shared/gone")).unwrap();
+    commit(&dir);
     let base_args = [
         "review",
         "chaos",
@@ -266,8 +266,8 @@ fn unreadable_input_fails_the_review() {
     ];
     for (text, expected) in broken {
         for sides in [["old", "new"], ["new", "old"]] {
-            let folder = versions(&valid, &text);
-            let ended = folder.run(&["review", "--from", sides[0], "--to", sides[1], "chaos"]);
+            let dir = versions(&valid, &text);
+            let ended = dir.run(&["review", "--from", sides[0], "--to", sides[1], "chaos"]);
             assert_output(
                 &ended,
                 2,
@@ -280,14 +280,14 @@ fn unreadable_input_fails_the_review() {
             assert_eq!(ended.out, "");
         }
     }
-    let folder = versions(&valid, &valid);
-    folder.add("chaos/wrong.yaml", "kind: PodChaos\na: [\n");
+    let dir = versions(&valid, &valid);
+    dir.add("chaos/wrong.yaml", "kind: PodChaos\na: [\n");
     assert_output(
-        &review(&folder, &[]),
+        &review(&dir, &[]),
         2,
         &["chaos/wrong.yaml:", "2 unchanged", "1 unreadable"],
     );
-    let without_objects = folder.run(&["review", "--from", "old", "--to", "new"]);
+    let without_objects = dir.run(&["review", "--from", "old", "--to", "new"]);
     assert_output(
         &without_objects,
         2,
@@ -297,14 +297,14 @@ fn unreadable_input_fails_the_review() {
 
 #[test]
 fn unparsable_chaos_objects_are_counted() {
-    let folder = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
-    folder.add(
+    let dir = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
+    dir.add(
         "chaos/half.yaml",
         &kill_half().replace("mode: fixed-percent", "mode: most"),
     );
     let expected = "2 compared: 0 newly denied, 0 newly allowed, 0 with different reasons, 2 unchanged, 1 \
      unparsable (denied by any policy)";
-    assert_output(&review(&folder, &[]), 0, &[expected]);
+    assert_output(&review(&dir, &[]), 0, &[expected]);
 }
 
 #[test]
@@ -324,15 +324,15 @@ fn unused_and_expired_exemptions_are_reported() {
         exemption("idle", future, "IOChaos")
     );
     let after = format!("{before}{}", exemption("over", past, "PodChaos"));
-    let folder = versions(&before, &after);
+    let dir = versions(&before, &after);
     let now = ["--now", "2026-11-24T12:00:00Z"];
     let expected = [
         "unused or expired:\n  new/policy.yaml:11: Exemption idle lifts no violation\n",
         "  new/policy.yaml:16: Exemption over has expired\n",
         "Exemption over is new\n",
     ];
-    assert_output(&review(&folder, &now), 0, &expected);
-    folder.add(
+    assert_output(&review(&dir, &now), 0, &expected);
+    dir.add(
         "new/policy.yaml",
         &after.replace("kinds: [PodChaos]", "kinds: [IOChaos]"),
     );
@@ -340,7 +340,7 @@ fn unused_and_expired_exemptions_are_reported() {
         "kill-half is newly denied",
         "Exemption used no longer lifts any violation",
     ];
-    assert_output(&review(&folder, &now), 1, &expected);
+    assert_output(&review(&dir, &now), 1, &expected);
 }
 
 /// Returns a Schedule, one of its runs, and a standalone experiment with records in its status.
@@ -372,20 +372,20 @@ async fn cluster_experiments_are_compared_once_each_as_applied() {
     objects.extend(live_experiments());
     let fake = cluster_of(&objects);
     let config = fake.listen().await;
-    let folder = TempDir::with(&[
+    let dir = TempDir::with(&[
         ("kubeconfig", &config),
         ("old.yaml", &policy("maxPods: 1")),
         ("new.yaml", &policy("maxPods: 0")),
     ]);
     for object in &live_experiments() {
         let name = format!("world/{}.json", object.reference().name);
-        folder.add(&name, &object.value().to_string());
+        dir.add(&name, &object.value().to_string());
     }
     let recorded = root().join("examples/world").display().to_string();
     let base_args = [
         "review", "--from", "old.yaml", "--to", "new.yaml", "--format", "json",
     ];
-    let run = |cluster: &[&str]| folder.run(&[&base_args[..], cluster].concat()).json();
+    let run = |cluster: &[&str]| dir.run(&[&base_args[..], cluster].concat()).json();
     let live = run(&["--kubeconfig", "kubeconfig"]);
     let names = |report: &serde_json::Value| {
         let changes = report["changes"].as_array().unwrap().iter();
@@ -411,10 +411,10 @@ fn review_report_fields_are_documented() {
                      spec: {reason: a, approvedBy: b, policies: [production], permits: [MaxPodsExceeded], \
                      objects: {kinds: [PodChaos]}, from: 2020-01-01T00:00:00Z, until: 2020-01-02T00:00:00Z}\n";
     let after = policy("maxPods: 0, maxNodes: 3, maxDuration: 2m");
-    let folder = versions(&policy("maxPods: 1"), &format!("{after}{exemption}"));
-    folder.add("chaos/values.yaml", "replicas: 3\n");
-    folder.add("chaos/wrong.yaml", "a: [\n");
-    let report = review(&folder, &["--format", "json"]).json();
+    let dir = versions(&policy("maxPods: 1"), &format!("{after}{exemption}"));
+    dir.add("chaos/values.yaml", "replicas: 3\n");
+    dir.add("chaos/wrong.yaml", "a: [\n");
+    let report = review(&dir, &["--format", "json"]).json();
     assert_eq!(report["version"], "firebreak.dev/report/v1");
     let foreign = [
         "changes[].before.violations[].",

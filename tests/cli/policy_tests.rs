@@ -37,14 +37,14 @@ fn payments_example() -> TempDir {
 
 #[test]
 fn documented_tests_pass() {
-    let folder = payments_example();
+    let dir = payments_example();
     assert_output(
-        &folder.run(&["test", "payments.md"]),
+        &dir.run(&["test", "payments.md"]),
         0,
         &["2 run: 2 passed, 0 failed\n"],
     );
     assert_output(
-        &folder.run(&["test", "."]),
+        &dir.run(&["test", "."]),
         0,
         &["4 run: 4 passed, 0 failed\n"],
     );
@@ -52,22 +52,22 @@ fn documented_tests_pass() {
 
 #[test]
 fn tests_after_a_byte_order_mark_are_run() {
-    let folder = payments_example();
+    let dir = payments_example();
     let list = "\u{feff}tests:\n- {name: half, policies: [payments.yaml], world: [ledger.yaml], object: half.yaml, \
                 expect: {decision: Deny}}\n";
-    folder.add("list.yaml", list);
-    assert_output(&folder.run(&["test", "."]), 0, &["3 run: 3 passed"]);
+    dir.add("list.yaml", list);
+    assert_output(&dir.run(&["test", "."]), 0, &["3 run: 3 passed"]);
 }
 
 #[test]
 fn failure_output_matches_the_docs() {
-    let folder = payments_example();
-    let page = fs::read_to_string(folder.path().join("payments.md")).unwrap();
-    folder.add("payments.md", &page.replace("value: \"2\"", "value: \"3\""));
+    let dir = payments_example();
+    let page = fs::read_to_string(dir.path().join("payments.md")).unwrap();
+    dir.add("payments.md", &page.replace("value: \"2\"", "value: \"3\""));
     let expected = doc_block("```text\n", "A fifth of the ledger may fail: failed", "```");
-    let ended = folder.run(&["test", "payments.md"]);
+    let ended = dir.run(&["test", "payments.md"]);
     assert_output(&ended, 1, &[&expected, "2 run: 1 passed, 1 failed"]);
-    let markdown = folder.run(&["test", "payments.md", "-o", "markdown"]);
+    let markdown = dir.run(&["test", "payments.md", "-o", "markdown"]);
     assert_output(
         &markdown,
         1,
@@ -80,18 +80,18 @@ fn failure_output_matches_the_docs() {
 
 #[test]
 fn update_rewrites_failing_expectations_in_their_style() {
-    let folder = payments_example();
+    let dir = payments_example();
     let (page, list) = ("payments.md", "list.yaml");
-    let read = |name| fs::read_to_string(folder.path().join(name)).unwrap();
+    let read = |name| fs::read_to_string(dir.path().join(name)).unwrap();
     let (old_page, old_list) = (read(page), read(list));
     let failing = old_page.replace("MaxShareExceeded", "MaxPodsExceeded");
-    folder.add(page, &failing);
+    dir.add(page, &failing);
     let failing = old_list.replace("Deny, reasons: [MaxShareExceeded]", "Allow");
-    folder.add(
+    dir.add(
         list,
         &failing.replace("decision: Deny\n", "decision: Warn\n"),
     );
-    let ended = folder.run(&["test", ".", "--update"]);
+    let ended = dir.run(&["test", ".", "--update"]);
     assert_output(
         &ended,
         0,
@@ -107,22 +107,18 @@ fn update_rewrites_failing_expectations_in_their_style() {
     let open_ended = "    expect: {decision: Deny, reasons: [MaxShareExceeded, \"...\"]}\n";
     assert!(read(list).ends_with(open_ended), "{}", read(list));
     assert_output(
-        &folder.run(&["test", "."]),
+        &dir.run(&["test", "."]),
         0,
         &["4 run: 4 passed, 0 failed\n"],
     );
 
     let with_message =
         "Deny\nMaxShareExceeded  payments maxSharePercent: 99% exceeds the limit of 25%\n";
-    folder.add(
+    dir.add(
         page,
         &old_page.replace("Deny\nMaxShareExceeded\n", with_message),
     );
-    assert_output(
-        &folder.run(&["test", page, "--update"]),
-        0,
-        &["1 rewritten"],
-    );
+    assert_output(&dir.run(&["test", page, "--update"]), 0, &["1 rewritten"]);
     let updated_message = "\nMaxShareExceeded  payments maxSharePercent: 60% of StatefulSet payments/ledger (6 of 10 \
      pods) exceeds the limit of 25%\n  at spec.value; reduce the value to 20 or less\n```\n";
     assert!(read(page).contains(updated_message), "{}", read(page));
@@ -130,7 +126,7 @@ fn update_rewrites_failing_expectations_in_their_style() {
 
 #[test]
 fn coverage_lists_unviolated_limits_with_their_line() {
-    let folder = payments_example();
+    let dir = payments_example();
     let expected = [
         "payments.yaml:4: limit respectBudgets of policy payments: not violated by any test",
         "other.yaml:4: limit maxPods of policy other: not evaluated by any test",
@@ -138,18 +134,18 @@ fn coverage_lists_unviolated_limits_with_their_line() {
     ];
     let policy = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata: {name: other}\n\
                   spec: {limits: {maxPods: 3, respectBudgets: false}}\n";
-    folder.add("other.yaml", policy);
+    dir.add("other.yaml", policy);
     let both = POLICY.replace("production", "payments");
-    folder.add("payments.yaml", &both);
+    dir.add("payments.yaml", &both);
     let list = "policies: [payments.yaml]\nworld: [ledger.yaml]\ntests:\n- name: one\n  object: half.yaml\n  \
                 expect: {decision: Deny}\n";
-    folder.add("list.yaml", list);
-    folder.add(
+    dir.add("list.yaml", list);
+    dir.add(
         "ledger.yaml",
         &LEDGER.replace("maxUnavailable: 2", "maxUnavailable: 8"),
     );
     let run = |extra_args: &[&str]| {
-        folder.run(&[&["test", "list.yaml", "--policy", "other.yaml"], extra_args].concat())
+        dir.run(&[&["test", "list.yaml", "--policy", "other.yaml"], extra_args].concat())
     };
     assert_output(&run(&[]), 0, &expected);
     assert_output(&run(&["--min-coverage", "33"]), 0, &[]);
@@ -165,11 +161,11 @@ fn assert_rejected(name: &str, text: &str, expected: &str) {
         ("half.yaml", kill_half()),
         ("policy.yaml", POLICY.to_owned()),
     ];
-    let folder = TempDir::with(&[(name, text)]);
+    let dir = TempDir::with(&[(name, text)]);
     for (name, text) in &others {
-        folder.add(name, text);
+        dir.add(name, text);
     }
-    let ended = folder.run(&["test", name]);
+    let ended = dir.run(&["test", name]);
     assert_eq!(ended.code, Some(2), "{text}\n{}", ended.describe());
     let output = ended.describe();
     assert!(output.contains(expected), "{expected}\n{text}\n{output}");
@@ -265,9 +261,9 @@ fn yaml_test_errors_include_their_location() {
 fn non_chaos_object_is_not_judged_rather_than_allowed() {
     let text = "# A\n```yaml object\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n```\n\
                 ```text expected\nAllow\n```\n";
-    let folder = TempDir::with(&[("a.md", text), ("a.yaml", POLICY)]);
+    let dir = TempDir::with(&[("a.md", text), ("a.yaml", POLICY)]);
     assert_output(
-        &folder.run(&["test", "a.md"]),
+        &dir.run(&["test", "a.md"]),
         1,
         &["  -Allow\n  +NotJudged\n  +no chaos object\n"],
     );
@@ -275,13 +271,13 @@ fn non_chaos_object_is_not_judged_rather_than_allowed() {
 
 #[test]
 fn test_report_fields_are_documented() {
-    let folder = payments_example();
-    folder.add("wrong.md", "# A\n```text expected\nAllow\n```\n");
-    folder.add("backups.md", "```yaml database\n```\n");
-    let page = fs::read_to_string(folder.path().join("payments.md")).unwrap();
-    folder.add("payments.md", &page.replace("\nAllow\n", "\nWarn\n"));
-    let only = folder.run(&["test", ".", "--only", "half", "-o", "json"]);
-    let all = folder.run(&["test", ".", "-o", "json", "--min-coverage", "1"]);
+    let dir = payments_example();
+    dir.add("wrong.md", "# A\n```text expected\nAllow\n```\n");
+    dir.add("backups.md", "```yaml database\n```\n");
+    let page = fs::read_to_string(dir.path().join("payments.md")).unwrap();
+    dir.add("payments.md", &page.replace("\nAllow\n", "\nWarn\n"));
+    let only = dir.run(&["test", ".", "--only", "half", "-o", "json"]);
+    let all = dir.run(&["test", ".", "-o", "json", "--min-coverage", "1"]);
     assert_documented(
         PAGE,
         "## `test --format json`",

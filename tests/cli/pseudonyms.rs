@@ -39,7 +39,7 @@ fn summaries_by_file(report: &Value, prefix: &str) -> BTreeMap<String, Vec<Verdi
 
 /// Pseudonymizes every manifest under the repository directory `from`, and writes it to the same
 /// path in `dir`.
-fn pseudonymize_manifests(from: &str, folder: &TempDir) {
+fn pseudonymize_manifests(from: &str, dir: &TempDir) {
     let hashing = Pseudonymizer::new(SALT);
     for file in sources(from) {
         if file.path.ends_with("README.md") {
@@ -50,55 +50,55 @@ fn pseudonymize_manifests(from: &str, folder: &TempDir) {
         let documents = reading.manifests.iter();
         let documents =
             documents.map(|it| format!("---\n{}", pseudonymize(&hashing, &it.object).unwrap().0));
-        folder.add(&file.path, &documents.collect::<String>());
+        dir.add(&file.path, &documents.collect::<String>());
     }
 }
 
 /// Returns the JSON report of `check` for these manifests and this world, as submitted by `user`.
-fn verdicts(folder: &TempDir, paths: &[String], world: &str, user: &str) -> Value {
+fn verdicts(dir: &TempDir, paths: &[String], world: &str, user: &str) -> Value {
     let now = ["--format=json", "--now", examples::NOW, "--as", user];
     let mut command = firebreak_command(&["check"]);
     let command = command
         .args(now)
         .args(["--as-group", "system:authenticated"]);
     let command = command.args(["--world", world]).args(paths);
-    let ended = CommandOutput::from(command.current_dir(folder.path()).output().unwrap());
+    let ended = CommandOutput::from(command.current_dir(dir.path()).output().unwrap());
     assert!(ended.code != Some(2), "{}", ended.describe());
     ended.json()
 }
 
 /// Returns the example directories under the repository root or under a pseudonymized copy.
 fn example_dirs(at: &std::path::Path) -> Vec<String> {
-    let folders = std::fs::read_dir(at.join("examples")).unwrap();
-    let folders = folders.map(|it| it.unwrap().path());
-    let folders = folders.filter(|it| it.is_dir() && !it.ends_with("world"));
-    let mut folders: Vec<String> = folders.map(|it| it.display().to_string()).collect();
-    folders.sort();
-    folders
+    let dirs = std::fs::read_dir(at.join("examples")).unwrap();
+    let dirs = dirs.map(|it| it.unwrap().path());
+    let dirs = dirs.filter(|it| it.is_dir() && !it.ends_with("world"));
+    let mut dirs: Vec<String> = dirs.map(|it| it.display().to_string()).collect();
+    dirs.sort();
+    dirs
 }
 
 /// Pseudonymizes a world of the repository with `hash-names`, writes it to `world.yaml` and returns
 /// it.
-fn pseudonymize_world(folder: &TempDir, world: &str) -> String {
+fn pseudonymize_world(dir: &TempDir, world: &str) -> String {
     let world = root().join(world).display().to_string();
-    let ended = folder.run(&["hash-names", "--salt", SALT, &world]);
+    let ended = dir.run(&["hash-names", "--salt", SALT, &world]);
     assert_eq!((ended.code, ended.err.as_str()), (Some(0), ""));
-    folder.add("world.yaml", &ended.out);
+    dir.add("world.yaml", &ended.out);
     ended.out
 }
 
 #[test]
 fn pseudonymized_examples_get_the_same_verdicts() {
-    let folder = TempDir::with(&[]);
-    pseudonymize_manifests("examples", &folder);
+    let dir = TempDir::with(&[]);
+    pseudonymize_manifests("examples", &dir);
     let engineer = Pseudonymizer::new(SALT).text("engineer");
     assert_ne!(engineer, "engineer");
     for world in ["examples/world", "tests/data/worlds/pxc-cluster1.json"] {
-        pseudonymize_world(&folder, world);
+        pseudonymize_world(&dir, world);
         let original_world = root().join(world).display().to_string();
-        let plain = verdicts(&folder, &example_dirs(root()), &original_world, "engineer");
-        let other = example_dirs(folder.path());
-        let other = verdicts(&folder, &other, "world.yaml", &engineer);
+        let plain = verdicts(&dir, &example_dirs(root()), &original_world, "engineer");
+        let other = example_dirs(dir.path());
+        let other = verdicts(&dir, &other, "world.yaml", &engineer);
         let (plain, other) = (
             summaries_by_file(&plain, "examples/"),
             summaries_by_file(&other, "examples/"),
@@ -113,14 +113,14 @@ fn pseudonymized_examples_get_the_same_verdicts() {
 
 #[test]
 fn pseudonymized_reviews_get_the_same_verdicts() {
-    let folder = TempDir::with(&[]);
-    pseudonymize_manifests("tests/data/reviews", &folder);
+    let dir = TempDir::with(&[]);
+    pseudonymize_manifests("tests/data/reviews", &dir);
     let world = "tests/data/worlds/pxc-cluster1.json";
-    pseudonymize_world(&folder, world);
+    pseudonymize_world(&dir, world);
     let original_world = root().join(world).display().to_string();
     let reviews = |at: &std::path::Path| vec![at.join("tests/data/reviews").display().to_string()];
-    let plain = verdicts(&folder, &reviews(root()), &original_world, "engineer");
-    let other = verdicts(&folder, &reviews(folder.path()), "world.yaml", "engineer");
+    let plain = verdicts(&dir, &reviews(root()), &original_world, "engineer");
+    let other = verdicts(&dir, &reviews(dir.path()), "world.yaml", "engineer");
     let (plain, other) = (
         summaries_by_file(&plain, "reviews/"),
         summaries_by_file(&other, "reviews/"),
@@ -154,8 +154,8 @@ fn names(object: &Object) -> Vec<String> {
 
 #[test]
 fn no_original_name_remains() {
-    let folder = TempDir::with(&[]);
-    let output = pseudonymize_world(&folder, "examples/world");
+    let dir = TempDir::with(&[]);
+    let output = pseudonymize_world(&dir, "examples/world");
     let remaining: BTreeSet<&str> = words(&output).collect();
     let hashing = Pseudonymizer::new(SALT);
     let world = example_world();
@@ -233,11 +233,11 @@ fn policy_with_name_rules() -> Object {
 
 #[test]
 fn rule_that_hashing_may_break_is_reported() {
-    let folder = TempDir::with(&[(
+    let dir = TempDir::with(&[(
         "policy.yaml",
         &snapshot::to_yaml(&policy_with_name_rules()).unwrap(),
     )]);
-    let output = folder.run(&["hash-names", "--salt", SALT, "policy.yaml"]);
+    let output = dir.run(&["hash-names", "--salt", SALT, "policy.yaml"]);
     assert_eq!(output.code, Some(0), "{}", output.describe());
     let expected = "firebreak: BlastRadiusPolicy looking: spec.rules[within].expression depends on parts of \
      words, so it may behave differently after hashing: matches()";
@@ -249,9 +249,9 @@ fn rule_that_hashing_may_break_is_reported() {
             .out
             .contains(&format!("object.metadata.namespace == '{billing}'"))
     );
-    let output = folder.run(&["hash-names", "--salt", SALT, "--text", "billing"]);
+    let output = dir.run(&["hash-names", "--salt", SALT, "--text", "billing"]);
     assert_eq!(output.out, format!("{billing}\n"));
-    let failed = folder.run(&["hash-names", "--salt", "", "policy.yaml"]);
+    let failed = dir.run(&["hash-names", "--salt", "", "policy.yaml"]);
     assert_eq!(failed.code, Some(2));
 }
 
@@ -259,20 +259,20 @@ fn rule_that_hashing_may_break_is_reported() {
 async fn pseudonymized_snapshot_gets_the_same_verdicts() {
     let fake = cluster_of(&example_world());
     let config = fake.listen().await;
-    let folder = TempDir::with(&[("kubeconfig", &config)]);
-    pseudonymize_manifests("examples", &folder);
+    let dir = TempDir::with(&[("kubeconfig", &config)]);
+    pseudonymize_manifests("examples", &dir);
     let live = ["snapshot", "--kubeconfig", "kubeconfig", "--hash-names"];
-    let output = folder.run(&[&live[..], &["--salt", SALT, "-o", "world"]].concat());
+    let output = dir.run(&[&live[..], &["--salt", SALT, "-o", "world"]].concat());
     assert_eq!((output.code, output.err.as_str()), (Some(0), ""));
     let original_world = root().join("examples/world").display().to_string();
-    let plain = verdicts(&folder, &example_dirs(root()), &original_world, "engineer");
+    let plain = verdicts(&dir, &example_dirs(root()), &original_world, "engineer");
     let engineer = Pseudonymizer::new(SALT).text("engineer");
-    let other = verdicts(&folder, &example_dirs(folder.path()), "world", &engineer);
+    let other = verdicts(&dir, &example_dirs(dir.path()), "world", &engineer);
     assert_eq!(
         summaries_by_file(&plain, "examples/"),
         summaries_by_file(&other, "examples/")
     );
-    let [one, two] = [(); 2].map(|()| folder.run(&live));
+    let [one, two] = [(); 2].map(|()| dir.run(&live));
     for with_random_salt in [&one, &two] {
         assert!(
             with_random_salt

@@ -39,7 +39,7 @@ struct Store {
 /// An in-memory API server, and a directory with its kubeconfig.
 struct TestCluster {
     store: Arc<Mutex<Store>>,
-    folder: TempDir,
+    dir: TempDir,
 }
 
 type Response = (StatusCode, String);
@@ -152,8 +152,8 @@ impl TestCluster {
             .fallback(handle_request)
             .with_state(Arc::clone(&store));
         tokio::spawn(async { axum::serve(listener, routes).await });
-        let folder = TempDir::with(&[("kubeconfig", &kubeconfig(&server))]);
-        let cluster = Self { store, folder };
+        let dir = TempDir::with(&[("kubeconfig", &kubeconfig(&server))]);
+        let cluster = Self { store, dir };
         let experiment = json!({"spec": {"hypothesis": "it holds", "native": {"podDelete": {}},
             "workload": {"kind": "StatefulSet", "name": "ledger"}}});
         let path = "namespaces/team/sanctionedexperiments/pod-delete";
@@ -181,7 +181,7 @@ impl TestCluster {
         let mut command = firebreak_command(arguments);
         command
             .env("KUBECONFIG", "kubeconfig")
-            .current_dir(self.folder.path());
+            .current_dir(self.dir.path());
         command
     }
 
@@ -198,7 +198,7 @@ impl TestCluster {
             "util-linux `script` is not installed"
         );
         let args = format!("'{}' {args}", env!("CARGO_BIN_EXE_firebreak"));
-        let mut command = self.folder.command("script");
+        let mut command = self.dir.command("script");
         command
             .args(["--quiet", "--return", "--command", &args, "/dev/null"])
             .env("KUBECONFIG", "kubeconfig")
@@ -556,12 +556,10 @@ async fn unreachable_cluster_or_missing_crds_are_reported() {
     let cluster = TestCluster::start().await;
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let server = format!("http://{}", listener.local_addr().unwrap());
-    cluster.folder.add("bare", &kubeconfig(&server));
+    cluster.dir.add("bare", &kubeconfig(&server));
     tokio::spawn(async { axum::serve(listener, Router::<()>::new()).await });
     // Nothing listens on this port.
-    cluster
-        .folder
-        .add("away", &kubeconfig("http://127.0.0.1:1"));
+    cluster.dir.add("away", &kubeconfig("http://127.0.0.1:1"));
     for args in [
         &["status"][..],
         &["stop", "--all"],

@@ -46,7 +46,7 @@ fn dst_drops_repeated_ticks_and_shifts_skipped_ones() {
 
 #[test]
 fn next_lists_ticks_of_each_schedule_of_an_experiment() {
-    let folder = TempDir::with(&[(
+    let dir = TempDir::with(&[(
         "drill.yaml",
         "apiVersion: firebreak.dev/v1alpha1\n\
          kind: SanctionedExperiment\n\
@@ -69,7 +69,7 @@ fn next_lists_ticks_of_each_schedule_of_an_experiment() {
         "--format",
         "json",
     ];
-    let report = folder.run(&[&args[..], &from].concat()).json();
+    let report = dir.run(&[&args[..], &from].concat()).json();
     let ticks = |at: usize| report["schedules"][at]["ticks"][0]["utc"].clone();
     assert_eq!(
         (ticks(0), ticks(1)),
@@ -110,7 +110,7 @@ const FROM: [&str; 4] = ["--from", "2026-11-29T12:00:00Z", "--count", "2"];
 
 #[test]
 fn blocked_tick_names_the_window_and_the_policy() {
-    let folder = month_end();
+    let dir = month_end();
     let args = [
         "schedule",
         "next",
@@ -120,7 +120,7 @@ fn blocked_tick_names_the_window_and_the_policy() {
         "--world",
         "world",
     ];
-    let ended = folder.run(&[&args[..], &FROM].concat());
+    let ended = dir.run(&[&args[..], &FROM].concat());
     assert_eq!(
         ended.out,
         "db/drill: 0 10 * * * in UTC\n\
@@ -139,7 +139,7 @@ fn blocked_tick_names_the_window_and_the_policy() {
 
 #[test]
 fn windows_of_all_policies_apply_without_a_cluster() {
-    let folder = month_end();
+    let dir = month_end();
     let args = [
         "schedule",
         "next",
@@ -147,7 +147,7 @@ fn windows_of_all_policies_apply_without_a_cluster() {
         "--policy",
         "policies.yaml",
     ];
-    let ended = folder.run(&[&args[..], &FROM].concat());
+    let ended = dir.run(&[&args[..], &FROM].concat());
     for expected in [
         "StatefulSet db/ledger does not exist, so the windows of every policy are applied\n",
         "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z (policy theirs)\n",
@@ -163,7 +163,7 @@ fn windows_of_all_policies_apply_without_a_cluster() {
         "--policy",
         "policies.yaml",
     ];
-    let ended = folder.run(&[&bare[..], &FROM].concat());
+    let ended = dir.run(&[&bare[..], &FROM].concat());
     assert!(!ended.out.contains("every policy"), "{}", ended.describe());
     let expected = "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z (policy theirs)\n";
     assert!(ended.out.contains(expected), "{}", ended.describe());
@@ -171,10 +171,10 @@ fn windows_of_all_policies_apply_without_a_cluster() {
 
 #[test]
 fn schedule_report_fields_are_documented() {
-    let folder = month_end();
+    let dir = month_end();
     let json = ["--policy", "policies.yaml", "--format", "json"];
     let files = ["schedule", "next", "drill.yaml"];
-    let report = folder.run(&[&files[..], &json, &FROM].concat()).json();
+    let report = dir.run(&[&files[..], &json, &FROM].concat()).json();
     let zone = ["--schedule", "30 2 * * *", "--time-zone", "Europe/Prague"];
     let clocks = [
         "schedule",
@@ -184,7 +184,7 @@ fn schedule_report_fields_are_documented() {
         "--from",
         "2026-10-24T00:00:00Z",
     ];
-    let clocks = folder.run(&[&clocks[..], &zone].concat()).json();
+    let clocks = dir.run(&[&clocks[..], &zone].concat()).json();
     let heading = "## `schedule next --format json`";
     assert_documented(PAGE, heading, &[], &[report, clocks]);
 }
@@ -208,7 +208,7 @@ fn files_without_schedules_or_scenarios_are_rejected() {
     let drill = "apiVersion: firebreak.dev/v1alpha1\nkind: SanctionedExperiment\n\
         metadata: {name: drill, namespace: db}\nspec:\n  hypothesis: it comes back\n  \
         workload: {kind: StatefulSet, name: ledger}\n  native: {podDelete: {}}\n";
-    let folder = TempDir::with(&[("drill.yaml", drill), ("list.json", "{\"scenarios\": []}")]);
+    let dir = TempDir::with(&[("drill.yaml", drill), ("list.json", "{\"scenarios\": []}")]);
     let import = ["dr", "import", "list.json", "--namespace", "db"];
     let import = [&import[..], &["--database", "Cluster/pg"]].concat();
     let schedule =
@@ -219,7 +219,7 @@ fn files_without_schedules_or_scenarios_are_rejected() {
         (&["dr", "coverage", "list.json", "drill.yaml"], scenario),
         (&import[..], scenario),
     ] {
-        let ended = folder.run(args);
+        let ended = dir.run(args);
         assert_eq!(ended.code, Some(2), "{}", ended.describe());
         assert!(ended.err.contains(expected), "{}", ended.describe());
     }
@@ -246,14 +246,14 @@ fn scenario(name: &str, changes: &[(&str, Value)]) -> Value {
 
 fn dr(list: &Value, arguments: &[&str]) -> CommandOutput {
     let text = serde_json::to_string_pretty(list).unwrap();
-    let folder = TempDir::with(&[
+    let dir = TempDir::with(&[
         ("list.json", &text),
         ("tests/test_dr_single_mysql_pod_failure.py", ""),
         ("tests/test_dr_forgotten.py", ""),
         ("tests/conftest.py", ""),
     ]);
     let all = [&["dr"], arguments].concat();
-    folder.run(&all)
+    dir.run(&all)
 }
 
 #[test]

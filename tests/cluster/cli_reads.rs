@@ -90,7 +90,7 @@ pub(crate) fn viewer_gets_verdicts_and_a_snapshot_without_writing(cluster: &Test
     let file = |name: &str| cluster.dir().join(name).display().to_string();
     let (kubeconfig, world) = (file("viewer.kubeconfig"), file("snapshot"));
     fs::write(&kubeconfig, account).unwrap();
-    let live = ["--kubeconfig", &kubeconfig, "--context", "bed"];
+    let live = ["--kubeconfig", &kubeconfig, "--context", "test"];
     let live_verdicts = compare_with_snapshot(&live, &world);
     let count = |decision: &str| {
         live_verdicts

@@ -101,7 +101,7 @@ pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster:
     assert!(output.contains("PrimaryAtRisk"), "{output}");
     // Stop KWOK so that nothing removes the finalizer.
     cluster.control_plane().kill("kwok");
-    patch(json!(["firebreak.dev/bed"]));
+    patch(json!(["firebreak.dev/test"]));
     let delete_args = [
         "delete",
         "pod",

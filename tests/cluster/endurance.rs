@@ -85,7 +85,7 @@ const DISRUPTIONS: [Disruption; 5] = [
 struct Tally {
     correct: usize,
     /// Requests that were admitted but should have been denied, or the reverse.
-    wrong: Vec<String>,
+    mismatches: Vec<String>,
     /// Requests without a verdict outside an outage.
     lost: Vec<String>,
     /// Number of requests without a verdict during an outage.
@@ -107,7 +107,7 @@ struct Shared {
 /// Outcome of one request.
 enum Outcome {
     Correct,
-    Wrong(String),
+    Mismatch(String),
     NoVerdict(String),
 }
 
@@ -323,13 +323,13 @@ impl Outcome {
         match (error, denied) {
             (None, None) => Self::Correct,
             (None, Some(reason)) => {
-                Self::Wrong(format!("admitted, expected a denial with {reason}"))
+                Self::Mismatch(format!("admitted, expected a denial with {reason}"))
             }
             (Some(message), Some(reason)) if message.contains(reason) => Self::Correct,
             (Some(message), _) => {
                 let judged = message.contains("denied the request");
                 if judged && !NO_VERDICT_ERRORS.iter().any(|it| message.contains(it)) {
-                    Self::Wrong(message)
+                    Self::Mismatch(message)
                 } else {
                     Self::NoVerdict(message)
                 }
@@ -342,7 +342,7 @@ impl Tally {
     fn record(&mut self, outcome: Outcome, latency: Duration, is_steady: bool) {
         match outcome {
             Outcome::Correct => self.correct += 1,
-            Outcome::Wrong(message) => self.wrong.push(message),
+            Outcome::Mismatch(message) => self.mismatches.push(message),
             Outcome::NoVerdict(message) if is_steady => self.lost.push(message),
             Outcome::NoVerdict(_) => self.during_outage += 1,
         }
@@ -354,15 +354,15 @@ impl Tally {
     }
 
     fn print_report(&self, elapsed: Duration) {
-        let (wrong, lost) = (self.wrong.len(), self.lost.len());
-        let all = self.correct + wrong + lost + self.during_outage;
+        let (mismatches, lost) = (self.mismatches.len(), self.lost.len());
+        let all = self.correct + mismatches + lost + self.during_outage;
         let rate = all as u64 / elapsed.as_secs().max(1);
         let steady_rate = self.steady_requests as u64 / self.steady_time.as_secs().max(1);
         println!(
             "requests: {all} in {elapsed:.0?}, {rate} per second, {steady_rate} per second outside outages"
         );
         println!(
-            "wrong verdicts: {wrong}, lost: {lost}, no verdict during an outage: {}",
+            "wrong verdicts: {mismatches}, lost: {lost}, no verdict during an outage: {}",
             self.during_outage
         );
         println!(
@@ -374,9 +374,9 @@ impl Tally {
     fn assert_correct(&self) {
         let first_five = |all: &[String]| all.iter().take(5).cloned().collect::<Vec<_>>();
         assert!(
-            self.wrong.is_empty(),
+            self.mismatches.is_empty(),
             "wrong verdicts: {:#?}",
-            first_five(&self.wrong)
+            first_five(&self.mismatches)
         );
         assert!(
             self.lost.is_empty(),

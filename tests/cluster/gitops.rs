@@ -20,20 +20,25 @@ type WriteMethod = (
 );
 
 const WRITE_METHODS: &[WriteMethod] = &[
-    ("client-side apply", |bed, object, _| {
-        send(bed, &["apply"], object)
+    ("client-side apply", |cluster, object, _| {
+        send(cluster, &["apply"], object)
     }),
-    ("server-side apply by two managers", |bed, object, round| {
-        let manager = ["--field-manager=flux", "--field-manager=argo"][round % 2];
-        send(bed, &["apply", "--server-side", manager], object)
+    (
+        "server-side apply by two managers",
+        |cluster, object, round| {
+            let manager = ["--field-manager=flux", "--field-manager=argo"][round % 2];
+            send(cluster, &["apply", "--server-side", manager], object)
+        },
+    ),
+    ("replace", |cluster, object, _| {
+        send(cluster, &["replace"], object)
     }),
-    ("replace", |bed, object, _| send(bed, &["replace"], object)),
-    ("JSON patch", |bed, object, _| {
+    ("JSON patch", |cluster, object, _| {
         let patch = json!([{"op": "add", "path": "/spec", "value": object["spec"]}]);
-        send_patch(bed, "json", object, &patch)
+        send_patch(cluster, "json", object, &patch)
     }),
-    ("merge patch", |bed, object, _| {
-        send_patch(bed, "merge", object, &json!({"spec": object["spec"]}))
+    ("merge patch", |cluster, object, _| {
+        send_patch(cluster, "merge", object, &json!({"spec": object["spec"]}))
     }),
 ];
 

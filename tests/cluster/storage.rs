@@ -34,7 +34,7 @@ pub(crate) fn storage_is_probed_when_annotated(cluster: &TestCluster) {
     let fixture = BackupFixture::start(cluster);
     let store = fixture
         .cluster
-        .block_on(async { S3Server::start("bed", None) });
+        .block_on(async { S3Server::start("cluster", None) });
     let mut defaults = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
         "metadata": {"name": "tried", "annotations": {"firebreak.dev/verify-storage": "true"}},
         "spec": {

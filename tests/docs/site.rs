@@ -65,8 +65,8 @@ fn links(markdown: &str, page: &ProjectFile) -> Vec<Link> {
 }
 
 /// Resolves `path` against `dir`, including `..`, to a path from the repository root.
-fn resolve_path(folder: &str, path: &str) -> String {
-    let mut parts: Vec<&str> = folder.split_terminator('/').collect();
+fn resolve_path(dir: &str, path: &str) -> String {
+    let mut parts: Vec<&str> = dir.split_terminator('/').collect();
     for part in path.split('/') {
         if part == ".." {
             parts.pop();

@@ -479,16 +479,16 @@ fn files_have_at_most_400_non_test_lines() {
 #[test]
 fn directories_are_at_most_two_deep_and_have_a_mod_rs() {
     assert_no_findings(&SOURCES, |file| {
-        let folder = file.dir().trim_end_matches('/');
+        let dir = file.dir().trim_end_matches('/');
         let mut errors = Vec::new();
         // A CEL function library may have its own directory.
-        let library = folder.strip_prefix("src/cel/functions/");
-        let deep = library.unwrap_or(folder).matches('/').count();
+        let library = dir.strip_prefix("src/cel/functions/");
+        let deep = library.unwrap_or(dir).matches('/').count();
         if deep > if library.is_some() { 0 } else { 2 } {
             errors.push((1, "more than two levels below src".to_owned()));
         }
-        if folder != "src" && !root().join(folder).join("mod.rs").exists() {
-            errors.push((1, format!("{folder} has no mod.rs")));
+        if dir != "src" && !root().join(dir).join("mod.rs").exists() {
+            errors.push((1, format!("{dir} has no mod.rs")));
         }
         errors
     });
@@ -559,7 +559,7 @@ fn ignored_tests_name_their_prerequisite() {
 
 #[test]
 fn no_file_contains_a_home_directory_path() {
-    let homes = ["work", "home", "root", "Users"].map(|folder| format!("/{folder}/"));
+    let homes = ["work", "home", "root", "Users"].map(|dir| format!("/{dir}/"));
     assert_no_findings(&sources(""), |file| {
         let homes: Vec<&str> = homes.iter().map(String::as_str).collect();
         lines_with(file, &homes)
@@ -618,14 +618,14 @@ fn lines_with(file: &ProjectFile, words: &[&str]) -> Vec<(usize, String)> {
 
 /// Returns the files that a Markdown line in `dir` links to, and the `src/` and `tests/` paths
 /// that it quotes.
-fn referenced_files(line: &str, folder: &str) -> Vec<String> {
+fn referenced_files(line: &str, dir: &str) -> Vec<String> {
     let links = line.split("](").skip(1);
     let links = links.filter_map(|rest| rest.split([')', '#']).next());
     let files = links.filter(|link| !link.is_empty() && !link.contains("://"));
     let quoted = line.split('`').skip(1).step_by(2);
     let is_repo_path = |word: &&str| word.starts_with("src/") || word.starts_with("tests/");
     files
-        .map(|link| format!("{folder}{link}"))
+        .map(|link| format!("{dir}{link}"))
         .chain(quoted.filter(is_repo_path).map(str::to_owned))
         .collect()
 }

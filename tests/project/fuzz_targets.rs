@@ -27,8 +27,8 @@ fn every_fuzz_target_is_built_and_has_seeds() {
         let named = format!("seeds_{name} := ");
         let named = makefile.lines().find_map(|line| line.strip_prefix(&named));
         let default_corpus = format!("fuzz/corpus/{name}");
-        let folders = named.unwrap_or(&default_corpus).split(' ');
-        let seeds: Vec<_> = folders.flat_map(sources).collect();
+        let dirs = named.unwrap_or(&default_corpus).split(' ');
+        let seeds: Vec<_> = dirs.flat_map(sources).collect();
         assert!(seeds.len() > 1, "{name}: {} seeds", seeds.len());
         let oversized = seeds.iter().find(|it| it.text.len() > MAX_SEED_LEN);
         assert!(

@@ -46,9 +46,9 @@ fn version_matches_cargo_toml_everywhere() {
 
 /// Runs the `release/files` script in `folder`. `trial` sets `TRIAL=1`, which builds the artifacts
 /// even if the tree is not a release.
-fn run_release_script(folder: &Path, arguments: &[&str], trial: bool) -> CommandOutput {
+fn run_release_script(dir: &Path, arguments: &[&str], trial: bool) -> CommandOutput {
     let mut command = Command::new("bash");
-    command.arg(folder.join("release/files")).args(arguments);
+    command.arg(dir.join("release/files")).args(arguments);
     command
         .env("SOURCE_DATE_EPOCH", "1700000000")
         .env_remove("IMAGE");
@@ -66,8 +66,8 @@ fn run_release_script(folder: &Path, arguments: &[&str], trial: bool) -> Command
 }
 
 /// Runs a trial release, and returns its files and the output of the script.
-fn trial_release(folder: &TempDir) -> (BTreeMap<String, Vec<u8>>, CommandOutput) {
-    let out = folder.path().join("out");
+fn trial_release(dir: &TempDir) -> (BTreeMap<String, Vec<u8>>, CommandOutput) {
+    let out = dir.path().join("out");
     let binary = format!("{ARCH}={BINARY}");
     let ended = run_release_script(root(), &[&out.to_string_lossy(), &binary], true);
     assert_eq!(ended.code, Some(0), "{}", ended.describe());
@@ -82,8 +82,8 @@ fn trial_release(folder: &TempDir) -> (BTreeMap<String, Vec<u8>>, CommandOutput)
 #[test]
 #[ignore = "needs python3"]
 fn release_has_all_files_with_correct_checksums() {
-    let folder = TempDir::with(&[]);
-    let (files, _) = trial_release(&folder);
+    let dir = TempDir::with(&[]);
+    let (files, _) = trial_release(&dir);
     let binary = format!("firebreak-{VERSION}-linux-{ARCH}");
     let expected = BTreeSet::from([
         "CHANGES.md".to_owned(),
@@ -97,7 +97,7 @@ fn release_has_all_files_with_correct_checksums() {
     let chart = chart_package();
     let names = files.keys().filter(|name| **name != chart);
     assert_eq!(names.cloned().collect::<BTreeSet<_>>(), expected);
-    let out = folder.path().join("out");
+    let out = dir.path().join("out");
     let mut check = Command::new("sha256sum");
     check
         .args(["--check", "--strict", "SHA256SUMS"])
@@ -119,11 +119,11 @@ fn release_has_all_files_with_correct_checksums() {
 #[test]
 #[ignore = "needs helm python3"]
 fn release_has_a_package_of_the_chart() {
-    let folder = TempDir::with(&[]);
-    let (files, ended) = trial_release(&folder);
+    let dir = TempDir::with(&[]);
+    let (files, ended) = trial_release(&dir);
     let chart = chart_package();
     assert!(files.contains_key(&chart), "{}", ended.describe());
-    assert_package_matches_chart(&folder.path().join("out").join(chart));
+    assert_package_matches_chart(&dir.path().join("out").join(chart));
 }
 
 /// Returns the file name of the packaged chart.
@@ -172,10 +172,10 @@ fn assert_sbom_complete(sbom: &Value, binary: &[u8]) {
 
 /// Asserts that a package contains exactly the files of the chart, so that both install the same.
 fn assert_package_matches_chart(package: &Path) {
-    let folder = TempDir::with(&[]);
-    let unpack = folder.command("tar").arg("-xzf").arg(package).status();
+    let dir = TempDir::with(&[]);
+    let unpack = dir.command("tar").arg("-xzf").arg(package).status();
     assert!(unpack.unwrap().success());
-    let mut compare = folder.command("diff");
+    let mut compare = dir.command("diff");
     compare
         .arg("-r")
         .arg("firebreak")
@@ -186,7 +186,7 @@ fn assert_package_matches_chart(package: &Path) {
 
 #[test]
 fn unreleasable_tree_is_rejected_before_building() {
-    let folder = TempDir::with(&[
+    let dir = TempDir::with(&[
         ("release/files", &source("release/files").text),
         (
             "Cargo.toml",
@@ -197,7 +197,7 @@ fn unreleasable_tree_is_rejected_before_building() {
             "# Changes\n\n## Unreleased\n\n- one\n\n## 1.2.2\n\n- two\n",
         ),
     ]);
-    let ended = run_release_script(folder.path(), &["out"], false);
+    let ended = run_release_script(dir.path(), &["out"], false);
     assert_eq!(ended.code, Some(1), "{}", ended.describe());
     for reason in [
         "no section 1.2.3",
@@ -207,5 +207,5 @@ fn unreleasable_tree_is_rejected_before_building() {
     ] {
         assert!(ended.err.contains(reason), "{reason}: {}", ended.err);
     }
-    assert!(!folder.path().join("out").exists());
+    assert!(!dir.path().join("out").exists());
 }

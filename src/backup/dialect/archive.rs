@@ -1,7 +1,7 @@
 //! Checks the WAL archive location of a CloudNativePG cluster: it must have been probed, and it
 //! must be empty. A cluster that starts with another cluster's archive waits forever.
 
-use super::context::{DialectContext, EPOCH_ANNOTATION};
+use super::context::{BACKUP_PATH_EPOCH_ANNOTATION, DialectContext};
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::backup::spec::S3Spec;
 use crate::object::{Field, Object};
@@ -63,6 +63,6 @@ pub(super) fn check_archive_unused(store: &Object, server_name: &str) -> Result<
         return Ok(());
     }
     Err(format!(
-        "already has an archive for {server_name:?}, but a new cluster needs an empty one: set the annotation {EPOCH_ANNOTATION} to use another name"
+        "already has an archive for {server_name:?}, but a new cluster needs an empty one: set the annotation {BACKUP_PATH_EPOCH_ANNOTATION} to use another name"
     ))
 }

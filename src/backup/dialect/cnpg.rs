@@ -36,7 +36,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     },
     parent_kinds: &[],
     restores: None,
-    inactive_reason: inactive_reason,
+    inactive_reason: database_inactive_reason,
     unsupported_setting: unsupported_setting,
     caveat: caveat,
     propose,
@@ -59,7 +59,7 @@ fn caveat(spec: &BackupDefaultsSpec) -> Option<String> {
     several.then(|| message.to_owned())
 }
 
-fn inactive_reason(object: &Object) -> Option<String> {
+fn database_inactive_reason(object: &Object) -> Option<String> {
     if object.annotation("cnpg.io/hibernation") == Some("on") {
         return Some("the cluster is hibernated".to_owned());
     }

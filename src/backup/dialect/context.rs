@@ -18,7 +18,7 @@ use crate::backup::validate::is_path_segment;
 use crate::object::{Field, Object, Unreadable};
 
 /// Annotation that gives a database a new backup path when it is recreated under its old name.
-pub(super) const EPOCH_ANNOTATION: &str = "firebreak.dev/backup-epoch";
+pub(super) const BACKUP_PATH_EPOCH_ANNOTATION: &str = "firebreak.dev/backup-epoch";
 
 /// Label that marks the objects that firebreak creates.
 const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
@@ -117,12 +117,12 @@ impl<'a> DialectContext<'a> {
     /// Returns the epoch from the database's annotation or else from the defaults, or `None` if
     /// neither sets one.
     pub(super) fn pinned_epoch(&self) -> Result<Option<&'a str>, BackupSkip> {
-        let annotated = self.object.annotation(EPOCH_ANNOTATION);
+        let annotated = self.object.annotation(BACKUP_PATH_EPOCH_ANNOTATION);
         let epoch = annotated.or(self.defaults.spec.storage.epoch.as_deref());
         match epoch {
             Some(epoch) if !is_path_segment(epoch) => {
                 let message = format!(
-                    "metadata.annotations[{EPOCH_ANNOTATION:?}]: {epoch:?}, expected letters, digits, '-', '_' and '.'; \
+                    "metadata.annotations[{BACKUP_PATH_EPOCH_ANNOTATION:?}]: {epoch:?}, expected letters, digits, '-', '_' and '.'; \
                      no backups are added"
                 );
                 Err(BackupSkip::new(BackupSkipReason::Unreadable, message))

@@ -372,7 +372,7 @@ mod tests {
         run(&status)
     }
 
-    fn check_status(name: &str, result: &str, observation: &str) -> Value {
+    fn check_status_json(name: &str, result: &str, observation: &str) -> Value {
         json!({"name": name, "result": result, "seen": observation, "at": "2026-10-01T10:00:40Z"})
     }
 
@@ -407,14 +407,22 @@ mod tests {
             let fields = serde_json::from_str(fields).unwrap();
             assert_eq!(progress_line(&run_in_phase(phase, &fields), now()), line);
         }
-        let mut checks = vec![check_status("Busy", "Good", "no operation in progress")];
+        let mut checks = vec![check_status_json(
+            "Busy",
+            "Good",
+            "no operation in progress",
+        )];
         let line = |checks: &[Value]| {
             let run = run_in_phase("Preflight", &json!({"checks": checks}));
             progress_line(&run, now())
         };
         let expected = "Preflight for 20s: 1 of 1 checks passed; waiting for them to stay stable";
         assert_eq!(line(&checks), expected);
-        checks.push(check_status("Probe:web", "Waiting", "\u{1b}[2J\nPassed"));
+        checks.push(check_status_json(
+            "Probe:web",
+            "Waiting",
+            "\u{1b}[2J\nPassed",
+        ));
         assert_eq!(
             line(&checks),
             "Preflight for 20s: Probe:web: \\u{1b}[2J\\u{a}Passed"
@@ -426,7 +434,8 @@ mod tests {
         let written = |plain: bool| {
             let (mut printer, mut out) = (EventPrinter::default(), Vec::new());
             for observation in ["1 of 3", "1 of 3", "2 of 3"] {
-                let checks = json!({"checks": [check_status("NotReady", "Waiting", observation)]});
+                let checks =
+                    json!({"checks": [check_status_json("NotReady", "Waiting", observation)]});
                 let run = run_in_phase("Preflight", &checks);
                 printer.write(&run, now(), plain, &mut out).unwrap();
             }

@@ -47,7 +47,7 @@ pub(super) fn plan_database(
         operators,
     };
     let desired = match compiled {
-        Some(compiled) if !should_apply(compiled, cache, database) => Err(BackupSkip {
+        Some(compiled) if !should_apply_defaults(compiled, cache, database) => Err(BackupSkip {
             why: BackupSkipReason::Update,
             message: "the database is older than its BackupDefaults".to_owned(),
         }),
@@ -82,7 +82,11 @@ pub(super) fn plan_database(
 
 /// Whether the defaults should be applied to a database. One that predates them is only reported,
 /// unless `onUpdate` is `Inject` or it already has injected defaults.
-fn should_apply(compiled: &CompiledDefaults, cache: &BackupCache, database: &Object) -> bool {
+fn should_apply_defaults(
+    compiled: &CompiledDefaults,
+    cache: &BackupCache,
+    database: &Object,
+) -> bool {
     let defaults = cache
         .defaults_objects()
         .find(|it| it.reference().name == compiled.name);

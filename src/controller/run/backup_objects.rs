@@ -42,7 +42,7 @@ const KINDS: [BackupResource; 7] = [
         backup: "PerconaXtraDBClusterBackup",
         version: "v1",
         spec: |it, _| {
-            Some(json!({"pxcCluster": name(it), "storageName": storage(it, "schedule")?}))
+            Some(json!({"pxcCluster": database_name(it), "storageName": storage(it, "schedule")?}))
         },
         completion: Completion::StateField {
             state: "/status/state",
@@ -57,7 +57,7 @@ const KINDS: [BackupResource; 7] = [
         backup: "PerconaServerMySQLBackup",
         version: "v1",
         spec: |it, _| {
-            Some(json!({"clusterName": name(it), "storageName": storage(it, "schedule")?}))
+            Some(json!({"clusterName": database_name(it), "storageName": storage(it, "schedule")?}))
         },
         completion: Completion::StateField {
             state: "/status/state",
@@ -71,7 +71,9 @@ const KINDS: [BackupResource; 7] = [
         database: "PerconaServerMongoDB",
         backup: "PerconaServerMongoDBBackup",
         version: "v1",
-        spec: |it, _| Some(json!({"clusterName": name(it), "storageName": storage(it, "tasks")?})),
+        spec: |it, _| {
+            Some(json!({"clusterName": database_name(it), "storageName": storage(it, "tasks")?}))
+        },
         completion: Completion::StateField {
             state: "/status/state",
             succeeded: "ready",
@@ -88,7 +90,7 @@ const KINDS: [BackupResource; 7] = [
             let repo = it
                 .value()
                 .pointer("/spec/backups/pgbackrest/repos/0/name")?;
-            Some(json!({"pgCluster": name(it), "repoName": repo}))
+            Some(json!({"pgCluster": database_name(it), "repoName": repo}))
         },
         completion: Completion::StateField {
             state: "/status/state",
@@ -117,7 +119,7 @@ const KINDS: [BackupResource; 7] = [
         version: "v2",
         spec: |it, _| {
             let profile = it.value().pointer("/spec/backupProfiles/0/name")?;
-            Some(json!({"clusterName": name(it), "backupProfileName": profile}))
+            Some(json!({"clusterName": database_name(it), "backupProfileName": profile}))
         },
         completion: Completion::StateField {
             state: "/status/status",
@@ -136,7 +138,7 @@ const KINDS: [BackupResource; 7] = [
     },
 ];
 
-fn name(database: &Object) -> &str {
+fn database_name(database: &Object) -> &str {
     &database.reference().name
 }
 
@@ -168,7 +170,7 @@ fn cnpg_spec(cluster: &Object) -> Option<Value> {
         .filter(|it| it.get("enabled").boolean() != Ok(Some(false)))
         .filter_map(|it| it.get("name").string().ok().flatten());
     let plugin = archives.into_iter().find(|it| it.contains("barman"));
-    let cluster = json!({"name": name(cluster)});
+    let cluster = json!({"name": database_name(cluster)});
     match plugin {
         Some(plugin) => Some(json!({"cluster": cluster, "method": "plugin",
             "pluginConfiguration": {"name": plugin}})),
@@ -240,7 +242,7 @@ impl BackupResource {
 
     fn find(&self, group: &Group, cache: &BackupCache) -> Option<Object> {
         let databases = cache.objects_of_kind(self.group, self.database, &group.namespace)?;
-        let named = |it: &Object| group.name == name(it);
+        let named = |it: &Object| group.name == database_name(it);
         databases.into_iter().find(named)
     }
 

@@ -157,7 +157,7 @@ impl Scheduler {
             return Ok(());
         };
         match tool::stop(&found) {
-            Some(patch) => self.patch_instance(&found, patch).await,
+            Some(patch) => self.patch_with_uid_precondition(&found, patch).await,
             None => self.delete(object).await,
         }
     }
@@ -166,7 +166,7 @@ impl Scheduler {
     async fn force(&self, object: &ChaosObject) -> Result<(), ApiError> {
         let found = self.get_chaos_object(object).await?;
         match found.and_then(|it| Some((tool::force(&it)?, it))) {
-            Some((patch, found)) => self.patch_instance(&found, patch).await,
+            Some((patch, found)) => self.patch_with_uid_precondition(&found, patch).await,
             None => Ok(()),
         }
     }
@@ -179,7 +179,11 @@ impl Scheduler {
     }
 
     /// Patches an object with a UID precondition.
-    async fn patch_instance(&self, found: &Object, mut patch: Value) -> Result<(), ApiError> {
+    async fn patch_with_uid_precondition(
+        &self,
+        found: &Object,
+        mut patch: Value,
+    ) -> Result<(), ApiError> {
         patch["metadata"]["uid"] = json!(found.uid());
         self.client.patch(found.reference(), &patch).await
     }
@@ -217,7 +221,7 @@ impl Scheduler {
             Ok(_) | Err(_) => {}
         }
         let patch = json!({"metadata": {"annotations": {HALTED_BY_ANNOTATION: it.name}}});
-        self.patch_instance(run, patch).await
+        self.patch_with_uid_precondition(run, patch).await
     }
 
     /// Deletes the leftover objects that have the run's label.

@@ -131,7 +131,7 @@ impl Scheduler {
         match self.client.get(&chaos_object_ref(chaos_object)).await {
             Ok(None) => Observation::Seen(None),
             Ok(Some(it)) => {
-                let again = self.was_restarted(loaded, &it).await;
+                let again = self.was_fault_restarted(loaded, &it).await;
                 let state = tool::object_state(&it, &loaded.run.uid, fence);
                 Observation::Seen(Some(ChaosObjectState { again, ..state }))
             }
@@ -141,7 +141,7 @@ impl Scheduler {
 
     /// Whether the chaos tool has started the fault a second time, while injecting or active. A
     /// failed list returns false, and the next reconcile checks again.
-    async fn was_restarted(&self, loaded: &LoadedRun, object: &Object) -> bool {
+    async fn was_fault_restarted(&self, loaded: &LoadedRun, object: &Object) -> bool {
         let live = [RunPhase::Injecting, RunPhase::Active].contains(&loaded.run.status.phase);
         let Some(label) = tool::jobs(object).filter(|_| live) else {
             return false;

@@ -140,7 +140,9 @@ impl Scheduler {
         self.add_metrics(&loaded, &mut step);
         let ends = step.status.phase == RunPhase::Reverting;
         if role == ReplicaRole::Any && !ends
-            || !self.store_or_end(&mut loaded, &observed, &step).await?
+            || !self
+                .store_status_or_end_fault(&mut loaded, &observed, &step)
+                .await?
         {
             return Ok((immediately, version));
         }
@@ -194,7 +196,7 @@ impl Scheduler {
     /// If writes have been failing for a while, for example because etcd is full, a fault that
     /// should end is ended anyway, since deletions may still work. This applies only once the fault
     /// was observed in effect; before that, a deleted chaos object would be created again.
-    async fn store_or_end(
+    async fn store_status_or_end_fault(
         &self,
         loaded: &mut LoadedRun,
         observed: &Observed,

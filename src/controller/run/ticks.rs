@@ -93,7 +93,7 @@ impl Scheduler {
         before.consecutive_failures = consecutive_failures(&runs, object.generation());
         before.last_outcome = last_outcome(&runs).or(before.last_outcome);
         let circumstances =
-            tick_circumstances(&sanctioned, &self.account, snapshot, &runs, view, now);
+            build_tick_context(&sanctioned, &self.account, snapshot, &runs, view, now);
         let decision = sanctioned.timetable.decide(&before, &circumstances, now);
         match &decision.wanted {
             TickAction::Nothing => {}
@@ -185,7 +185,7 @@ fn runs_of<'s>(object: &Object, snapshot: &'s RunSnapshot) -> Vec<&'s StoredRun>
 }
 
 /// Collects the inputs of a tick decision other than the timetable.
-fn tick_circumstances(
+fn build_tick_context(
     sanctioned: &CompiledExperiment,
     account: &str,
     snapshot: &RunSnapshot,

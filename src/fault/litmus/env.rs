@@ -114,9 +114,9 @@ impl Env {
         let own = experiment.get("spec").get("components").get("env");
         let mut env = Self::empty(&own, definition.is_some());
         if let Some(definition) = definition {
-            env.read(definition, true)?;
+            env.add_variables(definition, true)?;
         }
-        env.read(&own, false)?;
+        env.add_variables(&own, false)?;
         env.reject_unsafe_values()?;
         Ok(env)
     }
@@ -124,7 +124,7 @@ impl Env {
     /// Reads the variables at `field`, with no inherited values.
     pub(super) fn from_list(field: &Field<'_>) -> Result<Self, Unreadable> {
         let mut env = Self::empty(field, true);
-        env.read(field, false)?;
+        env.add_variables(field, false)?;
         env.reject_unsafe_values()?;
         Ok(env)
     }
@@ -139,7 +139,7 @@ impl Env {
     }
 
     /// Adds a list of variables. For duplicate names, the last one wins.
-    fn read(&mut self, field: &Field<'_>, inherited: bool) -> Result<(), Unreadable> {
+    fn add_variables(&mut self, field: &Field<'_>, inherited: bool) -> Result<(), Unreadable> {
         for item in field.items()? {
             let name = item.get("name").required_string()?;
             let value = read_value(&item)?;

@@ -38,7 +38,7 @@ const TERMINATED_SELECTORS: &[&str] = &["status.phase=Failed", "status.phase=Suc
 type ResourceArg<'w> = (&'w str, Option<Vec<String>>);
 
 const KILL: FaultKind = FaultKind::new(Action::PodKill, Effect::Down);
-const DAMAGE: FaultKind = FaultKind::new(Action::VolumeLoss, Effect::Corrupting);
+const VOLUME_LOSS: FaultKind = FaultKind::new(Action::VolumeLoss, Effect::Corrupting);
 const SCALE: FaultKind = FaultKind::new(Action::Scale, Effect::Down);
 const DRAIN: FaultKind = FaultKind::new(Action::NodeDrain, Effect::Down);
 
@@ -153,7 +153,7 @@ impl KubectlCall<'_> {
             names,
             scaled: None,
         });
-        self.pod_fault(PodQuery { owner, ..pods }, DAMAGE, Lifetime::Forever)
+        self.pod_fault(PodQuery { owner, ..pods }, VOLUME_LOSS, Lifetime::Forever)
     }
 
     /// Returns false if the evidence depends on a selector that cannot be followed. The worst case ignores it.
@@ -222,14 +222,14 @@ impl KubectlCall<'_> {
                     namespaces,
                     ..PodQuery::default()
                 };
-                (query, DAMAGE, Lifetime::Forever)
+                (query, VOLUME_LOSS, Lifetime::Forever)
             }
             ResourceKind::Pvc => {
                 let query = PodQuery {
                     claims: names,
                     ..self.indirectly_selected_pods()?
                 };
-                (query, DAMAGE, Lifetime::Forever)
+                (query, VOLUME_LOSS, Lifetime::Forever)
             }
         };
         let mut fault = self.pod_fault(query, kind, lifetime);

@@ -50,7 +50,7 @@ fn max_delay(failures: u32) -> Duration {
 /// others.
 pub(super) struct Backoff {
     failures: u32,
-    recovered: watch::Sender<()>,
+    wakeup_tx: watch::Sender<()>,
     wakeup: watch::Receiver<()>,
     /// Whether a delay was cut short since the last success. This happens only once, or watches
     /// that keep failing would keep waking each other.
@@ -62,7 +62,7 @@ impl Backoff {
     pub(super) fn new(recovered: &watch::Sender<()>) -> Self {
         Self {
             failures: 0,
-            recovered: recovered.clone(),
+            wakeup_tx: recovered.clone(),
             wakeup: recovered.subscribe(),
             woken_early: false,
         }
@@ -71,7 +71,7 @@ impl Backoff {
     /// Records a response from the API server, and wakes the other watches if it follows a failure.
     pub(super) fn on_response(&self) {
         if self.failures > 0 {
-            self.recovered.send_replace(());
+            self.wakeup_tx.send_replace(());
         }
     }
 

@@ -53,7 +53,7 @@ struct DirtyParts {
 
 /// Shared state and settings of the cache writer.
 pub(super) struct WriterContext {
-    pub(super) registry: Arc<HealthRegistry>,
+    pub(super) health_registry: Arc<HealthRegistry>,
     /// The published view.
     pub(super) view: Arc<ArcSwap<View>>,
     /// The published objects that backups depend on.
@@ -65,13 +65,13 @@ pub(super) struct WriterContext {
     /// Configured ServiceAccounts of chaos tools and database operators.
     pub(super) accounts: Accounts,
     /// Whether to retain trimmed objects for recordings.
-    pub(super) recording: bool,
+    pub(super) recording_enabled: bool,
 }
 
 impl CacheWriter {
     pub(super) fn new(changes: mpsc::Receiver<Change>, context: WriterContext) -> Self {
         Self {
-            cluster: empty_cluster(context.recording),
+            cluster: empty_cluster(context.recording_enabled),
             policies: Arc::default(),
             dirty: true,
             dirty_parts: DirtyParts {
@@ -89,7 +89,7 @@ impl CacheWriter {
         let mut batch = Vec::with_capacity(MAX_BATCH);
         let mut due = Instant::now();
         loop {
-            self.context.registry.writer.touch();
+            self.context.health_registry.writer.touch();
             let now = Instant::now();
             let wanted = self.dirty && self.is_ready();
             if wanted && now >= due {
@@ -114,7 +114,7 @@ impl CacheWriter {
         self.ready = self.ready
             || self
                 .context
-                .registry
+                .health_registry
                 .unsynced()
                 .is_some_and(|all| all.is_empty());
         self.ready
@@ -207,7 +207,7 @@ impl CacheWriter {
         self.context
             .full_objects
             .store(Arc::new(self.cluster.full_objects_shared()));
-        for health in self.context.registry.all().iter() {
+        for health in self.context.health_registry.all().iter() {
             let ServedKind { group, kind, .. } = &health.served;
             let count = self.cluster.count(group, kind);
             health.objects.store(count, Ordering::Relaxed);

@@ -126,13 +126,13 @@ impl Watch {
             recording: self.settings.recording,
         };
         let context = WriterContext {
-            registry: Arc::clone(&self.registry),
+            health_registry: Arc::clone(&self.registry),
             view: Arc::clone(&self.view),
             backups: Arc::clone(&self.backups),
             full_objects: Arc::clone(&self.full_objects),
             rediscover,
             accounts: self.settings.accounts.clone(),
-            recording: self.settings.recording,
+            recording_enabled: self.settings.recording,
         };
         let writer = CacheWriter::new(changes, context);
         let kinds = WatchManager::new(shared, Arc::clone(&self.registry));

@@ -39,7 +39,7 @@ impl fmt::Debug for Limit {
 }
 
 /// Returns the limits that a policy sets.
-pub(super) fn set_by(policy: &Policy) -> Vec<&'static Limit> {
+pub(super) fn limits_set_by(policy: &Policy) -> Vec<&'static Limit> {
     LIMITS.iter().filter(|it| (it.is_set)(policy)).collect()
 }
 

@@ -28,7 +28,7 @@ pub(super) struct BlastView<'c> {
 /// CEL view of a pod.
 #[derive(Debug)]
 pub(super) struct PodView<'c> {
-    pod: &'c Pod,
+    inventory_pod: &'c Pod,
     inventory: &'c Inventory,
 }
 
@@ -66,7 +66,7 @@ impl<'c> ConcurrentView<'c> {
 /// Returns the views of these pods.
 pub(super) fn pod_views<'c>(ids: &[PodId], inventory: &'c Inventory) -> Vec<PodView<'c>> {
     let pod_view = |id: &PodId| PodView {
-        pod: inventory.pod(*id),
+        inventory_pod: inventory.pod(*id),
         inventory,
     };
     ids.iter().map(pod_view).collect()
@@ -132,7 +132,7 @@ impl<'c> BlastView<'c> {
         let mut zones = BTreeSet::new();
         let (mut nodes_without_zone, mut pods_without_node) = (BTreeSet::new(), 0);
         for pod in self.pods() {
-            match pod.pod.node {
+            match pod.inventory_pod.node {
                 None => pods_without_node += 1,
                 Some(id) => match self.inventory.node(id).zone.as_str() {
                     "" => drop(nodes_without_zone.insert(id)),
@@ -148,37 +148,37 @@ impl<'c> BlastView<'c> {
 record! {
     /// A pod.
     POD = "Pod" of PodView<'_> {
-        "namespace": "string", |it| text(&it.pod.namespace),
+        "namespace": "string", |it| text(&it.inventory_pod.namespace),
             "Namespace.", "blast.pods.all(pod, pod.namespace != 'payments')";
-        "name": "string", |it| text(&it.pod.name),
+        "name": "string", |it| text(&it.inventory_pod.name),
             "Name.", "!blast.pods.exists(pod, pod.name.endsWith('-0'))";
-        "labels": "map(string, string)", |it| view(&it.pod.labels),
+        "labels": "map(string, string)", |it| view(&it.inventory_pod.labels),
             "Labels.", "blast.pods.all(pod, pod.labels[?'tier'].orValue('') != 'gold')";
-        "annotations": "map(string, string)", |it| view(&it.pod.annotations),
+        "annotations": "map(string, string)", |it| view(&it.inventory_pod.annotations),
             "Annotations, except the last applied configuration and those set by CNI plugins.", "!blast.pods.exists(pod, 'do-not-disturb' in pod.annotations)";
-        "node": "string", |it| text(&it.pod.node_name),
+        "node": "string", |it| text(&it.inventory_pod.node_name),
             "Name of the pod's node; empty if unknown.",
             "blast.pods.map(pod, pod.node).distinct().size() <= 2";
         "zone": "string", |it| {
-                let node = it.pod.node.map(|id| it.inventory.node(id));
+                let node = it.inventory_pod.node.map(|id| it.inventory.node(id));
                 text(node.map_or("", |node| &node.zone))
             },
             "Zone of the pod's node; empty if unknown.",
             "blast.pods.all(pod, pod.zone != 'eu-1c')";
-        "phase": "string", |it| text(&it.pod.phase),
+        "phase": "string", |it| text(&it.inventory_pod.phase),
             "Pod phase, such as `Running`.", "blast.pods.all(pod, pod.phase == 'Running')";
-        "healthy": "bool", |it| boolean(it.pod.healthy),
+        "healthy": "bool", |it| boolean(it.inventory_pod.healthy),
             "True if the pod is Ready, on an existing node, not terminating, and not under a live fault that readiness does not reflect.",
             "blast.pods.all(pod, pod.healthy)";
-        "serviceAccount": "string", |it| text(&it.pod.service_account),
+        "serviceAccount": "string", |it| text(&it.inventory_pod.service_account),
             "Name of the pod's ServiceAccount.", "blast.pods.all(pod, pod.serviceAccount != 'vault')";
-        "hostNetwork": "bool", |it| boolean(it.pod.host_network),
+        "hostNetwork": "bool", |it| boolean(it.inventory_pod.host_network),
             "True if the pod uses the host network.",
             "!blast.pods.exists(pod, pod.hostNetwork)";
-        "containers": "list(string)", |it| items(&it.pod.containers),
+        "containers": "list(string)", |it| items(&it.inventory_pod.containers),
             "Names of the pod's containers.",
             "!blast.pods.exists(pod, 'istio-proxy' in pod.containers)";
-        "assumed": "bool", |it| boolean(it.pod.assumed),
+        "assumed": "bool", |it| boolean(it.inventory_pod.assumed),
             "True if the pod is assumed from its workload's template instead of observed.",
             "!blast.pods.exists(pod, pod.assumed)";
     }

@@ -95,7 +95,7 @@ impl BackupView<'_> {
         *self.backup == LastBackup::Never || self.age().is_some()
     }
 
-    fn finished(&self) -> Option<Timestamp> {
+    fn finished_at(&self) -> Option<Timestamp> {
         match self.backup {
             LastBackup::At(finished) if self.known() => Some(*finished),
             LastBackup::At(_) | LastBackup::Never | LastBackup::Unknown(_) => None,
@@ -133,7 +133,7 @@ record! {
         "known": "bool", |it| boolean(it.known()),
             "True if the backup state is known. False for a backup whose finish time is in the future.",
             "blast.groups.all(group, group.database == null || group.database.backup.known)";
-        "finished": "timestamp", |it| nullable_timestamp(it.finished()),
+        "finished": "timestamp", |it| nullable_timestamp(it.finished_at()),
             "Time at which the backup finished; `null` if there is no backup or the time is unknown.",
             "blast.groups.all(group, group.database == null || group.database.backup.finished != null)";
         "age": "duration", |it| nullable_duration(it.age()),
@@ -298,7 +298,7 @@ mod tests {
                 now,
             };
             assert_eq!(backup_view.known(), known, "{backup:?}");
-            assert_eq!(backup_view.finished(), finished, "{backup:?}");
+            assert_eq!(backup_view.finished_at(), finished, "{backup:?}");
         }
     }
 }

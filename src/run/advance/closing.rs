@@ -70,7 +70,7 @@ fn delete_chaos_object(transition: &mut Transition<'_>) -> bool {
     }
 }
 
-pub(super) fn closed(transition: &mut Transition<'_>) {
+pub(super) fn step_closed(transition: &mut Transition<'_>) {
     if transition.run.held {
         // The leader that stored `Closed` may have died before it halted experiments on the
         // database.

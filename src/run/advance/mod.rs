@@ -57,7 +57,7 @@ pub fn advance(run: &Run, observed: &Observed, now: Timestamp) -> Step {
             RunPhase::Reverting => reverting::step(&mut transition),
             RunPhase::Verifying => verifying::step(&mut transition),
             RunPhase::Closing => closing::step(&mut transition),
-            RunPhase::Closed => closing::closed(&mut transition),
+            RunPhase::Closed => closing::step_closed(&mut transition),
         }
     }
     transition.finish()

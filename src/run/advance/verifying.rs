@@ -149,7 +149,7 @@ fn bounds(recovery: &RecoveryStatus, good: Timestamp) -> BoundsStatus {
 }
 
 /// Returns the outcome of a run whose fault was ended early for this reason.
-fn early_outcome(reason: &str) -> RunOutcome {
+fn outcome_after_early_stop(reason: &str) -> RunOutcome {
     match reason {
         "InjectionUnconfirmed" => RunOutcome::Inconclusive,
         "StatusTampered" => RunOutcome::Error,
@@ -198,7 +198,7 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
         (None, reason) if reason != DURATION_OVER => {
             let detail = transition.next.message.clone().unwrap_or_default();
             transition.close(
-                early_outcome(reason),
+                outcome_after_early_stop(reason),
                 reason,
                 &format!("{detail}; {summary}"),
             );

@@ -93,7 +93,7 @@ pub fn read(document: &Value, tests: Option<&BTreeSet<String>>) -> ScenarioList 
         list.add_scenario(field, item);
     }
     list.check_duplicates();
-    list.check_object_names();
+    list.check_unique_object_names();
     list.check_experiments();
     if let Some(tests) = tests {
         list.check_test_files(tests);
@@ -274,7 +274,7 @@ impl ScenarioList {
 
     /// Checks that object names are unique. They keep less of a name than slugs do, and one
     /// experiment must not overwrite another.
-    fn check_object_names(&mut self) {
+    fn check_unique_object_names(&mut self) {
         let mut seen: BTreeMap<String, String> = BTreeMap::new();
         for it in self.scenarios.clone() {
             if !it.enabled || self.first_error(&it).is_some() {

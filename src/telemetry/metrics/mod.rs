@@ -19,7 +19,7 @@ mod text;
 mod labels;
 
 pub use labels::ExperimentLabels;
-pub use review::{record_injection, record_verdict};
+pub use review::{record_backup_injection, record_verdict};
 pub use text::ExpositionFormat;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -48,7 +48,7 @@ fn enforcement_label(violation: &Violation) -> &'static str {
 }
 
 /// Records the outcome and latency of applying backup defaults to a database.
-pub fn record_injection(request: &Request, injection: &Injection, elapsed: Duration) {
+pub fn record_backup_injection(request: &Request, injection: &Injection, elapsed: Duration) {
     let metrics = metrics();
     metrics.observe(Family::Answers, &["mutate"], elapsed);
     if request.dry_run {

@@ -24,7 +24,7 @@ use crate::telemetry::metrics::{Family, metrics};
 use authorizer::Authorizer;
 
 /// A user counts as looping after this many denied status updates.
-const MAX_DENIALS: u32 = 2;
+const LOOP_DENIAL_THRESHOLD: u32 = 2;
 /// A user's denials are forgotten after this long without a status update from it.
 const DENIAL_TTL: Duration = Duration::from_hours(1);
 /// Maximum number of users that are tracked. Beyond it, the least recent is dropped.
@@ -93,7 +93,7 @@ impl ControllerRecognizer {
         }
         let is_denied = verdict.decision == Decision::Deny;
         if is_status_update(request) && !request.dry_run {
-            let is_looping = is_denied && self.track(&request.user, 1) >= MAX_DENIALS;
+            let is_looping = is_denied && self.track(&request.user, 1) >= LOOP_DENIAL_THRESHOLD;
             if is_looping || recognition == Recognition::Looping && self.is_looping(request) {
                 self.report(request, Cause::RepeatedDenials, now);
             }
@@ -158,7 +158,8 @@ impl ControllerRecognizer {
         let suspect = suspects
             .get(&request.user.name)
             .filter(|_| is_status_update(request));
-        suspect.is_some_and(|it| it.denials >= MAX_DENIALS && it.last.elapsed() < DENIAL_TTL)
+        suspect
+            .is_some_and(|it| it.denials >= LOOP_DENIAL_THRESHOLD && it.last.elapsed() < DENIAL_TTL)
     }
 
     /// Adds denials to the record of a user, and returns their total.

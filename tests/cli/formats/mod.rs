@@ -79,17 +79,17 @@ fn examples() -> TempDir {
     ])
 }
 
-fn check(folder: &TempDir, format: &str, extra_args: &[&str]) -> CommandOutput {
+fn check(dir: &TempDir, format: &str, extra_args: &[&str]) -> CommandOutput {
     let arguments = ["check", "chaos", "shop", "--policy", "policies"];
     let now = ["--now", "2026-11-21T10:00:00Z", "--format", format];
-    folder.run(&[&arguments[..], &now, extra_args].concat())
+    dir.run(&[&arguments[..], &now, extra_args].concat())
 }
 
 #[test]
 fn each_format_matches_its_golden_file() {
-    let folder = examples();
+    let dir = examples();
     for (format, suffix) in FORMATS {
-        let ended = check(&folder, format, &[]);
+        let ended = check(&dir, format, &[]);
         assert_eq!((ended.code, ended.err.as_str()), (Some(2), ""), "{format}");
         assert_golden(&format!("check.{suffix}"), &ended.out);
     }
@@ -110,17 +110,17 @@ fn assert_golden(name: &str, actual: &str) {
 
 #[test]
 fn exit_code_does_not_depend_on_the_format() {
-    let folder = examples();
+    let dir = examples();
     for (file, code) in [("chaos/one.yaml", 0), ("chaos/half.yaml", 1), ("chaos", 2)] {
         for (format, _) in FORMATS.into_iter().chain([("text", "")]) {
-            let ended = folder.run(&["check", file, "shop/ledger.yaml", "--format", format]);
+            let ended = dir.run(&["check", file, "shop/ledger.yaml", "--format", format]);
             assert_eq!(ended.code, Some(code), "{format}: {}", ended.describe());
         }
     }
 }
 
-fn sarif(folder: &TempDir, extra_args: &[&str]) -> Value {
-    validated_sarif_run(&check(folder, "sarif", extra_args).json())
+fn sarif(dir: &TempDir, extra_args: &[&str]) -> Value {
+    validated_sarif_run(&check(dir, "sarif", extra_args).json())
 }
 
 /// Validates a log against the SARIF schema and returns its first run.
@@ -157,8 +157,8 @@ fn results(run: &Value) -> Vec<(String, String, String, u64, usize)> {
 
 #[test]
 fn sarif_is_valid_and_points_at_the_offending_field() {
-    let folder = examples();
-    let run = sarif(&folder, &[]);
+    let dir = examples();
+    let run = sarif(&dir, &[]);
     let found = results(&run);
     let has = |rule: &str, level: &str, location: (&str, u64), lifted| {
         let (file, line) = location;
@@ -217,16 +217,16 @@ fn schema_validator_rejects_invalid_sarif() {
 
 #[test]
 fn fingerprints_survive_line_and_value_changes() {
-    let folder = examples();
+    let dir = examples();
     let fingerprints = |run: &Value| -> Vec<String> {
         let results = run["results"].as_array().unwrap().iter();
         let fingerprints = results.map(|it| it["partialFingerprints"]["firebreak/v1"].to_string());
         fingerprints.collect()
     };
-    let before = sarif(&folder, &[]);
+    let before = sarif(&dir, &[]);
     let moved = kill_half().replace("60", "70");
-    folder.add("chaos/half.yaml", &format!("# It was\n# moved.\n{moved}"));
-    let after = sarif(&folder, &[]);
+    dir.add("chaos/half.yaml", &format!("# It was\n# moved.\n{moved}"));
+    let after = sarif(&dir, &[]);
     assert_eq!(fingerprints(&before), fingerprints(&after));
     assert_ne!(results(&before), results(&after));
     let different: BTreeSet<String> = fingerprints(&before).into_iter().collect();
@@ -235,18 +235,18 @@ fn fingerprints_survive_line_and_value_changes() {
 
 #[test]
 fn docs_flag_sets_the_base_url_of_links() {
-    let folder = examples();
+    let dir = examples();
     let docs = [
         "--docs",
         "https://git.example.com/sre/firebreak/blob/main/docs/",
     ];
     let link = "https://git.example.com/sre/firebreak/blob/main/docs/checks.md#maxshareexceeded";
-    let run = sarif(&folder, &docs);
+    let run = sarif(&dir, &docs);
     let rules = run["tool"]["driver"]["rules"].as_array().unwrap();
     assert!(rules.iter().any(|it| it["helpUri"] == link), "{rules:#?}");
-    let comment = markdown(&check(&folder, "markdown", &docs).out);
+    let comment = markdown(&check(&dir, "markdown", &docs).out);
     assert!(comment.links.iter().any(|it| it == link), "{comment:#?}");
-    let failed = check(&folder, "sarif", &["--docs", "docs"]);
+    let failed = check(&dir, "sarif", &["--docs", "docs"]);
     assert_output(&failed, 2, &["invalid value 'docs' for '--docs <URL>'"]);
 }
 
@@ -280,8 +280,8 @@ fn junit(text: &str) -> Element {
 
 #[test]
 fn junit_has_one_suite_per_file_and_one_case_per_object() {
-    let folder = examples();
-    let report = junit(&check(&folder, "junit", &[]).out);
+    let dir = examples();
+    let report = junit(&check(&dir, "junit", &[]).out);
     let suites = report.all("testsuite");
     let files: Vec<&str> = suites.iter().map(|it| &*it.attributes["name"]).collect();
     let expected = [
@@ -297,7 +297,7 @@ fn junit_has_one_suite_per_file_and_one_case_per_object() {
     assert_eq!(files, expected);
     let denied = report.all("failure");
     assert_eq!(denied.len(), 1);
-    let text_output = check(&folder, "text", &[]).out;
+    let text_output = check(&dir, "text", &[]).out;
     let (_, denial) = text_output
         .split_once("kill-half is denied")
         .expect("text output has the denial");
@@ -335,8 +335,8 @@ fn annotations(log: &str) -> (Vec<WorkflowCommand>, usize) {
 
 #[test]
 fn github_annotations_are_sorted_by_severity() {
-    let folder = examples();
-    let (commands, others) = annotations(&check(&folder, "github", &[]).out);
+    let dir = examples();
+    let (commands, others) = annotations(&check(&dir, "github", &[]).out);
     let kinds: Vec<&str> = commands.iter().map(|it| &*it.name).collect();
     assert!(
         kinds.is_sorted_by_key(|it| ["error", "warning", "notice"].iter().position(|k| k == it))
@@ -353,12 +353,12 @@ fn github_annotations_are_sorted_by_severity() {
 
 #[test]
 fn findings_over_the_github_limit_go_to_the_log() {
-    let folder = examples();
+    let dir = examples();
     for number in 0..30 {
         let chaos = pod_failure(&format!("all-{number}"), "mode: all");
-        folder.add(&format!("chaos/all-{number}.yaml"), &chaos);
+        dir.add(&format!("chaos/all-{number}.yaml"), &chaos);
     }
-    let (commands, others) = annotations(&check(&folder, "github", &[]).out);
+    let (commands, others) = annotations(&check(&dir, "github", &[]).out);
     let errors = commands.iter().filter(|it| it.name == "error");
     let files: BTreeSet<&String> = errors.map(|it| &it.properties["file"]).collect();
     assert_eq!(files.len(), 10, "each error must be for a different object");
@@ -402,9 +402,9 @@ fn gitlab(ended: &CommandOutput) -> Vec<Value> {
 
 #[test]
 fn gitlab_reports_every_unsuppressed_finding() {
-    let folder = examples();
-    let issues = gitlab(&check(&folder, "gitlab", &[]));
-    let all = results(&sarif(&folder, &[]));
+    let dir = examples();
+    let issues = gitlab(&check(&dir, "gitlab", &[]));
+    let all = results(&sarif(&dir, &[]));
     let unsuppressed = all.iter().filter(|it| it.4 == 0).count();
     assert!(unsuppressed < all.len());
     assert_eq!(issues.len(), unsuppressed);
@@ -432,7 +432,7 @@ fn markdown_has_a_row_and_details_for_each_object() {
 
 #[test]
 fn long_markdown_is_truncated_with_a_notice() {
-    let folder = examples();
+    let dir = examples();
     let mut many = String::new();
     for number in 0..2_000 {
         let _ = write!(
@@ -441,8 +441,8 @@ fn long_markdown_is_truncated_with_a_notice() {
             pod_failure(&format!("all-{number}"), "mode: all")
         );
     }
-    folder.add("chaos/many.yaml", &many);
-    let text = check(&folder, "markdown", &[]).out;
+    dir.add("chaos/many.yaml", &many);
+    let text = check(&dir, "markdown", &[]).out;
     let length = text.chars().count();
     assert!((50_000..=60_000).contains(&length), "{length}");
     let comment = markdown(&text);
@@ -459,13 +459,13 @@ fn long_markdown_is_truncated_with_a_notice() {
 
 #[test]
 fn paths_are_relative_to_the_repository_root() {
-    let folder = examples();
-    folder.add(".git/HEAD", "ref: refs/heads/main\n");
-    folder.add("chaos/deeper/half.yaml", &kill_half());
+    let dir = examples();
+    dir.add(".git/HEAD", "ref: refs/heads/main\n");
+    dir.add("chaos/deeper/half.yaml", &kill_half());
     let path_from = |directory: &str, file: &str| {
         let mut command =
             crate::support::command::firebreak_command(&["check", file, "--format", "gitlab"]);
-        let command = command.current_dir(folder.path().join(directory));
+        let command = command.current_dir(dir.path().join(directory));
         let ended = CommandOutput::from(command.output().unwrap());
         gitlab(&ended)[0]["location"]["path"].clone()
     };
@@ -478,11 +478,7 @@ fn paths_are_relative_to_the_repository_root() {
         path_from("shop", "./../chaos/broken.yaml"),
         "chaos/broken.yaml"
     );
-    let absolute = folder
-        .path()
-        .join("chaos/broken.yaml")
-        .display()
-        .to_string();
+    let absolute = dir.path().join("chaos/broken.yaml").display().to_string();
     assert_eq!(path_from("shop", &absolute), "chaos/broken.yaml");
 }
 
@@ -500,13 +496,13 @@ fn hostile_names_are_escaped_in_every_format() {
         "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["payments"]}},
     });
     let ledger = LEDGER.replace("name: ledger, namespace", "name: \"l|`<x>\", namespace");
-    let folder = TempDir::with(&[
+    let dir = TempDir::with(&[
         (file, &chaos.to_string()),
         ("shop/ledger.yaml", &ledger),
         ("policies/production.yaml", POLICY),
     ]);
     let object = format!("PodChaos payments/{escaped}");
-    let run = sarif(&folder, &[]);
+    let run = sarif(&dir, &[]);
     let location = &run["results"][0]["locations"][0];
     assert_eq!(
         location["logicalLocations"][0]["fullyQualifiedName"],
@@ -515,26 +511,26 @@ fn hostile_names_are_escaped_in_every_format() {
     let uri = location["physicalLocation"]["artifactLocation"]["uri"].as_str();
     let expected = "chaos/it%27s%2050%25%2C%20a%3Ab%7C%60%C3%A9%60%0A%3Cx%3E%26.json";
     assert_eq!(uri, Some(expected));
-    let report = junit(&check(&folder, "junit", &[]).out);
+    let report = junit(&check(&dir, "junit", &[]).out);
     let case = report.all("testcase")[0];
     assert_eq!(
         (&*case.attributes["name"], &*case.attributes["classname"]),
         (&*object, file)
     );
     assert!(report.all("failure")[0].text.contains(&escaped));
-    let (commands, _) = annotations(&check(&folder, "github", &[]).out);
+    let (commands, _) = annotations(&check(&dir, "github", &[]).out);
     assert!(
         commands[0].properties["title"].starts_with(&object),
         "{commands:?}"
     );
     assert_eq!(commands[0].properties["file"], file);
-    let issue = &gitlab(&check(&folder, "gitlab", &[]))[0];
+    let issue = &gitlab(&check(&dir, "gitlab", &[]))[0];
     assert!(
         issue["description"].as_str().unwrap().starts_with(&object),
         "{issue}"
     );
     assert_eq!(issue["location"]["path"], file);
-    let comment = markdown(&check(&folder, "markdown", &[]).out);
+    let comment = markdown(&check(&dir, "markdown", &[]).out);
     assert_eq!(comment.rows.len(), 2, "{comment:#?}");
     assert_eq!(comment.rows[1].len(), 4);
     assert_eq!(comment.rows[1][1], object);
@@ -560,13 +556,13 @@ fn hostile_names_are_escaped_in_every_format() {
 #[test]
 fn names_cannot_inject_pipeline_logging_commands() {
     let name = "'a ##vso[task.setvariable variable=b]c ##[error]d'";
-    let folder = TempDir::with(&[
+    let dir = TempDir::with(&[
         ("chaos/half.yaml", &kill_half().replace("kill-half", name)),
         ("shop/ledger.yaml", LEDGER),
         ("policies/production.yaml", POLICY),
     ]);
     for format in ["text", "json", "sarif", "gitlab", "junit", "markdown"] {
-        let ended = check(&folder, format, &[]);
+        let ended = check(&dir, format, &[]);
         assert_eq!(ended.code, Some(1), "{format}: {}", ended.describe());
         assert!(ended.out.contains("task.setvariable"), "{format}");
         assert!(!ended.out.contains("##"), "{format}: {}", ended.out);
@@ -583,32 +579,32 @@ fn names_over_the_github_limit_cannot_inject_commands() {
         })
     });
     let list = json!({"apiVersion": "v1", "kind": "List", "items": chaos.collect::<Vec<_>>()});
-    let folder = TempDir::with(&[
+    let dir = TempDir::with(&[
         ("chaos/list.json", &list.to_string()),
         ("shop/ledger.yaml", LEDGER),
         ("policies/production.yaml", POLICY),
     ]);
-    let (commands, others) = annotations(&check(&folder, "github", &[]).out);
+    let (commands, others) = annotations(&check(&dir, "github", &[]).out);
     assert_eq!((commands.len(), others), (11, 70));
 }
 
 #[test]
 fn no_format_leaks_other_fields_of_an_object() {
-    let folder = examples();
+    let dir = examples();
     let secret =
         "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {password: hunter2}\n";
-    folder.add("shop/secret.yaml", secret);
+    dir.add("shop/secret.yaml", secret);
     let env = "image: ledger, env: [{name: PASSWORD, value: hunter2}]";
-    folder.add("shop/ledger.yaml", &LEDGER.replace("image: ledger", env));
+    dir.add("shop/ledger.yaml", &LEDGER.replace("image: ledger", env));
     let annotation =
         "annotations: {kubectl.kubernetes.io/last-applied-configuration: hunter2}, name: ";
-    folder.add("shop/orders.yaml", &ORDERS.replace("name: ", annotation));
-    folder.add(
+    dir.add("shop/orders.yaml", &ORDERS.replace("name: ", annotation));
+    dir.add(
         "chaos/half.yaml",
         &kill_half().replace("name: ", annotation),
     );
     for (format, _) in FORMATS {
-        let ended = check(&folder, format, &[]);
+        let ended = check(&dir, format, &[]);
         assert!(
             ended.out.contains("kill-half"),
             "{format}: {}",

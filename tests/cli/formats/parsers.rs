@@ -104,16 +104,16 @@ pub(super) fn command(line: &str) -> Option<WorkflowCommand> {
     let properties = properties.map(|it| {
         let (key, value) = it.split_once('=').expect("property is `key=value`");
         let value = value.replace("%3A", ":").replace("%2C", ",");
-        (key.to_owned(), unescaped(&value))
+        (key.to_owned(), unescape_workflow_command(&value))
     });
     Some(WorkflowCommand {
         name: name.to_owned(),
         properties: properties.collect(),
-        data: unescaped(data),
+        data: unescape_workflow_command(data),
     })
 }
 
-fn unescaped(text: &str) -> String {
+fn unescape_workflow_command(text: &str) -> String {
     let text = text.replace("%0D", "\r").replace("%0A", "\n");
     text.replace("%25", "%")
 }

@@ -50,8 +50,8 @@ fn versions() -> TempDir {
     ])
 }
 
-fn run_with_format(folder: &TempDir, command: &[&str], format: &str) -> CommandOutput {
-    folder.run(&[command, &["--format", format]].concat())
+fn run_with_format(dir: &TempDir, command: &[&str], format: &str) -> CommandOutput {
+    dir.run(&[command, &["--format", format]].concat())
 }
 
 /// Asserts that an independent parser accepts the output.
@@ -66,11 +66,11 @@ fn assert_parses(format: &str, ended: &CommandOutput) {
 
 #[test]
 fn review_and_test_output_matches_golden_files_and_parses() {
-    let folder = versions();
+    let dir = versions();
     for command in [&REVIEW[..], &TEST] {
-        let text = folder.run(command);
+        let text = dir.run(command);
         for (format, suffix) in FORMATS {
-            let ended = run_with_format(&folder, command, format);
+            let ended = run_with_format(&dir, command, format);
             assert_eq!((ended.code, ended.err.as_str()), (Some(1), ""), "{format}");
             assert_eq!(ended.code, text.code);
             assert_golden(&format!("{}.{suffix}", command[0]), &ended.out);
@@ -98,28 +98,28 @@ fn assert_finding(run: &Value, rule: &str, level: &str, file: &str, line: u64) {
 
 #[test]
 fn review_points_at_the_limit_that_changed_the_verdict() {
-    let folder = versions();
-    let run = validated_sarif_run(&run_with_format(&folder, &REVIEW, "sarif").json());
+    let dir = versions();
+    let run = validated_sarif_run(&run_with_format(&dir, &REVIEW, "sarif").json());
     assert_finding(&run, "NewlyDenied", "error", "new/policy.yaml", 4);
     assert_finding(&run, "NewlyAllowed", "error", "new/policy.yaml", 4);
     assert_finding(&run, "LimitUnused", "note", "new/policy.yaml", 4);
     // The new version has no policy, so there is no limit to point at.
     let gone = ["review", "--from", "old", "--to", "world", "chaos", "world"];
-    let run = validated_sarif_run(&run_with_format(&folder, &gone, "sarif").json());
+    let run = validated_sarif_run(&run_with_format(&dir, &gone, "sarif").json());
     assert_finding(&run, "NewlyAllowed", "error", "chaos/half.yaml", 1);
     // A change that `--fail-on` does not select is a warning.
     let denied = [&REVIEW[..], &["--fail-on", "denied"]].concat();
-    let run = validated_sarif_run(&run_with_format(&folder, &denied, "sarif").json());
+    let run = validated_sarif_run(&run_with_format(&dir, &denied, "sarif").json());
     assert_finding(&run, "NewlyAllowed", "warning", "new/policy.yaml", 4);
 }
 
 #[test]
 fn failed_test_is_reported_at_its_location() {
-    let folder = versions();
-    let run = validated_sarif_run(&run_with_format(&folder, &TEST, "sarif").json());
+    let dir = versions();
+    let run = validated_sarif_run(&run_with_format(&dir, &TEST, "sarif").json());
     assert_finding(&run, "TestFailed", "error", "tests.yaml", 7);
     assert_finding(&run, "LimitUntested", "note", "new/policy.yaml", 4);
-    let report = junit(&run_with_format(&folder, &TEST, "junit").out);
+    let report = junit(&run_with_format(&dir, &TEST, "junit").out);
     let failed = report.all("failure");
     assert_eq!(failed.len(), 1);
     assert!(
@@ -132,14 +132,14 @@ fn failed_test_is_reported_at_its_location() {
 /// Otherwise a job whose tests all pass would exit with 1 without any explanation.
 #[test]
 fn untested_limits_fail_junit_below_min_coverage() {
-    let folder = versions();
+    let dir = versions();
     let (passing, _) = TESTS.split_once("  - name: it may last").unwrap();
-    folder.add("tests.yaml", passing);
+    dir.add("tests.yaml", passing);
     let short = [&TEST[..], &["--min-coverage", "50"]].concat();
-    let ended = run_with_format(&folder, &short, "junit");
+    let ended = run_with_format(&dir, &short, "junit");
     assert_output(&ended, 1, &[]);
     assert_eq!(junit(&ended.out).all("failure").len(), 3);
-    let enough = run_with_format(&folder, &TEST, "junit");
+    let enough = run_with_format(&dir, &TEST, "junit");
     assert_output(&enough, 0, &[]);
     assert_eq!(junit(&enough.out).all("failure").len(), 0);
 }

@@ -44,7 +44,7 @@ fn hostile_inputs() -> TempDir {
 
 #[test]
 fn text_output_escapes_control_characters_and_commands() {
-    let folder = hostile_inputs();
+    let dir = hostile_inputs();
     let other = "::error::f\n::error::g.json";
     let calls: [&[&str]; 6] = [
         &["check", "chaos.json", other, "world", "--policy", "new"],
@@ -64,7 +64,7 @@ fn text_output_escapes_control_characters_and_commands() {
         &["check", "no\n::error::such.json"],
     ];
     for call in calls {
-        let ended = folder.run(call);
+        let ended = dir.run(call);
         for line in ended.out.lines().chain(ended.err.lines()) {
             assert_eq!(command(line), None, "{call:?}: {line}");
             let hidden = |c: char| c.is_control() || c == '\u{202e}';

@@ -26,13 +26,13 @@ impl ApiEndpoint {
         json!({
             "apiVersion": "v1",
             "kind": "Config",
-            "current-context": "bed",
-            "contexts": [{"name": "bed", "context": {"cluster": "bed", "user": "bed"}}],
-            "clusters": [{"name": "bed", "cluster": {
+            "current-context": "test",
+            "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}],
+            "clusters": [{"name": "test", "cluster": {
                 "server": self.url,
                 "certificate-authority-data": base64(&self.ca),
             }}],
-            "users": [{"name": "bed", "user": kubeconfig_user(credential)}],
+            "users": [{"name": "test", "user": kubeconfig_user(credential)}],
         })
     }
 }

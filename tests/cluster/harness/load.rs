@@ -54,7 +54,7 @@ pub(crate) struct Tally {
     /// Number of denials caused by a timeout of the ledger in the API server.
     pub(crate) timed_out: usize,
     /// Responses with an unexpected verdict.
-    pub(crate) wrong: Vec<String>,
+    pub(crate) mismatches: Vec<String>,
     /// Requests that got no verdict.
     pub(crate) failed: Vec<String>,
 }
@@ -135,12 +135,12 @@ impl Load {
 
 impl Tally {
     fn has_too_many_errors(&self) -> bool {
-        self.wrong.len() + self.failed.len() >= MAX_ERRORS
+        self.mismatches.len() + self.failed.len() >= MAX_ERRORS
     }
 
     /// Asserts that every request got the expected verdict, apart from a few timeouts.
     pub(crate) fn assert_correct(&self) {
-        let (wrong, failed) = (&self.wrong, &self.failed);
+        let (mismatches, failed) = (&self.mismatches, &self.failed);
         println!(
             "{} correct responses, {} ledger timeouts",
             self.correct, self.timed_out
@@ -156,8 +156,8 @@ impl Tally {
             self.correct
         );
         assert!(
-            wrong.is_empty(),
-            "{} responses were correct, but these were wrong: {wrong:#?}",
+            mismatches.is_empty(),
+            "{} responses were correct, but these were wrong: {mismatches:#?}",
             self.correct
         );
     }
@@ -197,7 +197,7 @@ async fn run_client(shared: Arc<Shared>, first: usize) {
             Ok(Some(mismatch)) if mismatch.contains(DENIED) && is_timeout(&mismatch) => {
                 tally.timed_out += 1
             }
-            Ok(Some(mismatch)) => tally.wrong.push(mismatch),
+            Ok(Some(mismatch)) => tally.mismatches.push(mismatch),
             Err(error) => tally.failed.push(error),
         }
         if tally.has_too_many_errors() {

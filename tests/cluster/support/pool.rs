@@ -6,7 +6,7 @@ use std::thread;
 
 use crate::harness::{Binaries, TestCluster, lock};
 
-/// Pool size unless `FIREBREAK_BEDS` is set. More control planes would saturate a host with two
+/// Pool size unless `FIREBREAK_CLUSTERS` is set. More control planes would saturate a host with two
 /// CPUs.
 const DEFAULT_SIZE: usize = 2;
 
@@ -21,9 +21,9 @@ pub(crate) struct PooledCluster(&'static TestCluster);
 
 /// Returns the pool size for a number of tests.
 pub(crate) fn size(tests: usize) -> usize {
-    let limit = std::env::var("FIREBREAK_BEDS").ok();
+    let limit = std::env::var("FIREBREAK_CLUSTERS").ok();
     let limit = limit.map_or(DEFAULT_SIZE, |it| {
-        it.parse().expect("FIREBREAK_BEDS should be a number")
+        it.parse().expect("FIREBREAK_CLUSTERS should be a number")
     });
     tests.min(limit).max(1)
 }
