@@ -59,11 +59,13 @@ test: test-build ## run all tests
 	wait $$! || failed=$$?; \
 	cat "$$log"; rm -f "$$log"; exit "$$failed"
 
-SLOW := TODO
+# Each of these takes ten seconds or more.
+SLOW := crash_at_any_step cert_rotation:: mangled:: totality:: malformed_resources suggestions:: \
+  recorded_denial_converts clocks:: no_request_is_lost
 
-test-fast: ## run the tests that need no cluster, database or upstream data, apart from the slowest
+test-fast: ## run the quick tests: no cluster, database or upstream data, and fewer random cases
 	cargo test --locked $(UNOPTIMIZED) --lib
-	cargo test --locked --test main -- $(addprefix --skip ,$(SLOW))
+	FIREBREAK_CASES=2000 cargo test --locked --test main -- $(addprefix --skip ,$(SLOW))
 
 test-cluster: ## run the tests that use a real control plane, which is built with Go on first use
 	cargo test --locked --test cluster
@@ -82,10 +84,14 @@ playground: ## start a control plane with firebreak and the example cluster, unt
 dashboard: ## start the playground with Prometheus and the alerts, for your Grafana (needs Debian's prometheus)
 	cargo test --locked --test cluster -- dashboard
 
+MANIFESTS := Cargo.toml fuzz/Cargo.toml tests/mutants/Cargo.toml
+
 lint: ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck)
-	cargo fmt --check
+	for manifest in $(MANIFESTS); do cargo fmt --check --manifest-path $$manifest; done
 	shellcheck --severity=warning $$(git grep -lE '^#!/(usr/bin/env bash|bin/sh)' -- ':!*.rs' ':!*.md')
-	cargo clippy --locked --all-targets -- -D warnings
+	for manifest in $(MANIFESTS); do \
+	  cargo clippy --locked --all-targets --manifest-path $$manifest --target-dir "$${CARGO_TARGET_DIR:-target}" -- -D warnings; \
+	done
 	RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check bans licenses sources
 

@@ -4814,7 +4814,7 @@ metadata:
     app.kubernetes.io/part-of: firebreak
 # The Deployment opts in to the token in its pod spec.
 automountServiceAccountToken: false
-# Generated; `firebreak manifests` prints the same.
+# Generated; do not edit. Also printed by `firebreak manifests`.
 ---
 aggregationRule:
   clusterRoleSelectors:
@@ -6139,7 +6139,7 @@ spec:
         - name: config
           configMap:
             name: firebreak
-# Generated; `firebreak manifests` prints the same.
+# Generated; do not edit. Also printed by `firebreak manifests`.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
@@ -6926,7 +6926,7 @@ webhooks:
     scope: Cluster
   sideEffects: NoneOnDryRun
   timeoutSeconds: 5
-# Generated; `firebreak manifests` prints the same.
+# Generated; do not edit. Also printed by `firebreak manifests`.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

@@ -5,16 +5,16 @@
 
 #![no_main]
 
-use firebreak::cel::{Answer, Budget, Declared, Environment, Scope, Value, to_json};
+use firebreak::cel::{CostBudget, Declaration, Environment, EvalResult, Scope, Value, to_json};
 use libfuzzer_sys::fuzz_target;
 use serde_json::Value as Json;
 
 const COST_LIMIT: u64 = 20_000;
 
-const VARIABLES: [Declared; 2] = [variable("object"), variable("oldObject")];
+const VARIABLES: [Declaration; 2] = [variable("object"), variable("oldObject")];
 
-const fn variable(name: &'static str) -> Declared {
-    Declared {
+const fn variable(name: &'static str) -> Declaration {
+    Declaration {
         name,
         kind: "dyn",
         says: "",
@@ -25,8 +25,8 @@ const fn variable(name: &'static str) -> Declared {
 struct Bindings([Json; 2]);
 
 impl<'a> Scope<'a> for &'a Bindings {
-    fn variable(&self, slot: usize, _: &mut Budget) -> Answer<'a> {
-        Ok(Value::of(&self.0[slot]))
+    fn variable(&self, slot: usize, _: &mut CostBudget) -> EvalResult<'a> {
+        Ok(Value::from_json(&self.0[slot]))
     }
 }
 
@@ -41,12 +41,12 @@ fuzz_target!(|data: &str| {
         return;
     };
     let run = || {
-        let mut budget = Budget::new(COST_LIMIT);
+        let mut budget = CostBudget::new(COST_LIMIT);
         let result = program.evaluate(&&bindings, &mut budget);
-        let json = result.and_then(|value| to_json(&value, &mut Budget::new(COST_LIMIT)));
-        (json, budget.left())
+        let json = result.and_then(|value| to_json(&value, &mut CostBudget::new(COST_LIMIT)));
+        (json, budget.remaining())
     };
     let first = run();
     assert_eq!(first, run(), "evaluation must be deterministic");
-    program.blame(&&bindings, &mut Budget::new(COST_LIMIT));
+    program.blame(&&bindings, &mut CostBudget::new(COST_LIMIT));
 });

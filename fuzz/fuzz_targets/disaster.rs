@@ -5,7 +5,7 @@
 
 use firebreak::object::Object;
 use firebreak::run::disaster;
-use firebreak::run::disaster::Level;
+use firebreak::run::disaster::FindingLevel;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|data: &[u8]| {
@@ -14,11 +14,14 @@ fuzz_target!(|data: &[u8]| {
     };
     let list = disaster::read(&document, None);
     assert_eq!(list, disaster::read(&document, None));
-    let errors = list.findings.iter().filter(|it| it.level == Level::Error);
+    let errors = list
+        .findings
+        .iter()
+        .filter(|it| it.level == FindingLevel::Error);
     let has_errors = errors.count() > 0;
     for scenario in &list.scenarios {
-        let target = ("workload", "StatefulSet", "db");
-        let object = Object::new(scenario.experiment("databases", target));
+        let (key, kind, name) = ("workload", "StatefulSet", "db");
+        let object = Object::new(scenario.to_experiment("databases", key, kind, name));
         assert!(has_errors || object.is_ok(), "{object:?}");
     }
 });

@@ -9,10 +9,11 @@
 use std::sync::LazyLock;
 
 use firebreak::backup::{
-    self, ANNOTATION, Around, Defaults, Injection, Known, LONGEST_WARNING, Secret,
+    self, ANNOTATION, ClusterLookup, Defaults, Injection, InjectionContext, MAX_WARNING_LEN,
+    SecretState,
 };
 use firebreak::cli::examples;
-use firebreak::cli::inputs::vicinity::Vicinity;
+use firebreak::cli::inputs::manifest_lookup::ManifestLookup;
 use firebreak::object::Object;
 use firebreak::request::{Operation, Request, User};
 use libfuzzer_sys::fuzz_target;
@@ -36,16 +37,16 @@ static UPDATE_DEFAULTS: LazyLock<Defaults> = LazyLock::new(|| {
 
 thread_local! {
     /// Related objects of the examples, loaded once.
-    static EXAMPLES: Vicinity = examples::databases().expect("examples should load").vicinity;
+    static EXAMPLES: ManifestLookup = examples::databases().expect("examples should load").vicinity;
 }
 
 /// Looks up objects in both the examples and the fuzzer's input.
 struct MergedLookup<'a> {
-    examples: &'a Vicinity,
-    fuzzed: &'a Vicinity,
+    examples: &'a ManifestLookup,
+    fuzzed: &'a ManifestLookup,
 }
 
-impl Around for MergedLookup<'_> {
+impl ClusterLookup for MergedLookup<'_> {
     fn namespace(&self, name: &str) -> Option<Object> {
         let namespaces = self.fuzzed.objects("", "Namespace", "").unwrap_or_default();
         let found = namespaces
@@ -60,9 +61,9 @@ impl Around for MergedLookup<'_> {
         is_known.then(|| all.into_iter().flatten().flatten().collect())
     }
 
-    fn secret(&self, namespace: &str, name: &str) -> Secret {
+    fn secret(&self, namespace: &str, name: &str) -> SecretState {
         match self.fuzzed.secret(namespace, name) {
-            Secret::Keyless => self.examples.secret(namespace, name),
+            SecretState::Keyless => self.examples.secret(namespace, name),
             state => state,
         }
     }
@@ -72,8 +73,8 @@ impl Around for MergedLookup<'_> {
     }
 }
 
-fn parse_related(json: &str) -> Vicinity {
-    let mut lookup = Vicinity::default();
+fn parse_related(json: &str) -> ManifestLookup {
+    let mut lookup = ManifestLookup::default();
     let values: Vec<Value> = serde_json::from_str(json).unwrap_or_default();
     for object in values.into_iter().filter_map(|it| Object::new(it).ok()) {
         lookup.put(&object);
@@ -97,11 +98,15 @@ fn assert_only_adds(before: &Value, after: &Value) {
     }
 }
 
-fn check_injection(request: &Request, defaults: &Defaults, context: &Known<'_>) -> Injection {
+fn check_injection(
+    request: &Request,
+    defaults: &Defaults,
+    context: &InjectionContext<'_>,
+) -> Injection {
     let injection = backup::inject(request, defaults, context);
     assert_eq!(injection, backup::inject(request, defaults, context));
     for warning in &injection.warnings {
-        assert!(warning.len() <= LONGEST_WARNING && !warning.contains('\n'));
+        assert!(warning.len() <= MAX_WARNING_LEN && !warning.contains('\n'));
     }
     let object = request
         .object
@@ -121,7 +126,7 @@ fn check_injection(request: &Request, defaults: &Defaults, context: &Known<'_>) 
 
 fuzz_target!(|data: &str| EXAMPLES.with(|examples| check_input(data, examples)));
 
-fn check_input(data: &str, examples: &Vicinity) {
+fn check_input(data: &str, examples: &ManifestLookup) {
     let (database, related) = data.split_once("\n---\n").unwrap_or((data, "[]"));
     let database = serde_json::from_str(database).ok();
     let Some(object) = database.and_then(|it: Value| Object::new(it).ok()) else {
@@ -134,7 +139,7 @@ fn check_input(data: &str, examples: &Vicinity) {
         fuzzed: &fuzzed,
     };
     let schema = examples.schema(object.reference());
-    let context = Known {
+    let context = InjectionContext {
         schema: schema.as_ref(),
         around: &lookup,
         operators: &[],

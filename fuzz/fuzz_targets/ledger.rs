@@ -21,10 +21,10 @@ fuzz_target!(|data: &[u8]| {
     let Ok(spec) = serde_json::from_slice(data) else {
         return;
     };
-    let Ok(ledger) = Ledger::read(spec) else {
+    let Ok(ledger) = Ledger::from_spec(spec) else {
         return;
     };
-    let reparsed = Ledger::read(ledger.write()).expect("serialized ledger should parse");
+    let reparsed = Ledger::from_spec(ledger.to_spec()).expect("serialized ledger should parse");
     assert_eq!(reparsed, ledger);
     for reservation in &ledger.reservations {
         let _ = reservation.live(&CLUSTER);

@@ -3,14 +3,14 @@
 
 #![no_main]
 
-use firebreak::cli::inputs::manifest::Reader;
-use firebreak::yaml::{self, LARGEST};
+use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::yaml::{self, MAX_DOCUMENT_BYTES};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|data: &str| {
     // A lone carriage return also ends a line in YAML.
     let lines = data.matches(['\n', '\r']).count() + 1;
-    for document in yaml::read(data, LARGEST) {
+    for document in yaml::read(data, MAX_DOCUMENT_BYTES) {
         match document {
             Ok(document) => {
                 assert!((1..=lines).contains(&document.line));
@@ -25,6 +25,6 @@ fuzz_target!(|data: &str| {
             Err(problem) => assert!(!problem.message.is_empty()),
         }
     }
-    let _ = Reader::default().read_text("file.yaml", data);
-    let _ = Reader::default().read_found("file.yaml", data);
+    let _ = ManifestReader::default().read_text("file.yaml", data);
+    let _ = ManifestReader::default().read_discovered("file.yaml", data);
 });

@@ -8,8 +8,8 @@ use std::sync::LazyLock;
 
 use firebreak::blast::measure;
 use firebreak::cli::examples;
-use firebreak::cli::inputs::manifest::Reader;
-use firebreak::fault::{self, Surroundings};
+use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::fault::{self, ReferencedObjects};
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::object::Object;
 use libfuzzer_sys::fuzz_target;
@@ -21,12 +21,12 @@ static CLUSTER: LazyLock<Inventory> = LazyLock::new(|| {
 });
 
 fuzz_target!(|data: &str| {
-    let read = Reader::default().read_text("file.yaml", data);
+    let read = ManifestReader::default().read_text("file.yaml", data);
     let objects: Vec<Object> = read.manifests.into_iter().map(|it| it.object).collect();
-    let referenced = Surroundings::of(&objects);
+    let referenced = ReferencedObjects::of(&objects);
     let fuzzed = Inventory::from_objects(&objects, Origin::Recorded);
     for object in &objects {
-        for references in [Surroundings::NONE, &referenced] {
+        for references in [ReferencedObjects::NONE, &referenced] {
             let reading = fault::read(object, references);
             assert_eq!(reading, fault::read(object, references));
             if let Ok(Some(experiment)) = reading {

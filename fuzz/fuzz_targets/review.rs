@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use firebreak::cli::examples::{self, now};
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::cli::inputs::manifest::Reader;
+use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::judge::{Decision, apply, judge};
 use firebreak::object::Object;
@@ -20,7 +20,7 @@ use libfuzzer_sys::fuzz_target;
 static FIXTURE: LazyLock<(Inventory, PolicySet)> = LazyLock::new(|| {
     let world = examples::world().expect("examples should load").into_iter();
     let world: Vec<Object> = world.map(|it| it.object).collect();
-    let defaults = Reader::default().read_text("policies", DEFAULT_POLICIES);
+    let defaults = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
     let defaults: Vec<Object> = defaults.manifests.into_iter().map(|it| it.object).collect();
     let policies = PolicySet::compile(&defaults).expect("default policies should compile");
     (Inventory::from_objects(&world, Origin::Recorded), policies)
@@ -34,8 +34,8 @@ fuzz_target!(|data: &[u8]| {
     let verdict = judge(inventory, policies, &request, now());
     assert_eq!(verdict, judge(inventory, policies, &request, now()));
     assert!(!verdict.explain().is_empty());
-    let response =
-        serde_json::to_value(review::answer(uid, &verdict)).expect("response should serialize");
+    let response = serde_json::to_value(review::verdict_response(uid, &verdict))
+        .expect("response should serialize");
     let denied = verdict.decision == Decision::Deny;
     assert_eq!(response["response"]["allowed"], !denied);
     if let (Some(suggestion), Some(object)) = (&verdict.suggestion, &request.object) {

@@ -3,7 +3,7 @@
 
 #![no_main]
 
-use firebreak::fault::{self, Surroundings};
+use firebreak::fault::{self, ReferencedObjects};
 use firebreak::object::Object;
 use libfuzzer_sys::fuzz_target;
 use serde_json::json;
@@ -30,7 +30,7 @@ fuzz_target!(init: allow_caught_panics(), |script: &str| {
         "spec": {"entrypoint": "main", "templates": [{"name": "main", "container": container}]}});
     for value in [job, workflow] {
         let object = Object::new(value).expect("valid object");
-        let read = || fault::read(&object, Surroundings::NONE);
+        let read = || fault::read(&object, ReferencedObjects::NONE);
         assert_eq!(read(), read());
     }
 });

@@ -38,11 +38,11 @@ impl OffsetSpan {
         }
     }
 
-    pub(super) fn to_wall_time(&self, timestamp: Timestamp) -> DateTime {
+    pub(super) fn to_wall_time(self, timestamp: Timestamp) -> DateTime {
         self.offset.to_datetime(timestamp)
     }
 
-    pub(super) fn to_timestamp(&self, wall: DateTime) -> Option<Timestamp> {
+    pub(super) fn to_timestamp(self, wall: DateTime) -> Option<Timestamp> {
         self.offset.to_timestamp(wall).ok()
     }
 

@@ -228,7 +228,7 @@ async fn write_secret(
     let annotations = secret.metadata.annotations.get_or_insert_default();
     match state.trusted {
         Some(since) => {
-            drop(annotations.insert(TRUSTED_SINCE_ANNOTATION.to_owned(), since.to_string()))
+            drop(annotations.insert(TRUSTED_SINCE_ANNOTATION.to_owned(), since.to_string()));
         }
         None => drop(annotations.remove(TRUSTED_SINCE_ANNOTATION)),
     }

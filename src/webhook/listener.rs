@@ -373,7 +373,7 @@ mod tests {
         let context = test_context(phase);
         let (client_io, server_io) = tokio::io::duplex(1 << 16);
         let served = tokio::spawn(async move {
-            serve_http(server_io, HttpVersion::Http2, Router::new(), &context).await
+            serve_http(server_io, HttpVersion::Http2, Router::new(), &context).await;
         });
         let client = handshake(TokioExecutor::new(), TokioIo::new(client_io));
         let (_sender, connection): (SendRequest<Body>, _) = client.await.unwrap();

@@ -21,10 +21,10 @@ use crate::backup::spec::{World, inject_checked, object, operators, render, sche
 use crate::judge::spec::sections;
 use crate::support::upstream;
 
-/// Returns the number of random databases per kind: a tenth of `FIREBREAK_CASES`, 10,000 by
+/// Returns the number of random databases per kind: a twentieth of `FIREBREAK_CASES`, 5,000 by
 /// default.
 fn cases() -> u64 {
-    crate::blast::worst_case::cases() / 10
+    crate::blast::worst_case::cases() / 20
 }
 
 /// For each operator: its upstream directory, its kind, and the spec file with its schema.

@@ -131,7 +131,7 @@ fn blocked_tick_names_the_window_and_the_policy() {
          \x20 2026-11-29T13:55:00Z  Sun 2026-11-29 13:55:00 UTC\n\
          \x20 2026-11-30T13:55:00Z  Mon 2026-11-30 13:55:00 UTC  \
          skipped: the experiment may still be running at 2026-11-30T14:00:00Z, \
-         blackout month-end (policy ours)\n",
+         when blackout month-end starts (policy ours)\n",
         "{}",
         ended.describe()
     );

@@ -8,11 +8,10 @@ use regex::Regex;
 use crate::support::source::{ProjectFile, root, rust_sources, source};
 
 /// Directories whose code compares objects with string literals.
-const LITERAL_DIRS: [&str; 6] = [
+const LITERAL_DIRS: [&str; 5] = [
     "src/calendar",
     "src/fault",
     "src/inventory",
-    "src/ledger",
     "src/policy/spec",
     "src/run",
 ];
@@ -41,7 +40,8 @@ fn is_non_test_code(file: &ProjectFile) -> bool {
 }
 
 /// Returns the string literals that may be used in comparisons. Literals of several words are taken
-/// to be messages and are dropped, unless they start with a capital letter, as some states do.
+/// to be messages and are dropped, unless they start with a capital letter, as some states do, and
+/// are not sentences.
 fn literals(code: &str) -> Vec<String> {
     let literal = Regex::new(r##"(?s)r#"(.*?)"#|"((?:[^"\\]|\\.)*)""##);
     let literal = literal.unwrap();
@@ -50,7 +50,7 @@ fn literals(code: &str) -> Vec<String> {
     let found = found.filter_map(|it| it.get(1).or(it.get(2)));
     let strings = found.map(|it| it.as_str()).filter(|it| {
         !it.trim().contains(char::is_whitespace)
-            || it.starts_with(|it: char| it.is_ascii_uppercase())
+            || it.starts_with(|it: char| it.is_ascii_uppercase()) && !it.ends_with('.')
     });
     strings
         .map(|it| placeholder.replace_all(it, " ").into_owned())

@@ -134,7 +134,7 @@ fn mismatch(
 ) -> Option<String> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
     let create = ["create", "--dry-run=server", "-f", path.to_str().unwrap()];
-    let output = cluster.kubectl(&create).as_user("engineer").run();
+    let output = cluster.kubectl(&create).impersonate("engineer").run();
     let denied = output.code != Some(0);
     let is_rejected = |(name, error): &(&str, &str)| *name == file && output.stderr.contains(error);
     if REJECTED_BY_API_SERVER.iter().any(is_rejected) {

@@ -98,6 +98,10 @@ fn patch_policy(cluster: &TestCluster, namespace: &str, healthy: usize) {
     });
 }
 
+#[expect(
+    clippy::too_many_lines,
+    reason = "one scenario, whose steps depend on each other"
+)]
 fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
     let scopes = ["Namespaced", "Cluster"];
     let kinds = dialect.kinds.into_iter().zip(scopes);

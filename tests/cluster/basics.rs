@@ -26,7 +26,7 @@ pub(crate) fn credentials_authenticate_as_the_right_user(cluster: &TestCluster) 
     );
     let person = cluster
         .kubectl(&["auth", "whoami"])
-        .as_user("engineer")
+        .impersonate("engineer")
         .json();
     assert_eq!(person["status"]["userInfo"]["username"], "engineer");
     cluster.delete_namespace("basics");

@@ -70,7 +70,7 @@ impl Attempt {
         let namespace_flag = format!("--namespace={NAMESPACE}");
         let args = [self.args, &[namespace_flag.as_str()]].concat();
         let input = self.input.as_ref().map(Value::to_string);
-        let kubectl = cluster.kubectl(&args).as_user(self.user);
+        let kubectl = cluster.kubectl(&args).impersonate(self.user);
         let output = kubectl.input(input.unwrap_or_default()).run();
         let denied = output.stderr.contains("denied the request");
         let as_expected = match self.expected {

@@ -80,7 +80,7 @@ pub(crate) fn viewer_gets_verdicts_and_a_snapshot_without_writing(cluster: &Test
     cluster.apply(BINDING);
     until("the viewer can list pods", || {
         let can_i = ["auth", "can-i", "list", "pods", "--all-namespaces"];
-        let output = cluster.kubectl(&can_i).as_user(VIEWER).run();
+        let output = cluster.kubectl(&can_i).impersonate(VIEWER).run();
         if output.code == Some(0) {
             Ok(())
         } else {

@@ -54,7 +54,7 @@ fn delete(cluster: &TestCluster, user: &str, namespace: &str, pod: &str) -> Stri
         "--dry-run=server",
         "--wait=false",
     ];
-    cluster.kubectl(&delete).as_user(user).run().describe()
+    cluster.kubectl(&delete).impersonate(user).run().describe()
 }
 
 /// Evicts a pod in a dry run and returns kubectl's output.
@@ -63,7 +63,7 @@ fn evict(cluster: &TestCluster, user: &str, namespace: &str, pod: &str) -> Strin
     let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction",
         "metadata": {"name": pod, "namespace": namespace}, "deleteOptions": {"dryRun": ["All"]}});
     let create = ["create", "--raw", &path, "-f", "-"];
-    let kubectl = cluster.kubectl(&create).as_user(user);
+    let kubectl = cluster.kubectl(&create).impersonate(user);
     kubectl.input(eviction.to_string()).run().describe()
 }
 
@@ -79,6 +79,10 @@ const TRUSTED_USERS: [&str; 7] = [
     "system:serviceaccount:chaos-mesh:chaos-controller-manager",
 ];
 
+#[expect(
+    clippy::too_many_lines,
+    reason = "one scenario, whose steps depend on each other"
+)]
 pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster: &TestCluster) {
     cluster.ensure_nodes();
     cluster.create_stateful_set(OTHER_NAMESPACE, TERMINATING_SET, 1);
@@ -112,7 +116,7 @@ pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster:
     cluster.grant_cluster_admin(TRUSTED_USERS[3]);
     cluster
         .kubectl(&delete_args)
-        .as_user(TRUSTED_USERS[3])
+        .impersonate(TRUSTED_USERS[3])
         .succeeds();
 
     let mut failures = Vec::new();
@@ -188,7 +192,7 @@ pub(crate) fn drain_retries_while_denied_and_proceeds_when_guard_is_down(cluster
         "--timeout=5m",
     ];
     let drained = thread::scope(|scope| {
-        let draining = scope.spawn(|| cluster.kubectl(&drain).as_user(USER).run());
+        let draining = scope.spawn(|| cluster.kubectl(&drain).impersonate(USER).run());
         until("an eviction is denied", || {
             let now = count_evictions(cluster, 429);
             if now > denied_before {

@@ -153,7 +153,9 @@ fn set_up(cluster: &TestCluster, name: &str) {
 }
 
 fn create(cluster: &TestCluster, object: &Value) -> Result<(), String> {
-    let create = cluster.kubectl(&["create", "-f", "-"]).as_user("engineer");
+    let create = cluster
+        .kubectl(&["create", "-f", "-"])
+        .impersonate("engineer");
     let output = create.input(object.to_string()).run_once();
     if output.code == Some(0) {
         Ok(())
@@ -203,7 +205,7 @@ fn check_controller_is_not_blocked(cluster: &TestCluster, mode: Mode) {
         &namespace_flag,
         "--wait=false",
     ];
-    cluster.kubectl(&delete).as_user("engineer").succeeds();
+    cluster.kubectl(&delete).impersonate("engineer").succeeds();
     let mut activity = Activity::default();
     cluster
         .block_on(controller.release("kill", &mut activity))

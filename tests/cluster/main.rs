@@ -205,7 +205,7 @@ fn main() -> ExitCode {
     let shared = CONCURRENT_TESTS.iter().map(|(name, _)| {
         let concurrent = Arc::clone(&concurrent);
         trial(name, missing.clone(), move |cluster| {
-            concurrent.wait(name, cluster)
+            concurrent.wait(name, cluster);
         })
     });
     let trials = TESTS

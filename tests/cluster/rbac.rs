@@ -201,7 +201,7 @@ fn cause_an_access_review(cluster: &TestCluster) {
         "--namespace=guarded",
         "note=1",
     ];
-    cluster.kubectl(&annotate).as_user(account).succeeds();
+    cluster.kubectl(&annotate).impersonate(account).succeeds();
 }
 
 pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster) {

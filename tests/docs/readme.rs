@@ -127,7 +127,7 @@ fn examples(markdown: &str) -> Vec<Example> {
         match block.language.as_str() {
             "sh" => found.extend(commands(&block.text)),
             "console" => found.extend(console(&block.text)),
-            "text" if after_commands && block.follows_block => {
+            "text" if after_commands && block.is_adjacent => {
                 found
                     .last_mut()
                     .expect("output block follows a command")
@@ -145,7 +145,7 @@ struct Block {
     language: String,
     text: String,
     /// Whether this block directly follows another fenced block.
-    follows_block: bool,
+    is_adjacent: bool,
 }
 
 fn blocks(markdown: &str) -> Vec<Block> {
@@ -155,7 +155,7 @@ fn blocks(markdown: &str) -> Vec<Block> {
             open = Some(Block {
                 language: language.to_string(),
                 text: String::new(),
-                follows_block: follows,
+                is_adjacent: follows,
             });
         } else if event == Event::End(TagEnd::CodeBlock) {
             found.extend(open.take());

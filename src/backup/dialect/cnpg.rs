@@ -37,12 +37,12 @@ pub(super) const DIALECT: Dialect = Dialect {
     parent_kinds: &[],
     restores: None,
     inactive_reason: database_inactive_reason,
-    unsupported_setting: unsupported_setting,
-    caveat: caveat,
+    unsupported_setting,
+    caveat,
     propose,
     companions,
-    find_conflict: find_conflict,
-    unprotected_reason: unprotected_reason,
+    find_conflict,
+    unprotected_reason,
 };
 
 fn unsupported_setting(spec: &BackupDefaultsSpec) -> Option<(&'static str, &'static str)> {
@@ -157,21 +157,15 @@ fn server_name(ctx: &DialectContext<'_>) -> Result<Option<String>, BackupSkip> {
 fn propose_plugin(ctx: &DialectContext<'_>, proposal: &mut Proposal) -> Result<(), BackupSkip> {
     let store = &ctx.defaults.spec.storage.name;
     let skip = |reason: BackupSkipReason, detail: &str| {
-        let message = format!(
-            "ObjectStore {}/{store}: {detail}; no backups are added",
-            ctx.namespace
-        );
+        let namespace = ctx.namespace;
+        let message = format!("ObjectStore {namespace}/{store}: {detail}; no backups are added");
         BackupSkip::new(reason, message)
     };
     let stores = ctx
         .cluster
         .objects("barmancloud.cnpg.io", "ObjectStore", ctx.namespace);
-    let stores = stores.ok_or_else(|| {
-        skip(
-            BackupSkipReason::Unknown,
-            "cannot determine whether it exists",
-        )
-    })?;
+    let unknown = "cannot determine whether it exists";
+    let stores = stores.ok_or_else(|| skip(BackupSkipReason::Unknown, unknown))?;
     let object_store = stores.iter().find(|it| it.reference().name == *store);
     let object_store = object_store.ok_or_else(|| skip(BackupSkipReason::Storage, "not found"))?;
     let configuration = object_store.spec().get("configuration");
@@ -194,9 +188,8 @@ fn propose_plugin(ctx: &DialectContext<'_>, proposal: &mut Proposal) -> Result<(
     }
     let key = configuration.get("s3Credentials").get("accessKeyId");
     if let (Some(secret), Some(key)) = (key.get("name").string()?, key.get("key").string()?) {
-        proposal
-            .warnings
-            .extend(ctx.check_named_secret(secret, &[key])?);
+        let warning = ctx.check_named_secret(secret, &[key])?;
+        proposal.warnings.extend(warning);
     }
     ctx.check_storage_reachable()?;
     let server = server_name(ctx)?;

@@ -18,7 +18,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     cron_syntax: FIVE_FIELDS,
     parent_kinds: &[percona_pg::KIND],
     restores: None,
-    inactive_reason: inactive_reason,
+    inactive_reason,
     unsupported_setting: no_unsupported_setting,
     caveat: no_caveat,
     propose,

@@ -27,8 +27,8 @@ pub(super) const DIALECT: Dialect = Dialect {
     caveat: no_caveat,
     propose,
     companions: no_companions,
-    find_conflict: find_conflict,
-    unprotected_reason: unprotected_reason,
+    find_conflict,
+    unprotected_reason,
 };
 
 fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {

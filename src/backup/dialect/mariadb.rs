@@ -45,7 +45,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     propose,
     companions,
     find_conflict: no_conflict,
-    unprotected_reason: unprotected_reason,
+    unprotected_reason,
 };
 
 /// Lists the backup objects of this MariaDB. Returns `None` if they are unknown.

@@ -26,13 +26,13 @@ pub(super) const DIALECT: Dialect = Dialect {
         database_pointer: "/spec/pgCluster",
         is_finished: |restore| has_state(restore, "/status/state", &["Succeeded", "Failed"]),
     }),
-    inactive_reason: inactive_reason,
+    inactive_reason,
     unsupported_setting: no_unsupported_setting,
     caveat: no_caveat,
     propose,
     companions: no_companions,
     find_conflict: no_conflict,
-    unprotected_reason: unprotected_reason,
+    unprotected_reason,
 };
 
 /// A standby reads the backups of another cluster, and would look for them in its own repository.

@@ -40,7 +40,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     propose,
     companions: no_companions,
     find_conflict: |spec| unknown_storage(&spec.get("backup"), "schedule"),
-    unprotected_reason: unprotected_reason,
+    unprotected_reason,
 };
 
 fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {

@@ -40,13 +40,13 @@ pub(super) const DIALECT: Dialect = Dialect {
         database_pointer: "/spec/clusterName",
         is_finished: |restore| has_state(restore, "/status/state", &["ready", "error", "rejected"]),
     }),
-    inactive_reason: inactive_reason,
+    inactive_reason,
     unsupported_setting: no_unsupported_setting,
     caveat: no_caveat,
     propose,
     companions: no_companions,
-    find_conflict: find_conflict,
-    unprotected_reason: unprotected_reason,
+    find_conflict,
+    unprotected_reason,
 };
 
 fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {

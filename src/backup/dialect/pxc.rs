@@ -40,11 +40,11 @@ pub(super) const DIALECT: Dialect = Dialect {
     }),
     inactive_reason: paused_reason,
     unsupported_setting: no_unsupported_setting,
-    caveat: caveat,
+    caveat,
     propose,
     companions: no_companions,
     find_conflict: |spec| unknown_storage(&spec.get("backup"), "schedule"),
-    unprotected_reason: unprotected_reason,
+    unprotected_reason,
 };
 
 fn caveat(spec: &BackupDefaultsSpec) -> Option<String> {

@@ -24,13 +24,13 @@ pub(super) const DIALECT: Dialect = Dialect {
     },
     parent_kinds: &[],
     restores: None,
-    inactive_reason: inactive_reason,
+    inactive_reason,
     unsupported_setting: no_unsupported_setting,
     caveat: no_caveat,
     propose,
     companions: no_companions,
     find_conflict: no_conflict,
-    unprotected_reason: unprotected_reason,
+    unprotected_reason,
 };
 
 fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {

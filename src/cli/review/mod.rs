@@ -94,7 +94,7 @@ impl ReviewArgs {
         let report = review(&before, &after, self.against.read()?);
         match self.format {
             ReportFormat::Plain(Format::Text) => {
-                write_sanitized(out, |out| text::write(out, &report))?
+                write_sanitized(out, |out| text::write(out, &report))?;
             }
             ReportFormat::Plain(Format::Json) => super::report::write(out, &report)?,
             ReportFormat::In(CiFormat::Markdown) => markdown::write(out, &report)?,

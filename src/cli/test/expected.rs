@@ -211,7 +211,7 @@ pub fn compare(expected: &[ExpectedVerdict], actual: &[ActualVerdict]) -> Vec<Di
             (Some(expected), Some(actual)) => lines.extend(expected.diff(actual)),
             (Some(expected), None) => lines.extend(diff_lines('-', expected)),
             (None, Some(actual)) => {
-                lines.extend(diff_lines('+', &ExpectedVerdict::from_actual(actual, true)))
+                lines.extend(diff_lines('+', &ExpectedVerdict::from_actual(actual, true)));
             }
             (None, None) => {}
         }

@@ -36,7 +36,7 @@ struct Block {
     /// Language from the info string, such as `yaml` or `text`. May be empty.
     language: String,
     /// Block type, such as `policy` or `object`.
-    block_type: String,
+    kind: String,
     /// Remaining tokens of the info string.
     options: Vec<String>,
     text: String,
@@ -63,7 +63,7 @@ impl MarkdownParser<'_> {
         let sections = sections(&self.sheet.text);
         let mut tests = ParsedTests::default();
         let mut blocks = sections.iter().flat_map(|section| &section.blocks);
-        if let Some(block) = blocks.find(|block| block.block_type == DATABASE_BLOCK) {
+        if let Some(block) = blocks.find(|block| block.kind == DATABASE_BLOCK) {
             tests.skipped = Some(block.line);
             return tests;
         }
@@ -101,11 +101,8 @@ impl MarkdownParser<'_> {
         section: &Section,
         outer: &Fixture,
     ) -> Result<Fixture, Vec<InputFailure>> {
-        let load_all = |block_type: &str| {
-            let blocks = section
-                .blocks
-                .iter()
-                .filter(|block| block.block_type == block_type);
+        let load_all = |kind: &str| {
+            let blocks = section.blocks.iter().filter(|block| block.kind == kind);
             let loaded = blocks.map(|block| self.load_manifests(block));
             let loaded: Result<Vec<Vec<Rc<ManifestSet>>>, Vec<InputFailure>> = loaded.collect();
             loaded.map(|loaded| loaded.concat())
@@ -138,8 +135,8 @@ impl MarkdownParser<'_> {
     ) -> Result<Option<PolicyTest>, Vec<InputFailure>> {
         let fail = |line: usize, message: &str| Err(vec![self.sheet.failure(line, message)]);
         let blocks = &section.blocks;
-        let objects = || blocks.iter().filter(|block| block.block_type == "object");
-        let Some(last) = blocks.iter().rfind(|block| block.block_type == "expected") else {
+        let objects = || blocks.iter().filter(|block| block.kind == "object");
+        let Some(last) = blocks.iter().rfind(|block| block.kind == "expected") else {
             return match objects().next() {
                 Some(block) => fail(
                     block.line,
@@ -149,17 +146,16 @@ impl MarkdownParser<'_> {
             };
         };
         for block in blocks {
-            let known =
-                ["policy", "world", "object", "expected"].contains(&block.block_type.as_str());
-            if !known && !block.block_type.is_empty() {
+            let known = ["policy", "world", "object", "expected"].contains(&block.kind.as_str());
+            if !known && !block.kind.is_empty() {
                 let message = format!(
                     "`{} {}`, expected {BLOCK_TYPES}",
-                    block.language, block.block_type
+                    block.language, block.kind
                 );
                 return fail(block.line, &message);
             }
-            let late = block.line > last.line && !block.block_type.is_empty();
-            if late || (block.block_type == "expected" && block.line < last.line) {
+            let late = block.line > last.line && !block.kind.is_empty();
+            if late || (block.kind == "expected" && block.line < last.line) {
                 return fail(
                     block.line,
                     "expected exactly one `text expected` block, as the last block of the test",
@@ -300,10 +296,10 @@ impl Block {
         let language = tokens.next().unwrap_or_default();
         // Info strings of other languages have their own meaning.
         let is_test_block = ["yaml", "text"].contains(&language.as_str());
-        let block_type = tokens.next().filter(|_| is_test_block).unwrap_or_default();
+        let kind = tokens.next().filter(|_| is_test_block).unwrap_or_default();
         Self {
             language,
-            block_type,
+            kind,
             options: tokens.collect(),
             text: String::new(),
             line,
@@ -334,7 +330,7 @@ mod parse {
         let spans: Vec<_> = spans
             .map(|it| {
                 (
-                    it.block_type.as_str(),
+                    it.kind.as_str(),
                     it.span.lines.clone(),
                     it.span.indent.as_str(),
                 )

@@ -136,7 +136,7 @@ impl TestArgs {
         report.coverage = self.only.is_empty().then(covered);
         match self.format {
             ReportFormat::Plain(Format::Text) => {
-                write_sanitized(out, |out| report.write_text(out))?
+                write_sanitized(out, |out| report.write_text(out))?;
             }
             ReportFormat::Plain(Format::Json) => super::report::write(out, &report)?,
             ReportFormat::In(CiFormat::Markdown) => report.write_markdown(out)?,

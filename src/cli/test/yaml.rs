@@ -85,7 +85,7 @@ impl YamlParser<'_> {
         for document in yaml::read(&self.sheet.text, yaml::MAX_DOCUMENT_BYTES) {
             match document {
                 Ok(document) if is_test_document(&document.value) => {
-                    self.parse_document(&document, &mut tests)
+                    self.parse_document(&document, &mut tests);
                 }
                 Ok(_) => {}
                 Err(error) => {

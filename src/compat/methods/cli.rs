@@ -304,7 +304,7 @@ impl Fixture {
     }
 }
 
-impl<'a> ManifestCache<'a> {
+impl ManifestCache<'_> {
     deprecated! {
         pub fn file(&self, path: &Path) -> LoadResult { self.load(path) }
     }

@@ -43,7 +43,7 @@ impl Inventory {
     }
 }
 
-impl<'i> Traffic<'i> {
+impl Traffic<'_> {
     deprecated! {
         pub fn is_any(&self, policy: &NetworkPolicy, peer: &Peer, predicate: impl Fn(PodId) -> bool) -> bool { self.selects_any(policy, peer, predicate) }
     }

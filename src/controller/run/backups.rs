@@ -180,7 +180,7 @@ pub(super) async fn request(
         }
     };
     let object =
-        backup_object(&loaded.run.name, &loaded.run.uid, &it, spec, owners).map_err(silent)?;
+        backup_object(&loaded.run.name, &loaded.run.uid, &it, &spec, owners).map_err(silent)?;
     match client.create(&object, false).await {
         Ok(_) => Ok(()),
         Err(error) if error.is_conflict() => Ok(()),
@@ -193,7 +193,7 @@ fn backup_object(
     run: &str,
     uid: &str,
     it: &ObjectRef,
-    spec: Value,
+    spec: &Value,
     owners: Value,
 ) -> Result<Object, String> {
     let labels = json!({RUN_LABEL: run, BACKUP_FOR_LABEL: uid, MANAGED_BY.0: MANAGED_BY.1});
@@ -375,7 +375,7 @@ mod tests {
                 }
                 BackupMethod::Job(..) => backup_jobs::job_from_template(&self.objects[1]).unwrap(),
             };
-            let object = backup_object("drill-1", "u", &it, spec, owners).unwrap();
+            let object = backup_object("drill-1", "u", &it, &spec, owners).unwrap();
             object.value().clone()
         }
 

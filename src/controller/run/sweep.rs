@@ -56,7 +56,7 @@ impl Scheduler {
                     }
                 }
                 Err(failure) => {
-                    tracing::debug!(%failure, "failed to list leftover objects of ExperimentRuns")
+                    tracing::debug!(%failure, "failed to list leftover objects of ExperimentRuns");
                 }
             }
         }
@@ -97,7 +97,7 @@ impl Scheduler {
         match result {
             Ok(()) if stuck => *leftovers.entry(it.kind.clone()).or_default() += 1,
             Ok(()) => {
-                tracing::warn!(object = %it, mark, "deleted or restored leftover object of a finished ExperimentRun")
+                tracing::warn!(object = %it, mark, "deleted or restored leftover object of a finished ExperimentRun");
             }
             Err(failure) => {
                 *leftovers.entry(it.kind.clone()).or_default() += 1;

@@ -107,7 +107,7 @@ impl EmbeddedReader {
             .any(|name| name.contains(RUNTIME_VALUE));
         match (self.read(embedded), unresolved) {
             (Ok(None), _) if self.suspicious && kind_unresolved => {
-                findings.add_unresolved(embedded)
+                findings.add_unresolved(embedded);
             }
             (Ok(None), _) => {}
             (Ok(Some(experiment)), false) => findings.merge(embedded, experiment),
@@ -168,7 +168,7 @@ impl EmbeddedReader {
             Ok(Some(experiment)) => findings.merge(embedded, experiment),
             Ok(None) if !self.suspicious => {}
             Ok(None) | Err(_) => {
-                findings.add_unknown(embedded, "the effect of this deletion cannot be determined")
+                findings.add_unknown(embedded, "the effect of this deletion cannot be determined");
             }
         }
     }

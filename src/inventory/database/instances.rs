@@ -103,7 +103,7 @@ impl OperatorProfile {
         let own = ["/containers", "/sidecars"].map(|pointer| list(set, pointer));
         containers.extend(own.iter().copied().flatten().map(|it| text(it, "/name")));
         let component = Component {
-            component: "pg",
+            name: "pg",
             metadata: set.pointer("/metadata"),
             labels: &labels,
             containers: &containers,
@@ -128,7 +128,7 @@ impl OperatorProfile {
             (REPO_HOST, String::new()),
         ];
         let component = Component {
-            component: "pgbackrest",
+            name: "pgbackrest",
             metadata: object.value().pointer("/spec/backups/pgbackrest/metadata"),
             labels: &labels,
             containers: &["pgbackrest", "pgbackrest-config"],
@@ -140,7 +140,7 @@ impl OperatorProfile {
     fn pgbouncers(&self, object: &Object) -> Vec<Pod> {
         let name = format!("{}-pgbouncer", object.reference().name);
         let component = Component {
-            component: "pgbouncer",
+            name: "pgbouncer",
             metadata: object.value().pointer("/spec/proxy/pgBouncer/metadata"),
             labels: &[(ROLE, "pgbouncer".to_owned())],
             containers: &["pgbouncer", "pgbouncer-config"],
@@ -166,7 +166,7 @@ impl OperatorProfile {
         };
         let mut labels: BTreeMap<String, String> = inherited("labels");
         let cluster = (CLUSTER, object.reference().name.clone());
-        let own = (self.labels)(object, component.component);
+        let own = (self.labels)(object, component.name);
         let own = own.into_iter().chain(component.labels.iter().cloned());
         let own = own.chain([cluster]);
         labels.extend(own.map(|(key, value)| (key.to_owned(), value)));
@@ -183,7 +183,7 @@ impl OperatorProfile {
 
 /// The pod settings that differ between the components of a cluster.
 struct Component<'p> {
-    component: &'p str,
+    name: &'p str,
     metadata: Option<&'p Value>,
     labels: &'p [(&'static str, String)],
     containers: &'p [&'p str],

@@ -330,7 +330,7 @@ impl ListWatch {
             }
             WatchError::Rejected(status) => self.on_rejection(status).await?,
             WatchError::Transport(_) | WatchError::Timeout(_) => {
-                self.on_disconnect(&error.to_string())
+                self.on_disconnect(&error.to_string());
             }
             WatchError::Decode(reason) => {
                 // Resuming at the same resourceVersion would return the same invalid event while

@@ -25,7 +25,7 @@ pub(super) fn armed(context: &LimitContext<'_>) -> Vec<Violation> {
             let addressable =
                 addressable.map(|(_, id)| (context.inventory().group(*id), Some(*id)));
             let addressable =
-                addressable.filter(|(group, _)| is_strict(context, *applicable, *group, None));
+                addressable.filter(|(group, _)| is_strict(context, *applicable, group, None));
             let empty = context.empty.iter();
             let empty = empty.filter(|(fault, _)| *fault == applicable.index);
             let empty = empty

@@ -79,7 +79,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     match ended {
         Some((reason, message)) => transition.revert(&reason, &message),
         None if unobserved || long_gap => {
-            transition.revert("Blind", "the run could not be observed for too long")
+            transition.revert("Blind", "the run could not be observed for too long");
         }
         None => await_end(transition),
     }

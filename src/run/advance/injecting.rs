@@ -132,7 +132,7 @@ fn inject_with_object(transition: &mut Transition<'_>, object: &ChaosObject) {
         }
         // The run's own object may have existed briefly and had an effect.
         (Observation::Seen(Some(it)), None) if !it.own => {
-            transition.revert(OBJECT_REPLACED, REPLACED_MESSAGE)
+            transition.revert(OBJECT_REPLACED, REPLACED_MESSAGE);
         }
         (Observation::Seen(Some(it)), None) => {
             if let Some(object) = &mut transition.next.chaos_object {

@@ -57,7 +57,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let late = transition.elapsed() > transition.plan.preflight;
     match (good, pending) {
         (Some(good), _) if good >= transition.plan.stable_before && enough_samples => {
-            finish_preflight(transition)
+            finish_preflight(transition);
         }
         (_, Some((name, detail))) if late => transition.skip(&name, &detail),
         (_, None) if late => transition.skip(
@@ -103,7 +103,7 @@ fn finish_preflight(transition: &mut Transition<'_>) {
     };
     match (plan.backup, fresh) {
         (PreRunBackup::Never, _) => {
-            transition.enter(RunPhase::Reserving, "all pre-flight checks passed")
+            transition.enter(RunPhase::Reserving, "all pre-flight checks passed");
         }
         (PreRunBackup::IfStale, Some(finished)) => {
             transition.next.backup = Some(RunBackupStatus {

@@ -81,7 +81,7 @@ fn select_targets(transition: &mut Transition<'_>, late: bool) {
         None => transition.wait(POLL_INTERVAL),
         // One lost response is no reason to skip the whole run.
         Some(Err(it)) if it.reason == TargetingErrorReason::GuardUnavailable && !late => {
-            transition.wait(POLL_INTERVAL)
+            transition.wait(POLL_INTERVAL);
         }
         Some(Err(error)) => transition.skip(error.reason.name(), &error.message),
         Some(Ok(selected)) => pin(transition, selected),

@@ -189,7 +189,7 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
     );
     match (data, revert_reason.as_str()) {
         (Some(inconsistency), _) => {
-            transition.close(RunOutcome::Failed, "DataInconsistency", &inconsistency)
+            transition.close(RunOutcome::Failed, "DataInconsistency", &inconsistency);
         }
         (None, _) if had_split_brain(transition) => {
             let message = format!("more than one member accepted writes; {summary}");

@@ -39,8 +39,7 @@ impl Scenario {
     }
 
     /// Builds the sanctioned experiment that exercises the scenario: a Litmus ChaosEngine aimed at
-    /// a database or workload in `namespace`. The tuple is
-    /// `("database" or "workload", kind, name)`.
+    /// a database or workload in `namespace`. `key` is "database" or "workload".
     #[must_use]
     pub fn to_experiment(&self, namespace: &str, key: &str, kind: &str, name: &str) -> Value {
         let text = |name: &str| self.text(name).unwrap_or_default();
@@ -93,12 +92,10 @@ impl Scenario {
                 "recovery": {"deadline": format!("{mttr}s"), "poll": format!("{}s", seconds("poll_interval"))},
             },
         });
-        if let Some(sql) =
-            write_endpoint(kind, name, namespace).filter(|_| self.forbids_data_loss())
-        {
+        let endpoint = write_endpoint(kind, name, namespace);
+        if let Some(mut sql) = endpoint.filter(|_| self.forbids_data_loss()) {
             // Detect bad credentials before any fault is injected.
             let login = json!([{"name": "login", "sql": sql}]);
-            let mut sql = sql;
             sql["mode"] = json!("WriteThenRead");
             experiment["spec"]["preflight"] = json!({"probes": login});
             let rows =

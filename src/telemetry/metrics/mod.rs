@@ -105,7 +105,7 @@ impl Metrics {
     /// Records a duration in a histogram.
     pub fn observe(&self, family: Family, labels: &[&str], elapsed: Duration) {
         self.with_family(family, |series| {
-            series.record(labels, elapsed.as_secs_f64())
+            series.record(labels, elapsed.as_secs_f64());
         });
     }
 

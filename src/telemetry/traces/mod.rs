@@ -85,7 +85,7 @@ async fn export_loop(address: String, mut spans: mpsc::Receiver<Span>) {
         // Log only state changes, because the collector may be down for days.
         match (&sent, is_down) {
             (Err(error), false) => {
-                tracing::warn!(address, error, "failed to export spans to the collector")
+                tracing::warn!(address, error, "failed to export spans to the collector");
             }
             (Ok(()), true) => tracing::info!(address, "resumed exporting spans to the collector"),
             (Err(_), true) | (Ok(()), false) => {}

@@ -100,18 +100,15 @@ impl ClusterLookup for QueryContext<'_> {
     }
 
     fn objects(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
-        match (group, kind) {
-            ("", "Service") => self
-                .listed_objects(BackupQuery::Plugins)
-                .map(<[Object]>::to_vec),
-            _ => {
-                let found = self.cache.objects_of_kind(group, kind, namespace);
-                if found.is_none() {
-                    *self.unlistable_kind.borrow_mut() = Some(kind.to_owned());
-                }
-                found
-            }
+        if (group, kind) == ("", "Service") {
+            let services = self.listed_objects(BackupQuery::Plugins);
+            return services.map(<[Object]>::to_vec);
         }
+        let found = self.cache.objects_of_kind(group, kind, namespace);
+        if found.is_none() {
+            *self.unlistable_kind.borrow_mut() = Some(kind.to_owned());
+        }
+        found
     }
 
     fn secret(&self, namespace: &str, name: &str) -> SecretState {

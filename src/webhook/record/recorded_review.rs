@@ -42,7 +42,7 @@ pub struct RecordedReview {
     pub firebreak: String,
     /// Revision of the wording of the response.
     #[serde(default)]
-    pub(crate) wording: u32,
+    pub wording: u32,
     /// Time of the verdict.
     pub now: Timestamp,
     /// UID of the review, as in the log.

@@ -49,13 +49,13 @@ impl Kubectl {
     }
 
     /// Impersonates a user, or `system:serviceaccount:<namespace>:<name>`.
-    pub(crate) fn as_user(mut self, user: &str) -> Self {
+    pub(crate) fn impersonate(mut self, user: &str) -> Self {
         self.command.args(["--as", user]);
         self
     }
 
-    /// Impersonates a group. Set the user with `as_user`.
-    pub(crate) fn as_group(mut self, group: &str) -> Self {
+    /// Impersonates a group. Set the user with `impersonate`.
+    pub(crate) fn impersonate_group(mut self, group: &str) -> Self {
         self.command.args(["--as-group", group]);
         self
     }

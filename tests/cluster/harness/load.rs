@@ -195,7 +195,7 @@ async fn run_client(shared: Arc<Shared>, first: usize) {
         match response.map(|response| case.mismatch(&response)) {
             Ok(None) => tally.correct += 1,
             Ok(Some(mismatch)) if mismatch.contains(DENIED) && is_timeout(&mismatch) => {
-                tally.timed_out += 1
+                tally.timed_out += 1;
             }
             Ok(Some(mismatch)) => tally.mismatches.push(mismatch),
             Err(error) => tally.failed.push(error),

@@ -73,7 +73,7 @@ pub(crate) fn retry_timeouts<T>(
     loop {
         match request() {
             Err(error) if is_timeout(&error) && started.elapsed() < WAIT_TIMEOUT => {
-                thread::sleep(POLL_INTERVAL)
+                thread::sleep(POLL_INTERVAL);
             }
             result => return result,
         }

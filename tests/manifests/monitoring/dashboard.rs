@@ -230,7 +230,7 @@ fn dashboard_is_up_to_date() {
 /// A PromQL query, its location, and whether it must return data.
 struct Query {
     location: String,
-    query: String,
+    expr: String,
     expects_data: bool,
 }
 
@@ -250,7 +250,7 @@ fn dashboard_queries() -> Vec<Query> {
         for target in panel["targets"].as_array().into_iter().flatten() {
             all.push(Query {
                 location: format!("panel {title:?}"),
-                query: expand_variables(string_field(target, "expr")),
+                expr: expand_variables(string_field(target, "expr")),
                 expects_data: !quiet.contains(&title),
             });
         }
@@ -258,7 +258,7 @@ fn dashboard_queries() -> Vec<Query> {
     for annotation in dashboard["annotations"]["list"].as_array().unwrap() {
         all.push(Query {
             location: format!("annotation {}", annotation["name"]),
-            query: expand_variables(string_field(annotation, "expr")),
+            expr: expand_variables(string_field(annotation, "expr")),
             expects_data: annotation["name"] == "fault active",
         });
     }
@@ -291,7 +291,7 @@ fn rule_queries() -> Vec<Query> {
         let name = rule["alert"].as_str().or(rule["record"].as_str());
         Query {
             location: name.unwrap().to_owned(),
-            query: string_field(&rule, "expr").to_owned(),
+            expr: string_field(&rule, "expr").to_owned(),
             expects_data: false,
         }
     });
@@ -308,7 +308,7 @@ fn doc_queries() -> Vec<Query> {
             let queries = block.0.split("\n\n").filter(|it| !it.trim().is_empty());
             all.extend(queries.map(|query| Query {
                 location: page.path.clone(),
-                query: query.to_owned(),
+                expr: query.to_owned(),
                 expects_data: false,
             }));
         }
@@ -470,7 +470,7 @@ fn dashboard_alert_and_doc_queries_succeed_in_prometheus() {
 /// Returns a message for each query that fails or lacks the expected data.
 fn failed_queries(prometheus: &Prometheus, all: &[Vec<Query>]) -> Vec<String> {
     let each = all.iter().flatten().filter_map(|it| {
-        let error = match prometheus.query(&it.query) {
+        let error = match prometheus.query(&it.expr) {
             Ok(series) if series.is_empty() && it.expects_data => "no data".to_owned(),
             Ok(series) if it.expects_data && series.iter().all(is_nan) => {
                 "all values are NaN".to_owned()
@@ -478,7 +478,7 @@ fn failed_queries(prometheus: &Prometheus, all: &[Vec<Query>]) -> Vec<String> {
             Ok(_) => return None,
             Err(error) => error,
         };
-        Some(format!("{}: {error}\n{}", it.location, it.query))
+        Some(format!("{}: {error}\n{}", it.location, it.expr))
     });
     each.collect()
 }
@@ -507,7 +507,7 @@ fn every_queried_metric_is_exported() {
         .flatten()
     {
         let tokens = it
-            .query
+            .expr
             .split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
         for token in tokens.filter(|it| it.starts_with("firebreak_")) {
             let endings = ["_bucket", "_sum", "_count"];

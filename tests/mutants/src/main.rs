@@ -9,6 +9,11 @@
 //!
 //! If `AGAIN` is set in the environment, only the survivors of the previous run are tried.
 
+#![allow(
+    clippy::disallowed_methods,
+    reason = "this tool reads files and runs processes"
+)]
+
 mod build;
 mod change;
 mod explained;

@@ -230,7 +230,7 @@ fn every_experiment_is_suspended_and_has_hypothesis_and_deadline() {
             _ if sanctioned.spec.workload.is_some() => assert!(!takes_backup, "{file}"),
             "Allow" => assert!(!takes_backup, "{file}: takes a backup, but expects Allow"),
             "AllowWithBackup" | "Exempt" => {
-                assert!(takes_backup, "{file}: takes no backup before the fault")
+                assert!(takes_backup, "{file}: takes no backup before the fault");
             }
             other => assert_eq!(other, "Deny", "{file}"),
         }

@@ -203,7 +203,7 @@ fn every_counted_series_is_initialized_to_zero() {
 fn scenario_samples(labels: &ExperimentLabels) -> Vec<Sample> {
     let mut counted = Vec::new();
     super::for_each_scenario(|_, mut it, _| {
-        counted.extend(collect_samples(&mut it.world, &it.events, labels))
+        counted.extend(collect_samples(&mut it.world, &it.events, labels));
     });
     counted
 }

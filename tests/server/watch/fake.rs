@@ -397,6 +397,10 @@ impl FakeWatchApi {
     }
 
     /// Handles a request.
+    #[expect(
+        clippy::too_many_lines,
+        reason = "one branch for each simulated failure"
+    )]
     pub(crate) async fn handle(
         &self,
         method: &Method,

@@ -456,7 +456,7 @@ async fn after_an_outage(seconds: u64) -> (FakeWatchApi, Arc<Watch>) {
     fake.put("Pod", "db/pg-2", pod());
     fake.expire("Pod");
     fake.configure_kind("Pod", |kind| {
-        kind.watch_error_delay = Duration::from_secs(5)
+        kind.watch_error_delay = Duration::from_secs(5);
     });
     fake.hold_pages(true);
     fake.set_down(false);
