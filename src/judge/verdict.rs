@@ -86,7 +86,8 @@ pub struct Verdict {
     pub suggestion: Option<Suggestion>,
     /// The experiment and its blast radius, if there was anything to measure.
     pub assessment: Option<Box<Assessment>>,
-    /// The reason that the request was passed without being judged, if it was.
+    /// The reason that the request was passed without being judged, if it was. Do not reword
+    /// these: they are keys in JSON reports, and policy tests match them.
     pub passed: Option<&'static str>,
 }
 

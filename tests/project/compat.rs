@@ -247,6 +247,13 @@ fn stored_recording_replays_as_changed_under_another_policy() {
 }
 
 #[test]
+fn released_keys_of_unjudged_objects_remain() {
+    let audited = run(&["audit", "--world=examples/world", "--format=json"]).json();
+    let reasons = audited["summary"]["notJudged"].as_object().unwrap();
+    assert_eq!(reasons.keys().collect::<Vec<_>>(), ["no chaos object"]);
+}
+
+#[test]
 fn stored_snapshot_and_recordings_give_the_same_verdicts() {
     let replayed = run(&["replay", &format!("{DATA}/stored/recordings")]);
     assert_eq!(replayed.code, Some(0), "{}", replayed.describe());

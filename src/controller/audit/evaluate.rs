@@ -161,7 +161,7 @@ impl AuditContext<'_> {
         let violations = units.flat_map(|(_, unit)| self.backup_violations(unit, &request));
         let violations: Vec<Violation> = violations.collect();
         let verdict = if violations.is_empty() {
-            Verdict::passed(&request, "not a chaos object")
+            Verdict::passed(&request, "no chaos object")
         } else {
             Verdict::of(&request, violations)
         };

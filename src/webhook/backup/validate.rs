@@ -22,7 +22,7 @@ pub fn verdict(request: &Request, cache: impl FnOnce() -> Arc<BackupCache>) -> O
         return None;
     }
     if object.is_terminating() {
-        return Some(Verdict::passed(request, "the object is being deleted"));
+        return Some(Verdict::passed(request, "it is being deleted"));
     }
     let (own, cache) = (object.reference(), cache());
     let others = cache

@@ -68,7 +68,7 @@ impl Fence {
             FenceResult::Matches => None,
             FenceResult::AlreadyJudged => Some(Verdict::passed(
                 request,
-                "the object belongs to a run that was already judged",
+                "it is a part of a run, which was judged",
             )),
             FenceResult::Denied(reason) => Some(judge::forbid(
                 request,

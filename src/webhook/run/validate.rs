@@ -21,7 +21,7 @@ use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 const TARGET_TIMEOUT: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Reason for passing an experiment that is being deleted.
-const BEING_DELETED: &str = "the object is being deleted";
+const BEING_DELETED: &str = "it is being deleted";
 
 /// Returns the verdict on a SanctionedExperiment, or `None` if the request writes none. Objects
 /// that its templates refer to may be applied later, so missing ones are only detected when a run
