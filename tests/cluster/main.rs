@@ -157,10 +157,18 @@ const CONCURRENT_TESTS: &[ConcurrentTest] = tests! {
     tool_failures: run_outcome_follows_the_pods_whatever_the_tool_reports, stuck_revert_is_reported_and_stays_reserved;
 };
 
-/// Tests that need upstream data. Each is also listed in [`TESTS`].
+/// Tests that need upstream data, mostly because backups are not injected under stub CRDs.
+/// Each is also listed in [`TESTS`].
 const UPSTREAM_TESTS: &[Test] = tests! {
     basics: stub_crds_match_the_upstream_crds;
-    backups: injection_is_stored_and_idempotent_for_every_sample;
+    backups: injection_is_stored_and_idempotent_for_every_sample,
+        mutating_webhook_fails_open_unless_configured_otherwise, dry_run_has_no_side_effects,
+        ambiguous_or_invalid_defaults_are_denied;
+    backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
+        unprotected_databases_are_reported;
+    gitops: injected_backups_survive_every_write_method;
+    rbac: every_permission_is_used_and_none_is_missing;
+    storage: storage_is_probed_when_annotated;
 };
 
 /// Commands that use a cluster but are not tests.

@@ -77,7 +77,6 @@ pub(crate) const FAMILIES: &[KindFamily] = &[
     ] },
     KindFamily { group: "k8s.mariadb.com", version: "v1alpha1", status: true, cluster_wide: false, kinds: &[
         ("Backup", "backups"), ("MariaDB", "mariadbs"), ("PhysicalBackup", "physicalbackups"),
-        ("PointInTimeRecovery", "pointintimerecoveries"),
     ] },
 ];
 
