@@ -46,10 +46,9 @@ impl Args for SettingFlags {
                 format!(", default: {}", setting.default)
             };
             let help = format!("{help} [env: {}{default_note}]", setting.env_var());
-            let aliases = setting.spellings().filter(|it| it.key != setting.key);
             let arg = Arg::new(setting.key)
                 .long(flag)
-                .aliases(aliases.map(|it| &*String::leak(it.flag())))
+                .aliases(setting.aliases().map(|it| &*String::leak(it.flag())))
                 .value_name("VALUE")
                 .help(help);
             command = command.arg(arg);

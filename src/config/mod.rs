@@ -278,7 +278,7 @@ pub fn render_effective(sources: &ConfigSources<'_>) -> String {
             | SettingType::Word(_) => serde_json::json!(entry.values.first()).to_string(),
         };
         let _ = writeln!(output, "{indent}{name}: {value} # {}", entry.origin);
-        for alias in setting.spellings().filter(|it| it.key != setting.key) {
+        for alias in setting.aliases() {
             let _ = writeln!(
                 output,
                 "{}: {value} # deprecated alias of {name}",

@@ -50,11 +50,15 @@ impl Setting {
         format!("FIREBREAK_{}", self.join_words('_').to_uppercase())
     }
 
-    /// Returns this setting under each key that is accepted for it, deprecated keys first.
-    pub fn spellings(&self) -> impl Iterator<Item = Self> {
+    /// Returns this setting under each of its deprecated keys.
+    pub fn aliases(&self) -> impl Iterator<Item = Self> {
         let aliases = ALIASES.iter().filter(|(key, _)| *key == self.key);
-        let aliases = aliases.map(|(_, key)| Self { key, ..*self });
-        aliases.chain([*self])
+        aliases.map(|(_, key)| Self { key, ..*self })
+    }
+
+    /// Returns this setting under each key that is accepted for it, deprecated keys first.
+    pub(super) fn spellings(&self) -> impl Iterator<Item = Self> {
+        self.aliases().chain([*self])
     }
 
     /// Returns the key in lower case, with its words joined by `separator`.

@@ -262,8 +262,7 @@ fn configuration_reference_is_up_to_date() {
         .split_once("\n| key | ")
         .expect("the page should contain the settings table");
     let aliases = SETTINGS.iter().flat_map(|setting| {
-        let aliases = setting.spellings().filter(|it| it.key != setting.key);
-        aliases.map(|it| {
+        setting.aliases().map(|it| {
             let (flag, env_var) = (it.flag(), it.env_var());
             let meaning = format!("Deprecated alias of `{}`.", setting.key);
             format!(
