@@ -362,7 +362,7 @@ mod tests {
 
     #[test]
     fn manual_cron_job_run_gets_no_operator_hint() {
-        let owner = json!({"apiVersion": "batch/v1", "kind": "CronJob", "name": "mend", "controller": true});
+        let owner = json!({"apiVersion": "batch/v1", "kind": "CronJob", "name": "repair", "controller": true});
         let denied = judge_pvc_mount("jane", |spec| {
             json!({"apiVersion": "batch/v1", "kind": "Job",
                 "metadata": {"name": "x", "namespace": "db", "ownerReferences": [owner]},

@@ -46,7 +46,7 @@ async fn failed_probe_reports_a_reason() {
     assert_eq!(reason, "WriteRefused", "{message}");
     assert!(message.contains("SignatureDoesNotMatch"), "{message}");
     let unknown_keys = S3Credentials {
-        id: "nobody".to_owned(),
+        id: "missing".to_owned(),
         secret: SECRET.to_owned(),
     };
     let error = probe(&spec(&store), unknown_keys, "minio-backup").await;

@@ -425,7 +425,7 @@ fn active_in_returns_chaos_in_given_or_all_namespaces() {
         chaos_targeting("anywhere", &["db"], &no_status),
         chaos_targeting("both", &["db", "shop"], &no_status),
         chaos_targeting("recorded", &["shop"], &records(&["Injected"], "Run")),
-        chaos_targeting("nobody", &["db"], &records(&[], "Run")),
+        chaos_targeting("missing", &["db"], &records(&[], "Run")),
     ]);
     assert_eq!(live.experiments.len(), 6);
     // Other tools can select pods in all namespaces.

@@ -102,7 +102,7 @@ fn pod_of_an_undeclared_job_passes_if_the_controller_creates_it() {
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
     let template = json!({"metadata": {}, "spec": {"restartPolicy": "Never", "volumes": pvc_volume("data-pg-0"),
         "containers": [{"name": "a", "image": "a", "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]}});
-    let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "mend", "namespace": "db"},
+    let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "repair", "namespace": "db"},
         "spec": {"activeDeadlineSeconds": 300, "template": template}});
     let inventory = |objects: &[&Value]| {
         let objects = objects.iter().map(|it| Object::new((*it).clone()).unwrap());
@@ -115,7 +115,7 @@ fn pod_of_an_undeclared_job_passes_if_the_controller_creates_it() {
     let decision = |inventory: &Inventory, user: &str, object: Value| {
         judge(inventory, &policies(), &create_request(user, object), now()).decision
     };
-    let pod = job_pod("mend", template);
+    let pod = job_pod("repair", template);
     assert_eq!(decision(&with, CONTROLLER, pod.clone()), Decision::Allow);
     assert_eq!(decision(&with, "jane", pod.clone()), Decision::Deny);
     assert_eq!(decision(&without, CONTROLLER, pod), Decision::Warn);

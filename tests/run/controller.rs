@@ -784,7 +784,7 @@ async fn tick_creates_one_run_and_orphans_are_deleted() {
         orphan,
         json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
             "metadata": {"name": "gone", "namespace": "db", "labels": {
-                "firebreak.dev/run": "gone", "firebreak.dev/run-uid": "nobody"}},
+                "firebreak.dev/run": "gone", "firebreak.dev/run-uid": "missing"}},
             "spec": {"podSelector": {}}}),
     );
     let scheduler = cluster.scheduler(&clock);

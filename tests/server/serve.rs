@@ -262,9 +262,9 @@ const UNREACHABLE_KUBECONFIG: &str = "\
 apiVersion: v1
 kind: Config
 current-context: nowhere
-contexts: [{name: nowhere, context: {cluster: nowhere, user: nobody}}]
+contexts: [{name: nowhere, context: {cluster: nowhere, user: test}}]
 clusters: [{name: nowhere, cluster: {server: 'https://127.0.0.1:1'}}]
-users: [{name: nobody, user: {token: none}}]
+users: [{name: test, user: {token: none}}]
 ";
 
 /// A `firebreak serve` process, killed on drop.

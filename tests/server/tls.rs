@@ -294,7 +294,7 @@ async fn client_certificate_is_required_when_a_client_ca_is_set() {
         untrusted.contains("alert") || untrusted.contains("Alert"),
         "{untrusted}"
     );
-    let (status, body) = post(Some(client_ca.issue("somebody"))).await.unwrap();
+    let (status, body) = post(Some(client_ca.issue("alice"))).await.unwrap();
     assert_eq!(status, StatusCode::FORBIDDEN);
     assert_eq!(
         body,

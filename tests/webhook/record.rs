@@ -216,11 +216,11 @@ async fn recorded_denial_converts_to_passing_test_case() {
     assert!(cases > 10, "{cases}");
     let expected = format!("{cases} run: {cases} passed, 0 failed\n");
     assert_output(&dir.run(&["test", "cases"]), 0, &[&expected]);
-    let unknown = dir.run(&["replay", "reviews", "--case", "nobody"]);
+    let unknown = dir.run(&["replay", "reviews", "--case", "missing"]);
     assert_output(
         &unknown,
         2,
-        &["--case \"nobody\": review not found, expected a UID listed by `firebreak replay`"],
+        &["--case \"missing\": review not found, expected a UID listed by `firebreak replay`"],
     );
 }
 

@@ -83,9 +83,9 @@ mod tests {
             "metadata": {"name": "partitions"}, "spec": {"limits": {"actions": {"allow": ["NetworkPartition"]}}}});
         let policies = PolicySet::compile([&Object::new(policy).unwrap()]).unwrap();
         let now = Timestamp::UNIX_EPOCH;
-        let fault = NativeFault::pinned(&loaded, "somebody").unwrap();
+        let fault = NativeFault::pinned(&loaded, "alice").unwrap();
         assert_eq!(fault.violations(&inventory, &policies, now), Vec::new());
-        let request = Request::create(ledger_object(&loaded).unwrap(), User::named("somebody"));
+        let request = Request::create(ledger_object(&loaded).unwrap(), User::named("alice"));
         let other = judge(&inventory, &policies, &request, now);
         assert_eq!(other.decision, Decision::Deny);
     }

@@ -198,7 +198,7 @@ fn partition_from_external_address_degrades_and_is_not_armed() {
         (found.effect, found.lost, found.hits),
         (Effect::Degraded, 0, 1)
     );
-    assert!(radius(vec![cut(&["pg-0"], named(&["nobody"]))]).faults[0].armed);
+    assert!(radius(vec![cut(&["pg-0"], named(&["missing"]))]).faults[0].armed);
 }
 
 #[test]
