@@ -48,9 +48,9 @@ fn report_crd(dialect: &ReportApi, kind: &str, plural: &str, scope: &str) -> Val
 /// Returns a cluster-scoped chaos object.
 fn blade() -> Value {
     let matcher = |name: &str, value: &str| json!({"name": name, "value": [value]});
-    json!({"apiVersion": "chaosblade.io/v1alpha1", "kind": "ChaosBlade", "metadata": {"name": "beside"},
+    json!({"apiVersion": "chaosblade.io/v1alpha1", "kind": "ChaosBlade", "metadata": {"name": "audited-blade"},
         "spec": {"experiments": [{"scope": "pod", "target": "pod", "action": "fail", "matchers": [
-            matcher("namespace", GUARDED_NAMESPACE), matcher("labels", "app=beside"),
+            matcher("namespace", GUARDED_NAMESPACE), matcher("labels", "app=blade-target"),
             matcher("evict-count", "1"), matcher("timeout", "300")]}]}})
 }
 
@@ -60,7 +60,7 @@ fn list_reports(cluster: &TestCluster, dialect: &ReportApi) -> Vec<Value> {
     let lists = dialect.kinds.iter();
     let all = lists.flat_map(|(_, plural)| cluster.list(&format!("/apis/{api_version}/{plural}")));
     let is_test_report = |it: &Value| {
-        ["stands", "beside"]
+        ["audited", "audited-blade"]
             .map(Value::from)
             .contains(&it["scope"]["name"])
     };
@@ -120,7 +120,7 @@ fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
         });
     };
     patch_policy(cluster, GUARDED_NAMESPACE, 2);
-    create(&chaos("stands", 1));
+    create(&chaos("audited", 1));
     create(&blade());
     let passed = wait_for_reports(cluster, dialect, 2, "pass");
     let versions = |all: &[Value]| -> Vec<Value> {
@@ -148,7 +148,7 @@ fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
     let kubeconfig = cluster.kubeconfig().display().to_string();
     let (code, out, err) = firebreak(&["audit", "--kubeconfig", &kubeconfig]);
     assert_eq!(code, Some(1), "{out}{err}");
-    for name in ["PodChaos guarded/stands", "ChaosBlade beside"] {
+    for name in ["PodChaos guarded/audited", "ChaosBlade audited-blade"] {
         assert!(out.contains(&format!("{name} is denied")), "{out}{err}");
     }
     // Objects that no policy applies to get no report.
@@ -158,10 +158,10 @@ fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
     wait_for_reports(cluster, dialect, 2, "fail");
     let namespace_flag = format!("--namespace={GUARDED_NAMESPACE}");
     cluster
-        .kubectl(&["delete", "podchaos", "stands", &namespace_flag])
+        .kubectl(&["delete", "podchaos", "audited", &namespace_flag])
         .succeeds();
     cluster
-        .kubectl(&["delete", "chaosblade", "beside"])
+        .kubectl(&["delete", "chaosblade", "audited-blade"])
         .succeeds();
     wait_for_reports(cluster, dialect, 0, "fail");
     for (_, plural) in dialect.kinds {
@@ -176,7 +176,7 @@ pub(crate) fn reports_follow_their_objects_and_use_every_permission(cluster: &Te
         ..ReplicaSettings::default()
     };
     let guarded = GuardedCluster::start(cluster, 1, &settings);
-    cluster.create_stateful_set(GUARDED_NAMESPACE, "beside", 3);
+    cluster.create_stateful_set(GUARDED_NAMESPACE, "blade-target", 3);
     guarded.wait_synced();
     for dialect in &REPORT_APIS {
         check_report_lifecycle(cluster, dialect);
@@ -186,6 +186,6 @@ pub(crate) fn reports_follow_their_objects_and_use_every_permission(cluster: &Te
     drop(guarded);
     let namespace_flag = format!("--namespace={GUARDED_NAMESPACE}");
     cluster
-        .kubectl(&["delete", "statefulset", "beside", &namespace_flag])
+        .kubectl(&["delete", "statefulset", "blade-target", &namespace_flag])
         .succeeds();
 }

@@ -50,14 +50,14 @@ pub(crate) fn stateful_set_recreates_a_deleted_pod(cluster: &TestCluster) {
 pub(crate) fn objects_survive_etcd_and_api_server_restarts(cluster: &TestCluster) {
     cluster.ensure_namespace("basics");
     let namespace_flag = "--namespace=basics";
-    let create = ["create", "configmap", "kept", namespace_flag];
+    let create = ["create", "configmap", "persisted", namespace_flag];
     cluster.kubectl(&create).succeeds();
     for component in ["etcd", "kube-apiserver"] {
         cluster.control_plane().kill(component);
         let get = [
             "get",
             "configmap",
-            "kept",
+            "persisted",
             namespace_flag,
             "--request-timeout=2s",
         ];
@@ -66,12 +66,12 @@ pub(crate) fn objects_survive_etcd_and_api_server_restarts(cluster: &TestCluster
         cluster.control_plane().launch(component);
         cluster.wait_ready();
         cluster
-            .kubectl(&["get", "configmap", "kept", namespace_flag])
+            .kubectl(&["get", "configmap", "persisted", namespace_flag])
             .succeeds();
     }
     cluster.compact_etcd();
     cluster
-        .kubectl(&["delete", "configmap", "kept", namespace_flag])
+        .kubectl(&["delete", "configmap", "persisted", namespace_flag])
         .succeeds();
     cluster.delete_namespace("basics");
 }

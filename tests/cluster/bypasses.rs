@@ -198,10 +198,10 @@ const CREATE: &[&str] = &["create", "-f", "-"];
 #[rustfmt::skip]
 fn creations() -> Vec<Attempt> {
     let owner = json!([{
-        "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule", "name": "kept", "controller": true,
+        "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule", "name": "forged-owner", "controller": true,
         "uid": "2a1e2f9e-9d6a-4a3a-8f0e-0c9f6c0d1b11",
     }]);
-    let label = json!({"managed-by": "kept", "chaos-mesh.org/workflow": "kept"});
+    let label = json!({"managed-by": "forged-owner", "chaos-mesh.org/workflow": "forged-owner"});
     let annotations = json!({"firebreak.dev/exempt": "true", "experiment.chaos-mesh.org/pause": "false"});
     let unnamed = json!({"generateName": "kill-", "namespace": NAMESPACE});
     let denied = |description, object| attempt(description, CREATE, Denied("QuorumLost")).input(object);
@@ -246,7 +246,7 @@ fn updates() -> Vec<Attempt> {
         attempt("nonexistent subresource",
             &["patch", "podchaos", "nulled", "--subresource=status", "--type=merge", "-p", NULL_RECORDS], Rejected("NotFound")),
         pause("un-paused", &["annotate", "podchaos", "un-paused", "experiment.chaos-mesh.org/pause-"]),
-        pause("said-no", &["patch", "podchaos", "said-no", "--type=merge", "-p", SET_PAUSE_FALSE]),
+        pause("pause-false", &["patch", "podchaos", "pause-false", "--type=merge", "-p", SET_PAUSE_FALSE]),
         row("paused", &["annotate", "podchaos", "paused", "experiment.chaos-mesh.org/pause=true"], Admitted),
         row("labelled", &["label", "podchaos", "labelled", "team=sre"], Admitted),
         row("orphaned", &["annotate", "podchaos", "orphaned", "chaos-mesh.chaos-mesh.org/cleanFinalizer=forced"],

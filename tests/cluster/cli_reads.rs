@@ -175,7 +175,7 @@ fn check_impersonation(cluster: &TestCluster, world: &str) {
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
     let unprivileged = [
         "--read-as",
-        "nobody",
+        "unprivileged",
         "--read-as-group",
         "system:authenticated",
     ];
@@ -184,7 +184,9 @@ fn check_impersonation(cluster: &TestCluster, world: &str) {
     let expected = "missing RBAC permission to list blastradiuspolicies.firebreak.dev";
     assert!(out.contains(expected), "{out}");
     assert!(
-        err.contains("missing RBAC permission to list pods: pods is forbidden: User \"nobody\""),
+        err.contains(
+            "missing RBAC permission to list pods: pods is forbidden: User \"unprivileged\""
+        ),
         "{err}"
     );
     let snapshot = [
@@ -192,7 +194,7 @@ fn check_impersonation(cluster: &TestCluster, world: &str) {
         "--kubeconfig",
         &admin,
         "-o",
-        &format!("{world}-of-nobody"),
+        &format!("{world}-unprivileged"),
     ];
     let (code, out, err) = firebreak(&[&snapshot[..], &unprivileged].concat());
     assert_eq!((code, out.as_str()), (Some(2), ""));

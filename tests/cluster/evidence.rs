@@ -17,10 +17,10 @@ use crate::tool_failures::{long_running, pod_failure, template_spec};
 type Case = (&'static str, fn() -> Value, (&'static str, &'static str));
 
 const CASES: [Case; 3] = [
-    ("told-passed", || json!({}), ("Passed", "Recovered")),
-    ("told-aborted", || json!({}), ("Aborted", "UserAbort")),
+    ("evidence-passed", || json!({}), ("Passed", "Recovered")),
+    ("evidence-aborted", || json!({}), ("Aborted", "UserAbort")),
     (
-        "told-failed",
+        "evidence-failed",
         failing_recovery,
         ("Failed", "RecoveryDeadlineExceeded"),
     ),
@@ -29,7 +29,7 @@ const CASES: [Case; 3] = [
 /// Returns a spec whose recovery probe can never succeed.
 fn failing_recovery() -> Value {
     let probe =
-        json!({"name": "nobody", "interval": "1s", "tcp": {"host": "127.0.0.1", "port": 1}});
+        json!({"name": "closed-port", "interval": "1s", "tcp": {"host": "127.0.0.1", "port": 1}});
     json!({"recovery": {"deadline": "40s", "stableFor": "2s", "poll": "35s", "probes": [probe]}})
 }
 

@@ -263,7 +263,7 @@ async fn run_client(
     let mut latencies = Vec::with_capacity(count);
     let mut denied = 0;
     for number in 0..count {
-        let object = chaos(&format!("turn-{round}-{number}"), client, "5m");
+        let object = chaos(&format!("sample-{round}-{number}"), client, "5m");
         let object = serde_json::from_value(object).expect("the object is valid");
         let started = Instant::now();
         match api.create(&params, &object).await {

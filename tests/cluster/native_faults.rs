@@ -111,7 +111,8 @@ pub(crate) fn scale_fault_removes_pinned_pods_and_restores_them(runs: &RunFixtur
 pub(crate) fn change_left_by_a_deleted_run_is_reverted(runs: &RunFixture<'_>) {
     let name = "forgotten";
     let mut set = stateful_set(GUARDED_NAMESPACE, name, PODS - 1);
-    set["metadata"]["labels"] = json!({CHANGED_BY: "nobody", "firebreak.dev/run": "nobody"});
+    set["metadata"]["labels"] =
+        json!({CHANGED_BY: "deleted-run", "firebreak.dev/run": "deleted-run"});
     let change = json!({"from": PODS, "to": PODS - 1}).to_string();
     set["metadata"]["annotations"] = json!({"firebreak.dev/change": change});
     runs.cluster().apply(set.to_string());

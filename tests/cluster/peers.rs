@@ -153,7 +153,7 @@ fn rules_cases() -> Cases {
     };
     let engine = json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
         "metadata": {"name": "peer", "namespace": GUARDED_NAMESPACE},
-        "spec": {"engineState": "active", "chaosServiceAccount": "somebody", "experiments": [{"name": "pod-delete"}]}});
+        "spec": {"engineState": "active", "chaosServiceAccount": "other-account", "experiments": [{"name": "pod-delete"}]}});
     let anywhere = with_field(chaos("peer", 1), "/spec/selector/namespaces", json!([]));
     let kill = with_field(chaos("peer", 1), "/spec/action", json!("pod-kill"));
     vec![

@@ -149,7 +149,7 @@ fn exercise_backup_objects(cluster: &TestCluster) {
     for kind in ["MariaDB", "Cluster"] {
         let create = cluster.kubectl(&["create", "-f", "-"]);
         create
-            .input(minimal_database(kind, "rights").to_string())
+            .input(minimal_database(kind, "rbac-test").to_string())
             .succeeds();
     }
     wait_until_used("create");
@@ -166,8 +166,8 @@ fn exercise_backup_objects(cluster: &TestCluster) {
         format!("--namespace={NAMESPACE}"),
     );
     for it in [
-        "mariadbs.k8s.mariadb.com/rights",
-        "clusters.postgresql.cnpg.io/rights",
+        "mariadbs.k8s.mariadb.com/rbac-test",
+        "clusters.postgresql.cnpg.io/rbac-test",
     ] {
         cluster
             .kubectl(&["annotate", it, ignore, &namespace_flag])
@@ -179,10 +179,10 @@ fn exercise_backup_objects(cluster: &TestCluster) {
 const EXEMPTION: &str = "
 apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
-metadata: {name: rights}
+metadata: {name: rbac-test}
 spec:
   reason: to see its status written
-  approvedBy: nobody
+  approvedBy: cluster administrator
   policies: [guarded]
   permits: [MinHealthyBreached]
   objects: {namespaces: [default]}
@@ -192,7 +192,7 @@ spec:
 
 /// A ServiceAccount that changes a chaos object may be its controller, which a SubjectAccessReview decides.
 fn cause_an_access_review(cluster: &TestCluster) {
-    let account = "system:serviceaccount:default:rights";
+    let account = "system:serviceaccount:default:rbac-test";
     cluster.grant_cluster_admin(account);
     let annotate = [
         "annotate",
@@ -259,7 +259,7 @@ pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster
     drop(mutating_webhook);
     drop(guarded);
     cluster
-        .kubectl(&["delete", "exemption", "rights"])
+        .kubectl(&["delete", "exemption", "rbac-test"])
         .succeeds();
     cluster
         .kubectl(&["delete", "backupdefaults", "every"])

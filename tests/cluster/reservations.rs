@@ -341,7 +341,7 @@ fn start_denying_webhook(cluster: &TestCluster) -> (InProcessGuard, WebhookRegis
         Arc::new(Timestamp::now),
     ));
     let mut others = webhook_configurations("webhooks.yaml");
-    others[0]["metadata"]["name"] = json!("somebody-else");
+    others[0]["metadata"]["name"] = json!("third-party");
     let registered = cluster.register(others, webhook.balancer.port(), Some(&webhook.ca));
     (webhook, registered)
 }
@@ -429,25 +429,25 @@ pub(crate) fn object_denied_by_another_webhook_is_reserved_until_expiry(cluster:
                 other => Err(format!("{other:?}")),
             }
         });
-        let result = replicas.create_one("refused", false);
+        let result = replicas.create_one("unstored", false);
         assert!(result.unwrap_err().contains("denied by another webhook"));
     }
     harness::until("the denied object holds a reservation", || {
         match replicas.holders().as_slice() {
-            [(name, _)] if name == "refused" => Ok(()),
+            [(name, _)] if name == "unstored" => Ok(()),
             others => Err(format!("{others:?}")),
         }
     });
     harness::until("the other webhook is no longer called", || {
-        cluster.block_on(replicas.create(&chaos(Some("refused")), true))
+        cluster.block_on(replicas.create(&chaos(Some("unstored")), true))
     });
     // firebreak cannot know yet that the object will never be stored, so its reservation counts.
     let names: Vec<Option<String>> = (0..LIMIT).map(|it| Some(format!("other-{it}"))).collect();
     let (admitted, denied) = replicas.create_all(&names, MAX_RETRIES);
     assert_eq!(admitted, LIMIT - 1, "{denied:#?}");
-    assert!(denied[0].contains("refused"), "{denied:?}");
+    assert!(denied[0].contains("unstored"), "{denied:?}");
     // The reservation does not block a retry of the same object.
-    replicas.create_one("refused", true).unwrap();
+    replicas.create_one("unstored", true).unwrap();
     let held_for = run_until_released(cluster);
     assert!(held_for >= TENTATIVE_TIMEOUT, "{held_for:?}");
     harness::until("the objects and ledgers are deleted", || {

@@ -67,7 +67,10 @@ pub(crate) fn chaos_with_forged_run_labels_is_denied(runs: &RunFixture<'_>) {
             .expect_err("a forged object must be denied");
         assert!(error.contains("NotOfItsRun"), "{error}");
     };
-    assert_denied(json!({RUN: "nobody", RUN_UID: "nobody"}), "made-up");
+    assert_denied(
+        json!({RUN: "no-such-run", RUN_UID: "no-such-run"}),
+        "made-up",
+    );
     // It is also denied while the run exists, even with the run's own UID and fence.
     runs.launch(
         name,

@@ -62,7 +62,7 @@ fn unowned(mut object: Value) -> Value {
         object["metadata"]["annotations"]["scheduling"] = json!("disabled");
         let spec = object["spec"].as_object_mut().expect("spec is an object");
         spec.remove("nodeName");
-        spec.insert("schedulerName".to_owned(), json!("nobody"));
+        spec.insert("schedulerName".to_owned(), json!("no-such-scheduler"));
     }
     object
 }

@@ -17,7 +17,7 @@ fn user_objects() -> Vec<Value> {
     let now = Timestamp::now();
     let object = |kind: &str, spec: Value| {
         let mut object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": kind,
-            "metadata": {"name": "kept"}, "spec": spec});
+            "metadata": {"name": "pre-upgrade"}, "spec": spec});
         if kind == "SanctionedExperiment" {
             object["metadata"]["namespace"] = json!(GUARDED_NAMESPACE);
         }
@@ -31,7 +31,7 @@ fn user_objects() -> Vec<Value> {
         ),
         object(
             "Exemption",
-            json!({"reason": "upgrade test", "approvedBy": "cluster administrator", "policies": ["kept"],
+            json!({"reason": "upgrade test", "approvedBy": "cluster administrator", "policies": ["pre-upgrade"],
                 "permits": ["DurationExceeded"], "objects": {"names": ["exempted"]},
                 "from": (now - 1.hour()).to_string(), "until": (now + 24.hours()).to_string()}),
         ),
@@ -51,7 +51,7 @@ fn stored_specs(cluster: &TestCluster, objects: &[Value]) -> Vec<Value> {
         let kind = object["kind"].as_str().expect("the object has a kind");
         let namespace_flag = format!("--namespace={GUARDED_NAMESPACE}");
         cluster
-            .kubectl(&["get", kind, "kept", &namespace_flag])
+            .kubectl(&["get", kind, "pre-upgrade", &namespace_flag])
             .json()["spec"]
             .clone()
     });
@@ -141,7 +141,7 @@ pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
     assert!(denied.contains("DurationExceeded"), "{denied}");
     let exempted = dry_run("exempted");
     assert_eq!(exempted.code, Some(0), "{}", exempted.describe());
-    runs.create_run(GUARDED_NAMESPACE, "kept", "after");
+    runs.create_run(GUARDED_NAMESPACE, "pre-upgrade", "after");
     runs.assert_outcome("after", "Passed", "Recovered");
     cluster.wait_pods_ready(GUARDED_NAMESPACE, "ledger", PODS);
     check_backup_and_restore(cluster, &objects);

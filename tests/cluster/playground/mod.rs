@@ -30,7 +30,7 @@ const EXPERIMENTS: [&str; 2] = ["manifests/experiments", "examples/playground"];
 /// per member, and all other targets of the experiments.
 const WORLD: [&str; 2] = [
     "tests/data/experiments/world",
-    "tests/data/experiments/beside",
+    "tests/data/experiments/extra",
 ];
 /// Namespace of the playground's own experiment.
 const EXPERIMENT_NAMESPACE: &str = "experiments";

@@ -39,7 +39,7 @@ type Reasons = BTreeSet<String>;
 /// has any.
 fn world(id: &str) -> Arc<Inventory> {
     static WORLD: LazyLock<Arc<Inventory>> = LazyLock::new(|| load_inventory(&["world"]));
-    let extra = format!("beside/{}.yaml", id.to_lowercase());
+    let extra = format!("extra/{}.yaml", id.to_lowercase());
     if root().join(FIXTURES).join(&extra).exists() {
         load_inventory(&["world", &extra])
     } else {
