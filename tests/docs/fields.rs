@@ -21,6 +21,9 @@ examples, see [policies](policies.md), [backup defaults](backups.md) and \
 Fields are optional unless marked `required`, and unknown fields are rejected. Timestamps use \
 RFC 3339, and durations are written like `90s`, `10m` or `1h30m`. `[]` stands for each item of a \
 list, and `*` for each value of a map.
+
+firebreak writes `status`. Its fields are listed by name, with the values of enums in parentheses. \
+For their descriptions, run for example `kubectl explain experimentrun.status.recovery`.
 ";
 
 /// Returns a short description of the type of a field.
@@ -68,6 +71,33 @@ fn element(path: String, schema: &Value) -> (String, &Value) {
     }
 }
 
+/// Appends a list item with the field names of an object, then one for each nested object.
+fn write_names(page: &mut String, path: &str, object: &Value) {
+    let (mut names, mut nested) = (Vec::new(), String::new());
+    for (name, field) in object["properties"].as_object().into_iter().flatten() {
+        if description(field).starts_with("Deprecated") {
+            continue;
+        }
+        let (child_path, child) = element(format!("{path}.{name}"), field);
+        if child["properties"].is_object() {
+            write_names(&mut nested, child_path.trim_start_matches('.'), child);
+        } else if child["enum"].is_array() {
+            names.push(format!("`{name}` ({})", type_name(child)));
+        } else {
+            names.push(format!("`{name}`"));
+        }
+    }
+    let label = if path.is_empty() {
+        String::new()
+    } else {
+        format!("`{path}`: ")
+    };
+    if !names.is_empty() {
+        writeln!(page, "- {label}{}", names.join(", ")).unwrap();
+    }
+    page.push_str(&nested);
+}
+
 /// An object whose fields are already on the page.
 struct ListedObject {
     kind: String,
@@ -83,21 +113,32 @@ struct Reference {
 }
 
 impl Reference {
-    /// Writes the section of a kind, with a table each for `spec` and `status`.
+    /// Writes the section of a kind: a table for `spec`, and a list for `status`.
     fn write_kind(&mut self, kind: &str, schema: &Value) {
-        write!(self.page, "\n## {kind}\n").unwrap();
-        for part in ["spec", "status"] {
-            let Some(object) = schema["properties"].get(part) else {
-                continue;
-            };
-            let text = description(object);
-            if !text.is_empty() {
-                write!(self.page, "\n{text}\n").unwrap();
-            }
-            let header = format!("\n| Field of `{part}` | Type | Description |\n|---|---|---|\n");
-            self.page.push_str(&header);
-            self.write_rows(kind, part, object);
+        let (spec, status) = (
+            &schema["properties"]["spec"],
+            &schema["properties"]["status"],
+        );
+        write!(self.page, "\n## {kind}\n\n{}\n", description(spec)).unwrap();
+        self.write_table(kind, "spec", spec);
+        if status.is_null() {
+            return;
         }
+        self.page.push_str("\nFields of `status`:\n\n");
+        write_names(&mut self.page, "", status);
+        // The names of measurements do not show how they are measured.
+        if let Some(metrics) = status["properties"].get("metrics") {
+            self.page.push_str("\nMeasurements of a run:\n");
+            self.write_table(kind, "status.metrics", metrics);
+        }
+    }
+
+    /// Writes a table of the fields of the object at `path`.
+    fn write_table(&mut self, kind: &str, path: &str, object: &Value) {
+        let (part, _) = path.split_once('.').unwrap_or((path, ""));
+        let header = format!("\n| Field of `{part}` | Type | Description |\n|---|---|---|\n");
+        self.page.push_str(&header);
+        self.write_rows(kind, path, object);
     }
 
     /// Writes a row for each field of the object at `path`, recursively.

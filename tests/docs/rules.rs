@@ -1,5 +1,5 @@
 //! The tables in `docs/rules.md` are generated from the code (`UPDATE=1` rewrites them), and every
-//! example in them evaluates to its documented result.
+//! example of a function or syntax form evaluates to its documented result.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -69,22 +69,45 @@ fn every_example_evaluates_to_its_documented_result() {
     assert!(errors.is_empty(), "{}", errors.join("\n"));
 }
 
-/// Appends a table of syntax forms or functions.
-fn write_function_table(page: &mut String, rows: impl Iterator<Item = Row>) {
-    page.push_str("| Syntax | Description | Examples |\n|---|---|---|\n");
-    for (signatures, description, examples) in rows {
-        let signatures = signatures
-            .iter()
-            .map(|text| code_span(&operator_syntax(text)));
-        let signatures: Vec<_> = signatures.collect();
-        let examples = examples.iter().map(|(text, result)| {
-            let result: Json = serde_json::from_str(result).unwrap();
-            format!("{} → {}", code_span(text), code_span(&result.to_string()))
-        });
-        let examples: Vec<_> = examples.collect();
-        let (signatures, examples) = (signatures.join("<br>"), examples.join("<br>"));
-        let description = description.replace('|', "\\|");
-        writeln!(page, "| {signatures} | {description} | {examples} |").unwrap();
+/// Appends a table of the syntax forms.
+fn write_form_table(page: &mut String) {
+    page.push_str("| Syntax | Description |\n|---|---|\n");
+    for form in SYNTAX_FORMS {
+        let syntax: Vec<String> = form.forms.iter().copied().map(code_span).collect();
+        let description = form.says.replace('|', "\\|");
+        writeln!(page, "| {} | {description} |", syntax.join("<br>")).unwrap();
+    }
+}
+
+/// Appends a table with the names of the functions in each library.
+fn write_function_table(page: &mut String) {
+    page.push_str("| Library | Functions |\n|---|---|\n");
+    for (library, functions) in LIBRARIES {
+        let mut names: Vec<String> = Vec::new();
+        for signature in functions.iter().flat_map(|it| it.signatures) {
+            let name = code_span(&function_name(signature));
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        let library = library.replace('_', " ");
+        writeln!(page, "| {library} | {} |", names.join(", ")).unwrap();
+    }
+}
+
+/// Returns true for the types that a ValidatingAdmissionPolicy also has.
+fn is_kubernetes_record(name: &str) -> bool {
+    name.starts_with("GroupVersion")
+        || name.starts_with("Namespace")
+        || ["UserInfo", "AdmissionRequest"].contains(&name)
+}
+
+/// Appends a table with the field names of the Kubernetes types.
+fn write_kubernetes_record_table(page: &mut String) {
+    page.push_str("| Type | Fields |\n|---|---|\n");
+    for shape in SHAPES.iter().filter(|it| is_kubernetes_record(it.name)) {
+        let fields: Vec<String> = shape.fields.iter().map(|it| code_span(it.name)).collect();
+        writeln!(page, "| `{}` | {} |", shape.name, fields.join(", ")).unwrap();
     }
 }
 
@@ -102,28 +125,15 @@ fn write_variable_table(page: &mut String, rows: &[Declaration]) {
     }
 }
 
-/// Rewrites the signature of an operator in operator syntax. Other signatures are unchanged.
-fn operator_syntax(signature: &str) -> String {
-    let operator = |signature: &str| {
-        let (call, result) = signature.split_once(" -> ")?;
-        let (name, rest) = call.split_once('(')?;
-        let rest = rest.strip_suffix(')')?;
-        let (first, second) = rest.split_once(", ").unwrap_or((rest, ""));
-        // The comma in `map(A, B)` does not separate arguments.
-        let (first, second) = match rest.strip_prefix("map(A, B), ") {
-            Some(second) => ("map(A, B)", second),
-            None => (first, second),
-        };
-        let syntax = match (name, name.trim_matches('_')) {
-            ("_[_]", _) => format!("{first}[{second}]"),
-            ("@in", _) => format!("{first} in {second}"),
-            (_, symbol) if symbol.contains(char::is_alphanumeric) => return None,
-            (_, symbol) if second.is_empty() => format!("{symbol}{first}"),
-            (_, symbol) => format!("{first} {symbol} {second}"),
-        };
-        Some(format!("{syntax} -> {result}"))
+/// Returns the name in a signature: `.name` for a method, and the symbol for an operator.
+fn function_name(signature: &str) -> String {
+    let (prefix, call) = match signature.split_once(">.") {
+        Some((_, call)) => (".", call),
+        None => ("", signature),
     };
-    operator(signature).unwrap_or_else(|| signature.to_owned())
+    let (name, _) = call.split_once('(').unwrap();
+    // Operators have names such as `_+_` and `@in`.
+    format!("{prefix}{}", name.replace(['_', '@'], ""))
 }
 
 /// Formats text as a code span for a table cell.
@@ -140,26 +150,17 @@ fn code_span(text: &str) -> String {
 fn generate_table(mark: &str) -> String {
     let mut page = String::new();
     match mark {
-        "forms" => write_function_table(
-            &mut page,
-            SYNTAX_FORMS
-                .iter()
-                .map(|it| (it.forms, it.says, it.examples)),
-        ),
+        "forms" => write_form_table(&mut page),
         "variables" => write_variable_table(&mut page, VARIABLES),
+        "kubernetes-records" => write_kubernetes_record_table(&mut page),
         "records" => {
-            for shape in SHAPES {
+            for shape in SHAPES.iter().filter(|it| !is_kubernetes_record(it.name)) {
                 let (name, description) = (shape.name, shape.says.trim());
                 writeln!(page, "\n### {name}\n\n{description}\n").unwrap();
                 write_variable_table(&mut page, shape.fields);
             }
         }
-        "functions" => {
-            for (library, functions) in LIBRARIES {
-                writeln!(page, "\n### {}\n", library.replace('_', " ")).unwrap();
-                write_function_table(&mut page, functions.iter().map(row));
-            }
-        }
+        "functions" => write_function_table(&mut page),
         other => panic!("unknown table `{other}`"),
     }
     page.trim_start().to_owned()

@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use firebreak::run::spec::sanctioned::{RecoveryStart, SubjectSpec};
 use serde_json::Value;
 
 use super::library::{COMPONENTS, Entry};
@@ -10,10 +9,8 @@ use super::library::{COMPONENTS, Entry};
 const INTRO: &str = "\
 # The library of experiments
 
-Generated from the files in `manifests/experiments`. The tests parse each file, evaluate it against a policy, and judge it as a run.
-
-The library has 69 scenarios for three databases, one per file. Each states the hypothesis, the fault, the target, the conditions that must hold
-during the fault, and the recovery deadline. Nothing starts by itself: no file has a schedule, and all are suspended.
+`manifests/experiments` has 69 scenarios for three databases, one per file. Each states the hypothesis, the fault, the target, the conditions that
+must hold during the fault, and the recovery deadline. Nothing starts by itself: no file has a schedule, and all are suspended.
 
 The scenarios target `percona/cluster1`, `databases/pg-eu`, `default/mysql` and related objects; replace these names with your own.
 Probes read `username` and `password` from the Secret `firebreak-probe` in the namespace of the experiment. Each template has a selector, so it can
@@ -22,8 +19,8 @@ also be applied on its own. A run is pinned by name to members that the selector
 
 ## Verdicts
 
-The guard (the validating webhook) evaluates each scenario against [policy.yaml](../manifests/experiments/policy.yaml), in the cluster of
-`tests/data/experiments/world`. In that cluster everything is healthy, and every database has a backup from the previous night.
+The tables show the verdict of the guard (the validating webhook) under [policy.yaml](../manifests/experiments/policy.yaml), if everything is healthy
+and every database has a backup from the previous night.
 
 - **Allow**: admitted.
 - **AllowWithBackup**: admitted. The run first takes a backup if the latest one is more than a day old.
@@ -31,13 +28,13 @@ The guard (the validating webhook) evaluates each scenario against [policy.yaml]
   The run needs a backup and an approval.
 - **Deny**: denied for the listed reasons, and no Exemption admits it. These files demonstrate the denial.
 
-Some files are plain Jobs rather than firebreak runs, because none of the tools that firebreak drives can inject the fault. A comment in each
-explains what it does and does not do.
+Faults named `…Chaos` need Chaos Mesh, and firebreak injects those marked `native` itself. Files marked `Job` are plain Jobs rather than runs, because
+none of the tools that firebreak drives can inject the fault. A comment in each explains what it does and does not do.
 ";
 
 const COLUMNS: &str = "\
-| id | database | fault | tool | target | verdict | deadline | components |
-|---|---|---|---|---|---|---|---|";
+| id | fault | target | verdict |
+|---|---|---|---|";
 
 const COVERAGE: &str = "
 ## Component coverage
@@ -75,65 +72,54 @@ pub(super) fn render(entries: &[Entry]) -> String {
 }
 
 fn write_row(markdown: &mut String, entry: &Entry) {
-    let (fault, tool) = fault(entry.object.value());
-    let components: Vec<&str> = entry.components().collect();
     writeln!(
         markdown,
-        "| [{}](../manifests/experiments/{}) | {} | {fault} | {tool} | {} | {} | {} | {} |",
+        "| [{}](../manifests/experiments/{}) | {} | {} | {} |",
         entry.id(),
         entry.file,
-        entry.engine(),
+        fault(entry.object.value()),
         target(entry),
         verdict(entry),
-        deadline(entry),
-        components.join(", "),
     )
     .unwrap();
 }
 
-/// Returns the fault and the tool that injects it.
-fn fault(object: &Value) -> (String, &'static str) {
+/// Returns the fault, with the tool that injects it unless that is Chaos Mesh.
+fn fault(object: &Value) -> String {
     let spec = &object["spec"];
     let (template, native) = (&spec["template"], &spec["native"]);
     if let Some(native) = native.as_object() {
         let names: Vec<&str> = native.keys().map(String::as_str).collect();
-        return (names.join(", "), "firebreak");
+        return format!("{} (native)", names.join(", "));
     }
     match (object["kind"].as_str(), template["kind"].as_str()) {
         (Some("Job"), _) => {
             let name = object["metadata"]["name"].as_str().unwrap();
             let (_, suffix) = name.split_once('-').unwrap();
-            (suffix.replace('-', " "), "Job")
+            format!("{} (Job)", suffix.replace('-', " "))
         }
         (_, Some("ChaosEngine")) => {
             let name = &template["spec"]["experiments"][0]["name"];
-            (name.as_str().unwrap().to_owned(), "Litmus")
+            format!("{} (Litmus)", name.as_str().unwrap())
         }
         (_, Some(kind)) => {
             let action = template["spec"]["action"].as_str();
             let action = action.map_or(String::new(), |action| format!(" {action}"));
-            (format!("{kind}{action}"), "Chaos Mesh")
+            format!("{kind}{action}")
         }
         (_, None) => panic!("experiment has neither a template nor a native fault"),
     }
 }
 
-/// Describes the target of the experiment.
+/// Returns the targeted members of a database, or the name of the targeted workload.
 fn target(entry: &Entry) -> String {
     let Some(sanctioned) = &entry.sanctioned else {
-        return format!(
-            "as specified by the Job, in {}",
-            entry.object.reference().namespace
-        );
+        return "–".to_owned();
     };
-    let spec = &sanctioned.spec;
-    let describe = |subject: &SubjectSpec| {
-        let namespace = subject.namespace.as_ref().unwrap_or(&sanctioned.namespace);
-        let kind = subject.kind.split('.').next().unwrap_or_default();
-        format!("{kind} {namespace}/{}", subject.name)
-    };
-    let subject = spec.database.as_ref().or(spec.workload.as_ref());
-    format!("{:?} of {}", spec.targets, subject.map(describe).unwrap())
+    match &sanctioned.spec.workload {
+        Some(workload) => format!("`{}`", workload.name),
+        None => format!("{:?}", sanctioned.spec.targets),
+    }
 }
 
 fn verdict(entry: &Entry) -> String {
@@ -145,22 +131,14 @@ fn verdict(entry: &Entry) -> String {
     parts.join(" ")
 }
 
-fn deadline(entry: &Entry) -> String {
-    let deadline = entry.deadline();
-    match entry.sanctioned.as_ref().map(|it| it.plan.clock) {
-        Some(RecoveryStart::Injection) => format!("{deadline} after injection"),
-        Some(RecoveryStart::Revert) => format!("{deadline} after revert"),
-        None => deadline.to_owned(),
-    }
-}
-
-/// Returns the number and IDs of the experiments that exercise a component.
+/// Returns the IDs of the experiments that exercise a component.
 fn coverage_cell(entries: &[Entry], component: &str, engines: &[&str]) -> String {
     let own = entries.iter().filter(|it| engines.contains(&it.engine()));
     let covering = own.filter(|it| it.components().any(|own| own == component));
     let ids: Vec<&str> = covering.map(Entry::id).collect();
-    match ids.len() {
-        0 => "–".to_owned(),
-        count => format!("{count}: {}", ids.join(" ")),
+    if ids.is_empty() {
+        "–".to_owned()
+    } else {
+        ids.join(" ")
     }
 }
