@@ -37,7 +37,7 @@ use crate::support::source::root;
 use crate::webhook::validating::send;
 
 /// Directory of the recorded reviews that the documentation shows.
-const DOCUMENTED_REVIEWS: &str = "tests/data/recorded";
+const DOCUMENTED_REVIEWS: &str = "docs/recordings";
 
 /// Returns a view that retains its source objects for recording, with the default policies.
 fn view(world: Vec<Object>) -> View {
