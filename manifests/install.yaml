@@ -892,6 +892,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              onBreach:
+                description: Action to take when live chaos violates a policy.
+                enum:
+                - Report
+                - Abort
+                type: string
               protects:
                 default: {}
                 description: |-
@@ -1277,6 +1283,9 @@ spec:
     - jsonPath: .status.stopped
       name: Stopped
       type: integer
+    - jsonPath: .status.complete
+      name: Complete
+      type: boolean
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -1284,13 +1293,13 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          While an EmergencyStop exists, no experiment starts in its scope and running
-          ones are aborted.
+          While an EmergencyStop exists, new chaos in its scope is denied and live chaos
+          is ended.
         properties:
           spec:
             description: |-
-              While an EmergencyStop exists, no experiment starts in its scope and running ones are aborted.
-              Delete it to lift the stop.
+              While an EmergencyStop exists, new chaos in its scope is denied and live chaos is ended, whoever
+              created it. Delete it to release the stop.
             properties:
               reason:
                 description: Human-readable reason for the stop.
@@ -1376,6 +1385,49 @@ spec:
           status:
             description: Observed state of an EmergencyStop.
             properties:
+              complete:
+                description: Whether all chaos in scope has been confirmed as ended.
+                type: boolean
+              objects:
+                description: |-
+                  The chaos objects and runs in scope, those that are not yet stopped first. At most 500 are
+                  listed.
+                items:
+                  description: A chaos object or run in the scope of an EmergencyStop.
+                  properties:
+                    apiVersion:
+                      description: API version of the object.
+                      type: string
+                    command:
+                      description: Command that stops it, unless it has stopped.
+                      type: string
+                    kind:
+                      description: Kind of the object.
+                      type: string
+                    message:
+                      description: What was done to it, or why nothing could be done.
+                      type: string
+                    name:
+                      description: Name of the object.
+                      type: string
+                    namespace:
+                      description: Namespace of the object, if it has one.
+                      type: string
+                    state:
+                      description: How far it has stopped.
+                      enum:
+                      - NotStoppable
+                      - Stopping
+                      - Stopped
+                      type: string
+                  required:
+                  - apiVersion
+                  - kind
+                  - message
+                  - name
+                  - state
+                  type: object
+                type: array
               since:
                 description: Time since which the stop has been in force.
                 format: date-time
@@ -1391,6 +1443,13 @@ spec:
                 description: Number of runs that are being stopped.
                 minimum: 0.0
                 type: integer
+              unlisted:
+                description: >-
+                  Errors from listing kinds of chaos objects. Chaos of those kinds may still be
+                  live.
+                items:
+                  type: string
+                type: array
             type: object
         required:
         - spec
@@ -3203,6 +3262,21 @@ spec:
                     format: date-time
                     maxLength: 40
                     type: string
+                  milliseconds:
+                    description: Lower and upper bound of the recovery time, in milliseconds.
+                    properties:
+                      high:
+                        description: Upper bound.
+                        minimum: 0.0
+                        type: integer
+                      low:
+                        description: Lower bound.
+                        minimum: 0.0
+                        type: integer
+                    required:
+                    - high
+                    - low
+                    type: object
                   missing:
                     description: Checks and probes that did not pass in the last observation.
                     items:
@@ -3224,7 +3298,7 @@ spec:
                     - low
                     type: object
                   took:
-                    description: Recovery time as a human-readable range, such as `15-30s`.
+                    description: Recovery time as a human-readable range, such as `12.4-12.9s`.
                     type: string
                 required:
                 - clockStart
@@ -4926,6 +5000,7 @@ rules:
   resources:
   - backupdefaults
   - blastradiuspolicies
+  - emergencystops
   - exemptions
   verbs:
   - list
@@ -5215,6 +5290,7 @@ rules:
   verbs:
   - get
   - list
+  - watch
 - apiGroups:
   - firebreak.dev
   resources:
@@ -5225,6 +5301,7 @@ rules:
   - get
   - list
   - patch
+  - watch
 - apiGroups:
   - firebreak.dev
   resources:
@@ -5240,6 +5317,12 @@ rules:
   - sanctionedexperiments/status
   verbs:
   - update
+- apiGroups:
+  - argoproj.io
+  resources:
+  - workflows
+  verbs:
+  - list
 - apiGroups:
   - ""
   resources:
@@ -5403,6 +5486,80 @@ metadata:
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
+  name: firebreak-stops
+rules:
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - podchaos
+  - networkchaos
+  - iochaos
+  - stresschaos
+  - timechaos
+  - dnschaos
+  - kernelchaos
+  - httpchaos
+  - jvmchaos
+  - blockchaos
+  - awschaos
+  - azurechaos
+  - gcpchaos
+  - physicalmachinechaos
+  - schedules
+  - workflows
+  verbs:
+  - patch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - awschaos
+  - azurechaos
+  - gcpchaos
+  - podchaos
+  verbs:
+  - delete
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosschedules
+  verbs:
+  - patch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - workflows
+  verbs:
+  - patch
+- apiGroups:
+  - chaosblade.io
+  resources:
+  - chaosblades
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - patch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - delete
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
   name: firebreak-audits
 rules:
 - apiGroups:
@@ -5523,6 +5680,7 @@ rules:
   resources:
   - backupdefaults
   - blastradiuspolicies
+  - emergencystops
   - exemptions
   verbs:
   - get
@@ -5719,6 +5877,12 @@ rules:
   verbs:
   - get
   - list
+- apiGroups:
+  - argoproj.io
+  resources:
+  - workflows
+  verbs:
+  - list
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -5769,6 +5933,7 @@ rules:
   - get
   - list
   - update
+  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -5845,6 +6010,22 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: firebreak-experiments
+subjects:
+- kind: ServiceAccount
+  name: firebreak
+  namespace: firebreak
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-stops
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: firebreak-stops
 subjects:
 - kind: ServiceAccount
   name: firebreak

@@ -110,6 +110,7 @@ rules:
   resources:
   - backupdefaults
   - blastradiuspolicies
+  - emergencystops
   - exemptions
   verbs:
   - list
@@ -399,6 +400,7 @@ rules:
   verbs:
   - get
   - list
+  - watch
 - apiGroups:
   - firebreak.dev
   resources:
@@ -409,6 +411,7 @@ rules:
   - get
   - list
   - patch
+  - watch
 - apiGroups:
   - firebreak.dev
   resources:
@@ -424,6 +427,12 @@ rules:
   - sanctionedexperiments/status
   verbs:
   - update
+- apiGroups:
+  - argoproj.io
+  resources:
+  - workflows
+  verbs:
+  - list
 - apiGroups:
   - ""
   resources:
@@ -587,6 +596,80 @@ metadata:
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
+  name: firebreak-stops
+rules:
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - podchaos
+  - networkchaos
+  - iochaos
+  - stresschaos
+  - timechaos
+  - dnschaos
+  - kernelchaos
+  - httpchaos
+  - jvmchaos
+  - blockchaos
+  - awschaos
+  - azurechaos
+  - gcpchaos
+  - physicalmachinechaos
+  - schedules
+  - workflows
+  verbs:
+  - patch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - awschaos
+  - azurechaos
+  - gcpchaos
+  - podchaos
+  verbs:
+  - delete
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosschedules
+  verbs:
+  - patch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - workflows
+  verbs:
+  - patch
+- apiGroups:
+  - chaosblade.io
+  resources:
+  - chaosblades
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - patch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - delete
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
   name: firebreak-audits
 rules:
 - apiGroups:
@@ -707,6 +790,7 @@ rules:
   resources:
   - backupdefaults
   - blastradiuspolicies
+  - emergencystops
   - exemptions
   verbs:
   - get
@@ -903,6 +987,12 @@ rules:
   verbs:
   - get
   - list
+- apiGroups:
+  - argoproj.io
+  resources:
+  - workflows
+  verbs:
+  - list
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -953,6 +1043,7 @@ rules:
   - get
   - list
   - update
+  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -1029,6 +1120,22 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: firebreak-experiments
+subjects:
+- kind: ServiceAccount
+  name: firebreak
+  namespace: firebreak
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-stops
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: firebreak-stops
 subjects:
 - kind: ServiceAccount
   name: firebreak

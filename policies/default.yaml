@@ -35,6 +35,7 @@ kind: BlastRadiusPolicy
 metadata:
   name: default-databases
 spec:
+  onBreach: Abort
   protects:
     databases: ["*"]
   limits:

@@ -71,6 +71,7 @@ pub mod judge;
 pub mod backup;
 pub mod ledger;
 pub mod run;
+mod supervise;
 // The shell: cluster, network, terminal and files.
 pub mod config;
 pub mod k8s;

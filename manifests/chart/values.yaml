@@ -90,6 +90,9 @@ serviceAccount:
 rbac:
   # Extra RBAC rules that let firebreak watch your own kinds.
   watch: []
+  # Let firebreak end the chaos of other tools, for an EmergencyStop or a policy with `onBreach: Abort`. This allows it to
+  # patch chaos objects, Jobs, CronJobs and Argo workflows, and to delete NetworkPolicies, in all namespaces.
+  stopChaos: true
 
 podDisruptionBudget:
   enabled: true

@@ -394,6 +394,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              onBreach:
+                description: Action to take when live chaos violates a policy.
+                enum:
+                - Report
+                - Abort
+                type: string
               protects:
                 default: {}
                 description: |-

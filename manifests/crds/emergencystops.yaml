@@ -25,6 +25,9 @@ spec:
     - jsonPath: .status.stopped
       name: Stopped
       type: integer
+    - jsonPath: .status.complete
+      name: Complete
+      type: boolean
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -32,13 +35,13 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          While an EmergencyStop exists, no experiment starts in its scope and running
-          ones are aborted.
+          While an EmergencyStop exists, new chaos in its scope is denied and live chaos
+          is ended.
         properties:
           spec:
             description: |-
-              While an EmergencyStop exists, no experiment starts in its scope and running ones are aborted.
-              Delete it to lift the stop.
+              While an EmergencyStop exists, new chaos in its scope is denied and live chaos is ended, whoever
+              created it. Delete it to release the stop.
             properties:
               reason:
                 description: Human-readable reason for the stop.
@@ -124,6 +127,49 @@ spec:
           status:
             description: Observed state of an EmergencyStop.
             properties:
+              complete:
+                description: Whether all chaos in scope has been confirmed as ended.
+                type: boolean
+              objects:
+                description: |-
+                  The chaos objects and runs in scope, those that are not yet stopped first. At most 500 are
+                  listed.
+                items:
+                  description: A chaos object or run in the scope of an EmergencyStop.
+                  properties:
+                    apiVersion:
+                      description: API version of the object.
+                      type: string
+                    command:
+                      description: Command that stops it, unless it has stopped.
+                      type: string
+                    kind:
+                      description: Kind of the object.
+                      type: string
+                    message:
+                      description: What was done to it, or why nothing could be done.
+                      type: string
+                    name:
+                      description: Name of the object.
+                      type: string
+                    namespace:
+                      description: Namespace of the object, if it has one.
+                      type: string
+                    state:
+                      description: How far it has stopped.
+                      enum:
+                      - NotStoppable
+                      - Stopping
+                      - Stopped
+                      type: string
+                  required:
+                  - apiVersion
+                  - kind
+                  - message
+                  - name
+                  - state
+                  type: object
+                type: array
               since:
                 description: Time since which the stop has been in force.
                 format: date-time
@@ -139,6 +185,13 @@ spec:
                 description: Number of runs that are being stopped.
                 minimum: 0.0
                 type: integer
+              unlisted:
+                description: >-
+                  Errors from listing kinds of chaos objects. Chaos of those kinds may still be
+                  live.
+                items:
+                  type: string
+                type: array
             type: object
         required:
         - spec

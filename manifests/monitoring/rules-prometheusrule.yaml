@@ -25,7 +25,7 @@ spec:
             summary: "{{ $labels.namespace }}/{{ $labels.experiment }} failed: {{ $labels.reason }}"
             description: >-
               The last run of {{ $labels.experiment }} on {{ $labels.database }} ended with {{ $labels.reason }}. If it
-              injected a fault, scheduled runs stop by default until the experiment's spec changes.
+              injected a fault, scheduled runs stop by default until the experiment is resumed or its spec changes.
             runbook_url: docs/runbook/FirebreakRunFailed.md
         - alert: FirebreakRunOverrun
           expr: |
@@ -278,8 +278,34 @@ spec:
           annotations:
             summary: "An EmergencyStop has been active for {{ $value | humanizeDuration }}"
             description: >-
-              No experiment starts in the scope of an EmergencyStop. It may have been forgotten.
+              All chaos in the scope of an EmergencyStop is denied. It may have been forgotten.
             runbook_url: docs/runbook/FirebreakEmergencyStopEngaged.md
+    - name: firebreak-live-chaos
+      rules:
+        - alert: FirebreakLiveChaosBreach
+          # A breach that is aborted at once does not alert.
+          expr: |
+            max by (namespace, kind, name, policy, reason) (firebreak_live_chaos_breach) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.kind }} {{ $labels.name }} breaches policy {{ $labels.policy }}"
+            description: >-
+              {{ $labels.kind }} {{ $labels.name }} is still live, and violates policy {{ $labels.policy }} with
+              {{ $labels.reason }}.
+            runbook_url: docs/runbook/FirebreakLiveChaosBreach.md
+        - alert: FirebreakChaosScheduleStalled
+          expr: |
+            max by (namespace, name) (firebreak_chaos_schedule_stalled) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "Chaos Mesh Schedule {{ $labels.namespace }}/{{ $labels.name }} has stalled"
+            description: >-
+              Schedule {{ $labels.name }} has missed a tick, and creates no more runs until it is updated.
+            runbook_url: docs/runbook/FirebreakChaosScheduleStalled.md
     - name: firebreak-platform
       rules:
         - alert: FirebreakGuardDown

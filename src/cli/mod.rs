@@ -1,5 +1,5 @@
 //! The command line. Commands compute the webhook's verdicts for files or for a live cluster. Apart
-//! from `serve`, only `run`, `stop` and `approve` write to a cluster.
+//! from `serve`, only `run`, `stop`, `resume` and `approve` write to a cluster.
 
 #![allow(
     clippy::disallowed_methods,
@@ -17,6 +17,7 @@ pub mod report;
 pub mod formats;
 pub mod backups;
 pub mod footer;
+mod columns;
 pub mod sanitize;
 pub mod style;
 // ── subcommands ──────────────────────────────────────────────────────────────────────────────
@@ -56,7 +57,7 @@ use plan::PlanArgs;
 use replay::ReplayArgs;
 use review::ReviewArgs;
 use rules::RulesArgs;
-use runs::{ApproveArgs, RunArgs, StopArgs};
+use runs::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
 use schedule::ScheduleArgs;
 use serve::ServeArgs;
 use snapshot::SnapshotArgs;
@@ -110,11 +111,15 @@ enum Command {
     Dr(DrArgs),
     /// Run a sanctioned experiment now
     Run(RunArgs),
-    /// Stop one experiment run, or all runs
+    /// Stop one experiment run, or all chaos
+    ///
+    /// With --all, exits with 1 if any chaos may still be live.
     Stop(StopArgs),
+    /// Release an emergency stop, or restart a schedule
+    Resume(ResumeArgs),
     /// Approve a run that is waiting for approval
     Approve(ApproveArgs),
-    /// Show experiment runs and emergency stops
+    /// Show live chaos, experiment runs and emergency stops
     Status(StatusArgs),
     /// Save the state of a live cluster for use with `--world`
     Snapshot(SnapshotArgs),
@@ -143,7 +148,9 @@ const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
     ("Develop policies", &["test", "review", "rules"]),
     (
         "Run and stop experiments",
-        &["run", "approve", "status", "stop", "schedule", "dr"],
+        &[
+            "run", "approve", "status", "stop", "resume", "schedule", "dr",
+        ],
     ),
     ("Record and replay", &["snapshot", "hash-names", "replay"]),
     (
@@ -237,6 +244,7 @@ pub fn run() -> ExitCode {
         Command::Dr(dr) => dr.run(&mut out),
         Command::Run(run) => run.run(&mut out),
         Command::Stop(stop) => stop.run(&mut out),
+        Command::Resume(resume) => resume.run(&mut out),
         Command::Approve(approve) => approve.run(&mut out),
         Command::Status(status) => status.run(&mut out),
         Command::Snapshot(snapshot) => snapshot.run(&mut out),

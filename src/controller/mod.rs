@@ -1,4 +1,5 @@
-//! Leader election and the controllers: runs, backups, audits, ledgers and policy status.
+//! Leader election and the controllers: runs, backups, audits, ledgers, policy status, and the
+//! supervisor of admitted chaos.
 
 #![allow(
     clippy::disallowed_methods,
@@ -6,8 +7,10 @@
 )]
 
 pub mod leader;
+mod queue;
 pub mod ledger;
 pub mod backup;
 pub mod run;
 pub mod audit;
 pub mod policy_status;
+pub(crate) mod supervisor;

@@ -9,13 +9,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use kube::api::{Api, ApiResource, DynamicObject, ListParams, Patch, PatchParams};
+use kube::api::{Api, ApiResource, DynamicObject, Patch, PatchParams};
 use kube::{Client, Resource};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::audit::{AuditStatus, Auditor};
 use super::leader::LeaderTask;
+use super::queue::{Requeue, WorkQueue, hash_of};
 use crate::inventory::Inventory;
 use crate::k8s::view::ViewSource;
 use crate::object::Object;
@@ -23,8 +24,9 @@ use crate::policy::PolicySet;
 use crate::policy::spec::condition::Condition;
 use crate::policy::spec::exemption::{Exemption, ExemptionState};
 use crate::policy::spec::{BlastRadiusPolicy, BlastRadiusPolicyStatus};
+use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 
-/// Interval between reconcile passes.
+/// Interval between passes while no policy or exemption changes. A pass only reads the cache.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(15);
 
 /// Minimum interval between writes that change only the counts. Pods come and go, and every write
@@ -57,11 +59,22 @@ async fn run(client: Client, views: Arc<dyn ViewSource>, auditor: Arc<Auditor>) 
         exemptions: UntypedApi::of::<Exemption>(&client),
         counts_written_at: HashMap::new(),
     };
+    let (mut changes, mut queue) = (views.changes(), WorkQueue::new(RECONCILE_INTERVAL));
     loop {
-        if let Err(error) = reconciler.reconcile(views.as_ref()).await {
-            tracing::warn!(%error, "failed to reconcile status of BlastRadiusPolicies and Exemptions");
+        let mut objects = Vec::clone(&views.whole());
+        objects.retain(|it| it.is(GROUP, POLICY) || it.is(GROUP, EXEMPTION));
+        let specs: Vec<_> = objects
+            .iter()
+            .map(|it| (it.uid(), it.generation()))
+            .collect();
+        if queue.start(POLICY, hash_of(specs)) {
+            reconciler.reconcile(&objects, views.as_ref()).await;
+            queue.finish(POLICY, Requeue::After(RECONCILE_INTERVAL));
         }
-        tokio::time::sleep(RECONCILE_INTERVAL).await;
+        tokio::select! {
+            () = changes.next() => {}
+            () = queue.next_deadline() => {}
+        }
     }
 }
 
@@ -83,12 +96,6 @@ impl UntypedApi {
         Self(Api::all_with(client.clone(), &kind))
     }
 
-    async fn list(&self) -> Result<Vec<Object>, kube::Error> {
-        let found = self.0.list(&ListParams::default()).await?;
-        let read = |it: DynamicObject| Object::new(serde_json::to_value(it).ok()?).ok();
-        Ok(found.into_iter().filter_map(read).collect())
-    }
-
     /// Merge-patches the status, which preserves the fields that others write.
     async fn patch_status(&self, name: &str, status: &Value) -> Result<(), kube::Error> {
         let (params, patch) = (
@@ -100,21 +107,21 @@ impl UntypedApi {
 }
 
 impl StatusReconciler {
-    async fn reconcile(&mut self, views: &dyn ViewSource) -> Result<(), kube::Error> {
+    async fn reconcile(&mut self, objects: &[Arc<Object>], views: &dyn ViewSource) {
         let now = Timestamp::now();
         let inventory = views.view(now).inventory;
-        let policies = self.policies.list().await?;
+        let (policies, exemptions): (Vec<_>, Vec<_>) =
+            objects.iter().partition(|it| it.is(GROUP, POLICY));
         self.counts_written_at
             .retain(|name, _| policies.iter().any(|it| it.reference().name == *name));
         for policy in &policies {
             let result = self.write_policy(policy, &inventory, now).await;
             log_write_error(&policy.reference().name, result);
         }
-        for exemption in self.exemptions.list().await? {
-            let result = self.write_exemption(&exemption, now).await;
+        for exemption in exemptions {
+            let result = self.write_exemption(exemption, now).await;
             log_write_error(&exemption.reference().name, result);
         }
-        Ok(())
     }
 
     async fn write_policy(

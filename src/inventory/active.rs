@@ -35,14 +35,51 @@ pub struct PastExperiment {
     pub(super) reached: OnceLock<Vec<GroupId>>,
 }
 
-/// Past experiments, and the workflows that schedules belong to.
+/// A paused run of a Chaos Mesh Schedule that has recorded its targets.
+#[derive(Debug, Clone, PartialEq)]
+pub struct PausedRun {
+    /// Name of the Schedule. Chaos Mesh matches it in all namespaces.
+    pub(super) schedule: String,
+    /// Its faults, aimed at the recorded pods.
+    pub(crate) faults: Vec<fault::Fault>,
+    /// Time at which its duration is over. Time spent paused counts.
+    pub(crate) ends: Option<jiff::Timestamp>,
+}
+
+impl PausedRun {
+    pub(super) fn read(object: &Object, inventory: &Inventory) -> Option<Self> {
+        let is_paused = fault::is_paused(object) && !fault::records(object).is_empty();
+        let is_run = is_paused && object.controller().is_some() && !object.is_terminating();
+        let schedule = object.label("managed-by").filter(|_| is_run)?;
+        let experiment = fault::read(object, inventory.referenced_objects()).ok()??;
+        let ends = match experiment.faults.iter().map(|it| it.lifetime).max()? {
+            fault::Lifetime::For(lasts) => creation_time(object)?.checked_add(lasts).ok(),
+            fault::Lifetime::Forever => None,
+            fault::Lifetime::Instant | fault::Lifetime::Never => return None,
+        };
+        Some(Self {
+            schedule: schedule.to_owned(),
+            faults: experiment.faults,
+            ends,
+        })
+    }
+}
+
+/// Past and paused experiments, and the workflows that schedules belong to.
 #[derive(Debug, Clone, Default)]
 pub(super) struct History {
     pub(super) past: Vec<PastExperiment>,
     pub(super) steps: BTreeMap<ObjectRef, ObjectRef>,
+    pub(super) paused: Vec<PausedRun>,
 }
 
 impl Inventory {
+    /// Returns the paused runs that resume together with the Schedule of this name.
+    pub(crate) fn paused_runs(&self, schedule: &str) -> impl Iterator<Item = &PausedRun> {
+        let all = self.history.paused.iter();
+        all.filter(move |it| it.schedule == schedule)
+    }
+
     /// Returns the finished experiments whose chaos objects still exist, most recent first.
     #[must_use]
     pub fn past(&self) -> &[PastExperiment] {

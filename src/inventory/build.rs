@@ -42,9 +42,13 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
         referenced_objects: referenced,
         ..Resources::default()
     };
+    let stops = world
+        .all(kinds::EMERGENCY_STOP)
+        .map(super::ActiveStop::read);
     let mut inventory = Inventory {
         pods: Arc::new(pods),
         resources: Arc::new(resources),
+        stops: Arc::new(stops.collect()),
         ..Inventory::default()
     };
     let services = services(world, &inventory);

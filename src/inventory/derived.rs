@@ -104,6 +104,7 @@ impl Inventory {
         self.history = Arc::new(History {
             past: live.past,
             steps: live.steps,
+            paused: live.paused,
         });
         self.inactive = Arc::new(live.over);
         self.versions = Arc::new(live.written);
@@ -140,6 +141,11 @@ impl Inventory {
     /// Marks pods as unhealthy regardless of readiness, which does not reflect their active fault.
     pub fn mark_unhealthy(&mut self, pods: &[PodId]) {
         self.set_health(pods, |_| false);
+    }
+
+    /// Marks pods as healthy regardless of readiness.
+    pub(crate) fn mark_healthy(&mut self, pods: &[PodId]) {
+        self.set_health(pods, |_| true);
     }
 
     fn set_health(&mut self, pods: &[PodId], healthy: impl Fn(&Pod) -> bool) {

@@ -95,6 +95,7 @@ kinds! {
     JOB = ("batch", "Job"), Unbounded, "groups pods by workload";
     BACKUP_DEFAULTS = ("firebreak.dev", "BackupDefaults"), Nothing, "specifies the default backups of databases";
     POLICY = ("firebreak.dev", "BlastRadiusPolicy"), Unbounded, "defines limits and rules";
+    EMERGENCY_STOP = ("firebreak.dev", "EmergencyStop"), Nothing, "denies all chaos in its scope";
     EXEMPTION = ("firebreak.dev", "Exemption"), Nothing, "allows exceptions to a policy";
     MARIADB_BACKUP = ("k8s.mariadb.com", "Backup"), Records, "shows when a database was backed up";
     MARIADB = ("k8s.mariadb.com", "MariaDB"), Unbounded, "defines a database";

@@ -11,7 +11,7 @@ use std::sync::{Arc, OnceLock};
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::active::{creation_time, workflow_steps};
+use super::active::{PausedRun, creation_time, workflow_steps};
 use super::{ActiveExperiment, Inventory, ObjectVersion, PastExperiment, PodId, SelectionTime};
 use crate::fault::{self, Experiment, Fault, FaultTarget, Lifetime, RUNS_OF_KRKN, Target};
 use crate::object::{Object, ObjectRef, namespace_or_default};
@@ -31,10 +31,12 @@ const TERMINAL_STATES: &[(&str, StaticStrings, StaticStrings)] = &[
         &["Succeeded", "Failed", "Error"],
     ),
     ("batch", &["Job"], &["Complete", "Failed"]),
+    ("chaos-mesh.org", &["Workflow"], &["Accomplished"]),
+    // A leaf is never accomplished.
     (
         "chaos-mesh.org",
-        &["Workflow", "WorkflowNode"],
-        &["Accomplished"],
+        &["WorkflowNode"],
+        &["Accomplished", "DeadlineExceed", "Aborted"],
     ),
     (
         "krkn.krkn-chaos.dev",
@@ -64,6 +66,8 @@ pub struct LiveChaos {
     pub over: Vec<ObjectRef>,
     /// Cached version of each existing chaos object, if it has one.
     pub written: BTreeMap<ObjectRef, ObjectVersion>,
+    /// Paused runs of Schedules.
+    pub paused: Vec<PausedRun>,
 }
 
 impl LiveChaos {
@@ -136,14 +140,29 @@ pub fn find_live(objects: &[Object], inventory: &Inventory) -> LiveChaos {
 /// Finds the live experiments among borrowed objects.
 pub(super) fn find_live_among(objects: &[&Object], inventory: &Inventory) -> LiveChaos {
     let mut live = LiveChaos::default();
-    let is_delegated =
-        |object: &Object| fault::acts_through_others(object) || is_passive(object, inventory);
+    let is_workflow = |it: &&&Object| it.is("chaos-mesh.org", "Workflow") && is_finished(it);
+    let finished = objects.iter().filter(is_workflow).map(|it| it.reference());
+    let finished: BTreeSet<&ObjectRef> = finished.collect();
+    // The node of a finished workflow starts nothing, whatever its own conditions say.
+    let is_spent = |node: &Object| {
+        let workflow = || fault::parent_of(node, inventory.referenced_objects());
+        node.is("chaos-mesh.org", "WorkflowNode")
+            && node.controller().is_some()
+            && workflow().is_some_and(|it| finished.contains(&it))
+    };
+    let is_delegated = |object: &Object| {
+        fault::acts_through_others(object) || is_passive(object, inventory) || is_spent(object)
+    };
     let own = objects.iter().copied().filter(|it| !is_delegated(it));
     let (over, others): (Vec<&Object>, Vec<&Object>) = own.partition(|it| is_finished(it));
     for object in others.into_iter().chain(most_recent(over)) {
         live.add(object, inventory);
     }
     live.past.sort_by_key(|it| Reverse(it.struck));
+    let paused = objects
+        .iter()
+        .filter_map(|it| PausedRun::read(it, inventory));
+    live.paused = paused.collect();
     live.steps = workflow_steps(objects, inventory);
     live.assign_workflows(objects, inventory);
     let live_refs = live.experiments.iter().map(|it| &it.experiment.object);
@@ -398,7 +417,7 @@ fn is_passive(object: &Object, inventory: &Inventory) -> bool {
 
 /// Whether an object reports that it has finished. A ChaosEngine's status is not trusted for this,
 /// because any user who can update engines can write their status.
-pub(super) fn is_finished(object: &Object) -> bool {
+pub(crate) fn is_finished(object: &Object) -> bool {
     let phase = text(object, "/status/phase");
     if object.is(CHAOSBLADE, "ChaosBlade") {
         return phase == Some("Error") && all_injections_failed(object);

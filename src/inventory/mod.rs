@@ -34,6 +34,7 @@ mod live;
 mod active;
 mod object_version;
 mod audited;
+mod stops;
 
 // Building and deriving inventories.
 mod build;
@@ -50,7 +51,7 @@ mod traffic;
 mod trim;
 mod trimmed_objects;
 
-pub use active::{ActiveExperiment, PastExperiment};
+pub use active::{ActiveExperiment, PastExperiment, PausedRun};
 pub(crate) use audited::is_audited;
 pub use budget::DisruptionBudget;
 pub use cluster::ClusterCache;
@@ -58,12 +59,14 @@ pub use database::{FamilyKind, ROLE_LABEL, engines, families};
 pub use empty::EmptyWorkload;
 pub use group::{Database, Group, LastBackup, Quorum, Writer};
 pub use intern::{Labels, SharedStr};
+pub(crate) use live::is_finished;
 pub use live::{LiveChaos, find_live, may_inject};
 pub use namespace::Namespace;
 pub use node::Node;
 pub use object_version::ObjectVersion;
 pub use pod::{Owner, Pod, PodFacts, is_dropped_annotation};
 pub use select::{Candidates, SelectionTime};
+pub(crate) use stops::{ActiveStop, StopTarget};
 pub use template::{ContainerPort, SharedPodSpec};
 pub use toleration::Toleration;
 pub use traffic::{Traffic, TrafficDirection};
@@ -122,6 +125,7 @@ pub struct Inventory {
     history: Arc<History>,
     inactive: Arc<Vec<ObjectRef>>,
     versions: Arc<BTreeMap<ObjectRef, ObjectVersion>>,
+    stops: Arc<Vec<ActiveStop>>,
     unavailable: Option<String>,
     trimmed_objects: Option<Arc<TrimmedObjects>>,
 }

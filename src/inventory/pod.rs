@@ -280,6 +280,11 @@ impl Pod {
         self.facts.serves && !self.node_lost
     }
 
+    /// Whether it is Ready and not terminating, whatever chaos tools report.
+    pub(crate) fn is_ready(&self) -> bool {
+        self.facts.serves
+    }
+
     /// Whether it has completed and will not serve again. Selectors still match it.
     #[must_use]
     pub fn is_finished(&self) -> bool {

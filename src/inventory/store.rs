@@ -237,12 +237,17 @@ pub(super) fn is_stored_as_facts(object: &Object) -> bool {
     FACT_KINDS.iter().any(|it| kind == *it)
 }
 
+/// Labels of the objects that an ExperimentRun has created or changed. They are cleaned up from the
+/// cache.
+const RUN_LABELS: [&str; 2] = ["firebreak.dev/run-uid", "firebreak.dev/changed-by"];
+
 /// Whether any reader needs more of an object than its facts.
 pub(super) fn needs_full_object(object: &Object) -> bool {
     let reference = object.reference();
     let kind = (reference.group.as_str(), reference.kind.as_str());
     if is_stored_as_facts(object) {
         return fault::may_be_live(object)
+            || RUN_LABELS.iter().any(|it| object.label(it).is_some())
             || database::is_backup_or_restore_job(object)
             || fault::runs_for_audit(object);
     }

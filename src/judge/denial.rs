@@ -99,6 +99,18 @@ pub fn forbid(request: &Request, reason: Reason, field: &str, cause: &str) -> Ve
     Verdict::of(request, vec![violation])
 }
 
+/// Returns a violation that belongs to no policy and concerns no field.
+pub(crate) fn policy_independent(request: &Request, reason: Reason, message: &str) -> Violation {
+    let (object, problem) = (request.target.clone(), Unreadable::new("", message, ""));
+    Violation {
+        reason,
+        policy: String::new(),
+        limit: policy::EVERY_LIMIT.to_owned(),
+        message: message.to_owned(),
+        ..compile_violation(PolicyError { object, problem })
+    }
+}
+
 /// Converts a compile error of a policy or exemption into a violation.
 fn compile_violation(error: PolicyError) -> Violation {
     Violation {

@@ -8,16 +8,20 @@ mod parse;
 mod records;
 mod denial;
 mod reevaluate;
+mod stops;
 mod suggest;
 mod undeclared;
 mod verdict;
 
+pub(crate) use denial::policy_independent;
 pub use denial::{compilation_verdict, forbid, refuse};
 pub(crate) use explain::NO_MATCHING_PODS;
+pub(crate) use parse::end_with_workflow;
 pub use reevaluate::{
     applied_policies, evaluate_experiment, judge_again, partition_owned, without_status,
 };
 pub use request_class::{RequestClass, classify_request};
+pub(crate) use stops::{Reading, is_chaos, is_in_scope};
 pub use suggest::{Change, Suggestion, apply};
 pub use verdict::{Assessment, Decision, ImpactSummary, Verdict};
 
@@ -26,7 +30,7 @@ use std::borrow::Cow;
 use jiff::Timestamp;
 
 use crate::blast::{self, BlastRadius};
-use crate::fault::{self, Experiment, Recognition, Unreadable};
+use crate::fault::{self, Experiment, Fault, Recognition, Unreadable};
 use crate::inventory::Inventory;
 use crate::object::{Object, ObjectRef};
 use crate::policy::{self, Enforcement, PolicyCase, PolicySet, Reason, Violation};
@@ -65,6 +69,7 @@ pub fn judge(
         let separator = if last.remedy.is_empty() { "" } else { "; " };
         last.remedy = format!("{}{separator}{hint}", last.remedy);
     }
+    context.apply_stops(&mut verdict);
     verdict
 }
 
@@ -149,6 +154,9 @@ fn inventory_without_sender<'i>(
     })
 }
 
+const RESUMED_RUN_REMEDY: &str = "a paused run of this Schedule would resume on the pods that it has \
+     recorded; delete that run first";
+
 /// Inputs of a verdict.
 #[derive(Clone, Copy)]
 struct JudgeContext<'a> {
@@ -219,6 +227,10 @@ impl JudgeContext<'_> {
     fn judge_injection(self, object: &Object) -> Verdict {
         let object = &*parse::with_inherited_label(object, self.inventory);
         let parsed = parse::read(self, object);
+        let resumed = parsed
+            .iter()
+            .flatten()
+            .find_map(|it| self.resumed_runs(it, object));
         let is_undeclared = parsed
             .as_ref()
             .is_ok_and(|it| it.as_ref().is_none_or(|it| !it.declared));
@@ -228,10 +240,41 @@ impl JudgeContext<'_> {
             ..self
         };
         let mut verdict = context.judge_parsed(parsed, object);
+        if let Some(resumed) = resumed {
+            let of_runs = context.judge_experiment(resumed, object);
+            if of_runs.decision > verdict.decision {
+                // No change to the Schedule moves a run off its recorded pods.
+                verdict = Verdict {
+                    suggestion: None,
+                    ..of_runs
+                };
+                for violation in &mut verdict.violations {
+                    violation.field.clear();
+                    RESUMED_RUN_REMEDY.clone_into(&mut violation.remedy);
+                }
+            }
+        }
         if is_undeclared {
             context.add_suspicion(&mut verdict, object);
         }
         verdict
+    }
+
+    /// Returns the faults of the paused runs of a Schedule that is being resumed. Chaos Mesh resumes
+    /// them under its own account, on the pods that they have recorded.
+    fn resumed_runs(self, experiment: &Experiment, schedule: &Object) -> Option<Experiment> {
+        let was_paused = self.request.old_object.iter().any(fault::is_paused);
+        if !was_paused || fault::is_paused(schedule) || schedule.reference().kind != "Schedule" {
+            return None;
+        }
+        let runs = self.inventory.paused_runs(&schedule.reference().name);
+        let runs = runs.filter(|it| it.ends.is_none_or(|ends| self.now < ends));
+        let faults: Vec<Fault> = runs.flat_map(|it| it.faults.iter().cloned()).collect();
+        (!faults.is_empty()).then(|| Experiment {
+            faults,
+            schedule: None,
+            ..experiment.clone()
+        })
     }
 
     /// Names the setting to use if a denied request looks like a controller's own.

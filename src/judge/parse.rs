@@ -27,17 +27,24 @@ pub(super) fn read(
             Ok(None)
         };
     };
-    // A Schedule step specifies the duration of its own runs.
-    let ends_with_it = context.is_by_tool() && object.reference().kind != "Schedule";
-    let workflow = ends_with_it.then(|| parent_workflow(object, context.inventory));
-    if let Some(workflow) = workflow.flatten() {
-        for fault in &mut experiment.faults {
-            if fault.lifetime == Lifetime::Forever {
-                fault.lifetime = max_lifetime(workflow, fault.action);
-            }
-        }
+    if context.is_by_tool() {
+        end_with_workflow(&mut experiment, object, context.inventory);
     }
     Ok(Some(experiment))
+}
+
+/// Limits the endless faults of a workflow step to the deadlines of its workflow.
+pub(crate) fn end_with_workflow(experiment: &mut Experiment, step: &Object, inventory: &Inventory) {
+    // A Schedule step specifies the duration of its own runs.
+    let workflow = parent_workflow(step, inventory).filter(|_| step.reference().kind != "Schedule");
+    let Some(workflow) = workflow else {
+        return;
+    };
+    for fault in &mut experiment.faults {
+        if fault.lifetime == Lifetime::Forever {
+            fault.lifetime = max_lifetime(workflow, fault.action);
+        }
+    }
 }
 
 /// Returns true if a request is not declared as chaos, and the remaining data of an unavailable

@@ -23,12 +23,6 @@ use crate::run::observed::{TargetingError, TargetingErrorReason};
 /// of the Lease.
 pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(4);
 
-/// firebreak's kinds that are neither validated by the webhook nor watched, with their plurals.
-const UNWATCHED_KINDS: [(&str, &str); 2] = [
-    ("ExperimentRun", "experimentruns"),
-    ("EmergencyStop", "emergencystops"),
-];
-
 /// Hint appended to the error when the ServiceAccount lacks the RBAC permission to inject a fault.
 const RBAC_HINT: &str = "bind the ClusterRole firebreak-injections to allow experiments to run";
 
@@ -179,10 +173,13 @@ impl DynamicClient {
             Err(forbidden) if forbidden.has_code(403) => forbidden,
             Err(other) => return Err(other),
         };
+        self.find(it).await.map_err(|_| forbidden)
+    }
+
+    /// Gets the current state of an object with a list, which is allowed for every watched kind.
+    pub(crate) async fn find(&self, it: &ObjectRef) -> Result<Option<Object>, ApiError> {
         let by_name = ListParams::default().fields(&format!("metadata.name={}", it.name));
-        let found = with_timeout(api.list(&by_name))
-            .await
-            .map_err(|_| forbidden)?;
+        let found = with_timeout(self.api(it)?.list(&by_name)).await?;
         found
             .items
             .first()
@@ -317,11 +314,8 @@ impl DynamicClient {
     pub(crate) fn api(&self, it: &ObjectRef) -> Result<Api<DynamicObject>, ApiError> {
         let rows = of_kind(&it.group, &it.kind);
         let row = rows.iter().find(|row| row.kind == it.kind);
-        let own = UNWATCHED_KINDS
-            .iter()
-            .find(|(kind, _)| it.group == GROUP && *kind == it.kind);
-        let plural = row.map(|row| row.plural).or(own.map(|(_, plural)| *plural));
-        let plural = plural
+        let plural = row
+            .map(|row| row.plural)
             .ok_or_else(|| ApiError::Unavailable(format!("unsupported kind {:?}", it.kind)))?;
         let resource = ApiResource {
             group: it.group.clone(),

@@ -3,7 +3,9 @@
 //! The caller gives each Event a key, and the name is derived from it. So a retry, or a new leader
 //! that reports the same thing again, creates no duplicate.
 
+use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::{self as core, EventSource, ObjectReference};
@@ -12,11 +14,17 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, Time};
 use kube::api::{Api, ObjectMeta, Patch, PatchParams, PostParams};
 use kube::{Client, Error};
 use serde_json::json;
+use tokio::task::JoinHandle;
 
-use crate::object::ObjectRef;
+use super::Clock;
+use super::dynamic::with_timeout;
+use crate::object::{Object, ObjectRef};
 
 /// Maximum length of a message, in bytes.
 const MAX_MESSAGE_BYTES: usize = 1_000;
+
+/// Maximum number of Event names that are remembered. The API server rejects a duplicate anyway.
+const MAX_REMEMBERED_EVENTS: usize = 10_000;
 
 /// A Warning Event about one object.
 #[derive(Debug)]
@@ -146,6 +154,66 @@ impl Event {
             ..events::Event::default()
         }
     }
+}
+
+/// Emits each Warning Event once, in the background, with a log line.
+pub(crate) struct OnceEmitter {
+    client: Client,
+    now: Clock,
+    /// Names of the Events that have been emitted.
+    emitted: Arc<Mutex<BTreeSet<String>>>,
+}
+
+impl OnceEmitter {
+    pub(crate) fn new(client: Client, now: Clock) -> Self {
+        Self {
+            client,
+            now,
+            emitted: Arc::default(),
+        }
+    }
+
+    /// Emits an Event and returns its task, unless one with this object, reason and `key` was
+    /// emitted already. A failure blocks nothing: the next call tries again.
+    pub(crate) fn emit(
+        &self,
+        object: &Object,
+        reason: &str,
+        key: impl Hash,
+        message: &str,
+    ) -> Option<JoinHandle<()>> {
+        let name = event_name((object.reference(), object.uid(), reason, key));
+        let mut emitted = lock(&self.emitted);
+        if emitted.len() >= MAX_REMEMBERED_EVENTS {
+            emitted.clear();
+        }
+        if !emitted.insert(name.clone()) {
+            return None;
+        }
+        tracing::warn!(object = %object.reference(), reason, message, "emitting Event");
+        let event = Event {
+            name,
+            regarding: object.reference().clone(),
+            uid: object.uid().map(str::to_owned),
+            reason: reason.to_owned(),
+            message: message.to_owned(),
+            time: (self.now)(),
+            series: None,
+        };
+        let (client, emitted) = (self.client.clone(), Arc::clone(&self.emitted));
+        Some(tokio::spawn(async move {
+            if let Err(failure) = with_timeout(event.create(client)).await {
+                tracing::debug!(event = event.name.as_str(), %failure, "failed to create Event");
+                if !failure.is_permanent() {
+                    lock(&emitted).remove(&event.name);
+                }
+            }
+        }))
+    }
+}
+
+fn lock(names: &Mutex<BTreeSet<String>>) -> MutexGuard<'_, BTreeSet<String>> {
+    names.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Series {

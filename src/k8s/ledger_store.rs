@@ -6,8 +6,12 @@ use kube::api::{Api, DeleteParams, ListParams, PostParams, Preconditions};
 use kube::core::ObjectMeta;
 use kube::{Client, Error, ResourceExt as _};
 
+use super::changes::Changes;
+use super::watch::Mirror;
 use crate::ledger::Ledger;
 use crate::ledger::spec::BlastLedger;
+use crate::object::Object;
+use serde::Deserialize as _;
 
 /// A ledger and the `resourceVersion` at which it was read.
 #[derive(Debug, Clone, Default)]
@@ -41,6 +45,21 @@ pub trait LedgerStore: Send + Sync {
     /// Lists all valid ledgers with their names, for the ledger controller.
     fn all(&self) -> BoxFuture<'_, Result<Vec<(String, VersionedLedger)>, StoreError>>;
 
+    /// Returns a ledger from a cache, which may be stale, or `None` if there is no cache.
+    fn read_cached(&self, _name: &str) -> Option<VersionedLedger> {
+        None
+    }
+
+    /// Returns all valid ledgers from a cache, which may be stale, or `None` if there is no cache.
+    fn all_cached(&self) -> Option<Vec<(String, VersionedLedger)>> {
+        None
+    }
+
+    /// Subscribes to changes of the cache. Without notifications, subscribers poll.
+    fn changes(&self) -> Changes {
+        Changes::default()
+    }
+
     /// Writes a ledger if it is still at the version that was read.
     fn write<'a>(
         &'a self,
@@ -59,6 +78,8 @@ pub trait LedgerStore: Send + Sync {
 /// Ledger store backed by the API server.
 pub struct KubeLedgerStore {
     ledgers: Api<BlastLedger>,
+    /// Empty unless [`Self::watch`] is running.
+    cache: Mirror,
 }
 
 impl KubeLedgerStore {
@@ -66,12 +87,42 @@ impl KubeLedgerStore {
     #[must_use]
     pub fn new(client: Client, namespace: &str) -> Self {
         Self {
-            ledgers: Api::namespaced(client, namespace),
+            ledgers: Api::namespaced(client.clone(), namespace),
+            cache: Mirror::new(
+                client,
+                "BlastLedger",
+                &format!("namespaces/{namespace}/blastledgers"),
+            ),
         }
+    }
+
+    /// Keeps a cache of the ledgers current until cancelled.
+    pub async fn watch(&self) {
+        self.cache.run().await;
     }
 }
 
 impl LedgerStore for KubeLedgerStore {
+    fn read_cached(&self, name: &str) -> Option<VersionedLedger> {
+        let all = self.cache.objects()?.ok()?;
+        match all.iter().find(|it| it.reference().name == name) {
+            Some(found) => parse(BlastLedger::deserialize(found.value()).ok()?).ok(),
+            None => Some(VersionedLedger::default()),
+        }
+    }
+
+    fn all_cached(&self) -> Option<Vec<(String, VersionedLedger)>> {
+        let all = self.cache.objects()?.ok()?;
+        let ledgers = all
+            .iter()
+            .filter_map(|it| BlastLedger::deserialize(it.value()).ok());
+        Some(ledgers.filter_map(parse_named).collect())
+    }
+
+    fn changes(&self) -> Changes {
+        self.cache.changes()
+    }
+
     fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<VersionedLedger, StoreError>> {
         Box::pin(async move {
             // Without a resourceVersion, the API server reads from etcd instead of its cache.
@@ -109,7 +160,12 @@ impl LedgerStore for KubeLedgerStore {
                 let created = self.ledgers.create(&params, &object).await;
                 created.map_err(|error| missing_crd(&error).unwrap_or_else(|| write_error(&error)))
             };
-            result.map(drop)
+            // The next admission may come before the watch event.
+            let written = serde_json::to_value(result?).ok().map(Object::new);
+            if let Some(Ok(written)) = written {
+                self.cache.written(written, versioned.version.as_deref());
+            }
+            Ok(())
         })
     }
 

@@ -10,12 +10,14 @@ pub(crate) mod strip_managed_fields;
 mod unguarded;
 pub mod resources;
 pub mod backup_cache;
+pub mod changes;
 pub mod view;
 pub mod watch;
 pub mod ledger_store;
 pub(crate) mod dynamic;
 pub(crate) mod events;
 pub(crate) mod stored_runs;
+pub(crate) mod chaos;
 mod unrelated_failures;
 pub(crate) mod run_target;
 

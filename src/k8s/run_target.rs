@@ -16,7 +16,7 @@ use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use crate::run::spec::status::PinnedPod;
 
 /// Above this number of members, pods are listed instead of fetched one by one.
-const MAX_POD_GETS: usize = 16;
+pub(crate) const MAX_POD_GETS: usize = 16;
 
 /// Finds the target of an experiment. `namespace` is the default for a target that names none.
 ///
@@ -94,6 +94,8 @@ pub(crate) async fn observe(
         Ok(pods) => {
             let members = pods.iter().map(|(id, pod)| member(inventory, *id, pod));
             Observation::Seen(RunSubject {
+                probable_primary: probable_primary(group)
+                    .map(|it| inventory.pod(it).name.to_string()),
                 failing: unrelated_failure(inventory, id, pinned),
                 ..subject(spec, group, members.collect())
             })
@@ -118,8 +120,16 @@ fn subject(spec: &SanctionedExperimentSpec, group: &Group, members: Vec<Member>)
         busy: database.and_then(|it| it.busy.clone()),
         mending: database.is_some_and(|it| it.mending),
         lag: database.and_then(|it| it.lag),
+        probable_primary: None,
         failing: None,
         generation: None,
+    }
+}
+
+fn probable_primary(group: &Group) -> Option<PodId> {
+    match group.database.as_ref()?.writer {
+        Writer::Untold { probable } => probable,
+        Writer::Known(_) | Writer::Any { .. } => None,
     }
 }
 

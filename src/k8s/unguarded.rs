@@ -176,4 +176,12 @@ pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
     // The webhook writes these while it handles a request, which must not trigger another admission
     // request.
     (GROUP, &[("BlastLedger", "blastledgers", Namespaced)]),
+    // A stop must work while the webhook is down.
+    (
+        GROUP,
+        &[
+            ("EmergencyStop", "emergencystops", Cluster),
+            ("ExperimentRun", "experimentruns", Namespaced),
+        ],
+    ),
 ];

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use super::backup_cache::BackupCache;
+use super::changes::Changes;
 use crate::inventory::Inventory;
 use crate::object::Object;
 use crate::policy::PolicySet;
@@ -32,6 +33,11 @@ pub trait ViewSource: Send + Sync {
     /// policies and exemptions.
     fn whole(&self) -> Arc<Vec<Arc<Object>>> {
         Arc::default()
+    }
+
+    /// Subscribes to new views. Without notifications, subscribers poll.
+    fn changes(&self) -> Changes {
+        Changes::default()
     }
 }
 

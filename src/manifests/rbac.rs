@@ -8,7 +8,9 @@ use super::{NAME, NAMESPACE, labels};
 use crate::backup;
 use crate::controller::audit::{REPORT_APIS, ReportApi};
 use crate::controller::run;
+use crate::fault;
 use crate::inventory::watched_group_kinds;
+use crate::k8s::resources::Resource;
 use crate::k8s::resources::{ANY, AdmissionClass, of_kind, resources};
 use crate::policy::spec::GROUP;
 use crate::run::pin;
@@ -35,6 +37,7 @@ pub fn roles_and_bindings() -> Vec<Value> {
         role("ClusterRole", "firebreak-companions", &companion_rules()),
         role("ClusterRole", "firebreak-experiments", &experiment_rules()),
         role("ClusterRole", "firebreak-injections", &injection_rules()),
+        role("ClusterRole", "firebreak-stops", &stop_rules()),
         role("ClusterRole", "firebreak-audits", &report_rules()),
         role("ClusterRole", "firebreak-viewer", &viewer_rules()),
         with_firebreak_namespace(role("Role", NAME, &namespace_rules())),
@@ -43,6 +46,7 @@ pub fn roles_and_bindings() -> Vec<Value> {
         binding("ClusterRole", "firebreak-backups"),
         binding("ClusterRole", "firebreak-companions"),
         binding("ClusterRole", "firebreak-experiments"),
+        binding("ClusterRole", "firebreak-stops"),
         binding("ClusterRole", "firebreak-audits"),
         with_firebreak_namespace(binding("Role", NAME)),
     ]
@@ -69,8 +73,8 @@ fn watch_rules(verbs: &[&str]) -> Value {
     groups.into_iter().map(rule).collect()
 }
 
-/// Rules for read-only users of a live cluster: the watched kinds, SanctionedExperiments, and CRDs,
-/// whose schemas show which backup settings a database supports.
+/// Rules for read-only users of a live cluster: the watched kinds, SanctionedExperiments, Argo
+/// Workflows, and CRDs, whose schemas show which backup settings a database supports.
 fn viewer_rules() -> Value {
     let crds = rule(
         "apiextensions.k8s.io",
@@ -80,7 +84,8 @@ fn viewer_rules() -> Value {
     let experiments = rule(GROUP, &["sanctionedexperiments"], &["get", "list"]);
     let read_rules = watch_rules(&["get", "list"]);
     let watched = read_rules.as_array().into_iter().flatten().cloned();
-    watched.chain([crds, experiments]).collect()
+    let workflows = rule("argoproj.io", &["workflows"], &["list"]);
+    watched.chain([crds, experiments, workflows]).collect()
 }
 
 /// Cluster-wide rules of the webhook server. It injects the CA into its own webhook configurations
@@ -148,14 +153,16 @@ fn experiment_rules() -> Value {
         "sanctionedexperiments/status",
     ];
     json!([
-        rule(group, &["sanctionedexperiments"], &["get", "list"]),
+        rule(group, &["sanctionedexperiments"], &["get", "list", "watch"]),
         rule(
             group,
             &["experimentruns"],
-            &["create", "delete", "get", "list", "patch"]
+            &["create", "delete", "get", "list", "patch", "watch"]
         ),
         rule(group, &["emergencystops"], &["create", "list"]),
         rule(group, &statuses, &["update"]),
+        // These are too numerous to watch, so they are listed while an EmergencyStop exists.
+        rule("argoproj.io", &["workflows"], &["list"]),
         rule("", &["events"], &["create"]),
         rule("", &["pods"], &["get"]),
     ])
@@ -182,6 +189,35 @@ fn injection_rules() -> Value {
     rules.extend(rules_by_group(pin::kinds(), &lifecycle_verbs));
     rules.extend(rules_by_group(run::backup_kinds(), &["create", "get"]));
     Value::Array(rules)
+}
+
+/// Rules for ending the chaos of other tools, in all namespaces.
+fn stop_rules() -> Value {
+    let is_stopped = |row: &Resource| {
+        let is_experiment = row.kind.ends_with("Chaos") && !fault::INTERNAL.contains(&row.kind);
+        row.group == "chaos-mesh.org"
+            && (is_experiment || ["Schedule", "Workflow"].contains(&row.kind))
+    };
+    let chaos_mesh: Vec<&str> = resources().filter(is_stopped).map(|it| it.plural).collect();
+    // These have actions that ignore a pause.
+    let instant = ["awschaos", "azurechaos", "gcpchaos", "podchaos"];
+    json!([
+        rule("chaos-mesh.org", &chaos_mesh, &["patch"]),
+        rule("chaos-mesh.org", &instant, &["delete"]),
+        rule(
+            "litmuschaos.io",
+            &["chaosengines", "chaosschedules"],
+            &["patch"]
+        ),
+        rule("argoproj.io", &["cronworkflows", "workflows"], &["patch"]),
+        rule("chaosblade.io", &["chaosblades"], &["delete", "patch"]),
+        rule("batch", &["cronjobs", "jobs"], &["patch"]),
+        rule(
+            "networking.k8s.io",
+            &["networkpolicies"],
+            &["delete", "patch"]
+        ),
+    ])
 }
 
 /// Rules for audit reports, in each supported report API. RBAC cannot restrict `create` to
@@ -223,7 +259,7 @@ fn namespace_rules() -> Value {
         rule(
             "firebreak.dev",
             &["blastledgers"],
-            &["create", "delete", "get", "list", "update"]
+            &["create", "delete", "get", "list", "update", "watch"]
         ),
     ])
 }

@@ -12,7 +12,7 @@ use super::limits::{self, Limit};
 use super::protects::ProtectedSelector;
 use super::rules::CompiledRules;
 use super::spec::limits::Limits;
-use super::spec::{BlastRadiusPolicySpec, EXEMPTION, GROUP, POLICY, VERSION};
+use super::spec::{BlastRadiusPolicySpec, BreachAction, EXEMPTION, GROUP, POLICY, VERSION};
 use super::windows::PolicyWindows;
 use crate::fault::{Accounts, ControllerTrust, Recognition};
 use crate::object::{Field, Object, ObjectRef, Unreadable};
@@ -38,6 +38,8 @@ pub struct Policy {
     pub enforcement: Enforcement,
     /// Enforcement of `SuspectedChaos`.
     pub(super) suspected_chaos: Enforcement,
+    /// Action to take when live chaos violates the policy.
+    on_breach: BreachAction,
     /// Selects the workloads and databases that the policy protects.
     pub protects: ProtectedSelector,
     /// The limits from the spec.
@@ -192,6 +194,27 @@ impl PolicySet {
         }
     }
 
+    /// Returns the policies by which live chaos is judged: those that deny. The request that
+    /// started it is no longer known, so a policy whose match conditions read it is left out, and
+    /// every Exemption applies to all users.
+    pub(crate) fn for_live_chaos(&self, now: jiff::Timestamp) -> Self {
+        let applies = |it: &&Policy| {
+            it.enforcement == Enforcement::Deny && !it.rules.conditions_read_request()
+        };
+        let exemptions = self.exemptions.iter().map(|it| it.for_live_chaos(now));
+        Self {
+            policies: Arc::new(self.policies.iter().filter(applies).cloned().collect()),
+            exemptions: Arc::new(exemptions.collect()),
+            ..self.clone()
+        }
+    }
+
+    /// Returns the action that the policy of this name takes on a breach.
+    pub(crate) fn on_breach(&self, policy: &str) -> BreachAction {
+        let found = self.policies.iter().find(|it| it.name == policy);
+        found.map(|it| it.on_breach).unwrap_or_default()
+    }
+
     /// Returns a copy that is marked as stale. A policy may have been created since, and may deny
     /// what these allow.
     #[must_use]
@@ -280,6 +303,7 @@ fn compile_without_rules(
         name: object.reference().name.clone(),
         enforcement: spec.enforcement.into(),
         suspected_chaos: spec.suspected_chaos.map_or(Enforcement::Audit, Into::into),
+        on_breach: spec.on_breach.unwrap_or_default(),
         protects: ProtectedSelector::compile(&field.get("protects"), spec.protects.databases)?,
         limits: spec.limits,
         active_limits: Vec::new(),

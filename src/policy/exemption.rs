@@ -44,6 +44,17 @@ impl Exemption {
         })
     }
 
+    /// Returns a copy that applies regardless of the user and, once it has started, also to chaos
+    /// that started earlier.
+    pub(super) fn for_live_chaos(&self, now: Timestamp) -> Self {
+        let mut copy = self.clone();
+        copy.spec.accounts = None;
+        if self.is_active(now) {
+            copy.spec.from.0 = Timestamp::MIN;
+        }
+        copy
+    }
+
     /// Returns true if the exemption has started and has not expired.
     #[must_use]
     pub fn is_active(&self, now: Timestamp) -> bool {

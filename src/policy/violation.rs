@@ -105,6 +105,10 @@ reasons! {
     /// The object is not declared as chaos, its effect cannot be determined, and its worst case
     /// violates the policy.
     SuspectedChaos,
+    /// An EmergencyStop covers what the experiment can reach.
+    EmergencyStop,
+    /// A Chaos Mesh Schedule has missed a tick, and creates no more runs until it is updated.
+    ScheduleStalled,
 }
 
 impl Reason {
@@ -122,6 +126,8 @@ impl Reason {
             Self::ReservationFailed,
             Self::PolicyInvalid,
             Self::NotOfItsRun,
+            Self::EmergencyStop,
+            Self::ScheduleStalled,
         ]
         .contains(&self)
     }

@@ -243,6 +243,13 @@ impl Prober {
         all.filter(|it| *it >= since).min()
     }
 
+    /// Returns the start of the latest failed attempt of any probe of a run.
+    pub(crate) fn last_failure(&self, uid: &str) -> Option<Timestamp> {
+        let runs = self.runs();
+        let runners = runs.get(uid)?.runners.iter();
+        runners.filter_map(ProbeRunner::failed_at).max()
+    }
+
     fn context(&self, run: &RunProbes<'_>, members: &Members) -> ProbeContext {
         ProbeContext {
             client: self.client.clone(),

@@ -52,6 +52,8 @@ struct State {
     failing: bool,
     /// Times at which the probe started to fail.
     failure_starts: VecDeque<Timestamp>,
+    /// Start of the latest failed attempt.
+    failed_at: Option<Timestamp>,
     meter: ThroughputMeter,
 }
 
@@ -78,6 +80,7 @@ impl ProbeRunner {
             outage: Outage::default(),
             failing: false,
             failure_starts: VecDeque::new(),
+            failed_at: None,
             meter: ThroughputMeter::default(),
         };
         let worker = Arc::new(Worker {
@@ -167,6 +170,11 @@ impl ProbeRunner {
         self.worker.state().failure_starts.iter().copied().collect()
     }
 
+    /// Returns the start of the latest failed attempt.
+    pub(super) fn failed_at(&self) -> Option<Timestamp> {
+        self.worker.state().failed_at
+    }
+
     /// Returns the probe's measurements.
     pub(super) fn measurements(&self) -> Measurements {
         let kind = &self.worker.kind;
@@ -226,6 +234,16 @@ impl Worker {
 
     /// Runs one attempt. Returns whether it timed out with a session open on the server.
     async fn probe_once(&self) -> bool {
+        let started = (self.now)();
+        let hung = self.attempt().await;
+        let mut state = self.state();
+        if state.failing {
+            state.failed_at = Some(started);
+        }
+        hung
+    }
+
+    async fn attempt(&self) -> bool {
         self.state().outage.start_attempt(Instant::now());
         if let Err(error) = self.kind.prepare().await {
             self.record(Err(ProbeError::Failed(error)), None);

@@ -9,6 +9,8 @@ use super::spec::status::CheckOutcome;
 /// All external state that a run depends on. Anything that could not be observed is marked as such.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Observed {
+    /// Time at which the observation started, if that was before the step.
+    pub started_at: Option<Timestamp>,
     /// Message of an EmergencyStop whose scope includes the run.
     pub stopped: Option<String>,
     /// A policy window that is closed, or that closes before the run would end.
@@ -22,6 +24,8 @@ pub struct Observed {
     pub checks: Vec<Check>,
     /// Probe results since the previous observation.
     pub probes: Vec<ProbeResult>,
+    /// Start of the latest failed attempt of any probe, if known.
+    pub probe_failed_at: Option<Timestamp>,
     /// State of the latest backup, or of the one that the run requested.
     pub backup: BackupState,
     /// State of the run's reservations.
@@ -79,6 +83,9 @@ pub struct RunSubject {
     pub members: Vec<Member>,
     /// Whether the subject needs a writable member and reports which one it is.
     pub has_primary: bool,
+    /// Name of the most likely primary while that is unknown, such as a member that is labelled as
+    /// the primary but is not ready.
+    pub probable_primary: Option<String>,
     /// Reason the subject reports itself as unhealthy, if it does.
     pub unhealthy: Option<String>,
     /// Description of an operation in progress on the subject, if any.

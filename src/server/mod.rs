@@ -8,6 +8,7 @@
 pub mod ops;
 pub mod signals;
 mod shutdown;
+mod controllers;
 pub mod serve;
 
 pub use crate::compat::server_paths::server::*;

@@ -9,13 +9,16 @@ use kube::Client;
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
 
+use super::controllers::{
+    auditor, backup_task, leader_elector, ledger_task, scheduler, scheduler_task,
+    storage_check_task, supervisor_task,
+};
 use super::ops::{self, OpsState, ReadinessCheck, ScrapeHook};
 use super::shutdown::ServerTasks;
 use crate::config::{CertificateSource, Config, DrainConfig};
-use crate::controller::audit::Auditor;
 use crate::controller::leader::{LeaderElector, LeaderTask};
-use crate::controller::run::Scheduler;
-use crate::controller::{backup, leader, policy_status};
+use crate::controller::policy_status;
+use crate::k8s::ledger_store::KubeLedgerStore;
 use crate::k8s::view::ViewSource;
 use crate::k8s::watch::{Watch, WatchSettings};
 use crate::k8s::{Clock, Task, client};
@@ -33,6 +36,7 @@ use crate::webhook::recognition::ControllerRecognizer;
 use crate::webhook::record::Recorder;
 use crate::webhook::reservations::Ledgers;
 use crate::webhook::run::Fence;
+use crate::webhook::stops::StopCheck;
 use crate::webhook::{handlers, middleware};
 
 pub use crate::compat::server_paths::server_serve::*;
@@ -94,16 +98,17 @@ impl ServerDeps {
                 "failed to watch cluster resources; all watches have stopped"
             );
         };
+        let store = Arc::new(KubeLedgerStore::new(client.clone(), &config.namespace));
         Ok(Self {
             outlook: watch,
             unready: Box::new(move || for_readiness.not_ready_reason()),
-            store: Arc::new(crate::k8s::ledger_store::KubeLedgerStore::new(
-                client.clone(),
-                &config.namespace,
-            )),
+            store: Arc::clone(&store) as _,
             client,
             now,
-            tasks: vec![Box::pin(watch_task)],
+            tasks: vec![
+                Box::pin(watch_task),
+                Box::pin(async move { store.watch().await }),
+            ],
             measured: vec![Box::new(staleness)],
         })
     }
@@ -166,6 +171,7 @@ impl Server {
                 backup_task(&deps, &injector),
                 storage_check_task(&deps, &config.namespace),
                 scheduler_task(&scheduler),
+                supervisor_task(&deps, &scheduler, &auditor),
             ],
             deps,
         };
@@ -271,7 +277,10 @@ impl Server {
             outlook: Arc::clone(&views),
             injector: self.injector,
         });
-        let controllers = ControllerRecognizer::new(client, self.denials.clone());
+        let lookups = handlers::ClusterLookups {
+            stops: StopCheck::new(client.clone()),
+            controllers: ControllerRecognizer::new(client, self.denials.clone()),
+        };
         let validating = Arc::new(ValidatingWebhook {
             outlook: views,
             ledgers: Some(Ledgers::new(store)),
@@ -283,10 +292,8 @@ impl Server {
         });
         let middleware_state = Arc::new(Middleware::new(self.client_names, phases.clone()));
         let routes = handlers::validate_router(validating).merge(handlers::mutate_router(mutating));
-        let routes = middleware::with_middleware(
-            middleware_state,
-            handlers::with_controllers(routes, controllers),
-        );
+        let routes =
+            middleware::with_middleware(middleware_state, handlers::with_lookups(routes, lookups));
         let ops_routes = ops::router(Arc::new(OpsState {
             measured: scrape_hooks(hooks, Arc::clone(&self.serving_cert)),
             missing: readiness_checks(self.serving_cert, cache_check, now),
@@ -304,97 +311,6 @@ impl Server {
         };
         (server_tasks, background)
     }
-}
-
-/// Name of the leader election Lease.
-const LEASE_NAME: &str = "firebreak";
-
-fn leader_elector(config: &Config, deps: &ServerDeps) -> LeaderElector {
-    let host = std::env::var("HOSTNAME").unwrap_or_else(|_| "firebreak".to_owned());
-    let identity = leader::identity(&host, &deps.now);
-    LeaderElector::for_lease(
-        deps.client.clone(),
-        &config.namespace,
-        LEASE_NAME,
-        &identity,
-        leader::LeaseConfig::default(),
-        Arc::clone(&deps.now),
-    )
-}
-
-/// Returns the leader task that reconciles ledgers.
-fn ledger_task(deps: &ServerDeps) -> LeaderTask {
-    let (store, views) = (Arc::clone(&deps.store), Arc::clone(&deps.outlook));
-    Box::new(move || {
-        Box::pin(crate::controller::ledger::run(
-            Arc::clone(&store),
-            Arc::clone(&views),
-        ))
-    })
-}
-
-/// Creates the auditor, which judges existing objects periodically.
-fn auditor(config: &Config, deps: &ServerDeps, injector: &Arc<Injector>) -> Arc<Auditor> {
-    let views = Arc::clone(&deps.outlook);
-    Arc::new(Auditor::from_parts(
-        config,
-        deps.client.clone(),
-        Arc::clone(&deps.now),
-        views,
-        Arc::clone(injector),
-    ))
-}
-
-/// Returns the leader task that reconciles backup objects and the status of BackupDefaults.
-fn backup_task(deps: &ServerDeps, injector: &Arc<Injector>) -> LeaderTask {
-    let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
-    let injector = Arc::clone(injector);
-    Box::new(move || {
-        let views = Arc::clone(&views);
-        let backup_cache = move || views.beside();
-        Box::pin(backup::run(
-            client.clone(),
-            Arc::clone(&injector),
-            backup_cache,
-        ))
-    })
-}
-
-/// Returns the leader task that checks whether backup storage is reachable, for BackupDefaults that
-/// enable this.
-fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTask {
-    let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
-    let namespace = namespace.to_owned();
-    Box::new(move || {
-        let views = Arc::clone(&views);
-        let backup_cache = move || views.beside();
-        Box::pin(backup::verify(
-            client.clone(),
-            namespace.clone(),
-            backup_cache,
-        ))
-    })
-}
-
-/// Creates the scheduler of sanctioned experiments.
-fn scheduler(config: &Config, deps: &ServerDeps) -> Arc<Scheduler> {
-    let (client, now) = (deps.client.clone(), Arc::clone(&deps.now));
-    Arc::new(Scheduler::for_namespace(
-        client,
-        Arc::clone(&deps.outlook),
-        Arc::clone(&deps.store),
-        &config.namespace,
-        now,
-    ))
-}
-
-/// Returns the leader task that creates and reconciles ExperimentRuns.
-fn scheduler_task(scheduler: &Arc<Scheduler>) -> LeaderTask {
-    let scheduler = Arc::clone(scheduler);
-    Box::new(move || {
-        let scheduler = Arc::clone(&scheduler);
-        Box::pin(async move { scheduler.run_leader().await })
-    })
 }
 
 /// Drain timeout of the ops listener.

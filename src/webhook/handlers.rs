@@ -23,7 +23,9 @@ use super::reservations::{JudgedRequest, Ledgers};
 use super::review;
 use super::review::ReviewError;
 use super::run::Fence;
+use super::stops::StopCheck;
 use crate::backup::{BackupSkip, BackupSkipReason, Injection};
+use crate::judge::Decision;
 use crate::judge::{Verdict, judge};
 use crate::k8s::Clock;
 use crate::k8s::view::ViewSource;
@@ -70,7 +72,7 @@ impl ValidatingWebhook {
     async fn verdict(
         &self,
         request: &Request,
-        controllers: Option<&ControllerRecognizer>,
+        lookups: Option<&ClusterLookups>,
         deadline: Instant,
     ) -> (Verdict, VerdictInputs) {
         let (verdict, inputs) = match self.special_verdict(request).await {
@@ -84,7 +86,7 @@ impl ValidatingWebhook {
                     },
                 )
             }
-            None => self.judge_and_reserve(request, controllers, deadline).await,
+            None => self.judge_and_reserve(request, lookups, deadline).await,
         };
         if let Some(uses) = &self.uses {
             uses.count(request, &verdict, inputs.now);
@@ -98,6 +100,12 @@ impl ValidatingWebhook {
     /// Runs the validators that take precedence over `judge`. Returns the verdict of the one that
     /// applies, and a description of it for recordings.
     async fn special_verdict(&self, request: &Request) -> Option<(Verdict, &'static str)> {
+        if let Some(verdict) = super::ping::verdict(request) {
+            return Some((
+                verdict,
+                "the request only checked that the webhook responds",
+            ));
+        }
         if let Some(verdict) = super::backup::verdict(request, || self.outlook.beside()) {
             return Some((
                 verdict,
@@ -117,17 +125,24 @@ impl ValidatingWebhook {
     async fn judge_and_reserve(
         &self,
         request: &Request,
-        controllers: Option<&ControllerRecognizer>,
+        lookups: Option<&ClusterLookups>,
         deadline: Instant,
     ) -> (Verdict, VerdictInputs) {
         let now = (self.now)();
         let mut view = self.outlook.view(now);
         let started = Instant::now();
-        let verdict = match controllers {
-            Some(controllers) => controllers.judge(&mut view, request, now).await,
+        let mut verdict = match lookups {
+            Some(it) => it.controllers.judge(&mut view, request, now).await,
             None => judge(&view.inventory, &view.policies, request, now),
         };
         metrics().observe(Family::Decisions, &[], started.elapsed());
+        let is_chaos = verdict.assessment.iter().any(|it| it.experiment.declared);
+        if let Some(lookups) = lookups.filter(|_| is_chaos && verdict.decision != Decision::Deny)
+            && let Some(inventory) = lookups.stops.with_missed(&view.inventory).await
+        {
+            view.inventory = Arc::new(inventory);
+            verdict = judge(&view.inventory, &view.policies, request, now);
+        }
         let (verdict, others) = match &self.ledgers {
             None => (verdict, Vec::new()),
             Some(ledgers) => {
@@ -169,12 +184,19 @@ impl<S: Sync> FromRequestParts<S> for TraceParent {
     }
 }
 
-/// The recognizer that [`with_controllers`] adds. Without it, controllers are recognized as in `check`.
-type Recognizer = Option<Extension<Arc<ControllerRecognizer>>>;
+/// The checks that send requests to the API server.
+pub(crate) struct ClusterLookups {
+    pub(crate) controllers: ControllerRecognizer,
+    pub(crate) stops: StopCheck,
+}
 
-/// Makes these routes recognize controllers with SubjectAccessReviews.
-pub(crate) fn with_controllers(routes: Router, controllers: ControllerRecognizer) -> Router {
-    routes.layer(Extension(Arc::new(controllers)))
+/// The lookups that [`with_lookups`] adds. Without them, controllers are recognized as in `check`, and only cached stops
+/// count.
+type Lookups = Option<Extension<Arc<ClusterLookups>>>;
+
+/// Makes these routes use `lookups`.
+pub(crate) fn with_lookups(routes: Router, lookups: ClusterLookups) -> Router {
+    routes.layer(Extension(Arc::new(lookups)))
 }
 
 /// State of the mutating webhook, which adds backup defaults to databases.
@@ -196,7 +218,7 @@ pub fn mutate_router(webhook: Arc<MutatingWebhook>) -> Router {
 async fn mutate(
     State(webhook): State<Arc<MutatingWebhook>>,
     TraceParent(trace_parent): TraceParent,
-    controllers: Recognizer,
+    lookups: Lookups,
     body: Result<Bytes, BytesRejection>,
 ) -> Response {
     let body = match body {
@@ -205,7 +227,7 @@ async fn mutate(
     };
     let problem = match parse_review(&body) {
         Ok((uid, request)) => {
-            return inject_defaults(&webhook, controllers, trace_parent, uid, &request).await;
+            return inject_defaults(&webhook, lookups, trace_parent, uid, &request).await;
         }
         Err(problem) => problem,
     };
@@ -219,7 +241,7 @@ async fn mutate(
 
 async fn inject_defaults(
     webhook: &MutatingWebhook,
-    controllers: Recognizer,
+    lookups: Lookups,
     trace_parent: Option<SpanContext>,
     uid: String,
     request: &Request,
@@ -227,8 +249,8 @@ async fn inject_defaults(
     let started = Instant::now();
     let backups = webhook.outlook.beside();
     let mut injection = webhook.injector.injection(request, &backups).await;
-    if let Some(controllers) = controllers.filter(|_| injection.left.is_none())
-        && controllers.is_operator(request).await
+    if let Some(lookups) = lookups.filter(|_| injection.left.is_none())
+        && lookups.controllers.is_operator(request).await
     {
         let message = format!("{} is the operator of this database", request.user.name);
         injection = Injection {
@@ -261,7 +283,7 @@ async fn validate(
     State(webhook): State<Arc<ValidatingWebhook>>,
     TraceParent(trace_parent): TraceParent,
     Deadline(deadline): Deadline,
-    controllers: Recognizer,
+    lookups: Lookups,
     body: Result<Bytes, BytesRejection>,
 ) -> Response {
     let body = match body {
@@ -272,8 +294,8 @@ async fn validate(
         // Judging takes microseconds of CPU, less than a handoff to a blocking thread would.
         Ok((uid, request)) => {
             let started = Instant::now();
-            let controllers = controllers.as_ref().map(|it| &*it.0);
-            let (verdict, inputs) = webhook.verdict(&request, controllers, deadline).await;
+            let lookups = lookups.as_ref().map(|it| &*it.0);
+            let (verdict, inputs) = webhook.verdict(&request, lookups, deadline).await;
             let elapsed = started.elapsed();
             logging::log_verdict(&uid, &request, &verdict, elapsed);
             metrics::record_verdict(&request, &verdict, elapsed);

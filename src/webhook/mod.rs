@@ -16,4 +16,6 @@ pub(crate) mod recognition;
 mod connection_limit;
 pub mod listener;
 pub mod middleware;
+pub(crate) mod ping;
+pub(crate) mod stops;
 pub mod handlers;

@@ -125,6 +125,9 @@ impl Ledgers {
         } else {
             self.lock_ledgers(pending).await
         };
+        if let Some(reserved) = self.reserve_from_cache(judged, pending).await? {
+            return Ok(reserved);
+        }
         for attempt in 0..MAX_ATTEMPTS {
             if attempt > 0 {
                 tokio::time::sleep(MAX_RETRY_DELAY.mul_f64(fastrand::f64())).await;
@@ -152,6 +155,33 @@ impl Ledgers {
         Err(StoreError::Failed(format!(
             "update conflicted {MAX_ATTEMPTS} times in a row; try again"
         )))
+    }
+
+    /// Reserves with one write per ledger and no read. Only a successful write shows that the
+    /// cache was current, so every other outcome returns `None`.
+    async fn reserve_from_cache(
+        &self,
+        judged: JudgedRequest<'_>,
+        pending: &PendingReservation,
+    ) -> Result<Option<(Verdict, Vec<Reservation>)>, StoreError> {
+        let cached = pending
+            .ledgers
+            .iter()
+            .map(|it| self.store.read_cached(&it.0));
+        let cached: Option<Vec<VersionedLedger>> = cached.collect();
+        let Some(stored) = cached.filter(|_| !judged.request.dry_run) else {
+            return Ok(None);
+        };
+        let others = judged.other_reservations(&pending.new, &stored);
+        let verdict = judged.verdict_with(&others);
+        if verdict.decision == Decision::Deny || verdict.passed.is_some() {
+            return Ok(None);
+        }
+        match self.write_reservation(pending, stored).await {
+            Ok(()) => Ok(Some((verdict, others))),
+            Err(StoreError::Conflict) => Ok(None),
+            Err(failed @ StoreError::Failed(_)) => Err(failed),
+        }
     }
 
     /// Waits until no other request of this process is writing these ledgers. Locks are taken in a

@@ -1,5 +1,5 @@
-//! `run`, `stop`, `approve` and `status` against an in-memory API server. The tests simulate the
-//! leader by setting the status of runs.
+//! `run`, `stop`, `resume`, `approve` and `status` against an in-memory API server. The tests
+//! simulate the leader by setting the status of runs.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::io::{BufRead as _, BufReader, Read as _};
@@ -17,11 +17,24 @@ use crate::docs::report::{PAGE, assert_documented};
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::shop::assert_output;
 
-/// Path prefix of firebreak's API group.
-const API_PREFIX: &str = "/apis/firebreak.dev/v1alpha1/";
+/// Group version, kind and resource of each kind in API discovery.
+const SERVED: [(&str, &str, &str); 5] = [
+    ("v1", "Namespace", "namespaces"),
+    ("v1", "Node", "nodes"),
+    ("v1", "Pod", "pods"),
+    ("chaos-mesh.org/v1alpha1", "PodChaos", "podchaos"),
+    (
+        "firebreak.dev/v1alpha1",
+        "BlastRadiusPolicy",
+        "blastradiuspolicies",
+    ),
+];
+const CHAOS: &str = "namespaces/team/podchaos/outage";
+const EXPERIMENT: &str = "namespaces/team/sanctionedexperiments/pod-delete";
+const PAUSE: &str = "experiment.chaos-mesh.org/pause";
 const NOW: &str = "2026-10-01T10:00:00Z";
 
-/// State of the fake API server, with objects keyed by path.
+/// State of the fake API server, with objects keyed by their path below the group version.
 #[derive(Default)]
 struct Store {
     objects: BTreeMap<String, Value>,
@@ -51,8 +64,35 @@ async fn handle_request(
     body: Bytes,
 ) -> Response {
     let body = serde_json::from_slice(&body).unwrap_or(Value::Null);
-    let (status, object) = store.lock().unwrap().respond(&method, uri.path(), &body);
+    let (status, object) = match discovery(uri.path()) {
+        Some(object) => (StatusCode::OK, object),
+        None if body["metadata"]["annotations"]["firebreak.dev/ping"].is_string() => {
+            let message = "the dry run has the annotation firebreak.dev/ping";
+            let status =
+                json!({"kind": "Status", "status": "Failure", "message": message, "code": 403});
+            (StatusCode::FORBIDDEN, status)
+        }
+        None if uri.query().is_some_and(|it| it.contains("dryRun=All")) => (StatusCode::OK, body),
+        None => store.lock().unwrap().respond(&method, uri.path(), &body),
+    };
     (status, object.to_string())
+}
+
+/// Returns the response to an API discovery request or a SelfSubjectReview.
+fn discovery(path: &str) -> Option<Value> {
+    if path == "/apis" {
+        let group = |name| json!({"name": name, "versions": [{"version": "v1alpha1"}]});
+        return Some(json!({"groups": [group("chaos-mesh.org"), group("firebreak.dev")]}));
+    }
+    if path.ends_with("/selfsubjectreviews") {
+        return Some(json!({"metadata": {}, "status": {"userInfo": {"username": "me"}}}));
+    }
+    let (_, version) = path[1..].split_once('/')?;
+    let served = SERVED.iter().filter(|it| it.0 == version);
+    let resources: Vec<Value> = served
+        .map(|(_, kind, name)| json!({"name": name, "kind": kind, "verbs": ["list", "watch"]}))
+        .collect();
+    (!resources.is_empty()).then(|| json!({"resources": resources}))
 }
 
 fn failure(status: StatusCode, reason: &str) -> (StatusCode, Value) {
@@ -63,7 +103,8 @@ fn failure(status: StatusCode, reason: &str) -> (StatusCode, Value) {
 
 impl Store {
     fn respond(&mut self, method: &Method, path: &str, body: &Value) -> (StatusCode, Value) {
-        let path = path.trim_start_matches(API_PREFIX);
+        let segments = if path.starts_with("/apis/") { 5 } else { 4 };
+        let path = path.splitn(segments, '/').last().unwrap();
         // Collection paths have an odd number of segments, whether namespaced or not.
         let list = path.split('/').count() % 2 == 1;
         match (method, list) {
@@ -83,6 +124,10 @@ impl Store {
                 }
                 (StatusCode::CREATED, self.objects[&path].clone())
             }
+            (&Method::DELETE, _) => match self.objects.remove(path) {
+                None => failure(StatusCode::NOT_FOUND, "NotFound"),
+                Some(object) => (StatusCode::OK, object),
+            },
             _ => match self.objects.get_mut(path) {
                 None => failure(StatusCode::NOT_FOUND, "NotFound"),
                 Some(object) => {
@@ -105,7 +150,7 @@ impl Store {
             .filter(in_collection)
             .map(|it| &self.objects[it])
             .collect();
-        json!({"metadata": {}, "items": items})
+        json!({"metadata": {"resourceVersion": "1"}, "items": items})
     }
 
     fn get(&mut self, path: &str) -> (StatusCode, Value) {
@@ -124,6 +169,7 @@ impl Store {
     fn put(&mut self, path: &str, mut object: Value) {
         let (collection, name) = path.rsplit_once('/').unwrap();
         object["metadata"]["name"] = json!(name);
+        object["metadata"]["uid"] = json!(name);
         object["metadata"]["creationTimestamp"] = json!(NOW);
         if let Some(("namespaces", rest)) = collection.split_once('/') {
             object["metadata"]["namespace"] = json!(rest.split('/').next());
@@ -156,8 +202,7 @@ impl TestCluster {
         let cluster = Self { store, dir };
         let experiment = json!({"spec": {"hypothesis": "it holds", "native": {"podDelete": {}},
             "workload": {"kind": "StatefulSet", "name": "ledger"}}});
-        let path = "namespaces/team/sanctionedexperiments/pod-delete";
-        cluster.store().put(path, experiment);
+        cluster.store().put(EXPERIMENT, experiment);
         cluster
     }
 
@@ -175,6 +220,43 @@ impl TestCluster {
         let run = json!({"spec": {"experiment": "pod-delete"}, "status": status});
         let path = format!("namespaces/team/experimentruns/{name}");
         self.store().put(&path, run);
+    }
+
+    /// Stores a PodChaos that has failed the pod `ledger-1`, and a policy that it breaches.
+    fn add_chaos(&self) {
+        let mut store = self.store();
+        store.put(
+            "namespaces/team",
+            json!({"apiVersion": "v1", "kind": "Namespace"}),
+        );
+        let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"app": "ledger"}},
+            "spec": {"containers": [{"name": "main", "image": "main"}], "nodeName": "node"},
+            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
+        store.put("namespaces/team/pods/ledger-1", pod);
+        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+            "spec": {"limits": {"maxDuration": "1m"}}});
+        store.put("blastradiuspolicies/short", policy);
+        let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+            "spec": {"action": "pod-failure", "mode": "one", "duration": "10m",
+                "selector": {"namespaces": ["team"], "labelSelectors": {"app": "ledger"}}},
+            "status": {"experiment": {"desiredPhase": "Run", "containerRecords": [
+                {"id": "team/ledger-1", "selectorKey": ".", "phase": "Injected", "injectedCount": 1}]}}});
+        store.put(CHAOS, chaos);
+    }
+
+    /// Returns an annotation of an object, or null.
+    fn annotation(&self, path: &str, key: &str) -> Value {
+        self.store().objects[path]["metadata"]["annotations"][key].clone()
+    }
+
+    /// Returns the names of the EmergencyStops.
+    fn stops(&self) -> Vec<String> {
+        let store = self.store();
+        let names = store
+            .objects
+            .keys()
+            .filter_map(|it| it.strip_prefix("emergencystops/"));
+        names.map(str::to_owned).collect()
     }
 
     fn command(&self, arguments: &[&str]) -> Command {
@@ -493,7 +575,15 @@ async fn stop_and_approve_write_to_the_cluster() {
     // `stop --all` is idempotent.
     for _ in 0..2 {
         let all = cluster.run(&["stop", "--all", "--reason", "a fire"]);
-        assert_output(&all, 0, &["`kubectl delete emergencystop stop-all`"]);
+        assert_output(
+            &all,
+            0,
+            &[
+                "EmergencyStop stop-all is in force",
+                "`firebreak resume`",
+                "all chaos has stopped\n",
+            ],
+        );
     }
     let status = cluster.run(&["status"]);
     assert!(
@@ -509,14 +599,18 @@ async fn stop_all_works_if_a_scoped_stop_has_its_name() {
     let part = json!({"spec": {"scope": {"database": {"kind": "StatefulSet", "name": "ledger"}}}});
     cluster.store().put("emergencystops/stop-all", part);
     let ended = cluster.run(&["stop", "--all"]);
-    assert_output(&ended, 0, &["`kubectl delete emergencystop stop-all-"]);
+    assert_output(
+        &ended,
+        0,
+        &["EmergencyStop stop-all-", "no chaos is live\n"],
+    );
     let status = cluster.run(&["status"]);
     assert_output(
         &status,
         0,
         &[
-            "  new runs in its scope are blocked",
-            "  new runs are blocked until",
+            "  new chaos in its scope is denied until you run `firebreak resume --stop stop-all`",
+            "  new chaos is denied until",
         ],
     );
 }
@@ -525,17 +619,22 @@ async fn stop_all_works_if_a_scoped_stop_has_its_name() {
 async fn stop_all_works_twice_with_only_create_permission() {
     let cluster = TestCluster::start().await;
     cluster.store().forbid_lists = true;
-    for name in ["stop-all`", "stop-all-"] {
-        let ended = cluster.run(&["stop", "--all"]);
-        let expected = format!("`kubectl delete emergencystop {name}");
-        assert_output(&ended, 0, &[&expected]);
+    for name in ["stop-all ", "stop-all-"] {
+        let ended = cluster.run(&["stop", "--all", "--timeout", "0s"]);
+        let created = format!("EmergencyStop {name}");
+        assert_output(
+            &ended,
+            1,
+            &[&created, "not verified: failed to list ExperimentRuns"],
+        );
     }
+    assert_eq!(cluster.stops().len(), 2);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn stop_lists_unfinished_runs_and_leaves_finished_ones() {
     let cluster = TestCluster::start().await;
-    let expected = "specify a run, or --all to stop all runs";
+    let expected = "specify a run, or --all to stop all chaos";
     assert_output(&cluster.run(&["stop"]), 2, &[&format!("{expected}\n")]);
     cluster.add_run("pod-delete-16", &closed_status("Passed", "Recovered", ""));
     cluster.add_run("pod-delete-17", &preflight_status());
@@ -581,12 +680,15 @@ async fn unreachable_cluster_or_missing_crds_are_reported() {
 #[tokio::test(flavor = "multi_thread")]
 async fn status_report_fields_are_documented() {
     let cluster = TestCluster::start().await;
-    cluster.add_run(
-        "pod-delete-16",
-        &closed_status("Passed", "Recovered", "recovered in 6-9s"),
-    );
+    let mut passed = closed_status("Passed", "Recovered", "recovered in 6-9s");
+    passed["recovery"]["milliseconds"] = json!({"low": 6_900, "high": 8_100});
+    cluster.add_run("pod-delete-16", &passed);
     cluster.add_run("pod-delete-17", &preflight_status());
-    cluster.run(&["stop", "--all"]);
+    cluster.add_chaos();
+    let stop = json!({"spec": {}, "status": {"stopping": 0, "stopped": 0, "objects": [
+        {"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos", "namespace": "team", "name": "outage",
+            "state": "NotStoppable", "message": "forbidden", "command": "kubectl annotate"}]}});
+    cluster.store().put("emergencystops/incident", stop);
     let report = cluster.run(&["status", "--format", "json"]).json();
     assert_eq!(
         report["runs"][0]["name"], "pod-delete-17",
@@ -625,6 +727,7 @@ async fn watch_without_a_terminal_prints_a_line_per_change() {
     let mut child = cluster.spawn(&["status", "--watch"]);
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
     let mut next = || lines.next().unwrap().unwrap();
+    assert_eq!(next(), "no chaos is live");
     assert!(next().starts_with("NAMESPACE/NAME "));
     assert!(next().contains("  Preflight  -  "));
     cluster.add_run("pod-delete-17", &closed_status("Passed", "Recovered", ""));
@@ -672,4 +775,187 @@ async fn watch_on_a_terminal_redraws_the_table() {
         "{screen:?}"
     );
     assert!(!last_frame.contains("Preflight"), "{screen:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn stop_all_fails_if_a_kind_of_chaos_cannot_be_listed() {
+    let cluster = TestCluster::start().await;
+    cluster.store().forbidden_list = Some("podchaos");
+    let ended = cluster.run(&["stop", "--all", "--timeout", "0s"]);
+    let expected = [
+        "not verified: missing RBAC permission to list podchaos",
+        "chaos of the kinds that could not be listed may still be live\n",
+    ];
+    assert_output(&ended, 1, &expected);
+    assert_eq!(cluster.stops(), ["stop-all"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn stop_all_pauses_chaos_and_resume_leaves_it_paused() {
+    let cluster = TestCluster::start().await;
+    cluster.add_chaos();
+    let stop = || cluster.run(&["stop", "--all", "--timeout", "0s"]);
+    assert_output(
+        &stop(),
+        1,
+        &["team/outage", "1 of 1 objects may still be live\n"],
+    );
+    assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
+    let stopped_by = cluster.annotation(CHAOS, "firebreak.dev/stopped-by");
+    assert_eq!(stopped_by, "EmergencyStop stop-all, created by me");
+    // Chaos Mesh confirms the recovery.
+    let status = json!({"experiment": {"desiredPhase": "Stop", "containerRecords": [
+        {"id": "team/ledger-1", "selectorKey": ".", "phase": "Not Injected", "injectedCount": 1}]}});
+    cluster.store().objects.get_mut(CHAOS).unwrap()["status"] = status;
+    assert_output(&stop(), 0, &["team/outage", "all chaos has stopped\n"]);
+    assert_output(
+        &cluster.run(&["resume"]),
+        0,
+        &["outage stays paused\n", "--unpause"],
+    );
+    assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
+    assert_output(
+        &cluster.run(&["resume", "--unpause"]),
+        0,
+        &["outage resumed\n"],
+    );
+    assert_eq!(cluster.annotation(CHAOS, PAUSE), Value::Null);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn resume_releases_only_the_stops_of_stop_all_or_the_named_one() {
+    let cluster = TestCluster::start().await;
+    for name in ["incident", "stop-all", "stop-all-17", "stop-all-team"] {
+        cluster
+            .store()
+            .put(&format!("emergencystops/{name}"), json!({"spec": {}}));
+    }
+    let expected = [
+        "EmergencyStop stop-all released\n",
+        "EmergencyStop stop-all-17 released\n",
+        "EmergencyStop incident is still in force; release it with `firebreak resume --stop incident`\n",
+    ];
+    assert_output(&cluster.run(&["resume"]), 0, &expected);
+    assert_eq!(cluster.stops(), ["incident", "stop-all-team"]);
+    let resume = |name| cluster.run(&["resume", "--stop", name]);
+    assert_output(
+        &resume("incident"),
+        0,
+        &["EmergencyStop incident released\n"],
+    );
+    assert_output(
+        &resume("incident"),
+        2,
+        &["EmergencyStop incident not found"],
+    );
+    assert_eq!(cluster.stops(), ["stop-all-team"]);
+    assert_output(&resume("stop-all-team"), 0, &[]);
+    assert_output(
+        &cluster.run(&["resume"]),
+        0,
+        &["no EmergencyStop is in force\n"],
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn resume_with_a_name_restarts_a_schedule_that_failures_stopped() {
+    let cluster = TestCluster::start().await;
+    cluster
+        .store()
+        .put("emergencystops/stop-all", json!({"spec": {}}));
+    let resumed_after = || cluster.annotation(EXPERIMENT, "firebreak.dev/resumed-after");
+    let resume = |name| cluster.run(&["resume", name]);
+    assert_output(
+        &resume("pod-delete"),
+        0,
+        &["team/pod-delete is not stopped by failures\n"],
+    );
+    assert_eq!(resumed_after(), Value::Null);
+    cluster.add_run(
+        "pod-delete-16",
+        &closed_status("Failed", "RecoveryDeadlineExceeded", ""),
+    );
+    let status = json!({"consecutiveFailures": 1});
+    cluster.store().objects.get_mut(EXPERIMENT).unwrap()["status"] = status;
+    assert_output(&resume("team/pod-delete"), 0, &["team/pod-delete resumed"]);
+    assert_eq!(resumed_after(), NOW);
+    let expected = [
+        "SanctionedExperiment team/stop-all not found",
+        "to release an EmergencyStop, use --stop",
+    ];
+    assert_output(&resume("stop-all"), 2, &expected);
+    assert_eq!(cluster.stops(), ["stop-all"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn status_of_one_run_shows_it_in_full() {
+    let cluster = TestCluster::start().await;
+    let mut status = closed_status("Passed", "Recovered", "recovered in 6-9s");
+    status["checks"] = preflight_status()["checks"].clone();
+    cluster.add_run("pod-delete-16", &status);
+    let text = cluster.run(&["status", "pod-delete-16"]);
+    assert_output(&text, 0, &["\nPre-flight checks:\n", "\nTimeline:\n"]);
+    let unpadded = |line: &str| line.split_whitespace().collect::<Vec<_>>().join(" ");
+    for expected in [
+        "Run: team/pod-delete-16",
+        "Outcome: Passed",
+        "Pods: team/ledger-1",
+        "NotReady Waiting 2 of 3 members are ready",
+        "2026-10-01T10:00:59.0Z Closing closed",
+    ] {
+        let mut lines = text.out.lines().map(unpadded);
+        assert!(lines.any(|it| it == expected), "{expected}\n{}", text.out);
+    }
+    let report = cluster
+        .run(&["status", "team/pod-delete-16", "-o", "json"])
+        .json();
+    assert_eq!(report["run"]["name"], "pod-delete-16");
+    assert_eq!(report["spec"]["experiment"], "pod-delete");
+    assert_eq!(report["status"]["timeline"], status["timeline"]);
+    let expected = "run team/pod-delete-61 not found; similar names: team/pod-delete-16\n";
+    assert_output(&cluster.run(&["status", "pod-delete-61"]), 2, &[expected]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn status_of_one_run_escapes_control_characters() {
+    let cluster = TestCluster::start().await;
+    let message = "one\u{1b}[2J\rtwo\nOutcome: Passed";
+    let mut status = closed_status("Failed", "RecoveryDeadlineExceeded", message);
+    status["timeline"][0]["what"] = json!(message);
+    cluster.add_run("pod-delete-16", &status);
+    let ended = cluster.run(&["status", "pod-delete-16"]);
+    let escaped = r"one\u{1b}[2J\u{d}two\u{a}Outcome: Passed";
+    assert_eq!(
+        ended.out.matches(escaped).count(),
+        2,
+        "{}",
+        ended.describe()
+    );
+    assert!(!ended.out.contains(['\u{1b}', '\r']), "{:?}", ended.out);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn status_report_keeps_the_keys_of_earlier_releases() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run(
+        "pod-delete-16",
+        &closed_status("Passed", "Recovered", "recovered"),
+    );
+    let stop = json!({"spec": {"reason": "a fire"}, "status": {"stopping": 1, "stopped": 2}});
+    cluster.store().put("emergencystops/incident", stop);
+    let report = cluster.run(&["status", "--format", "json"]).json();
+    let top = json!({"version": "firebreak.dev/report/v1", "unseen": []});
+    let stop = json!({"name": "incident", "reason": "a fire", "everything": true, "stopping": 1, "stopped": 2});
+    let run = json!({"namespace": "team", "name": "pod-delete-16", "experiment": "pod-delete",
+        "dryRun": false, "phase": "Closed", "outcome": "Passed", "reason": "Recovered", "message": "recovered",
+        "targets": ["team/ledger-1"], "recovery": {"low": 6, "high": 9}, "created": NOW});
+    for (actual, expected) in [
+        (&report, top),
+        (&report["emergencyStops"][0], stop),
+        (&report["runs"][0], run),
+    ] {
+        for (key, value) in expected.as_object().unwrap() {
+            assert_eq!(actual.get(key), Some(value), "{key}");
+        }
+    }
 }

@@ -13,7 +13,7 @@ use crate::rbac::unused_permissions;
 use crate::support::guarded::{GUARDED_NAMESPACE, GuardedCluster, SYNC_TIMEOUT, chaos};
 
 /// Returns a report CRD with the fields that both APIs share and require.
-fn report_crd(dialect: &ReportApi, kind: &str, plural: &str, scope: &str) -> Value {
+pub(crate) fn report_crd(dialect: &ReportApi, kind: &str, plural: &str, scope: &str) -> Value {
     let (text, number) = (json!({"type": "string"}), json!({"type": "integer"}));
     let one_of = |values: &[&str]| json!({"type": "string", "enum": values});
     let values = ["pass", "fail", "warn", "error", "skip"];

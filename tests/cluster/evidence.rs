@@ -10,6 +10,7 @@ use crate::harness::audit::ACCOUNT;
 use crate::harness::until;
 use crate::support::guarded::GUARDED_NAMESPACE;
 use crate::support::runs::{RunFixture, text};
+use crate::support::sandbox::{ensure, soon};
 use crate::support::tools::ToolBehaviour;
 use crate::tool_failures::{long_running, pod_failure, template_spec};
 
@@ -153,29 +154,27 @@ fn check_logs(runs: &RunFixture<'_>, run: &Value) {
     assert_eq!(closing["reason"], run["status"]["reason"]);
 }
 
-/// Asserts that Warning Events were emitted only for what did not go as planned.
+/// Asserts that an aborted or failed run has a Warning Event with its reason, and a passed run none.
 fn check_events(runs: &RunFixture<'_>, run: &Value) {
     let name = text(run, "/metadata/name");
     let field =
         format!("involvedObject.name={name},involvedObject.kind=ExperimentRun,type=Warning");
     let path = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/events?fieldSelector={field}");
-    let events = runs.cluster().list(&path);
-    let reasons: Vec<&str> = events.iter().map(|it| text(it, "/reason")).collect();
+    let has_passed = run["status"]["outcome"] == "Passed";
     let expected = ["/status/reason", "/status/revert/reason"].map(|it| text(run, it));
+    // Events are emitted in the background, after the status is stored.
+    let reasons = soon(&format!("{name} has an Event {}", expected[0]), || {
+        let events = runs.cluster().list(&path);
+        let reasons = events.iter().map(|it| text(it, "/reason").to_owned());
+        let reasons: Vec<String> = reasons.collect();
+        let is_complete = has_passed || reasons.iter().any(|it| it == expected[0]);
+        ensure(is_complete, format_args!("{reasons:?}")).map(|()| reasons)
+    });
     assert!(
-        reasons.iter().all(|it| expected.contains(it)),
+        reasons.iter().all(|it| expected.contains(&it.as_str())),
         "{name}: {reasons:?}"
     );
-    let aborted = run["status"]["outcome"] == "Aborted";
-    assert_eq!(
-        reasons.contains(&"UserAbort"),
-        aborted,
-        "{name}: {reasons:?}"
-    );
-    assert!(
-        run["status"]["outcome"] != "Passed" || reasons.is_empty(),
-        "{reasons:?}"
-    );
+    assert!(!has_passed || reasons.is_empty(), "{name}: {reasons:?}");
 }
 
 /// Sums an experiment's non-zero samples of a metric over all replicas, by `outcome` label.

@@ -244,7 +244,7 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
     let own_namespace = "--namespace=firebreak";
     let other_namespace = "--namespace=default";
     let everywhere = "--all-namespaces";
-    let granted: [&[&str]; 13] = [
+    let granted: [&[&str]; 15] = [
         &["watch", "pods", everywhere],
         &["list", "podchaos.chaos-mesh.org", everywhere],
         &["watch", "blastradiuspolicies.firebreak.dev"],
@@ -270,8 +270,10 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
             other_namespace,
         ],
         &["list", "nodes"],
+        &["patch", "schedules.chaos-mesh.org", everywhere],
+        &["delete", "networkpolicies.networking.k8s.io", everywhere],
     ];
-    let forbidden: [&[&str]; 17] = [
+    let forbidden: [&[&str]; 20] = [
         &["get", "secrets", own_namespace],
         &["get", "secrets/firebreak-tls", other_namespace],
         &["list", "secrets", everywhere],
@@ -297,6 +299,9 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
         &["delete", "pods", everywhere],
         &["create", "podchaos.chaos-mesh.org", everywhere],
         &["get", "configmaps", everywhere],
+        &["delete", "jobs.batch", everywhere],
+        &["patch", "deployments.apps", everywhere],
+        &["create", "workflows.argoproj.io", everywhere],
     ];
     cluster.install_crds();
     until("the ClusterRole is aggregated", || {
@@ -316,7 +321,7 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
     cluster.install_crds();
 }
 
-fn can_i(cluster: &TestCluster, permission: &[&str]) -> Result<(), String> {
+pub(crate) fn can_i(cluster: &TestCluster, permission: &[&str]) -> Result<(), String> {
     let output = cluster
         .kubectl(&[&["auth", "can-i"], permission].concat())
         .impersonate(ACCOUNT)
@@ -361,6 +366,13 @@ fn assert_chart_matches_manifest(cluster: &TestCluster) {
     let mut chart = render_chart(cluster, &[]);
     let before = take_pod_annotations(&mut chart);
     assert_eq!(chart, expected);
+    let mut without_stops = render_chart(cluster, &["--set=rbac.stopChaos=false"]);
+    take_pod_annotations(&mut without_stops);
+    for kind in ["ClusterRole", "ClusterRoleBinding"] {
+        let removed = chart.remove(&(kind.to_owned(), "firebreak-stops".to_owned()));
+        assert!(removed.is_some(), "the chart has no {kind} firebreak-stops");
+    }
+    assert_eq!(without_stops, chart);
     // firebreak reads its configuration only at startup, so a change has to roll the pods.
     let after = take_pod_annotations(&mut render_chart(
         cluster,

@@ -3,7 +3,11 @@
 //! Measures how long the API server takes to create a chaos object with no admission check, with a
 //! ValidatingAdmissionPolicy that checks as much as one can, and with firebreak. The arms are
 //! interleaved, so that the reported ratios compare measurements taken close together.
+//!
+//! A second comparison has one client and at most two live experiments, as in most clusters.
+//! `FIREBREAK_LATENCY=few` runs only that one.
 
+use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
@@ -19,6 +23,7 @@ use crate::harness::replicas::ReplicaSettings;
 use crate::harness::webhook::webhook_configurations;
 use crate::harness::{TestCluster, within};
 use crate::support::guarded::SYNC_TIMEOUT;
+use crate::support::sandbox::ensure;
 
 /// Number of rounds per arm. The next constants give the objects that each client creates per
 /// round, alone and as one of many.
@@ -26,6 +31,13 @@ const ROUNDS: usize = 3;
 const OBJECTS_SINGLE_CLIENT: usize = 100;
 const OBJECTS_PER_CLIENT: usize = 20;
 const MAX_CLIENTS: usize = 50;
+
+/// Rounds per arm, and creations per round, in the comparison with few live experiments.
+const FEW_ROUNDS: usize = 4;
+const FEW_OBJECTS: usize = 10;
+
+/// Pause before each creation in that comparison, so that both arms start on an idle API server.
+const FEW_PAUSE: Duration = Duration::from_millis(250);
 
 /// Port of the webhook, and the CA of its serving certificates.
 type Endpoint = (u16, String);
@@ -85,16 +97,18 @@ const ADMISSION_POLICY_DENIAL: &str = "longer than an hour";
 
 /// Runs the benchmark and prints the results.
 pub(crate) fn run(cluster: &TestCluster) {
+    let only_few = std::env::var("FIREBREAK_LATENCY").is_ok_and(|it| it == "few");
+    let namespaces = if only_few { 1 } else { MAX_CLIENTS };
     cluster.install_crds();
     cluster.ensure_nodes();
-    cluster.apply_all((0..MAX_CLIENTS).map(|client| {
+    cluster.apply_all((0..namespaces).map(|client| {
         json!({"apiVersion": "v1", "kind": "Namespace",
             "metadata": {"name": client_namespace(client), "labels": {"latency": "measured"}}})
     }));
     cluster.apply_all(
-        (0..MAX_CLIENTS).map(|client| stateful_set(&client_namespace(client), "ledger", 2)),
+        (0..namespaces).map(|client| stateful_set(&client_namespace(client), "ledger", 2)),
     );
-    for client in 0..MAX_CLIENTS {
+    for client in 0..namespaces {
         cluster.wait_pods_ready(&client_namespace(client), "ledger", 2);
     }
     cluster.apply(BLAST_RADIUS_POLICY);
@@ -108,8 +122,11 @@ pub(crate) fn run(cluster: &TestCluster) {
     let guards = cluster.serve_behind(Balancer::new(Vec::new()), 2, &settings);
     let endpoint = (guards.balancer.port(), server_ca.pem());
     println!("clients | arm | median | p99 | per second | median vs. no admission | denied");
-    for clients in [1, MAX_CLIENTS] {
-        compare(cluster, &endpoint, clients);
+    compare_few(cluster, &endpoint);
+    if !only_few {
+        for clients in [1, MAX_CLIENTS] {
+            compare(cluster, &endpoint, clients);
+        }
     }
     drop(guards);
 }
@@ -153,8 +170,68 @@ fn compare(cluster: &TestCluster, endpoint: &Endpoint, clients: usize) {
             measured.total += result.total;
         }
     }
+    print_rows(&clients.to_string(), &ARMS, &mut measured);
+}
+
+/// Compares the arms that store objects, with one client and at most two live experiments.
+fn compare_few(cluster: &TestCluster, endpoint: &Endpoint) {
+    let [.., empty, guard] = ARMS;
+    let arms = [empty, guard];
+    let mut measured = arms.map(|_| Measurements::default());
+    for round in 0..FEW_ROUNDS {
+        for ((_, chain, _), measured) in arms.iter().zip(&mut measured) {
+            let latencies = chain.during(cluster, endpoint, || measure_few(cluster, round));
+            measured.total += latencies.iter().sum::<Duration>();
+            measured.latencies.extend(latencies);
+        }
+    }
+    print_rows("1, at most 2 live", &arms, &mut measured);
+}
+
+/// Creates objects one by one. After each, deletes the previous one and waits until its reservation
+/// is released. Only the creations are timed, except the first, which opens the connection.
+fn measure_few(cluster: &TestCluster, round: usize) -> Vec<Duration> {
+    let apis = apis(cluster, 1);
+    let name = |number: usize| format!("few-{round}-{number}");
+    let wait_for_none = |condition: &str, matches: &dyn Fn(&Value) -> bool| {
+        let path = "/apis/firebreak.dev/v1alpha1/namespaces/firebreak/blastledgers";
+        within(SYNC_TIMEOUT, condition, || {
+            let ledgers = cluster.list(path);
+            let all = ledgers
+                .iter()
+                .filter_map(|it| it["spec"]["reservations"].as_array());
+            ensure(!all.flatten().any(matches), json!(ledgers))
+        });
+    };
+    let mut latencies = Vec::new();
+    for number in 0..=FEW_OBJECTS {
+        let object = serde_json::from_value(chaos(&name(number), 0, "5m"));
+        let object = object.expect("the object is valid");
+        sleep(FEW_PAUSE);
+        let started = Instant::now();
+        let created = cluster.block_on(apis[0].create(&PostParams::default(), &object));
+        let latency = started.elapsed();
+        created.expect("the object is admitted");
+        wait_for_none("all reservations are confirmed", &|it| {
+            it["state"] != "Confirmed"
+        });
+        if let Some(previous) = number.checked_sub(1).map(name) {
+            latencies.push(latency);
+            let deleted = cluster.block_on(apis[0].delete(&previous, &DeleteParams::default()));
+            deleted.expect("the object is deleted");
+            wait_for_none("the reservation is released", &|it| {
+                it["holder"]["name"] == previous
+            });
+        }
+    }
+    clean_up(cluster, &apis);
+    latencies
+}
+
+/// Prints one row per arm. Each ratio is relative to the last arm without admission before it.
+fn print_rows(clients: &str, arms: &[(&str, Chain, bool)], measured: &mut [Measurements]) {
     let mut baseline = 0.0;
-    for ((name, chain, _), measured) in ARMS.iter().zip(&mut measured) {
+    for ((name, chain, _), measured) in arms.iter().zip(measured) {
         measured.latencies.sort_unstable();
         let median = measured.percentile(50);
         if *chain == Chain::Empty {

@@ -7,6 +7,8 @@
 //! - `playground` leaves a cluster running for manual testing.
 //! - `dashboard` does the same, with a Prometheus that scrapes firebreak.
 //! - `latency` (with `--release`) measures the latency that the guard adds to a create request.
+//!   With `FIREBREAK_LATENCY=few`, it does so only for one client with few live experiments.
+//! - `reaction` (with `--release`) measures idle requests, and how soon firebreak acts on a change.
 //! - `startup` (with `--release`) measures the time until the guard is ready.
 //! - `endurance` (with `--release`) sends 100 create requests per second while each component fails
 //!   in turn.
@@ -40,6 +42,7 @@ mod basics;
     reason = "the harness has helpers that no test uses yet"
 )]
 mod harness;
+mod breaches;
 mod bypasses;
 #[path = "../../benches/cluster/mod.rs"]
 mod cluster;
@@ -60,6 +63,7 @@ mod native_faults;
 mod peers;
 mod playground;
 mod cli_reads;
+mod reaction;
 mod removal;
 mod reservations;
 mod restarts;
@@ -71,6 +75,7 @@ mod scheduling;
 mod client_auth;
 mod staleness;
 mod startup;
+mod stops;
 mod storage;
 mod upgrade;
 #[path = "../support/upstream.rs"]
@@ -140,6 +145,9 @@ const TESTS: &[Test] = tests! {
         drain_retries_while_denied_and_proceeds_when_guard_is_down;
     scheduling: emergency_stop_aborts_active_runs_and_skips_new_ones,
         new_leader_does_not_inject_again;
+    stops: emergency_stop_ends_the_chaos_of_every_tool_until_resumed,
+        stop_all_ends_the_chaos_of_every_tool_while_firebreak_is_down;
+    breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
     native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed;
     removal: uninstall_ends_active_runs_first;
     playground: library_runs_and_example_database_recovers_from_pod_deletion;
@@ -176,6 +184,7 @@ const COMMANDS: &[Test] = &[
     ("playground", playground::run),
     ("dashboard", playground::dashboard),
     ("latency", latency::run),
+    ("reaction", reaction::run),
     ("startup", startup::run),
     ("endurance", endurance::run),
     ("schedules", schedules::run),

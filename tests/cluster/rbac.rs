@@ -1,5 +1,6 @@
 //! Checks the ServiceAccount's requests in the API server's audit log: every granted permission is
-//! used, none is missing, and nothing is written in steady state.
+//! used, none is missing, and nothing is listed or written in steady state. `stops` covers the role
+//! `firebreak-stops`.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -21,7 +22,7 @@ use crate::support::guarded::{GuardedCluster, SYNC_TIMEOUT};
 /// API group, resource with its subresource, and verb.
 pub(crate) type Permission = (String, String, String);
 
-/// Time without writes that counts as steady state. It covers two passes of every leader-only task.
+/// Time without lists or writes that counts as steady state. It covers two passes of every leader-only task.
 const QUIET_PERIOD: Duration = Duration::from_secs(35);
 
 /// Roles of firebreak's ServiceAccount.
@@ -273,17 +274,18 @@ pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster
 pub(crate) fn only_the_lease_is_written_in_steady_state(cluster: &TestCluster) {
     let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
     guarded.wait_synced();
-    let writes = || {
+    let activity = || {
         let requests = cluster.audit_events().into_iter();
+        let requests = requests.filter(|it| it.user == ACCOUNT);
         let requests =
-            requests.filter(|it| it.user == ACCOUNT && it.is_write() && it.resource != "leases");
+            requests.filter(|it| it.verb == "list" || it.is_write() && it.resource != "leases");
         requests
             .map(|it| format!("{} {} {}", it.verb, it.resource, it.name))
             .collect::<Vec<_>>()
     };
-    let mut last = (writes().len(), Instant::now());
-    within(SYNC_TIMEOUT, "the writes have stopped", || {
-        let all = writes();
+    let mut last = (activity().len(), Instant::now());
+    within(SYNC_TIMEOUT, "lists and writes have stopped", || {
+        let all = activity();
         if all.len() != last.0 {
             last = (all.len(), Instant::now());
         }

@@ -173,7 +173,8 @@ fn rule_label(rule: &Value, role: &Value) -> String {
         string_list(&rule["resources"]),
     );
     let watching = WATCH_ROLES.contains(&as_string(&role["metadata"]["name"]));
-    if watching && resources != ["customresourcedefinitions"] {
+    let is_extra = resources == ["customresourcedefinitions"] || resources == ["workflows"];
+    if watching && !is_extra {
         return format!("`{verbs}` what is watched");
     }
     let group = as_string(&rule["apiGroups"][0]);

@@ -9,6 +9,7 @@ pub(crate) mod policies;
 pub(crate) mod recognition;
 pub(crate) mod recorded_traffic;
 pub(crate) mod spec;
+pub(crate) mod stops;
 pub(crate) mod suggestions;
 pub(crate) mod tool_children;
 pub(crate) mod tool_equivalence;

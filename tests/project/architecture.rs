@@ -636,7 +636,8 @@ fn modules() -> Vec<String> {
     let names = page
         .text
         .lines()
-        .filter_map(|line| line.strip_prefix("pub mod "));
+        .filter_map(|line| line.trim_start_matches("pub ").strip_prefix("mod "))
+        .filter(|name| *name != "compat;");
     names
         .map(|name| name.trim_end_matches(';').to_owned())
         .collect()

@@ -1,10 +1,12 @@
 {{- $root := . }}
 {{- $secrets := list "firebreak-tls" }}
 {{- $backups := and .Values.backups.enabled .Values.backups.secrets }}
+{{/* The value is absent after an upgrade with --reuse-values. */}}
+{{- $stops := ne (toString .Values.rbac.stopChaos) "false" }}
 {{- range splitList "---\n" (.Files.Get "files/rbac.yaml") }}
 {{- $object := fromYaml . }}
 {{/* Empty resourceNames would grant access to all Secrets, so omit firebreak-backups if none are listed. */}}
-{{- if and $object (or $backups (ne $object.metadata.name "firebreak-backups")) }}
+{{- if and $object (or $backups (ne $object.metadata.name "firebreak-backups")) (or $stops (ne $object.metadata.name "firebreak-stops")) }}
 {{- if hasKey $object.metadata "namespace" }}
 {{- $_ := set $object.metadata "namespace" $root.Release.Namespace }}
 {{- end }}

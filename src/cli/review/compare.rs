@@ -51,7 +51,10 @@ pub fn judge_both(
         let request = &subject.request;
         let inventory = request.object.as_ref();
         let inventory = inventory.map(|object| objects.inventory.without(object));
-        let inventory = inventory.as_deref().unwrap_or(&objects.inventory);
+        let inventory = &inventory
+            .as_deref()
+            .unwrap_or(&objects.inventory)
+            .without_stops();
         let verdict = |policies: &PolicySet| Verdict {
             // The assessment is large and no longer needed.
             assessment: None,

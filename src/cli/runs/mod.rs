@@ -1,7 +1,9 @@
-//! `firebreak run`, `stop` and `approve`: control the runs of sanctioned experiments. These
-//! commands only write the desired state. The leader in the cluster acts on it.
+//! `firebreak run`, `stop`, `resume` and `approve`. Except for `stop --all`, these commands only
+//! write the desired state, and the leader in the cluster acts on it.
 
 pub mod follow;
+mod resume;
+mod stop_all;
 
 use std::io::Write;
 use std::time::Duration;
@@ -10,8 +12,8 @@ use anyhow::{Context as _, bail};
 use clap::Args;
 use jiff::Timestamp;
 use k8s_openapi::api::authentication::v1::SelfSubjectReview;
-use kube::api::{ListParams, Patch, PatchParams, PostParams};
-use kube::{Api, Client, ResourceExt as _};
+use kube::api::{Patch, PatchParams, PostParams};
+use kube::{Api, Client};
 use serde_json::{Value, json};
 
 use super::Outcome;
@@ -23,15 +25,14 @@ use super::lookup::{
 use crate::calendar::parse_duration;
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::status::RunPhase;
-use crate::run::spec::stop::{EmergencyStop, EmergencyStopSpec};
 use crate::run::spec::{ExperimentRun, SanctionedExperiment};
 use crate::run::state::STOP_REASON;
 use follow::RunFollower;
 
-pub use crate::compat::cli_paths::cli_runs::*;
+pub(super) use resume::ResumeArgs;
+pub(super) use stop_all::render_objects;
 
-/// Name of the EmergencyStop that `stop --all` creates.
-const STOP_ALL_NAME: &str = "stop-all";
+pub use crate::compat::cli_paths::cli_runs::*;
 
 /// Arguments of `run`.
 #[derive(Debug, Clone, Args)]
@@ -65,9 +66,13 @@ pub struct StopArgs {
     /// Namespace of the run. Defaults to the namespace of the kubeconfig context
     #[arg(short, long)]
     namespace: Option<String>,
-    /// Create an EmergencyStop that stops all runs and blocks new ones until it is deleted
+    /// End all chaos of all tools and wait until it has stopped. Creates an EmergencyStop, which
+    /// denies new chaos until `firebreak resume`
     #[arg(long, conflicts_with_all = ["run", "namespace"])]
     all: bool,
+    /// Maximum time to wait with --all. With 0s, asks for all chaos to stop and does not wait
+    #[arg(long, value_name = "DURATION", default_value = "2m", conflicts_with = "run", value_parser = parse_duration)]
+    timeout: Duration,
     /// Reason for stopping, recorded for other users to see
     #[arg(long, default_value = "")]
     reason: String,
@@ -179,7 +184,7 @@ fn is_finished(run: &ExperimentRun) -> bool {
 }
 
 impl StopArgs {
-    /// Stops one run or all runs.
+    /// Stops one run or all chaos.
     ///
     /// # Errors
     /// Fails if the request cannot be written to the cluster.
@@ -196,7 +201,10 @@ impl StopArgs {
                     };
                     writeln!(out, "{run} {state}")?;
                 }
-                None if self.all => self.stop_all(client, out).await?,
+                None if self.all => {
+                    return Box::pin(stop_all::stop_all(client, &self.reason, self.timeout, out))
+                        .await;
+                }
                 None => self.fail_without_name(&client).await?,
             }
             Ok(Outcome::Fine)
@@ -225,56 +233,7 @@ impl StopArgs {
             [] => String::new(),
             unfinished => format!("; unfinished runs: {}", unfinished.join(", ")),
         };
-        bail!("specify a run, or --all to stop all runs{unfinished}")
-    }
-
-    async fn stop_all(&self, client: Client, out: &mut dyn Write) -> anyhow::Result<()> {
-        let stops: Api<EmergencyStop> = Api::all(client);
-        let mut name = STOP_ALL_NAME.to_owned();
-        if !self.ensure_emergency_stop(&stops, &name).await? {
-            name = format!("{STOP_ALL_NAME}-{}", Timestamp::now().as_second());
-            if !self.ensure_emergency_stop(&stops, &name).await? {
-                bail!(
-                    "failed to stop all runs: EmergencyStop {name} already exists and may not cover all of them"
-                );
-            }
-        }
-        writeln!(
-            out,
-            "stopping all runs; new runs are blocked until you run `kubectl delete emergencystop {name}`"
-        )?;
-        Ok(())
-    }
-
-    /// Creates the EmergencyStop `name` and returns whether it stops all runs. An existing one with
-    /// that name may have a scope or be terminating.
-    async fn ensure_emergency_stop(
-        &self,
-        stops: &Api<EmergencyStop>,
-        name: &str,
-    ) -> anyhow::Result<bool> {
-        let spec = EmergencyStopSpec {
-            reason: self.reason.clone(),
-            scope: None,
-        };
-        let stop = EmergencyStop::new(name, spec);
-        let created = with_timeout(stops.create(&PostParams::default(), &stop)).await;
-        let Err(error) = created else {
-            return Ok(true);
-        };
-        if !has_status(&error, &[409]) {
-            return Err(explain_not_installed(error));
-        }
-        // Use list, because that is the RBAC permission that users have. If the user may create but
-        // not list, the caller creates another EmergencyStop.
-        let params = ListParams::default().fields(&format!("metadata.name={name}"));
-        let Ok(existing) = with_timeout(stops.list(&params)).await else {
-            return Ok(false);
-        };
-        let not_terminating = |it: &EmergencyStop| it.metadata.deletion_timestamp.is_none();
-        let stops_everything = |it: &EmergencyStop| it.spec.scope.is_none() && not_terminating(it);
-        let mut existing = existing.iter();
-        Ok(existing.any(|it| it.name_any() == name && stops_everything(it)))
+        bail!("specify a run, or --all to stop all chaos{unfinished}")
     }
 }
 

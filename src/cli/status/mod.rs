@@ -1,9 +1,11 @@
-//! `firebreak status`: shows emergency stops and the progress of experiment runs.
+//! `firebreak status`: shows emergency stops, live chaos and the progress of experiment runs.
 
+mod chaos;
+mod run;
 pub mod table;
 
 use std::io::Write;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use clap::Args;
 use jiff::Timestamp;
@@ -12,13 +14,17 @@ use kube::{Api, Client, ResourceExt as _};
 use serde::Serialize;
 
 use super::inputs::live::LiveClusterArgs;
-use super::lookup::{explain_not_installed, has_status, with_timeout};
+use super::lookup::{NamespacedName, explain_not_installed, has_status, with_timeout};
 use super::report::{self, VERSION};
 use super::sanitize::{print_diagnostic, sanitize_text};
 use super::{Format, Outcome};
+use crate::run::spec::recovery::BoundsStatus;
 use crate::run::spec::status::{RunOutcome, RunPhase};
+use crate::run::spec::stop::StoppedObject;
 use crate::run::spec::{EmergencyStop, ExperimentRun};
 use table::{Screen, Table};
+
+pub use chaos::ChaosRow;
 
 pub use crate::compat::cli_paths::cli_status::*;
 
@@ -27,10 +33,16 @@ const EMERGENCY_STOP_KIND: &str = "EmergencyStop";
 /// Interval between polls with `--watch`.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
+/// Interval between reads of the chaos with `--watch`, which list the whole cluster.
+const CHAOS_POLL_INTERVAL: Duration = Duration::from_secs(5);
+
 /// Arguments of `status`.
 #[derive(Debug, Clone, Args)]
 pub struct StatusArgs {
-    /// Show only the runs in this namespace
+    /// Run to show in full, as NAME or NAMESPACE/NAME
+    #[arg(conflicts_with_all = ["watch", "all_namespaces"])]
+    run: Option<String>,
+    /// Show only the runs in this namespace, and the chaos that is in it or targets it
     #[arg(short, long)]
     namespace: Option<String>,
     /// Show runs in all namespaces. This is the default without --namespace
@@ -64,6 +76,10 @@ pub struct StatusReport {
     pub emergency_stops: Vec<StopRow>,
     /// Runs, unfinished ones first, then newest first.
     pub runs: Vec<RunRow>,
+    /// Chaos objects that have a fault in effect or can still start one.
+    pub chaos: Vec<ChaosRow>,
+    /// Errors that leave `chaos` incomplete.
+    pub chaos_errors: Vec<String>,
 }
 
 /// An EmergencyStop.
@@ -80,6 +96,8 @@ pub struct StopRow {
     pub stopping: u32,
     /// Number of runs that it has stopped.
     pub stopped: u32,
+    /// The chaos objects and runs in its scope.
+    pub objects: Vec<StoppedObject>,
 }
 
 /// An ExperimentRun.
@@ -106,6 +124,8 @@ pub struct RunRow {
     pub targets: Vec<String>,
     /// Time that recovery took.
     pub recovery: Option<SecondsRange>,
+    /// The same in milliseconds, unless an earlier release measured it.
+    pub recovery_milliseconds: Option<BoundsStatus>,
     /// Creation time.
     pub created: Option<Timestamp>,
 }
@@ -128,6 +148,7 @@ impl From<&EmergencyStop> for StopRow {
             everything: stop.spec.scope.is_none(),
             stopping: status.stopping,
             stopped: status.stopped,
+            objects: status.objects,
         }
     }
 }
@@ -136,7 +157,7 @@ impl From<&ExperimentRun> for RunRow {
     fn from(run: &ExperimentRun) -> Self {
         let status = run.status.clone().unwrap_or_default();
         let pinned = status.pinned.iter().flatten();
-        let recovery = status.recovery.and_then(|it| it.seconds);
+        let recovery = status.recovery.as_ref().and_then(|it| it.seconds);
         Self {
             namespace: run.namespace().unwrap_or_default(),
             name: run.name_any(),
@@ -153,6 +174,7 @@ impl From<&ExperimentRun> for RunRow {
                 low: it.low,
                 high: it.high,
             }),
+            recovery_milliseconds: status.recovery.and_then(|it| it.milliseconds),
             created: run.metadata.creation_timestamp.as_ref().map(|it| it.0),
         }
     }
@@ -166,7 +188,14 @@ impl StatusArgs {
     /// reported and retried.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         self.live.try_with_client(async |client| {
-            let first = self.fetch(&client, true).await?;
+            if let Some(name) = &self.run {
+                let name = NamespacedName::parse(name, self.namespace.as_deref(), &client)?;
+                return run::show(&client, &name, self.format, out)
+                    .await
+                    .map(|()| Outcome::Fine);
+            }
+            let mut first = self.fetch(&client, true).await?;
+            (first.chaos, first.chaos_errors) = self.fetch_chaos(&client).await;
             let complete = first.unseen.is_empty();
             if !complete {
                 print_diagnostic(
@@ -184,6 +213,11 @@ impl StatusArgs {
                 Outcome::Failed
             })
         })
+    }
+
+    async fn fetch_chaos(&self, client: &Client) -> (Vec<ChaosRow>, Vec<String>) {
+        let namespace = self.namespace.as_deref().filter(|_| !self.all_namespaces);
+        Box::pin(chaos::fetch(client, namespace)).await
     }
 
     /// Lists emergency stops and runs. With `allow_partial`, a user who may not list EmergencyStops
@@ -217,6 +251,8 @@ impl StatusArgs {
                 .collect(),
             emergency_stops: stops.iter().flatten().map(StopRow::from).collect(),
             runs,
+            chaos: Vec::new(),
+            chaos_errors: Vec::new(),
         })
     }
 
@@ -246,6 +282,8 @@ impl StatusArgs {
         let screen = Screen::new().filter(|_| self.format == Format::Text);
         let mut table = Table::default();
         let mut previous = None;
+        let mut chaos = (first.chaos.clone(), first.chaos_errors.clone());
+        let mut chaos_read_at = Instant::now();
         let mut current = Ok(first);
         loop {
             match (current, &screen) {
@@ -270,6 +308,12 @@ impl StatusArgs {
             }
             tokio::time::sleep(POLL_INTERVAL).await;
             current = self.fetch(client, allow_partial).await;
+            if let Ok(current) = &mut current {
+                if chaos_read_at.elapsed() >= CHAOS_POLL_INTERVAL {
+                    (chaos, chaos_read_at) = (self.fetch_chaos(client).await, Instant::now());
+                }
+                (current.chaos, current.chaos_errors) = chaos.clone();
+            }
         }
     }
 }

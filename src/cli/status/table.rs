@@ -9,9 +9,12 @@ use anstream::adapter::strip_str;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use jiff::Timestamp;
 
+use super::chaos;
 use super::{RunRow, StatusReport, StopRow};
 use crate::cli::lookup::elapsed;
+use crate::cli::runs::render_objects;
 use crate::cli::style::Paint;
+use crate::run::spec::recovery::BoundsStatus;
 
 /// Column headers. AGE is last, so that its changing width does not move the other columns.
 const HEADERS: [&str; 8] = [
@@ -52,7 +55,7 @@ impl Table {
         report: &StatusReport,
         now: Timestamp,
     ) -> String {
-        let mut text = render_stop_changes(before, report);
+        let mut text = render_stop_changes(before, report) + &render_chaos(before, report, now);
         let unchanged = |row: &&RunRow| before.is_some_and(|before| before.runs.contains(row));
         let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !unchanged(row)).collect();
         let cells: Vec<Cells> = rows.iter().map(|row| cells(row, now)).collect();
@@ -102,11 +105,37 @@ fn render_stop_changes(before: Option<&StatusReport>, report: &StatusReport) -> 
         .filter(|stop| !unchanged(stop))
     {
         let _ = writeln!(text, "{}", Paint::failure(&describe_stop(stop)));
+        if !stop.objects.is_empty() {
+            let _ = writeln!(text, "{}", render_objects(&stop.objects));
+        }
     }
     let exists = |name: &str| report.emergency_stops.iter().any(|it| it.name == name);
     let previous = before.iter().flat_map(|it| &it.emergency_stops);
     for stop in previous.filter(|stop| !exists(&stop.name)) {
         let _ = writeln!(text, "EmergencyStop {} was deleted", stop.name);
+    }
+    text
+}
+
+/// Renders all chaos if any of it has changed.
+fn render_chaos(before: Option<&StatusReport>, report: &StatusReport, now: Timestamp) -> String {
+    if before
+        .is_some_and(|it| (&it.chaos, &it.chaos_errors) == (&report.chaos, &report.chaos_errors))
+    {
+        return String::new();
+    }
+    let mut text = match (report.chaos.as_slice(), report.chaos_errors.as_slice()) {
+        ([], []) => "no chaos is live\n".to_owned(),
+        ([], _) => String::new(),
+        (rows, _) => chaos::render(rows, now) + "\n",
+    };
+    if let [first, rest @ ..] = report.chaos_errors.as_slice() {
+        let more = if rest.is_empty() {
+            String::new()
+        } else {
+            format!(" (and {} more errors)", rest.len())
+        };
+        let _ = writeln!(text, "live chaos may be missing: {first}{more}");
     }
     text
 }
@@ -119,19 +148,22 @@ fn describe_stop(stop: &StopRow) -> String {
         format!(": {reason}")
     };
     let scope = if stop.everything {
-        "new runs are blocked"
+        "new chaos is denied"
     } else {
-        "new runs in its scope are blocked"
+        "new chaos in its scope is denied"
     };
     let (ending, ended) = (stop.stopping, stop.stopped);
     format!(
-        "EMERGENCY STOP {name}{suffix}\n  {scope} until you run `kubectl delete emergencystop \
+        "EMERGENCY STOP {name}{suffix}\n  {scope} until you run `firebreak resume --stop \
          {name}`; runs stopping: {ending}, stopped: {ended}"
     )
 }
 
 fn cells(row: &RunRow, now: Timestamp) -> Cells {
     let or_none = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
+    let precise = row
+        .recovery_milliseconds
+        .map(BoundsStatus::describe_milliseconds);
     [
         format!("{}/{}", row.namespace, row.name),
         row.experiment.clone(),
@@ -139,7 +171,7 @@ fn cells(row: &RunRow, now: Timestamp) -> Cells {
         or_none(row.outcome.map(variant_name)),
         or_none(row.reason.clone()),
         or_none(targets(&row.targets)),
-        or_none(row.recovery.map(|it| format!("{}-{}s", it.low, it.high))),
+        or_none(precise.or(row.recovery.map(|it| format!("{}-{}s", it.low, it.high)))),
         or_none(row.created.map(|created| age(elapsed(created, now)))),
     ]
 }
@@ -149,7 +181,7 @@ fn variant_name(value: impl Debug) -> String {
 }
 
 /// Formats the names of the first targets and the count of the rest.
-fn targets(all: &[String]) -> Option<String> {
+pub(super) fn targets(all: &[String]) -> Option<String> {
     let names = all.iter().take(MAX_LISTED_TARGETS);
     let names = names.map(|it| it.rsplit('/').next().unwrap_or_default());
     let names: Vec<&str> = names.collect();
@@ -162,7 +194,7 @@ fn targets(all: &[String]) -> Option<String> {
 }
 
 /// Formats an age like kubectl, in the largest unit that fits at least twice.
-fn age(age: Duration) -> String {
+pub(super) fn age(age: Duration) -> String {
     let seconds = age.as_secs();
     let units = [("d", 86_400), ("h", 3_600), ("m", 60)];
     let unit = units.iter().find(|(_, size)| seconds >= 2 * size);
@@ -208,6 +240,7 @@ mod tests {
 
     fn row(name: &str) -> RunRow {
         RunRow {
+            recovery_milliseconds: None,
             namespace: "db".to_owned(),
             name: name.to_owned(),
             experiment: "drill".to_owned(),
@@ -224,6 +257,8 @@ mod tests {
 
     fn report(stops: Vec<StopRow>, runs: Vec<RunRow>) -> StatusReport {
         StatusReport {
+            chaos: Vec::new(),
+            chaos_errors: Vec::new(),
             version: "1",
             unseen: Vec::new(),
             emergency_stops: stops,
@@ -248,6 +283,7 @@ mod tests {
     #[test]
     fn columns_fit_their_content_and_stops_come_first() {
         let stop = StopRow {
+            objects: Vec::new(),
             name: "incident".to_owned(),
             reason: "a fire".to_owned(),
             everything: true,
@@ -258,13 +294,14 @@ mod tests {
         assert_eq!(
             plain(&Table::render(&status, now())),
             "EMERGENCY STOP incident: a fire\n\
-             \x20 new runs are blocked until you run `kubectl delete emergencystop incident`; runs stopping: 1, stopped: 2\n\
+             \x20 new chaos is denied until you run `firebreak resume --stop incident`; runs stopping: 1, stopped: 2\n\
+             no chaos is live\n\
              NAMESPACE/NAME  EXPERIMENT  PHASE   OUTCOME  REASON     TARGETS  RECOVERY  AGE\n\
              db/drill-2      drill       Active  -        -          pg-1     -         3m\n\
              db/drill-1      drill       Closed  Passed   Recovered  pg-1     6-9s      3m\n"
         );
         let empty = Table::render(&report(Vec::new(), Vec::new()), now());
-        assert_eq!(empty, "no experiment runs found\n");
+        assert_eq!(empty, "no chaos is live\nno experiment runs found\n");
     }
 
     #[test]

@@ -95,7 +95,7 @@ impl AuditContext<'_> {
     }
 
     fn judge_chaos(self, object: &Object, user: &User) -> AuditVerdict {
-        let (inventory, policies) = (self.inventory, self.policies);
+        let (inventory, policies) = (&self.inventory.without_stops(), self.policies);
         let request = Request::create(without_status(object.clone()), user.clone());
         let verdict = judge_again(inventory, policies, &request, self.now);
         let applied = judge::applied_policies(&verdict, &request, inventory, policies, self.now);

@@ -18,7 +18,8 @@ pub use report::{
 pub use results::{PolicyResult, ResultKind, backup_result, results};
 pub use status::AuditStatus;
 
-use std::sync::Arc;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use kube::Client;
@@ -29,7 +30,8 @@ use super::run::list_experiments;
 use crate::config::Config;
 use crate::k8s::view::{View, ViewSource};
 use crate::k8s::{Clock, account};
-use crate::object::Object;
+use crate::object::{Object, ObjectRef};
+use crate::policy::Violation;
 use crate::request::User;
 use crate::webhook::backup::{BackupCoverage, Injector, backup_coverage};
 use status::LastAudit;
@@ -50,7 +52,11 @@ pub struct Auditor {
     account: String,
     interval: Duration,
     last_audit: LastAudit,
+    findings: Mutex<Findings>,
 }
+
+/// Breaches and stalled Schedules, by the object whose report shows them.
+pub(crate) type Findings = BTreeMap<ObjectRef, Vec<Violation>>;
 
 /// An object to audit, with the results that are already known for it.
 type AuditSubject = (Arc<Object>, Vec<PolicyResult>);
@@ -73,6 +79,7 @@ impl Auditor {
             account: account(&config.namespace),
             interval: config.audit,
             last_audit: LastAudit::default(),
+            findings: Mutex::default(),
         }
     }
 
@@ -80,6 +87,15 @@ impl Auditor {
     #[must_use]
     pub fn status_for(&self, policy: &str) -> AuditStatus {
         self.last_audit.status_for(policy)
+    }
+
+    /// Replaces the findings of the supervisor. A change triggers an audit.
+    pub(crate) fn set_findings(&self, findings: Findings) {
+        *self.findings() = findings;
+    }
+
+    fn findings(&self) -> MutexGuard<'_, Findings> {
+        self.findings.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns the leader task that runs the audits.
@@ -99,11 +115,14 @@ impl Auditor {
             return std::future::pending().await;
         }
         let (mut timer, mut last_problem) = (AuditTimer::new(self.interval), None);
+        let mut reported = hash_findings(&Findings::new());
         loop {
             let view = self.views.view((self.now)());
             // Existing reports are left alone while the inventory is unavailable.
             let available = view.inventory.unavailable().is_none();
-            if available && timer.is_due(&self.views.whole()) {
+            let findings = hash_findings(&self.findings());
+            if available && (timer.is_due(&self.views.whole()) || findings != reported) {
+                reported = findings;
                 let written = self.audit_once(view).await;
                 timer.record_attempt(written.is_ok());
                 let problem = match written {
@@ -211,6 +230,8 @@ impl Auditor {
         let Some(uid) = object.uid().map(str::to_owned) else {
             return Ok(None);
         };
+        let findings = self.findings().get(object.reference()).cloned();
+        all_results.extend(findings.iter().flatten().map(results::violation_result));
         let (view, account, now) = (view.clone(), self.account.clone(), (self.now)());
         let started = Instant::now();
         let subject = object.reference().clone();
@@ -224,7 +245,11 @@ impl Auditor {
             results(&context.judge(&object, &User::default()))
         });
         all_results.extend(task.await.map_err(|error| error.to_string())?);
+        // A policy that is breached has not passed.
+        let breached = |policy: &str| findings.iter().flatten().any(|it| it.policy == policy);
+        all_results.retain(|it| it.word != ResultKind::Pass || !breached(&it.policy));
         all_results.sort();
+        all_results.dedup();
         // Admission requests compete for the same CPUs, so use at most half of one.
         sleep(started.elapsed()).await;
         Ok(Some(AuditReport {
@@ -233,4 +258,14 @@ impl Auditor {
             results: all_results,
         }))
     }
+}
+
+/// Hashes which objects have which findings. Their messages change more often.
+fn hash_findings(findings: &Findings) -> u64 {
+    let each = findings.iter().flat_map(|(object, violations)| {
+        violations
+            .iter()
+            .map(move |it| (object, it.reason, &it.policy))
+    });
+    super::queue::hash_of(each.collect::<Vec<_>>())
 }

@@ -119,7 +119,7 @@ pub fn backup_result(coverage: &BackupCoverage) -> PolicyResult {
     }
 }
 
-fn violation_result(violation: &Violation) -> PolicyResult {
+pub(super) fn violation_result(violation: &Violation) -> PolicyResult {
     let kind = match (violation.enforcement, &violation.exempted_by) {
         (_, Some(_)) => ResultKind::Skip,
         _ if EVALUATION_ERRORS.contains(&violation.reason) => ResultKind::Error,

@@ -62,7 +62,10 @@ impl AuditTimer {
 /// Hashes the specs of policies, exemptions and defaults. Status updates do not change the hash.
 fn hash_specs(objects: &[Arc<Object>]) -> u64 {
     let mut hasher = DefaultHasher::new();
-    for object in objects.iter().filter(|it| it.reference().group == GROUP) {
+    for object in objects
+        .iter()
+        .filter(|it| it.reference().group == GROUP && !it.is(GROUP, "EmergencyStop"))
+    {
         object.reference().hash(&mut hasher);
         let spec = object.value().get("spec");
         spec.map(ToString::to_string).hash(&mut hasher);

@@ -70,7 +70,7 @@ impl Scheduler {
             RunEffect::Tell { reason, message } => {
                 // Do not wait for the Event: a request that hangs must not delay the end of a
                 // fault.
-                drop(self.emit_event(&loaded.stored.object, reason, message));
+                drop(self.events.emit(&loaded.stored.object, reason, (), message));
                 Ok(())
             }
         }

@@ -1,15 +1,13 @@
 //! EmergencyStops. While one exists, no run in its scope starts and those in progress end.
 
-use serde_json::Value;
-
 use crate::inventory::Inventory;
-use crate::object::{Field, Object};
-use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
-use crate::run::spec::stop::ScopeSpec;
-use crate::selector_text::read_valid;
+use crate::inventory::{ActiveStop, StopTarget};
+use crate::k8s::watch::Objects;
+use crate::object::Object;
+use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 
 /// The existing EmergencyStops, or the error from listing them.
-pub(super) type Stops = Result<Vec<Object>, String>;
+pub(crate) type Stops = Result<Objects, String>;
 
 /// Returns a message if an EmergencyStop covers the experiment. Fails closed: anything unknown
 /// counts as in scope.
@@ -26,70 +24,32 @@ pub(super) fn stop_reason(
     let found = stops
         .iter()
         .find(|stop| covers(stop, spec, namespace, inventory))?;
-    let reason = found.spec().get("reason").string().ok().flatten();
-    let reason = reason.filter(|it| !it.is_empty());
-    let name = &found.reference().name;
-    Some(match reason {
-        Some(reason) => format!("EmergencyStop {name}: {reason}"),
-        None => format!("EmergencyStop {name}"),
-    })
+    Some(ActiveStop::read(found).to_string())
 }
 
 /// Whether an experiment is in the scope of an EmergencyStop.
-pub(super) fn covers(
+pub(crate) fn covers(
     stop: &Object,
     spec: &SanctionedExperimentSpec,
     namespace: &str,
     inventory: &Inventory,
 ) -> bool {
-    let scope = stop.value().pointer("/spec/scope").cloned();
-    let Ok(scope) = serde_json::from_value::<Option<ScopeSpec>>(scope.unwrap_or(Value::Null))
-    else {
-        return true;
-    };
-    let Some(scope) = scope else {
-        return true;
-    };
-    let Some(target) = spec.subject() else {
-        return true;
-    };
-    let target_namespace = target.namespace.as_deref().unwrap_or(namespace);
-    let named = scope.database.as_ref();
-    named.is_none_or(|named| names_target(named, target, target_namespace))
-        && matches_namespace(stop, target_namespace, inventory)
-}
-
-/// Whether a stop names the target of an experiment, without consulting the inventory. Either side
-/// may omit the API group, and a stop without a unit covers all units.
-fn names_target(named: &SubjectSpec, target: &SubjectSpec, target_namespace: &str) -> bool {
-    let (kind, group) = named.kind_and_group();
-    let (target_kind, target_group) = target.kind_and_group();
-    let mut groups = group.into_iter().zip(target_group);
-    kind == target_kind
-        && groups.all(|(one, other)| one == other)
-        && named.name == target.name
-        && named
-            .namespace
-            .as_deref()
-            .is_none_or(|it| it == target_namespace)
-        && (named.unit.is_none() || named.unit == target.unit)
-}
-
-fn matches_namespace(stop: &Object, target_namespace: &str, inventory: &Inventory) -> bool {
-    let Some(value) = stop.value().pointer("/spec/scope/namespaces") else {
-        return true;
-    };
-    let field = Field::at("spec.scope.namespaces", value);
-    let (Ok(selector), Some(found)) = (read_valid(&field), inventory.namespace(target_namespace))
-    else {
-        return true;
-    };
-    selector.matches(&found.labels)
+    spec.subject().is_none_or(|subject| {
+        let (kind, api_group) = subject.kind_and_group();
+        let target = StopTarget {
+            api_group,
+            kind,
+            namespace: subject.namespace.as_deref().unwrap_or(namespace),
+            name: &subject.name,
+            unit: subject.unit.as_deref().unwrap_or_default(),
+        };
+        ActiveStop::read(stop).covers(target, inventory)
+    })
 }
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
+    use serde_json::{Value, json};
 
     use super::*;
     use crate::inventory::Origin;
@@ -145,7 +105,7 @@ mod tests {
         assert!(stop_reason(&unknown, &spec(), "db", &world()).is_some());
         assert!(stop_reason(&Ok(Vec::new()), &spec(), "db", &world()).is_none());
         let message = stop_reason(
-            &Ok(vec![stop(&json!({"reason": "fire"}))]),
+            &Ok(vec![stop(&json!({"reason": "fire"})).into()]),
             &spec(),
             "db",
             &world(),

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 
 use super::Scheduler;
 use crate::k8s::stored_runs::{GENERATION, StoredRun};
-use crate::object::LAST_APPLIED;
+use crate::object::{LAST_APPLIED, Object};
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::sanctioned::HistorySpec;
@@ -14,6 +14,10 @@ use crate::run::spec::status::{ExperimentRunStatus, RunOutcome};
 
 /// Default number of passed runs, and of failed runs, to retain.
 const DEFAULT_HISTORY_LIMIT: u32 = 10;
+
+/// Annotation of an experiment that restarts its schedule. Runs that were created up to this time
+/// no longer count as failures.
+pub(crate) const RESUMED_AFTER: &str = "firebreak.dev/resumed-after";
 
 /// Abort reasons that are not a failure as long as the fault ends: the abort was intended, or the
 /// recovery deadline can no longer be read.
@@ -98,6 +102,14 @@ pub(super) fn consecutive_failures(runs: &[&StoredRun], generation: Option<i64>)
         .iter()
         .take_while(|(_, class)| *class == RunClass::Failure);
     u32::try_from(streak.count()).unwrap_or(u32::MAX)
+}
+
+/// Returns the runs that were created since the schedule of an experiment was last restarted.
+pub(super) fn since_resume<'r>(runs: &[&'r StoredRun], experiment: &Object) -> Vec<&'r StoredRun> {
+    let resumed = experiment.annotation(RESUMED_AFTER);
+    let resumed = resumed.and_then(|it| it.parse::<Timestamp>().ok());
+    let is_later = |run: &&StoredRun| resumed.is_none_or(|at| run.created() > at);
+    runs.iter().copied().filter(is_later).collect()
 }
 
 /// Returns the runs needed to determine whether `threshold` consecutive runs failed. Pruning them

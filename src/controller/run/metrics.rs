@@ -2,8 +2,9 @@
 //! module passes it the current objects and their transitions.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use super::control_loop::RunSnapshot;
+use super::caches::RunSnapshot;
 use super::sweep::LeftoverCounts;
 use super::{ReplicaRole, Scheduler};
 use crate::inventory::{Inventory, LastBackup};
@@ -64,7 +65,7 @@ pub(super) fn record_orphans(leftovers: &LeftoverCounts) {
 }
 
 /// Initializes all counters to zero. Every replica does this, because any of them may end a run.
-pub(super) fn init_metrics(experiments: &[Object], snapshot: &RunSnapshot) {
+pub(super) fn init_metrics(experiments: &[Arc<Object>], snapshot: &RunSnapshot) {
     metrics().record(&zero_init::global_zeros());
     let mut existing = BTreeSet::new();
     for object in experiments {
@@ -79,17 +80,18 @@ pub(super) fn init_metrics(experiments: &[Object], snapshot: &RunSnapshot) {
 
 impl Scheduler {
     /// Publishes the gauges of experiments, runs and EmergencyStops.
-    pub(super) fn record_gauges(&self, experiments: &[Object], snapshot: &RunSnapshot) {
+    pub(super) fn record_gauges(&self, experiments: &[Arc<Object>], snapshot: &RunSnapshot) {
         let inventory = self.views.view((self.now)()).inventory;
         let experiments = experiments
             .iter()
             .map(|it| gauge_experiment(it, &inventory));
         let experiments: Vec<ExperimentGaugeInput> = experiments.collect();
-        let mut runs: Vec<&StoredRun> = snapshot.runs.iter().collect();
+        let mut runs: Vec<&StoredRun> = snapshot.runs.iter().map(Arc::as_ref).collect();
         runs.sort_by_key(|run| std::cmp::Reverse(run.created()));
         let gauge_runs: Vec<RunGaugeInput<'_>> = runs.into_iter().map(gauge_run).collect();
         let stop_times = snapshot.stops.as_ref().ok();
-        let stop_times = stop_times.map(|all| all.iter().filter_map(created).collect::<Vec<_>>());
+        let stop_times =
+            stop_times.map(|all| all.iter().filter_map(|it| created(it)).collect::<Vec<_>>());
         let mut samples = experiment_gauges(&experiments, &gauge_runs);
         samples.extend(emergency_stop_gauges(stop_times.as_deref()));
         metrics().replace(gauges::FAMILIES, &samples);

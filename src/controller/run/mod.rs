@@ -8,12 +8,14 @@
 //! belong to a run is admitted only while that run is injecting (the fence).
 
 // Control loops of the leader and of all replicas: create runs from ticks, and reconcile each run.
+mod caches;
 mod control_loop;
-mod requeue;
+mod triggers;
 mod ticks;
 mod windows;
 mod history;
 mod reconcile;
+mod recovery;
 mod sweep;
 
 // Inputs of the state machine.
@@ -39,18 +41,20 @@ mod backup_jobs;
 mod backup_manual;
 mod changes;
 mod removal;
-mod events;
 mod measure;
 mod metrics;
 
-use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
 use kube::Client;
 
+pub(crate) use caches::{RunCaches, STOP_POLL_INTERVAL};
+pub(crate) use emergency_stop::covers as stop_covers;
+pub(crate) use history::RESUMED_AFTER;
 pub use windows::closed_windows;
 
 use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::events::OnceEmitter;
 use crate::k8s::ledger_store::LedgerStore;
 use crate::k8s::view::ViewSource;
 use crate::k8s::{Clock, account};
@@ -87,8 +91,9 @@ pub struct Scheduler {
     /// Username of firebreak's ServiceAccount, as the validating webhook sees it.
     account: String,
     skew: ClockSkew,
-    /// Names of the Events that have been emitted.
-    emitted_events: Arc<Mutex<BTreeSet<String>>>,
+    events: OnceEmitter,
+    caches: Arc<RunCaches>,
+    recovery_samples: recovery::RecoverySamples,
 }
 
 /// Drop guard that stops all probes when leadership ends. The next leader restarts them.
@@ -131,23 +136,35 @@ impl Scheduler {
             backup_errors: RunErrors::default(),
             last_failure: RunErrors::default(),
             unacked_writes: UnackedWrites::default(),
+            events: OnceEmitter::new(client.clone(), Arc::clone(&now)),
+            caches: Arc::new(RunCaches::new(&client)),
             client: DynamicClient::new(client),
             views,
             now,
             account,
             skew: ClockSkew::default(),
-            emitted_events: Arc::default(),
+            recovery_samples: recovery::RecoverySamples::default(),
         }
     }
 
     /// Runs the leader's control loops until cancelled.
     pub async fn run_leader(&self) {
         let _probe_guard = ProbeGuard(&self.prober);
-        control_loop::run_leader(self).await;
+        tokio::join!(
+            self.caches.run(),
+            Box::pin(self.run_loop()),
+            self.poll_stops(),
+            Box::pin(self.experiment_loop()),
+            Box::pin(self.sweep_loop()),
+        );
     }
 
     /// Runs the loop that every replica runs, which stops faults that must not continue.
     pub async fn run_monitor(&self) {
-        control_loop::run_monitor(self).await;
+        tokio::join!(self.caches.run(), Box::pin(self.monitor_loop()));
+    }
+
+    pub(crate) fn caches(&self) -> Arc<RunCaches> {
+        Arc::clone(&self.caches)
     }
 }

@@ -69,12 +69,14 @@ impl Scheduler {
         let probes = self.probe_results(loaded, &subject, role).await;
         let chosen = self.choose_targets(loaded, &subject, id, &view).await;
         Observed {
+            started_at: Some(now),
             stopped: stop_reason(stops, spec, &loaded.run.namespace, inventory),
             closed: id.and_then(|id| self.closed_window(loaded, &view, id)),
             forbidden: current_denial(loaded, &view, &self.account, now),
             checks: preflight_checks(loaded, inventory, self.skew.ahead()),
             subject,
             probes,
+            probe_failed_at: self.prober.last_failure(&loaded.run.uid),
             backup,
             promise,
             object,
@@ -370,6 +372,8 @@ fn unobserved() -> Observed {
         subject: Observation::Blind(message()),
         checks: Vec::new(),
         probes: Vec::new(),
+        probe_failed_at: None,
+        started_at: None,
         backup: BackupState::Unknown(message()),
         promise: RunReservation::Unknown(message()),
         object: Observation::Blind(message()),

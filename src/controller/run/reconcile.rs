@@ -10,6 +10,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -17,7 +18,9 @@ use serde_json::{Value, json};
 use super::emergency_stop::Stops;
 use super::measure::resilience_metrics;
 use super::metrics::record_transition;
+use super::recovery;
 use super::{ReplicaRole, Scheduler};
+use crate::controller::queue::Requeue;
 use crate::k8s::dynamic::ApiError;
 use crate::k8s::run_target;
 use crate::k8s::stored_runs::{
@@ -27,6 +30,7 @@ use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::advance::DURATION_OVER;
+use crate::run::effect::RunEffect;
 use crate::run::observed::Observed;
 use crate::run::plan::InjectionEvidence;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
@@ -37,9 +41,6 @@ use crate::run::{Step, advance};
 /// stop.
 pub(super) const IN_EFFECT_PHASES: [RunPhase; 3] =
     [RunPhase::Injecting, RunPhase::Active, RunPhase::Reverting];
-
-/// Requeue time of a run (`None` if it is over or deleted) and its current `resourceVersion`.
-pub(super) type ReconcileResult = (Option<Timestamp>, String);
 
 /// The run before an unacknowledged write, and the status that was sent, by UID.
 type PendingWrites = BTreeMap<String, (StoredRun, ExperimentRunStatus)>;
@@ -92,12 +93,12 @@ impl Scheduler {
         name: &str,
         stops: &Stops,
         role: ReplicaRole,
-    ) -> ReconcileResult {
+    ) -> Requeue {
         match Box::pin(self.try_reconcile(namespace, name, stops, role)).await {
             Ok(result) => result,
             Err(failure) => {
                 tracing::warn!(namespace, name, %failure, "failed to reconcile ExperimentRun");
-                (Some((self.now)()), String::new())
+                Requeue::Backoff
             }
         }
     }
@@ -108,43 +109,46 @@ impl Scheduler {
         name: &str,
         stops: &Stops,
         role: ReplicaRole,
-    ) -> Result<ReconcileResult, ApiError> {
-        let immediately = Some((self.now)());
+    ) -> Result<Requeue, ApiError> {
+        let immediately = Requeue::After(Duration::ZERO);
         let found = self
             .client
             .get(&firebreak_ref(RUN_KIND, namespace, name))
             .await?;
         let Some(found) = found else {
-            return Ok((None, String::new()));
+            return Ok(Requeue::Never);
         };
         let stored = StoredRun::read(found).map_err(ApiError::Unavailable)?;
         self.resolve_unacked_write(&stored);
-        let version = stored.resource_version().to_owned();
         if stored.is_finished() {
-            return Ok((None, version));
+            return Ok(Requeue::Never);
         }
         if role == ReplicaRole::Any && !IN_EFFECT_PHASES.contains(&stored.status.phase) {
-            return Ok((immediately, version));
+            return Ok(immediately);
         }
         let view = self.views.view((self.now)());
         let referenced = view.inventory.referenced_objects();
         let Some(mut loaded) = LoadedRun::load(stored.clone(), referenced) else {
-            return Ok((self.freeze(&stored).await?, version));
+            return Ok(self.requeue_at(self.freeze(&stored).await?));
         };
         if let Some(message) = self.unsanctioned_reason(&loaded).await? {
-            return Ok((self.close_as_invalid(&stored, &message).await?, version));
+            return Ok(self.requeue_at(self.close_as_invalid(&stored, &message).await?));
         }
+        self.recovery_samples.restore(&mut loaded);
         let observed = Box::pin(self.observe(&loaded, stops, role)).await;
         self.record_probes(&loaded, &observed, role);
         let mut step = self.decide(&loaded, &observed);
         self.add_metrics(&loaded, &mut step);
         let ends = step.status.phase == RunPhase::Reverting;
+        if self.recovery_samples.defer(&loaded, &step) {
+            return Ok(self.requeue_after(&step, &loaded));
+        }
         if role == ReplicaRole::Any && !ends
             || !self
                 .store_status_or_end_fault(&mut loaded, &observed, &step)
                 .await?
         {
-            return Ok((immediately, version));
+            return Ok(immediately);
         }
         for effect in &step.effects {
             self.execute(&loaded, effect).await;
@@ -154,8 +158,26 @@ impl Scheduler {
             let now = (self.now)();
             self.reservations.renew(&loaded, &view, group, now).await;
         }
-        let version = loaded.stored.resource_version().to_owned();
-        Ok((step.wake, version))
+        Ok(self.requeue_after(&step, &loaded))
+    }
+
+    fn requeue_at(&self, wake: Option<Timestamp>) -> Requeue {
+        wake.map_or(Requeue::Never, |wake| {
+            let delay = Duration::try_from(wake.duration_since((self.now)()));
+            Requeue::After(delay.unwrap_or_default())
+        })
+    }
+
+    /// Returns when to reconcile a run again after a step.
+    fn requeue_after(&self, step: &Step, loaded: &LoadedRun) -> Requeue {
+        // No watch of the run reports a new reservation.
+        let has_reserved = step.effects.contains(&RunEffect::Reserve)
+            && self.last_failure.get(&loaded.run.uid).is_none();
+        match (self.requeue_at(step.wake), recovery::sample_interval(step)) {
+            _ if has_reserved => Requeue::After(Duration::ZERO),
+            (Requeue::After(delay), Some(interval)) => Requeue::After(delay.min(interval)),
+            (requeue, _) => requeue,
+        }
     }
 
     /// Computes the next step. A decision to end a fault early holds until it is stored, because
@@ -318,6 +340,9 @@ impl Scheduler {
             ..stored.status.clone()
         };
         let written = self.write_status(stored, &after).await?;
+        if written.is_some() {
+            drop(self.events.emit(&stored.object, "Invalid", (), message));
+        }
         Ok(written.is_none().then(|| (self.now)()))
     }
 }

@@ -285,7 +285,8 @@ impl RunReservations {
 /// Judges the object that represents a run in the ledger. A native fault is judged as itself, not
 /// as its stand-in.
 fn verdict(fault: Option<&NativeFault>, request: &Request, view: &View, now: Timestamp) -> Verdict {
-    let (inventory, policies) = (&*view.inventory, &*view.policies);
+    // A run that an EmergencyStop has aborted keeps its reservation until its targets recover.
+    let (inventory, policies) = (&view.inventory.without_stops(), &*view.policies);
     let mut verdict = judge(inventory, policies, request, now);
     let can_judge = inventory.unavailable().is_none() && policies.broken().is_empty();
     if let Some(fault) = fault.filter(|_| can_judge) {

@@ -2,22 +2,27 @@
 //! require, and writes its status. A run is created before its tick is recorded as handled. Its
 //! name is derived from the tick, so creating it twice yields one run.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::Timestamp;
 use serde_json::{Value, json};
+use tokio::time::sleep;
 
 use super::Scheduler;
-use super::control_loop::RunSnapshot;
+use super::caches::RunSnapshot;
 use super::emergency_stop::stop_reason;
+use super::history::{RESUMED_AFTER, since_resume};
 use super::history::{consecutive_failures, last_outcome};
 use super::metrics::record_ticks;
-use super::requeue::RequeueTimes;
+use super::triggers;
 use super::windows::closed_windows;
+use crate::controller::queue::{Requeue, WorkQueue};
 use crate::inventory::Inventory;
 use crate::k8s::dynamic::ApiError;
 use crate::k8s::stored_runs::{GENERATION, RUN_KIND, StoredRun, firebreak_ref};
 use crate::k8s::view::View;
+use crate::k8s::watch::Mirror;
 use crate::k8s::{run_target, stored_runs};
 use crate::object::Object;
 use crate::policy::spec::condition::Condition;
@@ -27,54 +32,91 @@ use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
 use crate::run::spec::status::RunPhase;
 use crate::run::state::due;
+use crate::run::tick::STOPPED_AFTER_FAILURES;
 use crate::run::tick::{TickAction, TickContext};
 
-/// Resync interval of an unchanged experiment.
+/// Resync interval of an unchanged experiment and of the gauges. A resync only reads the caches.
 const RESYNC_INTERVAL: Duration = Duration::from_secs(15);
 
+/// The reason and message if an experiment's ticks start no runs.
+type Readiness = Result<(), (&'static str, String)>;
+
 impl Scheduler {
-    /// Reconciles every experiment that has changed or is due.
-    pub(super) async fn reconcile_experiments(
-        &self,
-        experiments: &[Object],
-        snapshot: &RunSnapshot,
-        requeue: &mut RequeueTimes,
-    ) {
-        let now = (self.now)();
-        let view = self.views.view(now);
-        let resync_at = now.saturating_add(RESYNC_INTERVAL).unwrap_or(now);
-        for object in experiments {
-            let uid = object.uid().unwrap_or_default();
-            let version = change_key(object, snapshot);
-            if !requeue.is_due(uid, &version, now) {
-                continue;
+    /// Reconciles every experiment that has changed or is due, and publishes the gauges.
+    pub(super) async fn experiment_loop(&self) {
+        let caches = &self.caches;
+        let [mut experiments, mut runs, mut stops] =
+            [&caches.experiments, &caches.runs, &caches.stops].map(Mirror::changes);
+        let mut queue = WorkQueue::new(RESYNC_INTERVAL);
+        loop {
+            if let Some((all, snapshot)) = caches.experiments.last_known().zip(caches.snapshot()) {
+                self.record_gauges(&all, &snapshot);
+                queue.retain(|uid| all.iter().any(|it| it.uid() == Some(uid)));
+                self.reconcile_due(&all, &snapshot, &mut queue).await;
             }
-            let wake = match self
-                .reconcile_experiment(object, snapshot, &view, now)
-                .await
-            {
-                Ok(wake) => wake.map_or(resync_at, |wake| wake.min(resync_at)),
-                Err(failure) => {
-                    let experiment = object.reference();
-                    tracing::warn!(%experiment, %failure, "failed to reconcile SanctionedExperiment");
-                    now
-                }
-            };
-            requeue.set(uid, &version, now, Some(wake));
+            tokio::select! {
+                () = queue.next_deadline() => {}
+                () = experiments.next() => {}
+                () = runs.next() => {}
+                () = stops.next() => {}
+                () = sleep(RESYNC_INTERVAL) => {}
+            }
         }
-        self.update_stop_statuses(snapshot, &view).await;
     }
 
-    /// Reconciles one experiment. Returns its requeue time.
-    async fn reconcile_experiment(
+    async fn reconcile_due(
+        &self,
+        all: &[Arc<Object>],
+        snapshot: &RunSnapshot,
+        queue: &mut WorkQueue,
+    ) {
+        for object in all {
+            let uid = object.uid().unwrap_or_default();
+            let inputs = triggers::of_experiment(object, &runs_of(object, snapshot));
+            if queue.start(uid, inputs) {
+                queue.finish(uid, self.reconcile_experiment(object, snapshot).await);
+            }
+        }
+    }
+
+    /// Reconciles an experiment from the caches, unless a tick is due. That is decided from the API
+    /// server, because the caches may lack a stop, a run or a change to the experiment.
+    async fn reconcile_experiment(&self, object: &Object, cached: &RunSnapshot) -> Requeue {
+        let reconcile = async {
+            if let Some(requeue) = self.try_reconcile_experiment(object, cached, false).await? {
+                return Ok(requeue);
+            }
+            let snapshot = self.caches.fresh_snapshot().await;
+            let snapshot = snapshot.map_err(ApiError::Unavailable)?;
+            let Some(current) = self.client.get(object.reference()).await? else {
+                return Ok(Requeue::Never);
+            };
+            let requeue = self
+                .try_reconcile_experiment(&current, &snapshot, true)
+                .await?;
+            Ok(requeue.unwrap_or(Requeue::Backoff))
+        };
+        Box::pin(reconcile).await.unwrap_or_else(|failure: ApiError| {
+            // After a conflict, the watch delivers the newer version.
+            if !failure.is_conflict() {
+                let experiment = object.reference();
+                tracing::warn!(%experiment, %failure, "failed to reconcile SanctionedExperiment");
+            }
+            Requeue::Backoff
+        })
+    }
+
+    /// Reconciles one experiment. Returns `None` if a tick is due and the inputs are not fresh.
+    async fn try_reconcile_experiment(
         &self,
         object: &Object,
         snapshot: &RunSnapshot,
-        view: &View,
-        now: Timestamp,
-    ) -> Result<Option<Timestamp>, ApiError> {
+        is_fresh: bool,
+    ) -> Result<Option<Requeue>, ApiError> {
+        let now = (self.now)();
+        let view = &self.views.view(now);
         if object.is_terminating() {
-            return Ok(None);
+            return Ok(Some(Requeue::Never));
         }
         let runs = runs_of(object, snapshot);
         let mut before: SanctionedExperimentStatus = stored_runs::status(object);
@@ -85,16 +127,21 @@ impl Scheduler {
                 before.observed_generation = object.generation();
                 before.next_ticks = Vec::new();
                 let result = self
-                    .update_experiment_status(object, before, Err(error), now)
+                    .update_experiment_status(object, before, Err(("Invalid", error)), now)
                     .await;
-                return result.map(|()| None);
+                return result.map(|()| Some(Requeue::After(RESYNC_INTERVAL)));
             }
         };
-        before.consecutive_failures = consecutive_failures(&runs, object.generation());
+        before.consecutive_failures =
+            consecutive_failures(&since_resume(&runs, object), object.generation());
         before.last_outcome = last_outcome(&runs).or(before.last_outcome);
         let circumstances =
             build_tick_context(&sanctioned, &self.account, snapshot, &runs, view, now);
         let decision = sanctioned.timetable.decide(&before, &circumstances, now);
+        let is_handled = decision.status.last_handled_tick != before.last_handled_tick;
+        if !is_fresh && (is_handled || decision.wanted != TickAction::Nothing) {
+            return Ok(None);
+        }
         match &decision.wanted {
             TickAction::Nothing => {}
             TickAction::Run { name, tick } => {
@@ -109,10 +156,34 @@ impl Scheduler {
         let mut after = decision.status;
         after.target = Some(target_name(&sanctioned, inventory));
         let handled = after.last_handled_tick;
-        self.update_experiment_status(object, after, Ok(()), now)
+        let readiness = self.readiness(object, &sanctioned, &after);
+        self.update_experiment_status(object, after, readiness, now)
             .await?;
         self.prune_history(&runs, &sanctioned, handled).await;
-        Ok(decision.wake)
+        let wake = decision
+            .wake
+            .map(|at| Duration::try_from(at.duration_since(now)).unwrap_or_default());
+        let delay = wake.map_or(RESYNC_INTERVAL, |it| it.min(RESYNC_INTERVAL));
+        Ok(Some(Requeue::After(delay)))
+    }
+
+    /// Returns the readiness of a valid experiment, and emits an Event if failures have stopped it.
+    fn readiness(
+        &self,
+        object: &Object,
+        sanctioned: &CompiledExperiment,
+        status: &SanctionedExperimentStatus,
+    ) -> Readiness {
+        let name = format!("{}/{}", sanctioned.namespace, sanctioned.name);
+        let Some(message) = sanctioned.timetable.stopped_after_failures(status, &name) else {
+            return Ok(());
+        };
+        let key = (object.generation(), object.annotation(RESUMED_AFTER));
+        drop(
+            self.events
+                .emit(object, STOPPED_AFTER_FAILURES, key, &message),
+        );
+        Err((STOPPED_AFTER_FAILURES, message))
     }
 
     /// Creates the run for a tick. Succeeds if a run of that name already exists for the same
@@ -148,11 +219,11 @@ impl Scheduler {
         &self,
         object: &Object,
         mut after: SanctionedExperimentStatus,
-        validity: Result<(), String>,
+        readiness: Readiness,
         now: Timestamp,
     ) -> Result<(), ApiError> {
         let before: SanctionedExperimentStatus = stored_runs::status(object);
-        let ready = ready_condition(&validity, object.generation(), now);
+        let ready = ready_condition(&readiness, object.generation(), now);
         after.conditions = vec![ready.preserve_transition_time(&before.conditions)];
         if after == before {
             return Ok(());
@@ -160,26 +231,25 @@ impl Scheduler {
         let value = serde_json::to_value(&after);
         let value = value.map_err(|error| ApiError::Unavailable(error.to_string()))?;
         let written = self.client.write_status(object, &value).await;
-        written.map(|_| record_ticks(object, &before, &after))
+        written?;
+        if let Some(skip) = after
+            .last_skip
+            .as_ref()
+            .filter(|_| after.last_skip != before.last_skip)
+        {
+            let (experiment, reason, message) = (object.reference(), &skip.reason, &skip.message);
+            tracing::info!(%experiment, reason, message, "skipped tick of SanctionedExperiment");
+        }
+        record_ticks(object, &before, &after);
+        Ok(())
     }
-}
-
-/// Returns a key that changes when the experiment or the phase of one of its runs changes.
-fn change_key(object: &Object, snapshot: &RunSnapshot) -> String {
-    // Only the phase matters to the experiment, not the observations that a run stores while it is
-    // active.
-    let run = |run: &StoredRun| format!("{}{:?}", run.uid(), run.status.phase);
-    let runs = runs_of(object, snapshot).into_iter().map(run);
-    let version = stored_runs::resource_version(object).to_owned();
-    let parts: Vec<String> = [version].into_iter().chain(runs).collect();
-    parts.join("/")
 }
 
 /// Returns the runs of an experiment, newest first.
 fn runs_of<'s>(object: &Object, snapshot: &'s RunSnapshot) -> Vec<&'s StoredRun> {
     let it = object.reference();
     let own = |run: &&StoredRun| run.namespace() == it.namespace && run.spec.experiment == it.name;
-    let mut runs: Vec<&StoredRun> = snapshot.runs.iter().filter(own).collect();
+    let mut runs: Vec<&StoredRun> = snapshot.runs.iter().map(Arc::as_ref).filter(own).collect();
     runs.sort_by_key(|run| std::cmp::Reverse((run.created(), run.name().to_owned())));
     runs
 }
@@ -206,7 +276,9 @@ fn build_tick_context(
         let other = run.experiment();
         let other = other.and_then(|it| run_target::find(it, run.namespace(), inventory).ok());
         !run.spec.dry_run
-            && (other.is_some() && other == group || run.spec.experiment == sanctioned.name)
+            && (other.is_some() && other == group
+                || (run.namespace(), run.spec.experiment.as_str())
+                    == (namespace, sanctioned.name.as_str()))
     });
     TickContext {
         stopped: stop_reason(&snapshot.stops, &sanctioned.spec, namespace, inventory),
@@ -229,16 +301,12 @@ fn target_name(sanctioned: &CompiledExperiment, inventory: &Inventory) -> String
     }
 }
 
-fn ready_condition(
-    validity: &Result<(), String>,
-    generation: Option<i64>,
-    now: Timestamp,
-) -> Condition {
-    let (reason, message) = match validity {
+fn ready_condition(readiness: &Readiness, generation: Option<i64>, now: Timestamp) -> Condition {
+    let (reason, message) = match readiness {
         Ok(()) => ("Compiled", "the spec is valid and its ticks start runs"),
-        Err(message) => ("Invalid", message.as_str()),
+        Err((reason, message)) => (*reason, message.as_str()),
     };
-    Condition::with_status("Ready", validity.is_ok(), reason, message, generation, now)
+    Condition::with_status("Ready", readiness.is_ok(), reason, message, generation, now)
 }
 
 /// Builds a run from the current spec of an experiment. The experiment owns the run, so deleting
@@ -305,7 +373,7 @@ mod tests {
     fn ready_condition_reports_whether_spec_is_valid() {
         let now = Timestamp::UNIX_EPOCH;
         assert_eq!(ready_condition(&Ok(()), Some(3), now).status, "True");
-        let broken = ready_condition(&Err("spec: neither".to_owned()), Some(3), now);
+        let broken = ready_condition(&Err(("Invalid", "spec: neither".to_owned())), Some(3), now);
         assert_eq!(
             (broken.status.as_str(), broken.message.as_str()),
             ("False", "spec: neither")

@@ -60,6 +60,8 @@ pub(super) struct WriterContext {
     pub(super) backups: Arc<ArcSwap<BackupCache>>,
     /// The published objects that are cached in full.
     pub(super) full_objects: Arc<ArcSwap<Vec<Arc<Object>>>>,
+    /// Announces each new view.
+    pub(super) published: tokio::sync::watch::Sender<()>,
     /// Triggers API discovery.
     pub(super) rediscover: Arc<Notify>,
     /// Configured ServiceAccounts of chaos tools and database operators.
@@ -127,7 +129,7 @@ impl CacheWriter {
             return;
         }
         self.dirty = true;
-        self.dirty_parts.policies |= served.group == GROUP;
+        self.dirty_parts.policies |= served.group == GROUP && served.kind != "EmergencyStop";
         self.dirty_parts.backups |= BackupCache::depends_on(&served.group, &served.kind);
         self.update_cluster(change);
     }
@@ -216,6 +218,7 @@ impl CacheWriter {
             inventory: Arc::new(inventory),
             policies: Arc::clone(&self.policies),
         }));
+        self.context.published.send_replace(());
         Ok(())
     }
 }

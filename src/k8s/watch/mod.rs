@@ -16,12 +16,15 @@ mod timing;
 mod list_watch;
 mod cache;
 mod kinds;
+mod mirror;
 
 pub use cache::policies;
 pub use health::{WatchState, WatchStatus};
 pub use list_once::{ListedKind, read};
+pub(crate) use mirror::{Mirror, Objects};
 pub use served::ServedKind;
 
+use crate::k8s::changes::Changes;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -62,6 +65,8 @@ pub struct Watch {
     view: Arc<ArcSwap<View>>,
     backups: Arc<ArcSwap<BackupCache>>,
     full_objects: Arc<ArcSwap<Vec<Arc<Object>>>>,
+    /// Announces each new view.
+    published: watch::Sender<()>,
     settings: WatchSettings,
 }
 
@@ -104,6 +109,7 @@ impl Watch {
             ))),
             backups: Arc::new(ArcSwap::from_pointee(BackupCache::unknown(NOT_LISTED_YET))),
             full_objects: Arc::default(),
+            published: watch::Sender::new(()),
             settings,
         });
         let running = Arc::clone(&watch);
@@ -130,6 +136,7 @@ impl Watch {
             view: Arc::clone(&self.view),
             backups: Arc::clone(&self.backups),
             full_objects: Arc::clone(&self.full_objects),
+            published: self.published.clone(),
             rediscover,
             accounts: self.settings.accounts.clone(),
             recording_enabled: self.settings.recording,
@@ -191,8 +198,9 @@ impl ViewSource for Watch {
             return View::clone(&view);
         };
         let trimmed = view.inventory.trimmed_objects().cloned();
+        let unavailable = Inventory::new_unavailable(reason).with_trimmed_objects(trimmed);
         View {
-            inventory: Arc::new(Inventory::new_unavailable(reason).with_trimmed_objects(trimmed)),
+            inventory: Arc::new(unavailable.with_stops(view.inventory.stops().to_vec())),
             policies: if self.registry.policies_may_be_stale(limit) {
                 Arc::new(view.policies.outdated())
             } else {
@@ -210,6 +218,10 @@ impl ViewSource for Watch {
 
     fn whole(&self) -> Arc<Vec<Arc<Object>>> {
         self.full_objects.load_full()
+    }
+
+    fn changes(&self) -> Changes {
+        Changes::of(&self.published)
     }
 }
 

@@ -254,6 +254,15 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
     }
 }
 
+impl CompiledRules {
+    /// Whether a match condition reads the admission request.
+    pub(in crate::policy) fn conditions_read_request(&self) -> bool {
+        let slot = VARIABLES.iter().position(|it| it.name == "request");
+        let mut conditions = self.conditions.iter();
+        conditions.any(|it| slot.is_some_and(|slot| it.compile_expression.reads(slot)))
+    }
+}
+
 /// Whether an expression reads nothing but `request.userInfo.username`.
 fn reads_only_username(program: &Program) -> bool {
     const NAME: &str = ".userInfo.username";

@@ -63,6 +63,11 @@ pub struct BlastRadiusPolicySpec {
     /// than `enforcement`. Defaults to `Audit`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub suspected_chaos: Option<EnforcementAction>,
+    /// Action to take when chaos that is already live comes to violate the policy, for example
+    /// because another member fails: `Report` emits an Event, a metric and an audit finding, and
+    /// `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Report`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on_breach: Option<BreachAction>,
     /// Selects the pods that the policy protects. Matching uses the affected pods, never the
     /// namespace of the chaos object. Defaults to all pods.
     #[serde(default)]
@@ -104,6 +109,16 @@ pub enum EnforcementAction {
     Warn,
     /// Allow the request and only record the violation.
     Audit,
+}
+
+/// Action to take when live chaos violates a policy.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
+pub enum BreachAction {
+    /// Report the breach.
+    #[default]
+    Report,
+    /// Report the breach and stop the chaos.
+    Abort,
 }
 
 impl From<EnforcementAction> for Enforcement {

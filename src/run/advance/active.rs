@@ -64,6 +64,14 @@ pub(super) fn step(transition: &mut Transition<'_>) {
                 && counted.samples >= breach.samples
         });
     let ended = ended.map(|(breach, _)| (breach.reason.clone(), breach.message.clone()));
+    for (breach, counted) in current.iter().zip(&watch.breaches) {
+        let remaining = breach
+            .tolerance
+            .saturating_sub(transition.since(Some(counted.since.0)));
+        if !remaining.is_zero() {
+            transition.wait(remaining);
+        }
+    }
     let unobserved = transition.since(watch.last_sample.map(|it| it.0)) > transition.plan.blind;
     transition.next.watch = Some(watch);
     let again = transition.track_replacements();
@@ -128,6 +136,9 @@ fn await_end(transition: &mut Transition<'_>) {
         transition.revert("Overrun", "the chaos tool did not end the fault in time");
     } else {
         transition.wait(transition.plan.watch);
+        if !past {
+            transition.wait(transition.distance(ends));
+        }
     }
 }
 
@@ -177,7 +188,11 @@ fn member_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Vec<Bre
         // During a failover, the old and the new primary may briefly both be reported as primary.
         breaches.push(Breach {
             samples: 2,
-            ..Breach::immediate(SPLIT_BRAIN, format!("{writers} members accept writes"))
+            ..Breach::after(
+                SPLIT_BRAIN,
+                format!("{writers} members accept writes"),
+                transition.plan.watch,
+            )
         });
     }
     if transition.writers(subject) == Some(0) {
@@ -192,9 +207,10 @@ fn member_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Vec<Bre
         // The observation may be one sample out of date.
         breaches.push(Breach {
             samples: 2,
-            ..Breach::immediate(
+            ..Breach::after(
                 "InjectionUnconfirmed",
                 "the injected change was reverted externally",
+                transition.plan.watch,
             )
         });
     }
@@ -211,8 +227,7 @@ fn member_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Vec<Bre
         );
         breaches.push(Breach::immediate("CollateralDamage", message));
     }
-    if let Some(name) = promoted_target(transition, subject) {
-        let message = format!("{name} became the primary");
+    if let Some(message) = promoted_target(transition, subject) {
         breaches.push(Breach::immediate("TargetDrift", message));
     }
     // An operator that restores the victims is doing exactly what the experiment tests.

@@ -7,6 +7,7 @@ use super::reverting::CLEANUP_STUCK;
 use super::transition::Transition;
 use crate::run::effect::RunEffect;
 use crate::run::observed::{Observation, RunReservation};
+use crate::run::spec::status::RunOutcome;
 use crate::run::spec::status::{ChaosObject, RunPhase};
 
 /// Polling interval at the start of the phase, since most cleanup finishes quickly.
@@ -17,6 +18,7 @@ const FAST_POLL_PERIOD: Duration = Duration::from_secs(10);
 
 pub(super) fn step(transition: &mut Transition<'_>) {
     transition.halt_if_data_at_risk(transition.run.status.reason.as_deref());
+    report_failure(transition);
     let removed = delete_chaos_object(transition);
     let released = release(transition);
     if removed && released {
@@ -28,6 +30,21 @@ pub(super) fn step(transition: &mut Transition<'_>) {
         } else {
             POLL_INTERVAL
         });
+    }
+}
+
+/// Emits an Event for a run that failed or proved nothing. An abort has its Event already.
+fn report_failure(transition: &mut Transition<'_>) {
+    let status = &transition.run.status;
+    let failures = [
+        RunOutcome::Failed,
+        RunOutcome::Inconclusive,
+        RunOutcome::Error,
+    ];
+    if let (Some(outcome), Some(reason)) = (status.outcome, &status.reason)
+        && failures.contains(&outcome)
+    {
+        transition.emit_event(reason, status.message.as_deref().unwrap_or_default());
     }
 }
 

@@ -84,6 +84,8 @@ pub(super) fn observed(reverted: Observation<bool>) -> Observed {
         ..Member::default()
     };
     Observed {
+        probe_failed_at: None,
+        started_at: None,
         stopped: None,
         closed: None,
         forbidden: None,

@@ -69,8 +69,8 @@ fn apply_remaining(transition: &mut Transition<'_>) {
     };
     let is_target = |it: &Member| targets(transition).any(|pod| pod.name == it.name);
     let too_few = subject.too_few_without(is_target);
-    if let Some(name) = promoted_target(transition, subject) {
-        transition.revert("TargetDrift", &format!("{name} became the primary"));
+    if let Some(message) = promoted_target(transition, subject) {
+        transition.revert("TargetDrift", &message);
     } else if let Some(message) = too_few {
         transition.revert("InsufficientHealthyReplicas", &message);
     } else {

@@ -2,7 +2,7 @@
 //! used before, during and after the fault.
 
 use super::transition::Transition;
-use crate::run::observed::RunSubject;
+use crate::run::observed::{Member, RunSubject};
 use crate::run::spec::status::{MemberStatus, PinnedPod};
 
 /// Returns the pinned pods.
@@ -70,17 +70,18 @@ pub(super) fn drift(transition: &Transition<'_>, subject: &RunSubject) -> Option
     })
 }
 
-/// Returns a target that has become the primary since it was selected.
-pub(super) fn promoted_target<'s>(
-    transition: &Transition<'_>,
-    subject: &'s RunSubject,
-) -> Option<&'s str> {
-    let mut members = subject.members.iter().filter(|_| subject.has_primary);
-    let promoted = members.find(|it| {
-        let is_new = |pod: &PinnedPod| pod.uid == it.uid && !pod.primary;
-        it.primary && it.ready && targets(transition).any(is_new)
-    });
-    promoted.map(|it| it.name.as_str())
+/// Describes a target that has become the primary since it was selected. The fault may keep it from
+/// being ready, and then it is only the probable primary.
+pub(super) fn promoted_target(transition: &Transition<'_>, subject: &RunSubject) -> Option<String> {
+    let was_replica =
+        |it: &&Member| targets(transition).any(|pod| pod.uid == it.uid && !pod.primary);
+    subject.members.iter().filter(was_replica).find_map(|it| {
+        if subject.has_primary && it.primary {
+            return Some(format!("{} became the primary", it.name));
+        }
+        let is_probable = subject.probable_primary.as_ref() == Some(&it.name);
+        is_probable.then(|| format!("{} may have become the primary", it.name))
+    })
 }
 
 /// Whether all pinned pods are gone, by UID. False if the status no longer lists them.

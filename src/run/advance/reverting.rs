@@ -168,6 +168,7 @@ pub(super) fn enter_verifying(transition: &mut Transition<'_>) {
         last_sample: None,
         blind_seconds: None,
         seconds: None,
+        milliseconds: None,
         took: None,
         missing: Vec::new(),
     });

@@ -23,10 +23,15 @@ pub(super) fn step(transition: &mut Transition<'_>) {
         missing.get_or_insert_default().push(again);
     }
     transition.track_replacements();
-    // Two consecutive samples rule out a failover that was observed halfway.
+    // Two consecutive samples, some time apart, rule out a failover that was observed halfway.
     let split = |list: &[String]| list.iter().any(|it| it.starts_with(SPLIT_BRAIN));
-    let again = split(&before.missing) && missing.as_deref().is_some_and(split);
-    transition.record_worst(again && !had_split_brain(transition));
+    let gap = transition.distance(before.last_sample.map(|it| it.0));
+    let is_split = split(&before.missing) && missing.as_deref().is_some_and(split);
+    let confirm_after = transition.plan.poll.min(transition.plan.watch);
+    if is_split && gap < confirm_after {
+        return transition.wait(confirm_after.saturating_sub(gap));
+    }
+    transition.record_worst(is_split && !had_split_brain(transition));
     let recovery = match missing {
         None => before.clone(),
         Some(missing) => with_sample(transition, &before, missing),
@@ -124,15 +129,36 @@ fn with_sample(
         // up.
         after.first_good = Some(before.first_good.map_or(now, |good| good.min(now)));
     } else {
-        after.last_bad = Some(now);
+        after.last_bad = Some(Rfc3339Time(last_failure(transition)));
         after.first_good = None;
     }
-    after.seconds = after.first_good.map(|good| bounds(&after, good.0));
-    after.took = after.seconds.map(|it| format!("{}-{}s", it.low, it.high));
+    after.milliseconds = after.first_good.map(|good| bounds(&after, good.0));
+    after.seconds = after.milliseconds.map(|it| it.in_units_of(1000));
+    after.took = after.milliseconds.map(BoundsStatus::describe_milliseconds);
     after
 }
 
-/// Returns the bounds of the recovery time: after the last failing sample, and no later than the
+/// Returns the last time at which something was seen to fail. A probe's result is as old as its
+/// attempt.
+fn last_failure(transition: &Transition<'_>) -> Timestamp {
+    let checks = transition
+        .subject()
+        .map(|it| subject_checks(it, transition));
+    let mut checks = checks.iter().flatten();
+    let only_probes = checks.all(|it| it.name == BUSY || it.result == CheckOutcome::Good);
+    let probe = transition.observed.probe_failed_at.filter(|_| only_probes);
+    let earlier = transition
+        .run
+        .status
+        .recovery
+        .as_ref()
+        .and_then(|it| it.last_bad);
+    let latest = probe.map(|probe| earlier.map_or(probe, |it| it.0.max(probe)));
+    let latest = latest.or(transition.observed.started_at);
+    latest.map_or(transition.now, |it| it.min(transition.now))
+}
+
+/// Returns the bounds of the recovery time in milliseconds: after the last failing sample, and no later than the
 /// first passing one.
 fn bounds(recovery: &RecoveryStatus, good: Timestamp) -> BoundsStatus {
     let start = recovery.clock_start.0;
@@ -142,10 +168,9 @@ fn bounds(recovery: &RecoveryStatus, good: Timestamp) -> BoundsStatus {
     };
     let low = recovery.last_bad.map_or(Duration::ZERO, |bad| after(bad.0));
     let high = after(good);
-    BoundsStatus {
-        low: low.as_secs(),
-        high: high.as_secs() + u64::from(high.subsec_nanos() > 0),
-    }
+    let nanos = |it: Duration| u64::try_from(it.as_nanos()).unwrap_or(u64::MAX);
+    let (low, high) = (nanos(low), nanos(high));
+    BoundsStatus { low, high }.in_units_of(1_000_000)
 }
 
 /// Returns the outcome of a run whose fault was ended early for this reason.
@@ -254,6 +279,7 @@ mod tests {
     /// Returns a recovery status with this deadline and no samples.
     fn pending_recovery(deadline: Rfc3339Time) -> RecoveryStatus {
         RecoveryStatus {
+            milliseconds: None,
             clock_start: Rfc3339Time(NOW),
             deadline,
             last_bad: None,

@@ -29,7 +29,10 @@ pub struct RecoveryStatus {
     /// Lower and upper bound of the recovery time, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seconds: Option<BoundsStatus>,
-    /// Recovery time as a human-readable range, such as `15-30s`.
+    /// Lower and upper bound of the recovery time, in milliseconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub milliseconds: Option<BoundsStatus>,
+    /// Recovery time as a human-readable range, such as `12.4-12.9s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub took: Option<String>,
     /// Checks and probes that did not pass in the last observation.
@@ -44,6 +47,26 @@ pub struct BoundsStatus {
     pub low: u64,
     /// Upper bound.
     pub high: u64,
+}
+
+impl BoundsStatus {
+    /// Converts the bounds to a larger unit, rounding outwards.
+    pub(crate) fn in_units_of(self, unit: u64) -> Self {
+        Self {
+            low: self.low / unit,
+            high: self.high.div_ceil(unit),
+        }
+    }
+
+    /// Formats bounds in milliseconds as a range of seconds.
+    pub(crate) fn describe_milliseconds(self) -> String {
+        let Self { low, high } = self.in_units_of(100);
+        let seconds = |tenths: u64| match tenths % 10 {
+            0 => (tenths / 10).to_string(),
+            rest => format!("{}.{rest}", tenths / 10),
+        };
+        format!("{}-{}s", seconds(low), seconds(high))
+    }
 }
 
 /// Worst values observed from injection until recovery. Values that the database does not report

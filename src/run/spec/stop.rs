@@ -5,11 +5,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::sanctioned::SubjectSpec;
+use crate::object::{ObjectRef, group_version};
 use crate::policy::spec::Selector;
 use crate::policy::spec::values::Rfc3339Time;
 
-/// While an EmergencyStop exists, no experiment starts in its scope and running ones are aborted.
-/// Delete it to lift the stop.
+/// While an EmergencyStop exists, new chaos in its scope is denied and live chaos is ended, whoever
+/// created it. Delete it to release the stop.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
 #[kube(
     group = "firebreak.dev",
@@ -20,10 +21,11 @@ use crate::policy::spec::values::Rfc3339Time;
     category = "firebreak",
     status = "EmergencyStopStatus",
     derive = "PartialEq",
-    doc = "While an EmergencyStop exists, no experiment starts in its scope and running ones are aborted.",
+    doc = "While an EmergencyStop exists, new chaos in its scope is denied and live chaos is ended.",
     printcolumn = r#"{"name": "Reason", "type": "string", "jsonPath": ".spec.reason"}"#,
     printcolumn = r#"{"name": "Stopping", "type": "integer", "jsonPath": ".status.stopping"}"#,
     printcolumn = r#"{"name": "Stopped", "type": "integer", "jsonPath": ".status.stopped"}"#,
+    printcolumn = r#"{"name": "Complete", "type": "boolean", "jsonPath": ".status.complete"}"#,
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
 #[serde(rename_all = "camelCase")]
@@ -63,4 +65,79 @@ pub struct EmergencyStopStatus {
     /// Time since which the stop has been in force.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since: Option<Rfc3339Time>,
+    /// Whether all chaos in scope has been confirmed as ended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub complete: Option<bool>,
+    /// The chaos objects and runs in scope, those that are not yet stopped first. At most 500 are
+    /// listed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub objects: Vec<StoppedObject>,
+    /// Errors from listing kinds of chaos objects. Chaos of those kinds may still be live.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unlisted: Vec<String>,
+}
+
+/// A chaos object or run in the scope of an EmergencyStop.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct StoppedObject {
+    /// API version of the object.
+    pub api_version: String,
+    /// Kind of the object.
+    pub kind: String,
+    /// Namespace of the object, if it has one.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub namespace: String,
+    /// Name of the object.
+    pub name: String,
+    /// How far it has stopped.
+    pub state: StopState,
+    /// What was done to it, or why nothing could be done.
+    pub message: String,
+    /// Command that stops it, unless it has stopped.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub command: Option<String>,
+}
+
+/// How far a chaos object has stopped.
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+pub enum StopState {
+    /// firebreak cannot stop it.
+    NotStoppable,
+    /// Its tool has not confirmed that it has ended.
+    Stopping,
+    /// Its tool has confirmed that it has ended.
+    Stopped,
+}
+
+impl StoppedObject {
+    pub(crate) fn new(
+        it: &ObjectRef,
+        state: StopState,
+        message: String,
+        command: Option<String>,
+    ) -> Self {
+        Self {
+            api_version: it.api_version(),
+            kind: it.kind.clone(),
+            namespace: it.namespace.clone(),
+            name: it.name.clone(),
+            state,
+            message,
+            command,
+        }
+    }
+
+    pub(crate) fn reference(&self) -> ObjectRef {
+        let (group, version) = group_version(&self.api_version);
+        ObjectRef {
+            group: group.to_owned(),
+            version: version.to_owned(),
+            kind: self.kind.clone(),
+            namespace: self.namespace.clone(),
+            name: self.name.clone(),
+        }
+    }
 }

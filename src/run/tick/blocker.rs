@@ -16,7 +16,27 @@ pub(super) enum Blocker {
     OpenRuns,
 }
 
+/// Reason used when a schedule has stopped because of failed runs.
+pub(crate) const STOPPED_AFTER_FAILURES: &str = "StoppedAfterFailures";
+
 impl Timetable {
+    /// Returns a message if too many consecutive runs have failed for ticks to start another.
+    /// `name` is how the message refers to the experiment.
+    pub(crate) fn stopped_after_failures(
+        &self,
+        status: &SanctionedExperimentStatus,
+        name: &str,
+    ) -> Option<String> {
+        let failures = status.consecutive_failures;
+        let is_stopped = self.stop_after_failures > 0 && failures >= self.stop_after_failures;
+        (is_stopped && !self.schedules.is_empty()).then(|| {
+            format!(
+                "consecutive failed runs: {failures}; to restart the schedule, run `firebreak \
+                 resume {name}` or change the spec"
+            )
+        })
+    }
+
     /// Returns the first blocker that applies.
     pub(super) fn blocker(
         &self,
@@ -50,10 +70,8 @@ impl Timetable {
             let open = context.open.join(", ");
             return skip("Concurrent", format!("another run is still open: {open}"));
         }
-        let failures = status.consecutive_failures;
-        if self.stop_after_failures > 0 && failures >= self.stop_after_failures {
-            let message = format!("consecutive failed runs: {failures}; change the spec to resume");
-            return skip("StoppedAfterFailures", message);
+        if let Some(message) = self.stopped_after_failures(status, &self.name) {
+            return skip(STOPPED_AFTER_FAILURES, message);
         }
         let since = context.last_on_subject.map(|last| elapsed(last, tick));
         if let Some(since) = since.filter(|since| *since < self.minimum_interval) {

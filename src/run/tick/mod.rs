@@ -16,6 +16,7 @@ use super::spec::sanctioned::{SanctionedExperimentStatus, SkipStatus};
 use crate::policy::spec::values::Rfc3339Time;
 use blocker::Blocker;
 
+pub(crate) use blocker::STOPPED_AFTER_FAILURES;
 pub use timetable::Timetable;
 
 /// Number of upcoming ticks listed in the status.
@@ -132,18 +133,19 @@ impl Timetable {
         let mut next = status.clone();
         next.observed_generation = Some(self.generation);
         next.active.clone_from(&context.open);
-        next.next_ticks = if self.suspended {
-            Vec::new()
-        } else {
-            self.next(now, MAX_NEXT_TICKS)
-                .into_iter()
-                .map(Rfc3339Time)
-                .collect()
-        };
         if next.counted_generation != Some(self.generation) {
             next.counted_generation = Some(self.generation);
             next.consecutive_failures = 0;
         }
+        next.next_ticks =
+            if self.suspended || self.stopped_after_failures(&next, &self.name).is_some() {
+                Vec::new()
+            } else {
+                self.next(now, MAX_NEXT_TICKS)
+                    .into_iter()
+                    .map(Rfc3339Time)
+                    .collect()
+            };
         next
     }
 }

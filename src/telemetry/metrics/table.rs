@@ -338,4 +338,13 @@ families! {
     /// Users that write like a chaos tool's controller but are not recognized as one.
     UnrecognizedController => "firebreak_unrecognized_controller_timestamp_seconds", MetricKind::Gauge, ["account", "cause"],
         "Unix time at which a user last updated the status of a chaos object without being recognized as its controller. The cause is RepeatedDenials or AuthorizationFailed.";
+    /// Policy violations by chaos that is live.
+    LiveBreaches => "firebreak_live_chaos_breach", MetricKind::ByLeader, ["namespace", "kind", "name", "policy", "reason"],
+        "1 for each policy violation by a chaos object that is live, whoever created it.";
+    /// Breaches that have been found.
+    BreachesSeen => "firebreak_live_chaos_breaches_total", MetricKind::Counter, ["policy", "reason", "action"],
+        "Number of policy violations found in live chaos. The action is Report or Abort.";
+    /// Chaos Mesh Schedules that have stopped firing.
+    StalledSchedules => "firebreak_chaos_schedule_stalled", MetricKind::ByLeader, ["namespace", "name"],
+        "1 for each Chaos Mesh Schedule that has missed a tick and creates no more runs.";
 }

@@ -153,7 +153,7 @@ impl PreviewContext<'_> {
         let pinned = pin::pin_template(self.template()?, targets, run_ref, inventory, referenced);
         let pinned = pinned.map_err(|error| error.to_string())?;
         let request = Request::create(pinned, User::named(self.user));
-        let verdict = judge(inventory, policies, &request, self.now);
+        let verdict = judge(&inventory.without_stops(), policies, &request, self.now);
         let applicable = applied_policies(&verdict, &request, inventory, policies, self.now);
         Ok((verdict.violations, applicable))
     }

@@ -2,6 +2,7 @@
 
 pub(crate) mod charts;
 pub(crate) mod concurrent;
+pub(crate) mod foreign_chaos;
 pub(crate) mod guarded;
 pub(crate) mod installation;
 pub(crate) mod operators;
@@ -10,4 +11,5 @@ pub(crate) mod replay;
 pub(crate) mod run_history;
 pub(crate) mod runbook;
 pub(crate) mod runs;
+pub(crate) mod sandbox;
 pub(crate) mod tools;

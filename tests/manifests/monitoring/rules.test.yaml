@@ -21,7 +21,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'shop/kill failed: RecoveryDeadlineExceeded'
-              description: 'The last run of kill on Cluster shop/pg ended with RecoveryDeadlineExceeded. If it injected a fault, scheduled runs stop by default until the experiment''s spec changes.'
+              description: 'The last run of kill on Cluster shop/pg ended with RecoveryDeadlineExceeded. If it injected a fault, scheduled runs stop by default until the experiment is resumed or its spec changes.'
               runbook_url: 'docs/runbook/FirebreakRunFailed.md'
       - eval_time: 26m
         alertname: FirebreakRunFailed
@@ -552,8 +552,60 @@ tests:
               severity: 'info'
             exp_annotations:
               summary: 'An EmergencyStop has been active for 1d 0h 5m 0s'
-              description: 'No experiment starts in the scope of an EmergencyStop. It may have been forgotten.'
+              description: 'All chaos in the scope of an EmergencyStop is denied. It may have been forgotten.'
               runbook_url: 'docs/runbook/FirebreakEmergencyStopEngaged.md'
+  - name: LiveChaosBreach fires while a breach lasts, but not for one that ends at once
+    interval: 1m
+    input_series:
+      - series: 'firebreak_live_chaos_breach{namespace="shop", kind="PodChaos", name="fail", policy="default-databases", reason="PrimaryAtRisk"}'
+        values: '_x5 1 stale _x3 1x9 stale'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: FirebreakLiveChaosBreach
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: FirebreakLiveChaosBreach
+        exp_alerts: []
+      - eval_time: 11m
+        alertname: FirebreakLiveChaosBreach
+        exp_alerts:
+          - exp_labels:
+              namespace: 'shop'
+              kind: 'PodChaos'
+              name: 'fail'
+              policy: 'default-databases'
+              reason: 'PrimaryAtRisk'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'PodChaos fail breaches policy default-databases'
+              description: 'PodChaos fail is still live, and violates policy default-databases with PrimaryAtRisk.'
+              runbook_url: 'docs/runbook/FirebreakLiveChaosBreach.md'
+      - eval_time: 21m
+        alertname: FirebreakLiveChaosBreach
+        exp_alerts: []
+  - name: ChaosScheduleStalled fires after five minutes, until the Schedule is restarted
+    interval: 1m
+    input_series:
+      - series: 'firebreak_chaos_schedule_stalled{namespace="shop", name="nightly"}'
+        values: '1x19 stale'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: FirebreakChaosScheduleStalled
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: FirebreakChaosScheduleStalled
+        exp_alerts:
+          - exp_labels:
+              namespace: 'shop'
+              name: 'nightly'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'Chaos Mesh Schedule shop/nightly has stalled'
+              description: 'Schedule nightly has missed a tick, and creates no more runs until it is updated.'
+              runbook_url: 'docs/runbook/FirebreakChaosScheduleStalled.md'
+      - eval_time: 21m
+        alertname: FirebreakChaosScheduleStalled
+        exp_alerts: []
   - name: GuardDown fires when no replica is scraped
     interval: 1m
     alert_rule_test:

@@ -493,6 +493,8 @@ impl World {
         };
         let choosing = self.run.status.phase == RunPhase::Reserving && !self.api_unreachable;
         Observed {
+            probe_failed_at: None,
+            started_at: None,
             stopped: self.stopped.then(|| "an incident".to_owned()),
             closed: self.closed.clone(),
             forbidden: self
@@ -554,6 +556,7 @@ impl World {
         let members = present.filter(|(index, _)| !fewer || *index != 1);
         let members: Vec<Member> = members.map(|(_, it)| it.clone()).collect();
         RunSubject {
+            probable_primary: None,
             size: u32::try_from(members.len()).unwrap(),
             minimum: 2,
             members,

@@ -1610,6 +1610,21 @@ spec:
                     format: date-time
                     maxLength: 40
                     type: string
+                  milliseconds:
+                    description: Lower and upper bound of the recovery time, in milliseconds.
+                    properties:
+                      high:
+                        description: Upper bound.
+                        minimum: 0.0
+                        type: integer
+                      low:
+                        description: Lower bound.
+                        minimum: 0.0
+                        type: integer
+                    required:
+                    - high
+                    - low
+                    type: object
                   missing:
                     description: Checks and probes that did not pass in the last observation.
                     items:
@@ -1631,7 +1646,7 @@ spec:
                     - low
                     type: object
                   took:
-                    description: Recovery time as a human-readable range, such as `15-30s`.
+                    description: Recovery time as a human-readable range, such as `12.4-12.9s`.
                     type: string
                 required:
                 - clockStart

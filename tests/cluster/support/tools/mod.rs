@@ -306,7 +306,7 @@ impl FakeController {
 }
 
 /// Returns a client that authenticates as a ServiceAccount and has all permissions.
-fn client(cluster: &TestCluster, account: &str) -> kube::Client {
+pub(crate) fn client(cluster: &TestCluster, account: &str) -> kube::Client {
     let name = format!("system:serviceaccount:{account}");
     cluster.client(
         &cluster

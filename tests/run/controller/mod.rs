@@ -1,462 +1,25 @@
 //! Tests the run controller against an in-memory API server with paused Tokio time. Covers pods
 //! that recover, write conflicts, and leaders that stop mid-run.
 
+mod cluster;
+mod reactions;
+mod schedules;
+
 use std::cell::Cell;
-use std::collections::BTreeMap;
-use std::convert::Infallible;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
-use axum::body::Body;
-use axum::http::{Method, Request, Response, StatusCode};
 use firebreak::controller::ledger::run;
-use firebreak::controller::run::Scheduler;
-use firebreak::inventory::{Inventory, Origin};
 use firebreak::k8s::Clock;
 use firebreak::k8s::ledger_store::KubeLedgerStore;
-use firebreak::k8s::view::{View, ViewSource};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
 use firebreak::telemetry::metrics::metrics;
-use http_body_util::BodyExt as _;
-use jiff::{SignedDuration, Timestamp};
-use kube::Client;
+use jiff::SignedDuration;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
 
 use crate::server::metrics::metric_value;
-
-const GROUP: &str = "/apis/firebreak.dev/v1alpha1";
-const RUN: &str = "/apis/firebreak.dev/v1alpha1/namespaces/db/experimentruns/drill-now";
-const POD: &str = "/api/v1/namespaces/db/pods/ledger-";
-
-/// State of the fake API server: objects by path, each with a `resourceVersion`.
-#[derive(Default)]
-struct Store {
-    objects: BTreeMap<String, Value>,
-    version: u64,
-    uids: u64,
-    /// Method and path of each write.
-    writes: Vec<(Method, String)>,
-    /// DeleteOptions of each pod deletion.
-    delete_options: Vec<Value>,
-    /// Path suffix for which writes are rejected, and the status code to return.
-    rejected_writes: Option<(&'static str, u16)>,
-    /// Reasons to include in the rejection, to simulate a denial by the validating webhook.
-    denial_reasons: &'static [&'static str],
-    /// Time of each request that listed all ExperimentRuns. The next `failing` such requests fail.
-    run_list_times: Vec<Instant>,
-    failing: usize,
-    /// Requests whose path contains this string get a slow response.
-    slow_path: Option<&'static str>,
-    /// Whether status writes that change the run's phase are stored but never get a response.
-    drops_phase_responses: bool,
-    /// Whether a mutating webhook strips all labels from created objects.
-    strips_labels: bool,
-    /// Time at which each recreated pod becomes ready, by path.
-    ready_at: BTreeMap<String, Instant>,
-    /// Cached inventory and policies of the last view.
-    inventory: Option<Cached<Inventory>>,
-    policies: Option<Cached<PolicySet>>,
-}
-
-/// A value derived from a set of objects. It is reused until those objects change.
-struct Cached<T> {
-    objects: Vec<Value>,
-    value: Arc<T>,
-}
-
-/// Fake API server that recreates deleted pods. It also provides the cluster view.
-#[derive(Clone, Default)]
-struct FakeCluster(Arc<Mutex<Store>>);
-
-impl FakeCluster {
-    fn store(&self) -> MutexGuard<'_, Store> {
-        self.0.lock().unwrap()
-    }
-
-    /// Creates a cluster with a three-pod StatefulSet and a SanctionedExperiment.
-    fn new(experiment: &Value) -> Self {
-        let cluster = Self::default();
-        {
-            let mut store = cluster.store();
-            for index in 0..3 {
-                store.pod(&format!("{POD}{index}"), true);
-            }
-            let labels = json!({"app": "ledger"});
-            store.put(
-                "/apis/apps/v1/namespaces/db/statefulsets/ledger",
-                json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
-                    "metadata": {"name": "ledger", "namespace": "db"},
-                    "spec": {"replicas": 3, "selector": {"matchLabels": labels},
-                        "template": {"metadata": {"labels": labels}, "spec": {"containers": []}}}}),
-            );
-            store.put(
-                &format!("{GROUP}/namespaces/db/sanctionedexperiments/drill"),
-                json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
-                    "metadata": {"name": "drill", "namespace": "db", "generation": 1,
-                        "creationTimestamp": "2026-10-01T09:00:00Z"},
-                    "spec": experiment}),
-            );
-        }
-        cluster
-    }
-
-    fn client(&self) -> Client {
-        let cluster = self.clone();
-        let service = tower::service_fn(move |request: Request<kube::client::Body>| {
-            let cluster = cluster.clone();
-            async move {
-                let (parts, body) = request.into_parts();
-                let body = body.collect().await.unwrap().to_bytes();
-                let mut body: Value = serde_json::from_slice(&body).unwrap_or(Value::Null);
-                cluster.store().mutate(&parts.method, &mut body);
-                // Yield to other tasks, and simulate request latency.
-                let slow = cluster.store().slow_path;
-                let slow = slow.is_some_and(|part| parts.uri.path().contains(part));
-                sleep(Duration::from_millis(if slow { 3_000 } else { 5 })).await;
-                let query = parts.uri.query().unwrap_or_default().to_owned();
-                let silent = cluster.store().drops_response(parts.uri.path(), &body);
-                let (status, response_body) =
-                    cluster
-                        .store()
-                        .respond(&parts.method, parts.uri.path(), &query, &body);
-                if silent {
-                    std::future::pending::<()>().await;
-                }
-                let mut response = Response::new(Body::from(response_body.to_string()));
-                *response.status_mut() = status;
-                Ok::<_, Infallible>(response)
-            }
-        });
-        Client::new(service, "default")
-    }
-
-    fn scheduler(&self, clock: &Clock) -> Scheduler {
-        let store = Arc::new(KubeLedgerStore::new(self.client(), "firebreak"));
-        let views: Arc<dyn ViewSource> = Arc::new(self.clone());
-        Scheduler::for_namespace(self.client(), views, store, "firebreak", Arc::clone(clock))
-    }
-
-    /// Creates the ExperimentRun.
-    fn create_run(&self, spec: &Value) {
-        let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
-            "metadata": {"name": "drill-now", "namespace": "db",
-                "creationTimestamp": "2026-10-01T10:00:00Z"}, "spec": spec});
-        self.store().put(RUN, run);
-    }
-
-    /// Applies a policy with the given `maxDuration`.
-    fn set_max_duration(&self, max_duration: &str) {
-        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-            "metadata": {"name": "p"}, "spec": {"limits": {"maxDuration": max_duration}}});
-        let path = format!("{GROUP}/blastradiuspolicies/p");
-        self.store().put(&path, policy);
-    }
-
-    fn get(&self, path: &str) -> Option<Value> {
-        self.store().objects.get(path).cloned()
-    }
-
-    fn phase(&self) -> String {
-        let store = self.store();
-        let run = store.objects.get(RUN);
-        let phase = run.and_then(|it| it["status"]["phase"].as_str());
-        phase.unwrap_or_default().to_owned()
-    }
-
-    /// Returns the number of pod deletions.
-    fn deleted_pod_count(&self) -> usize {
-        let store = self.store();
-        let all = store.writes.iter();
-        all.filter(|(method, path)| *method == Method::DELETE && path.starts_with(POD))
-            .count()
-    }
-}
-
-impl ViewSource for FakeCluster {
-    fn view(&self, _: Timestamp) -> View {
-        let mut store = self.store();
-        store.mark_due_pods_ready();
-        let Store {
-            objects,
-            inventory,
-            policies,
-            ..
-        } = &mut *store;
-        let build_inventory = |it: &[Object]| Inventory::from_objects(it, Origin::Recorded);
-        let build_policies = |it: &[Object]| PolicySet::in_force(it);
-        View {
-            inventory: cached(
-                inventory,
-                &objects_by_group(objects, false),
-                build_inventory,
-            ),
-            policies: cached(policies, &objects_by_group(objects, true), build_policies),
-        }
-    }
-}
-
-/// Returns either the objects in firebreak's API group or all the others.
-fn objects_by_group(objects: &BTreeMap<String, Value>, own: bool) -> Vec<&Value> {
-    let part = objects
-        .iter()
-        .filter(|(path, _)| path.starts_with(GROUP) == own);
-    part.map(|(_, object)| object).collect()
-}
-
-/// Returns the cached value if the objects are unchanged, and rebuilds it otherwise.
-fn cached<T>(
-    cache: &mut Option<Cached<T>>,
-    sources: &[&Value],
-    build: impl Fn(&[Object]) -> T,
-) -> Arc<T> {
-    let same = |it: &&Cached<T>| it.objects.iter().eq(sources.iter().copied());
-    if let Some(entry) = cache.as_ref().filter(same) {
-        return Arc::clone(&entry.value);
-    }
-    let sources: Vec<Value> = sources.iter().copied().cloned().collect();
-    let objects: Vec<Object> = sources
-        .iter()
-        .map(|it| Object::new(it.clone()).unwrap())
-        .collect();
-    let it = Arc::new(build(&objects));
-    *cache = Some(Cached {
-        objects: sources,
-        value: Arc::clone(&it),
-    });
-    it
-}
-
-impl Store {
-    fn put(&mut self, path: &str, mut object: Value) -> Value {
-        self.version += 1;
-        object["metadata"]["resourceVersion"] = json!(self.version.to_string());
-        if object["metadata"]["uid"].is_null() {
-            self.uids += 1;
-            object["metadata"]["uid"] = json!(format!("uid-{}", self.uids));
-        }
-        self.objects.insert(path.to_owned(), object.clone());
-        object
-    }
-
-    fn pod(&mut self, path: &str, ready: bool) {
-        let name = path.rsplit('/').next().unwrap();
-        let ready = if ready { "True" } else { "False" };
-        let pod = json!({"apiVersion": "v1", "kind": "Pod",
-            "metadata": {"name": name, "namespace": "db", "labels": {"app": "ledger"},
-                "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "ledger",
-                    "uid": "set", "controller": true}]},
-            "spec": {"containers": [{"name": "main", "image": "main"}], "nodeName": "node"},
-            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": ready}]}});
-        self.put(path, pod);
-    }
-
-    /// Marks recreated pods as ready when they are due, as the kubelet would.
-    fn mark_due_pods_ready(&mut self) {
-        let now = Instant::now();
-        let due = self.ready_at.iter().filter(|(_, at)| **at <= now);
-        let due: Vec<String> = due.map(|(path, _)| path.clone()).collect();
-        for path in due {
-            self.ready_at.remove(&path);
-            let mut pod = self.objects[&path].clone();
-            pod["status"]["conditions"][0]["status"] = json!("True");
-            self.put(&path, pod);
-        }
-    }
-
-    fn respond(
-        &mut self,
-        method: &Method,
-        path: &str,
-        query: &str,
-        body: &Value,
-    ) -> (StatusCode, Value) {
-        self.mark_due_pods_ready();
-        if self.fails_run_list(path) {
-            return failure(500);
-        }
-        let rejected = self.rejected_writes.filter(|_| *method != Method::GET);
-        if let Some((_, status)) = rejected.filter(|(end, _)| path.ends_with(end)) {
-            return denial(status, self.denial_reasons);
-        }
-        if has_overlong_label(body) {
-            return failure(422);
-        }
-        // Apart from configured rejections, an eviction always succeeds.
-        if let Some(pod) = path.strip_suffix("/eviction") {
-            return self.respond(&Method::DELETE, pod, query, &body["deleteOptions"]);
-        }
-        if *method == Method::GET {
-            return match self.objects.get(path) {
-                Some(object) => (StatusCode::OK, object.clone()),
-                // In these tests, only collection paths end in `s`.
-                None if path.ends_with('s') => self.list(path, query),
-                None => failure(404),
-            };
-        }
-        let dry = query.contains("dryRun=All") || body["dryRun"].is_array();
-        let name = body["metadata"]["name"].as_str().unwrap_or("event");
-        let path = match *method {
-            Method::POST => format!("{path}/{name}"),
-            _ => path.trim_end_matches("/status").to_owned(),
-        };
-        let old = self.objects.get(&path).cloned();
-        if old.is_some() == (*method == Method::POST) {
-            return failure(if old.is_some() { 409 } else { 404 });
-        }
-        let version = &body["metadata"]["resourceVersion"];
-        let old = old.unwrap_or_default();
-        let stale = !version.is_null() && *version != old["metadata"]["resourceVersion"];
-        let uid = &body["preconditions"]["uid"];
-        if stale || !uid.is_null() && *uid != old["metadata"]["uid"] {
-            return failure(409);
-        }
-        if dry {
-            let gone = *method == Method::DELETE;
-            return (StatusCode::OK, if gone { old } else { body.clone() });
-        }
-        self.writes.push((method.clone(), path.clone()));
-        (StatusCode::OK, self.apply_write(method, &path, old, body))
-    }
-
-    /// Applies the simulated mutating webhook to a request body.
-    fn mutate(&self, method: &Method, body: &mut Value) {
-        if self.strips_labels && *method == Method::POST {
-            body["metadata"]["labels"] = Value::Null;
-        }
-    }
-
-    /// Whether the response to this request is dropped.
-    fn drops_response(&self, path: &str, body: &Value) -> bool {
-        let phase = |run: &Value| run["status"]["phase"].clone();
-        let before = self.objects.get(RUN).map(phase);
-        let written = path.strip_suffix("/status") == Some(RUN);
-        self.drops_phase_responses && written && before != Some(phase(body))
-    }
-
-    /// Records a request that lists all ExperimentRuns, and returns whether it should fail.
-    fn fails_run_list(&mut self, path: &str) -> bool {
-        if path != format!("{GROUP}/experimentruns") {
-            return false;
-        }
-        self.run_list_times.push(Instant::now());
-        let fails = self.failing > 0;
-        self.failing = self.failing.saturating_sub(1);
-        fails
-    }
-
-    fn apply_write(&mut self, method: &Method, path: &str, old: Value, body: &Value) -> Value {
-        if *method == Method::DELETE {
-            if old["metadata"]["finalizers"]
-                .as_array()
-                .is_none_or(Vec::is_empty)
-            {
-                self.objects.remove(path);
-            } else {
-                let mut terminating = old.clone();
-                terminating["metadata"]["deletionTimestamp"] = json!("2026-10-01T10:00:00Z");
-                self.put(path, terminating);
-            }
-            if path.starts_with(POD) {
-                self.delete_options.push(body.clone());
-                self.pod(path, false);
-                self.ready_at
-                    .insert(path.to_owned(), Instant::now() + Duration::from_secs(7));
-            }
-            return old;
-        }
-        let mut new = old;
-        if *method == Method::PATCH {
-            merge(&mut new, body);
-        } else {
-            let uid = new["metadata"]["uid"].clone();
-            new = body.clone();
-            new["metadata"]["uid"] = uid;
-        }
-        let new = self.put(path, new);
-        let has_finalizers = new["metadata"]["finalizers"]
-            .as_array()
-            .is_some_and(|it| !it.is_empty());
-        if !new["metadata"]["deletionTimestamp"].is_null() && !has_finalizers {
-            self.objects.remove(path);
-        }
-        new
-    }
-
-    /// Lists a collection, in one namespace or in all.
-    fn list(&self, path: &str, query: &str) -> (StatusCode, Value) {
-        let (group, plural) = path.rsplit_once('/').unwrap();
-        let below = self.objects.iter().filter(|(it, _)| {
-            let mut parts = it.rsplitn(3, '/').skip(1);
-            let (of, rest) = (parts.next(), parts.next().unwrap_or_default());
-            of == Some(plural) && rest.starts_with(group)
-        });
-        let wanted = query
-            .split('&')
-            .find_map(|it| it.strip_prefix("labelSelector="));
-        let wanted = wanted
-            .unwrap_or_default()
-            .replace("%2F", "/")
-            .replace("%3D", "=");
-        let (label, value) = wanted.split_once('=').unwrap_or((&wanted, ""));
-        let fits = |object: &&Value| {
-            let found = object["metadata"]["labels"][label].as_str();
-            label.is_empty() || found.is_some_and(|it| value.is_empty() || it == value)
-        };
-        let items: Vec<&Value> = below.map(|(_, object)| object).filter(fits).collect();
-        let metadata = json!({"resourceVersion": self.version.to_string()});
-        (
-            StatusCode::OK,
-            json!({"metadata": metadata, "items": items}),
-        )
-    }
-}
-
-/// Whether the object has a label value longer than 63 characters.
-fn has_overlong_label(object: &Value) -> bool {
-    let labels = object["metadata"]["labels"].as_object().into_iter();
-    let mut values = labels.flat_map(serde_json::Map::values);
-    values.any(|it| it.as_str().is_some_and(|it| it.len() > 63))
-}
-
-fn merge(object: &mut Value, patch: &Value) {
-    let Some(fields) = patch.as_object() else {
-        *object = patch.clone();
-        return;
-    };
-    if !object.is_object() {
-        *object = json!({});
-    }
-    for (name, field) in fields {
-        if field.is_null() {
-            object.as_object_mut().unwrap().remove(name);
-        } else {
-            merge(&mut object[name], field);
-        }
-    }
-}
-
-fn failure(code: u16) -> (StatusCode, Value) {
-    let reason = if code == 404 { "NotFound" } else { "Conflict" };
-    let body = json!({"apiVersion": "v1", "kind": "Status", "status": "Failure", "message": "no",
-        "reason": reason, "code": code});
-    (StatusCode::from_u16(code).unwrap(), body)
-}
-
-fn denial(code: u16, reasons: &[&str]) -> (StatusCode, Value) {
-    let (status, mut body) = failure(code);
-    body["details"]["causes"] = reasons.iter().map(|it| json!({"reason": it})).collect();
-    (status, body)
-}
-
-/// Returns a clock that follows the paused Tokio time.
-fn clock() -> Clock {
-    let started = Instant::now();
-    let start: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
-    Arc::new(move || start + started.elapsed())
-}
+use cluster::{FakeCluster, GROUP, POD, RUN, clock, lead};
 
 fn native() -> Value {
     json!({"hypothesis": "the workload recovers", "workload": {"kind": "StatefulSet", "name": "ledger"},
@@ -472,19 +35,6 @@ fn template() -> Value {
         "spec": {"action": "pod-failure", "mode": "one", "duration": "60s",
             "selector": {"namespaces": ["db"], "labelSelectors": {"app": "ledger"}}}});
     spec
-}
-
-/// Runs the scheduler as the leader until the condition holds or the timeout expires.
-async fn lead(scheduler: &Scheduler, limit: Duration, until: impl Fn() -> bool) {
-    let done = async {
-        while !until() {
-            sleep(Duration::from_millis(50)).await;
-        }
-    };
-    tokio::select! {
-        () = scheduler.run_leader() => {}
-        _ = timeout(limit, done) => {}
-    }
 }
 
 const TIMEOUT: Duration = Duration::from_mins(10);
@@ -597,10 +147,7 @@ async fn failover_after_any_write_deletes_at_most_one_pod() {
 async fn run_is_skipped_during_emergency_stop() {
     let (cluster, clock) = (FakeCluster::new(&native()), clock());
     cluster.create_run(&json!({"experiment": "drill"}));
-    let stop = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "EmergencyStop",
-        "metadata": {"name": "incident", "creationTimestamp": "2026-10-01T10:00:00Z"}, "spec": {}});
-    let path = format!("{GROUP}/emergencystops/incident");
-    cluster.store().put(&path, stop);
+    cluster.create_stop();
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
@@ -646,67 +193,6 @@ async fn run_restored_from_backup_is_not_executed_again() {
     let run = cluster.get(RUN).unwrap();
     assert_eq!(run["status"]["reason"], "TooLate", "{}", run["status"]);
     assert_eq!(cluster.deleted_pod_count(), 1);
-}
-
-#[tokio::test(start_paused = true)]
-async fn failed_run_list_is_retried_promptly() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
-    cluster.create_run(&json!({"experiment": "drill"}));
-    let scheduler = cluster.scheduler(&clock);
-    let failed = Cell::new(false);
-    lead(&scheduler, TIMEOUT, || {
-        if cluster.phase() == "Preflight" && !failed.replace(true) {
-            cluster.store().failing = 1;
-        }
-        cluster.phase() == "Closed"
-    })
-    .await;
-    let store = cluster.store();
-    assert!(failed.get() && store.failing == 0);
-    let max_gap = store
-        .run_list_times
-        .windows(2)
-        .map(|it| it[1] - it[0])
-        .max();
-    assert!(max_gap < Some(Duration::from_secs(5)), "{max_gap:?}");
-}
-
-#[tokio::test(start_paused = true)]
-async fn new_leader_retries_failed_initial_list_promptly() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
-    cluster.store().failing = 2;
-    let scheduler = cluster.scheduler(&clock);
-    lead(&scheduler, TIMEOUT, || {
-        cluster.store().run_list_times.len() > 2
-    })
-    .await;
-    let store = cluster.store();
-    let took = store.run_list_times[2] - store.run_list_times[0];
-    assert!(took < Duration::from_secs(5), "{took:?}");
-}
-
-#[tokio::test(start_paused = true)]
-async fn slow_experiment_reconcile_does_not_delay_run_polling() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
-    cluster.create_run(&json!({"experiment": "drill"}));
-    let scheduler = cluster.scheduler(&clock);
-    lead(&scheduler, TIMEOUT, || {
-        // From this phase on, the run no longer depends on its SanctionedExperiment.
-        if cluster.phase() == "Preflight" {
-            cluster.store().slow_path = Some("/sanctionedexperiments");
-        }
-        cluster.phase() == "Closed"
-    })
-    .await;
-    let run = cluster.get(RUN).unwrap();
-    assert_eq!(run["status"]["outcome"], "Passed", "{}", run["status"]);
-    let store = cluster.store();
-    let max_gap = store
-        .run_list_times
-        .windows(2)
-        .map(|it| it[1] - it[0])
-        .max();
-    assert!(max_gap < Some(Duration::from_secs(2)), "{max_gap:?}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -1082,15 +568,12 @@ async fn revert_reason_survives_failed_status_writes() {
     let (cluster, clock) = (with_drain_run(&json!({"duration": "10m"})), clock());
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Active").await;
-    let stop = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "EmergencyStop",
-        "metadata": {"name": "incident", "creationTimestamp": "2026-10-01T10:00:00Z"}, "spec": {}});
-    let path = format!("{GROUP}/emergencystops/incident");
-    cluster.store().put(&path, stop);
+    let path = cluster.create_stop();
     cluster.store().rejected_writes = Some(("/drill-now/status", 500));
     let is_cordoned = || cluster.get(NODE).unwrap()["spec"]["unschedulable"] == true;
     lead(&scheduler, Duration::from_mins(2), || !is_cordoned()).await;
     assert!(!is_cordoned());
-    cluster.store().objects.remove(&path);
+    cluster.store().remove(&path);
     cluster.store().rejected_writes = None;
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
@@ -1286,22 +769,6 @@ async fn slow_event_writes_do_not_delay_revert() {
     assert!(took < Duration::from_secs(2), "{took:?}");
 }
 
-impl FakeCluster {
-    /// Keeps only the first `count` pods, and sets their Ready condition to `ready`.
-    fn retain_pods(&self, count: usize, ready: &str) {
-        let mut store = self.store();
-        store.ready_at.clear();
-        for index in 0..3 {
-            let path = format!("{POD}{index}");
-            let mut pod = store.objects.remove(&path).unwrap();
-            if index < count {
-                pod["status"]["conditions"][0]["status"] = json!(ready);
-                store.put(&path, pod);
-            }
-        }
-    }
-}
-
 #[tokio::test(start_paused = true)]
 async fn next_leader_does_not_recreate_deleted_emergency_stop() {
     let (cluster, clock) = (FakeCluster::new(&template()), clock());
@@ -1328,7 +795,7 @@ async fn next_leader_does_not_recreate_deleted_emergency_stop() {
     })
     .await;
     let stop_path = stop().unwrap();
-    cluster.store().objects.remove(&stop_path);
+    cluster.store().remove(&stop_path);
     lead(&cluster.scheduler(&clock), Duration::from_secs(10), || {
         false
     })
@@ -1407,7 +874,7 @@ async fn reservation_is_held_until_pods_recover_or_workload_is_gone() {
                 cluster.get(RUN).unwrap()
             );
             cluster.retain_pods(pods, "True");
-            let mut workload = cluster.store().objects.remove(set).unwrap();
+            let mut workload = cluster.store().remove(set).unwrap();
             workload["spec"]["replicas"] = json!(pods);
             if exists {
                 cluster.store().put(set, workload);
@@ -1480,26 +947,4 @@ async fn run_outwaits_short_ledger_outage_and_reports_long_one() {
         message.contains("failed: failed to reserve targets in the ledger"),
         "{message}"
     );
-}
-
-#[tokio::test(start_paused = true)]
-async fn slow_run_reconcile_does_not_delay_run_polling() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
-    cluster.create_run(&json!({"experiment": "drill"}));
-    cluster.store().slow_path = Some("/experimentruns/drill-now");
-    lead(&cluster.scheduler(&clock), TIMEOUT, || {
-        cluster.phase() == "Closed"
-    })
-    .await;
-    assert_eq!(
-        (cluster.phase().as_str(), cluster.deleted_pod_count()),
-        ("Closed", 1)
-    );
-    let store = cluster.store();
-    let max_gap = store
-        .run_list_times
-        .windows(2)
-        .map(|it| it[1] - it[0])
-        .max();
-    assert!(max_gap < Some(Duration::from_secs(4)), "{max_gap:?}");
 }

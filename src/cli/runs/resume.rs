@@ -1,0 +1,217 @@
+//! `firebreak resume`: releases an EmergencyStop, or restarts a schedule that failures have stopped.
+
+use std::io::Write;
+use std::time::Duration;
+
+use anyhow::bail;
+use clap::Args;
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
+use kube::{Api, Client, ResourceExt as _};
+use serde_json::{Value, json};
+use tokio::time::sleep;
+
+use super::stop_all::STOP_ALL_NAME;
+use crate::cli::Outcome;
+use crate::cli::inputs::live::LiveClusterArgs;
+use crate::cli::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
+use crate::cli::sanitize::{print_diagnostic, sanitize_text};
+use crate::controller::run::RESUMED_AFTER;
+use crate::inventory::{Inventory, Origin, is_finished};
+use crate::k8s::chaos;
+use crate::k8s::dynamic::{ApiError, DynamicClient};
+use crate::object::Object;
+use crate::run::pin::RUN_UID_LABEL;
+use crate::run::spec::{EmergencyStop, ExperimentRun, SanctionedExperiment};
+use crate::supervise::existing::ExistingChaos;
+use crate::supervise::stop::{STOPPED_BY_STOP, StopMethod};
+use crate::webhook::ping;
+
+/// Delay before the first object is resumed, so that the webhook has seen the stop go.
+const RELEASE_DELAY: Duration = Duration::from_secs(1);
+
+/// Arguments of `resume`.
+#[derive(Debug, Clone, Args)]
+pub(in crate::cli) struct ResumeArgs {
+    /// SanctionedExperiment whose schedule to restart after failures, as NAME or NAMESPACE/NAME. If
+    /// omitted, releases the EmergencyStop of `stop --all`
+    #[arg(conflicts_with_all = ["stop", "unpause"])]
+    experiment: Option<String>,
+    /// Namespace of the experiment. Defaults to the namespace of the kubeconfig context
+    #[arg(short, long, requires = "experiment")]
+    namespace: Option<String>,
+    /// Release this EmergencyStop instead
+    #[arg(long, value_name = "NAME")]
+    stop: Option<String>,
+    /// Also resume the chaos that the stop has paused. Each object is judged again, and the exit
+    /// code is 1 if any stays paused
+    #[arg(long)]
+    unpause: bool,
+    #[command(flatten)]
+    live: LiveClusterArgs,
+}
+
+impl ResumeArgs {
+    pub(in crate::cli) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        self.live.try_with_client(async |client| {
+            if let Some(name) = &self.experiment {
+                let name = NamespacedName::parse(name, self.namespace.as_deref(), &client)?;
+                return restart_schedule(&client, &name, out).await;
+            }
+            self.release(Api::all(client.clone()), out).await?;
+            Box::pin(self.handle_paused(&DynamicClient::new(client), out)).await
+        })
+    }
+
+    fn selects(&self, stop: &str) -> bool {
+        let suffix = stop.strip_prefix(STOP_ALL_NAME);
+        let is_time = |it: &str| {
+            it.strip_prefix('-')
+                .is_some_and(|it| it.parse::<u64>().is_ok())
+        };
+        match &self.stop {
+            Some(name) => name == stop,
+            None => suffix.is_some_and(|it| it.is_empty() || is_time(it)),
+        }
+    }
+
+    /// Deletes the selected stops. Others may guard a damaged database, so they are only listed.
+    async fn release(&self, stops: Api<EmergencyStop>, out: &mut dyn Write) -> anyhow::Result<()> {
+        let all = with_timeout(stops.list(&ListParams::default())).await;
+        let all = all.map_err(explain_not_installed)?.items;
+        let (selected, others): (Vec<_>, Vec<_>) =
+            all.iter().partition(|it| self.selects(&it.name_any()));
+        match &self.stop {
+            Some(name) if selected.is_empty() && !self.unpause => {
+                bail!("EmergencyStop {name} not found")
+            }
+            None if all.is_empty() => writeln!(out, "no EmergencyStop is in force")?,
+            Some(_) | None => {}
+        }
+        for name in selected.iter().map(|it| it.name_any()) {
+            with_timeout(stops.delete(&name, &DeleteParams::default())).await?;
+            writeln!(out, "EmergencyStop {name} released")?;
+        }
+        for name in others.iter().map(|it| it.name_any()) {
+            writeln!(
+                out,
+                "EmergencyStop {name} is still in force; release it with `firebreak resume --stop {name}`"
+            )?;
+        }
+        Ok(())
+    }
+
+    /// Lists or resumes what the selected stops have paused. A child resumes with its parent.
+    async fn handle_paused(
+        &self,
+        client: &DynamicClient,
+        out: &mut dyn Write,
+    ) -> anyhow::Result<Outcome> {
+        let listing = chaos::list(client).await;
+        let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
+        let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
+        let paused = existing.iter().filter_map(|it| {
+            let (object, method) = (it.object, StopMethod::of(it));
+            let is_selected = object
+                .annotation(STOPPED_BY_STOP)
+                .is_some_and(|it| self.selects(it));
+            let has_parent =
+                existing.lineage(it).count() > 1 || object.label(RUN_UID_LABEL).is_some();
+            let is_over =
+                object.is_terminating() || object.is("batch", "Job") && is_finished(object);
+            let is_paused = is_selected && method.is_requested(object) && !has_parent && !is_over;
+            Some((object, method.resume_patch(object).filter(|_| is_paused)?))
+        });
+        let paused: Vec<(&Object, Value)> = paused.collect();
+        if !self.unpause {
+            for (object, _) in &paused {
+                writeln!(out, "{} stays paused", object.reference())?;
+            }
+            if !paused.is_empty() {
+                writeln!(
+                    out,
+                    "to resume what is paused, run this command again with --unpause"
+                )?;
+            }
+            return Ok(Outcome::Fine);
+        }
+        listing.errors.iter().for_each(|it| print_diagnostic(it));
+        sleep(RELEASE_DELAY).await;
+        let mut remaining = listing.errors.len();
+        for (object, patch) in &paused {
+            let result = unpause(client, object, patch).await;
+            remaining += usize::from(result.is_err());
+            let state = result.map_or_else(
+                |error| format!("stays paused: {error}"),
+                |()| "resumed".to_owned(),
+            );
+            writeln!(
+                out,
+                "{}",
+                sanitize_text(&format!("{} {state}", object.reference()))
+            )?;
+        }
+        Ok(Outcome::from_counts(remaining, 0))
+    }
+}
+
+/// Resumes an object. An update is admitted unjudged while the webhook is down, so a dry run that the
+/// webhook must deny comes first.
+async fn unpause(client: &DynamicClient, object: &Object, patch: &Value) -> Result<(), ApiError> {
+    let mut dry_run = patch.clone();
+    dry_run["metadata"]["annotations"][ping::ANNOTATION] = json!("true");
+    match client.dry_run_patch(object.reference(), &dry_run).await {
+        Err(error) if error.to_string().contains(ping::RESPONSE) => {
+            client.patch(object.reference(), patch).await
+        }
+        Err(error) => Err(error),
+        Ok(()) => {
+            let message = "it cannot be judged now: firebreak's webhook does not respond";
+            Err(ApiError::Unavailable(message.to_owned()))
+        }
+    }
+}
+
+/// Makes the controller disregard the runs of an experiment that exist now.
+async fn restart_schedule(
+    client: &Client,
+    name: &NamespacedName,
+    out: &mut dyn Write,
+) -> anyhow::Result<Outcome> {
+    let experiments: Api<SanctionedExperiment> = Api::namespaced(client.clone(), &name.namespace);
+    let found = with_timeout(experiments.get_opt(&name.name)).await;
+    let Some(found) = found.map_err(explain_not_installed)? else {
+        let existing: Vec<SanctionedExperiment> = list_visible(client, &name.namespace).await?;
+        let error = name.not_found(
+            "SanctionedExperiment",
+            existing.iter().map(NamespacedName::from_object),
+        );
+        bail!("{error}; to release an EmergencyStop, use --stop");
+    };
+    let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
+    let runs = with_timeout(runs.list(&ListParams::default())).await?;
+    let finished = runs
+        .iter()
+        .filter(|it| it.spec.experiment == name.name && super::is_finished(it));
+    let latest = finished
+        .filter_map(|it| it.metadata.creation_timestamp.as_ref())
+        .map(|it| it.0)
+        .max();
+    let has_failures = found.status.iter().any(|it| it.consecutive_failures > 0);
+    if let Some(latest) = latest.filter(|_| has_failures) {
+        let patch = Patch::Merge(json!({"metadata": {"annotations": {RESUMED_AFTER: latest}}}));
+        with_timeout(experiments.patch(&name.name, &PatchParams::default(), &patch)).await?;
+        writeln!(
+            out,
+            "{name} resumed: its failed runs no longer stop its schedule"
+        )?;
+    } else {
+        writeln!(out, "{name} is not stopped by failures")?;
+    }
+    if found.spec.suspend {
+        writeln!(
+            out,
+            "{name} is suspended: set spec.suspend to false for its ticks to start runs"
+        )?;
+    }
+    Ok(Outcome::Fine)
+}

@@ -1,0 +1,264 @@
+//! The live chaos of a cluster, whoever created it.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+use kube::Client;
+use serde::Serialize;
+
+use super::table::{age, targets};
+use crate::blast;
+use crate::cli::columns::{columns, qualified};
+use crate::cli::lookup::elapsed;
+use crate::fault::{self, Experiment, Lifetime};
+use crate::inventory::{ClusterCache, Inventory, Origin};
+use crate::judge::end_with_workflow;
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::stored_runs::created;
+use crate::k8s::{chaos, watch};
+use crate::object::ObjectRef;
+use crate::policy::{PolicySet, Violation};
+use crate::run::pin::RUN_LABEL;
+use crate::supervise::breach::breaches;
+use crate::supervise::existing::{ChaosObject, ExistingChaos};
+use crate::supervise::stall::stalls;
+use crate::supervise::stop::StopMethod;
+
+/// A chaos object that has a fault in effect, or can still start one.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ChaosRow {
+    api_version: String,
+    kind: String,
+    namespace: String,
+    name: String,
+    /// `None` if the object cannot be parsed.
+    tool: Option<String>,
+    state: ChaosState,
+    /// Kind and name of the schedule, workflow or run that created it.
+    parent: Option<String>,
+    /// Pods, as `namespace/name`.
+    targets: Vec<String>,
+    /// Whether the tool has recorded the targets. Otherwise they are the pods that it may hit.
+    targets_recorded: bool,
+    created: Option<Timestamp>,
+    expected_end: Option<Timestamp>,
+    /// `None` if the cluster or its policies cannot be read.
+    breaches: Option<Vec<BreachRow>>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Serialize)]
+enum ChaosState {
+    Live,
+    /// It starts runs on a schedule.
+    Scheduled,
+    /// It has been asked to stop.
+    Stopping,
+}
+
+#[derive(Debug, Clone, PartialEq, Serialize)]
+struct BreachRow {
+    policy: String,
+    reason: &'static str,
+    message: String,
+}
+
+impl From<&Violation> for BreachRow {
+    fn from(it: &Violation) -> Self {
+        let parts = [it.message.as_str(), &it.remedy];
+        Self {
+            policy: it.policy.clone(),
+            reason: it.reason.name(),
+            message: parts.join("; ").trim_end_matches("; ").to_owned(),
+        }
+    }
+}
+
+/// Returns the chaos that exists in `namespace` or targets it, and what could not be read. The rest
+/// of the cluster is read only if there is any chaos.
+pub(super) async fn fetch(
+    client: &Client,
+    namespace: Option<&str>,
+) -> (Vec<ChaosRow>, Vec<String>) {
+    let chaos::ChaosListing {
+        objects,
+        mut errors,
+    } = chaos::list(&DynamicClient::new(client.clone())).await;
+    let partial = Inventory::from_objects(&objects, Origin::Recorded);
+    if !ExistingChaos::find(objects.iter(), &partial)
+        .iter()
+        .any(|it| it.is_active)
+    {
+        return (Vec::new(), errors);
+    }
+    let cluster = read_cluster(client).await;
+    let cluster = cluster
+        .inspect_err(|error| errors.push(format!("targets and breaches are unknown: {error}")));
+    let (inventory, policies) = cluster.map_or((partial, None), |it| (it.0, Some(it.1)));
+    let (existing, now) = (
+        ExistingChaos::find(objects.iter(), &inventory),
+        Timestamp::now(),
+    );
+    let findings = policies.map(|policies| {
+        let breaches = breaches(&existing, &inventory, &policies, now).into_iter();
+        let stalls = stalls(&existing, now)
+            .into_iter()
+            .map(|it| (it.schedule, it.violation));
+        breaches
+            .map(|it| (it.object, it.violation))
+            .chain(stalls)
+            .collect::<Vec<_>>()
+    });
+    let active = existing.iter().filter(|it| it.is_active);
+    let mut rows: Vec<ChaosRow> = active
+        .map(|it| row(it, &existing, &inventory, findings.as_deref()))
+        .collect();
+    rows.retain(|row| {
+        let hits = |namespace| {
+            row.targets
+                .iter()
+                .any(|it| it.split('/').next() == Some(namespace))
+        };
+        namespace.is_none_or(|it| row.namespace == it || hits(it))
+    });
+    (rows, errors)
+}
+
+async fn read_cluster(client: &Client) -> Result<(Inventory, PolicySet), String> {
+    let kinds = watch::read(client, |_| true, ClusterCache::put).await;
+    let mut cluster = ClusterCache::default();
+    for watch::ListedKind { served, objects } in kinds.map_err(|error| error.to_string())? {
+        match objects {
+            Ok(list) => cluster.replace_kind(&served.group, &served.kind, list),
+            Err(error) => cluster.set_list_error(&served.group, &served.kind, Some(error)),
+        }
+    }
+    let inventory = cluster.inventory();
+    match inventory.unavailable() {
+        Some(error) => Err(error.to_owned()),
+        None => Ok((inventory, watch::policies(&cluster))),
+    }
+}
+
+fn row(
+    it: &ChaosObject<'_>,
+    existing: &ExistingChaos<'_>,
+    inventory: &Inventory,
+    findings: Option<&[(ObjectRef, Violation)]>,
+) -> ChaosRow {
+    let (object, own) = (it.object, it.reference());
+    let mut experiment = it.reading.clone().ok().flatten();
+    if let Some(experiment) = &mut experiment {
+        end_with_workflow(experiment, object, inventory);
+    }
+    let recurs = experiment.iter().any(|it| it.schedule.is_some());
+    let state = match own.kind.as_str() {
+        _ if StopMethod::of(it).is_requested(object) => ChaosState::Stopping,
+        "Workflow" => ChaosState::Live,
+        kind if recurs || kind.starts_with("Cron") => ChaosState::Scheduled,
+        _ => ChaosState::Live,
+    };
+    let recorded = fault::recorded_pods(object).flatten();
+    let mut recorded: Vec<String> = recorded
+        .map(|(namespace, name)| qualified(namespace, name))
+        .collect();
+    recorded.dedup();
+    let candidates = || {
+        let pods = experiment
+            .iter()
+            .flat_map(|it| blast::measure(it, inventory).candidates);
+        pods.map(|id| inventory.pod(id))
+            .map(|it| qualified(&it.namespace, &it.name))
+            .collect()
+    };
+    let parent = existing.lineage(it).nth(1).map(ChaosObject::reference);
+    let run = object
+        .label(RUN_LABEL)
+        .map(|name| format!("ExperimentRun/{name}"));
+    let lasts = experiment.as_ref().and_then(duration).filter(|_| !recurs);
+    ChaosRow {
+        api_version: own.api_version(),
+        kind: own.kind.clone(),
+        namespace: own.namespace.clone(),
+        name: own.name.clone(),
+        tool: it.tool().map(|tool| format!("{tool:?}")),
+        state,
+        parent: parent.map(|it| format!("{}/{}", it.kind, it.name)).or(run),
+        targets_recorded: !recorded.is_empty(),
+        targets: if recorded.is_empty() {
+            candidates()
+        } else {
+            recorded
+        },
+        created: created(object),
+        expected_end: created(object)
+            .zip(lasts)
+            .and_then(|(start, lasts)| start.checked_add(lasts).ok()),
+        breaches: findings.map(|all| {
+            all.iter()
+                .filter(|it| it.0 == *own)
+                .map(|it| (&it.1).into())
+                .collect()
+        }),
+    }
+}
+
+/// Returns the duration of an experiment, if it ends by itself. The steps of a workflow start at
+/// unknown times.
+fn duration(experiment: &Experiment) -> Option<Duration> {
+    let longest = experiment.faults.iter().map(|it| it.lifetime).max()?;
+    match longest {
+        Lifetime::For(lasts) if experiment.object.kind != "Workflow" => Some(lasts),
+        Lifetime::For(_) | Lifetime::Instant | Lifetime::Forever | Lifetime::Never => None,
+    }
+}
+
+/// Renders the chaos as a table, followed by the messages of its breaches.
+pub(super) fn render(rows: &[ChaosRow], now: Timestamp) -> String {
+    let header = [
+        "CHAOS", "KIND", "TOOL", "STATE", "TARGETS", "AGE", "ENDS", "BREACHES",
+    ]
+    .map(str::to_owned);
+    let or_none = |text: Option<String>| {
+        text.filter(|it| !it.is_empty())
+            .unwrap_or_else(|| "-".to_owned())
+    };
+    let cells = |row: &ChaosRow| {
+        let prefix = if row.targets_recorded { "" } else { "may hit " };
+        let ends = |end| {
+            if end > now {
+                format!("in {}", age(elapsed(now, end)))
+            } else {
+                "overdue".to_owned()
+            }
+        };
+        let reasons =
+            |all: &Vec<BreachRow>| all.iter().map(|it| it.reason).collect::<Vec<_>>().join(",");
+        [
+            qualified(&row.namespace, &row.name),
+            row.kind.clone(),
+            or_none(row.tool.clone()),
+            format!("{:?}", row.state),
+            or_none(targets(&row.targets).map(|it| format!("{prefix}{it}"))),
+            or_none(row.created.map(|it| age(elapsed(it, now)))),
+            or_none(row.expected_end.map(ends)),
+            or_none(Some(
+                row.breaches
+                    .as_ref()
+                    .map_or_else(|| "unknown".to_owned(), reasons),
+            )),
+        ]
+    };
+    let table: Vec<_> = [header].into_iter().chain(rows.iter().map(cells)).collect();
+    let messages = rows.iter().flat_map(|row| {
+        let name = qualified(&row.namespace, &row.name);
+        let breaches = row.breaches.iter().flatten();
+        breaches.map(move |it| {
+            [
+                String::new(),
+                format!("{name}: {}: {}", it.reason, it.message),
+            ]
+        })
+    });
+    columns(&table) + &columns(&messages.collect::<Vec<_>>())
+}

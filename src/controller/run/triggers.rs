@@ -1,0 +1,57 @@
+//! The cached inputs whose change triggers a reconcile.
+
+use std::sync::Arc;
+
+use super::emergency_stop::Stops;
+use crate::controller::queue::hash_of;
+use crate::inventory::{Group, Inventory, PodId};
+use crate::k8s::run_target::{self, is_primary};
+use crate::k8s::stored_runs::{StoredRun, chaos_object_ref, resource_version};
+use crate::k8s::view::View;
+use crate::object::Object;
+
+/// Hashes what a run reacts to: its spec and phase, the stops and policies, its target, and its
+/// chaos object. The rest of its status is left out, because every observation changes that.
+pub(super) fn of_run(run: &StoredRun, stops: &Stops, view: &View, objects: &[Arc<Object>]) -> u64 {
+    let own = (
+        run.object.at(&["spec"]),
+        run.object.at(&["metadata", "annotations"]),
+        run.object.is_terminating(),
+        run.has_finalizer(),
+        run.status.phase as u8,
+    );
+    let stops = stops.as_ref().ok().map(|all| {
+        let specs = all.iter().map(|it| (it.uid(), it.at(&["spec"])));
+        specs.collect::<Vec<_>>()
+    });
+    let inventory = &*view.inventory;
+    let target = run
+        .experiment()
+        .and_then(|spec| run_target::find(spec, run.namespace(), inventory).ok());
+    let target = target.map(|id| of_group(inventory.group(id), inventory));
+    let chaos_object = run.status.chaos_object.as_ref().map(chaos_object_ref);
+    let chaos_object =
+        chaos_object.and_then(|own| objects.iter().find(|it| *it.reference() == own));
+    let chaos_object = chaos_object.map(|it| resource_version(it));
+    hash_of((own, stops, view.policies.edition(), target, chaos_object))
+}
+
+fn of_group(group: &Group, inventory: &Inventory) -> u64 {
+    let database = group.database.as_deref();
+    let member = |id: &PodId| {
+        let pod = inventory.pod(*id);
+        let primary = database.is_some_and(|it| is_primary(it, *id));
+        (pod.name.as_str(), pod.ip.as_str(), pod.healthy, primary)
+    };
+    let members: Vec<_> = group.members.iter().map(member).collect();
+    let state = database.map(|it| (it.unhealthy.is_some(), it.busy.is_some(), it.paused));
+    hash_of((group.size, members, state))
+}
+
+/// Hashes what an experiment reacts to: the object itself, and the phases of its runs.
+pub(super) fn of_experiment(experiment: &Object, runs: &[&StoredRun]) -> u64 {
+    let runs = runs
+        .iter()
+        .map(|it| (it.uid(), it.status.phase as u8, it.is_finished()));
+    hash_of((resource_version(experiment), runs.collect::<Vec<_>>()))
+}

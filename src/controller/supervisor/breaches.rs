@@ -1,0 +1,254 @@
+//! Reports breaches and stalled Schedules, and aborts the chaos whose policy says so.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::time::{Instant, sleep, sleep_until};
+
+use super::Supervisor;
+use crate::controller::audit::Findings;
+use crate::k8s::chaos;
+use crate::k8s::view::View;
+use crate::object::{Object, ObjectRef};
+use crate::policy::spec::BreachAction;
+use crate::run::spec::stop::StopState;
+use crate::supervise::breach::{Breach, breaches};
+use crate::supervise::existing::{ChaosObject, ExistingChaos};
+use crate::supervise::stall::{Stall, stalls};
+use crate::supervise::stop::{STOPPED_BY, StopCause, StopMethod};
+use crate::telemetry::metrics::{Family, Sample, metrics};
+
+/// Interval between passes while chaos is live. A blackout begins without any event.
+const LIVE_INTERVAL: Duration = Duration::from_secs(1);
+/// Interval between passes otherwise, for the ticks of Schedules. A pass sends no request unless it
+/// finds something.
+const IDLE_INTERVAL: Duration = Duration::from_secs(5);
+/// Time for which a Schedule must look stalled. One that was just resumed is late for a moment.
+const STALL_CONFIRMATION: Duration = Duration::from_secs(5);
+/// Delay before another attempt to abort chaos that could not be stopped.
+const ABORT_RETRY_DELAY: Duration = Duration::from_secs(30);
+/// After a pass, pause for this multiple of its CPU time, up to `LIVE_INTERVAL`.
+const PAUSE_FACTOR: u32 = 4;
+
+/// What one pass has found.
+#[derive(Default)]
+struct Pass {
+    breaches: Vec<Breach>,
+    stalls: Vec<Stall>,
+    /// The objects that these concern, and the rest of their families.
+    objects: Vec<Arc<Object>>,
+}
+
+/// What is remembered between passes.
+#[derive(Default)]
+struct Memory {
+    /// Time at which each Schedule first looked stalled.
+    stalled_since: BTreeMap<ObjectRef, Instant>,
+    /// Time of the next attempt to abort each object.
+    retry_at: BTreeMap<ObjectRef, Instant>,
+}
+
+/// Clears the gauges when leadership ends.
+struct GaugeGuard;
+
+impl Drop for GaugeGuard {
+    fn drop(&mut self) {
+        metrics().replace(&[Family::LiveBreaches, Family::StalledSchedules], &[]);
+    }
+}
+
+impl Supervisor {
+    pub(super) async fn breach_loop(&self) {
+        let (mut changes, mut memory, _guard) =
+            (self.views.changes(), Memory::default(), GaugeGuard);
+        loop {
+            let (view, objects) = (self.views.view((self.now)()), self.views.whole());
+            let started = Instant::now();
+            let mut pause = Duration::ZERO;
+            // Nothing is known without an inventory, so the last findings stay as they are.
+            if view.inventory.unavailable().is_none() {
+                let (cached, now) = (view.clone(), (self.now)());
+                let pass =
+                    tokio::task::spawn_blocking(move || examine(&cached, &objects, now)).await;
+                pause = started
+                    .elapsed()
+                    .saturating_mul(PAUSE_FACTOR)
+                    .min(LIVE_INTERVAL);
+                Box::pin(self.act(pass.unwrap_or_default(), &view, &mut memory)).await;
+            }
+            sleep(pause).await;
+            let is_idle = view.inventory.active().is_empty();
+            tokio::select! {
+                () = changes.next() => {}
+                () = sleep_until(started + if is_idle { IDLE_INTERVAL } else { LIVE_INTERVAL }) => {}
+            }
+        }
+    }
+
+    async fn act(&self, mut pass: Pass, view: &View, memory: &mut Memory) {
+        let existing = ExistingChaos::find(pass.objects.iter().map(Arc::as_ref), &view.inventory);
+        memory.retry_at.retain(|_, at| *at > Instant::now());
+        let mut handled = BTreeSet::new();
+        for breach in pass
+            .breaches
+            .iter()
+            .filter(|it| it.action == BreachAction::Abort)
+        {
+            let Some(it) = existing.get(&breach.object) else {
+                continue;
+            };
+            if !memory.retry_at.contains_key(&breach.object) && handled.insert(&breach.object) {
+                let delay = self.abort(breach, it, &existing, view).await;
+                memory
+                    .retry_at
+                    .insert(breach.object.clone(), Instant::now() + delay);
+            }
+        }
+        let since = &mut memory.stalled_since;
+        since.retain(|schedule, _| pass.stalls.iter().any(|it| it.schedule == *schedule));
+        pass.stalls.retain(|it| {
+            let first = since
+                .entry(it.schedule.clone())
+                .or_insert_with(Instant::now);
+            first.elapsed() >= STALL_CONFIRMATION
+        });
+        self.report(&pass.breaches, &pass.stalls, &existing);
+    }
+
+    /// Stops the chaos of a breach, with its family. Returns the delay before another attempt.
+    async fn abort(
+        &self,
+        breach: &Breach,
+        it: &ChaosObject<'_>,
+        existing: &ExistingChaos<'_>,
+        view: &View,
+    ) -> Duration {
+        let mut targets = existing.active_families(|other| other.reference() == it.reference());
+        targets.retain(|it| !StopMethod::of(it).is_requested(it.object));
+        if targets.is_empty() {
+            return Duration::ZERO;
+        }
+        if let Err(cause) = self.confirm(breach, it.object, view).await {
+            tracing::info!(object = %breach.object, cause, "postponed abort of chaos object until the cache is current");
+            return Duration::ZERO;
+        }
+        let cause = StopCause {
+            by: format!("BlastRadiusPolicy {}", breach.violation.policy),
+            reason: describe(breach),
+            stop: None,
+        };
+        // The cache shows the patch a moment later.
+        let mut delay = LIVE_INTERVAL;
+        for progress in chaos::stop(&self.client, existing, &targets, &cause).await {
+            let Some(target) = existing.get(&progress.reference()) else {
+                continue;
+            };
+            let (reason, message) = if progress.state == StopState::NotStoppable {
+                delay = ABORT_RETRY_DELAY;
+                let (error, command) = (progress.message, progress.command.unwrap_or_default());
+                ("AbortFailed", format!("stop it with `{command}`: {error}"))
+            } else {
+                (
+                    "ChaosAborted",
+                    format!("{}; {}", cause.reason, progress.message),
+                )
+            };
+            let key = (&cause.reason, target.object.annotation(STOPPED_BY));
+            drop(self.events.emit(target.object, reason, key, &message));
+        }
+        delay
+    }
+
+    fn report(&self, breaches: &[Breach], stalls: &[Stall], existing: &ExistingChaos<'_>) {
+        let (mut findings, mut samples) = (Findings::new(), Vec::new());
+        for breach in breaches {
+            let (it, violation) = (&breach.object, &breach.violation);
+            let Some(found) = existing.get(it) else {
+                continue;
+            };
+            let (policy, reason) = (violation.policy.as_str(), violation.reason.name());
+            let labels = [&it.namespace, &it.kind, &it.name, policy, reason];
+            if let Some(emitting) =
+                self.events
+                    .emit(found.object, "PolicyBreached", labels, &describe(breach))
+            {
+                drop(emitting);
+                metrics().count(
+                    Family::BreachesSeen,
+                    &[policy, reason, &format!("{:?}", breach.action)],
+                );
+            }
+            samples.push(sample(Family::LiveBreaches, &labels));
+            let root = existing.root(found).reference().clone();
+            findings.entry(root).or_default().push(violation.clone());
+        }
+        for Stall {
+            schedule,
+            violation,
+        } in stalls
+        {
+            if let Some(found) = existing.get(schedule) {
+                let message = format!("{}; {}", violation.message, violation.remedy);
+                drop(
+                    self.events
+                        .emit(found.object, violation.reason.name(), &message, &message),
+                );
+            }
+            samples.push(sample(
+                Family::StalledSchedules,
+                &[&schedule.namespace, &schedule.name],
+            ));
+            findings
+                .entry(schedule.clone())
+                .or_default()
+                .push(violation.clone());
+        }
+        samples.dedup();
+        metrics().replace(&[Family::LiveBreaches, Family::StalledSchedules], &samples);
+        self.auditor.set_findings(findings);
+    }
+}
+
+fn examine(view: &View, objects: &[Arc<Object>], now: jiff::Timestamp) -> Pass {
+    let has_schedule = objects.iter().any(|it| it.is("chaos-mesh.org", "Schedule"));
+    if view.inventory.active().is_empty() && !has_schedule {
+        return Pass::default();
+    }
+    let existing = ExistingChaos::find(objects.iter().map(Arc::as_ref), &view.inventory);
+    let breaches = breaches(&existing, &view.inventory, &view.policies, now);
+    let stalls = stalls(&existing, now);
+    let concerned = breaches
+        .iter()
+        .map(|it| &it.object)
+        .chain(stalls.iter().map(|it| &it.schedule));
+    let roots = concerned.filter_map(|it| Some(existing.root(existing.get(it)?).reference()));
+    let roots: BTreeSet<&ObjectRef> = roots.collect();
+    let is_related = |it: &&Arc<Object>| {
+        let found = existing.get(it.reference());
+        found.is_some_and(|it| roots.contains(existing.root(it).reference()))
+    };
+    Pass {
+        objects: objects.iter().filter(is_related).cloned().collect(),
+        breaches,
+        stalls,
+    }
+}
+
+fn describe(breach: &Breach) -> String {
+    let it = &breach.violation;
+    format!(
+        "{} (policy {}): {}",
+        it.reason.name(),
+        it.policy,
+        it.message
+    )
+}
+
+fn sample(family: Family, labels: &[&str]) -> Sample {
+    Sample {
+        family,
+        labels: labels.iter().map(|it| (*it).to_owned()).collect(),
+        number: 1.0,
+    }
+}

@@ -1,0 +1,191 @@
+//! Ends the chaos in the scope of each EmergencyStop, and reports the progress in its status.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::time::sleep;
+
+use super::Supervisor;
+use crate::controller::queue::{Requeue, WorkQueue, hash_of};
+use crate::controller::run::{STOP_POLL_INTERVAL, stop_covers};
+use crate::fault;
+use crate::inventory::{ActiveStop, Inventory};
+use crate::k8s::chaos::{self, ChaosListing};
+use crate::k8s::stored_runs::{self, RUN_KIND, StoredRun, created, resource_version};
+use crate::object::Object;
+use crate::policy::spec::values::Rfc3339Time;
+use crate::run::spec::status::RunPhase;
+use crate::run::spec::stop::{EmergencyStopStatus, StopState};
+use crate::supervise::existing::ExistingChaos;
+use crate::supervise::runs;
+use crate::supervise::stop::StopCause;
+
+/// Maximum number of objects in a status, which must fit into etcd.
+const MAX_LISTED_OBJECTS: usize = 500;
+/// Minimum time between two passes, each of which lists all chaos.
+const MIN_INTERVAL: Duration = Duration::from_millis(500);
+/// Maximum delay between passes while something is still stopping.
+const MAX_BACKOFF: Duration = Duration::from_secs(15);
+/// Interval between passes once everything has stopped. Argo Workflows are not watched.
+const RESYNC_INTERVAL: Duration = Duration::from_mins(1);
+/// Key in the work queue. One pass handles all stops.
+const PASS: &str = "stops";
+
+impl Supervisor {
+    pub(super) async fn stop_loop(&self) {
+        let (mut stops, mut runs) = (self.caches.stops.changes(), self.caches.runs.changes());
+        let mut views = self.views.changes();
+        let mut queue = WorkQueue::new(MAX_BACKOFF);
+        loop {
+            let snapshot = self.caches.snapshot();
+            let active = snapshot.and_then(|it| Some((it.stops.ok()?, it.runs)));
+            let Some((all, open)) = active.filter(|(stops, _)| !stops.is_empty()) else {
+                queue.retain(|_| false);
+                tokio::select! {
+                    () = stops.next() => {}
+                    () = runs.next() => {}
+                }
+                continue;
+            };
+            if queue.start(PASS, self.inputs(&all, &open)) {
+                let is_settled = self.enforce(&all, &open).await;
+                let resync = Requeue::After(RESYNC_INTERVAL);
+                queue.finish(PASS, if is_settled { resync } else { Requeue::Backoff });
+                sleep(MIN_INTERVAL).await;
+            }
+            tokio::select! {
+                () = queue.next_deadline() => {}
+                () = stops.next() => {}
+                () = runs.next() => {}
+                () = views.next() => {}
+            }
+        }
+    }
+
+    /// Lists the EmergencyStops periodically while a chaos tool has a fault in effect.
+    pub(super) async fn poll_stops(&self) {
+        loop {
+            sleep(STOP_POLL_INTERVAL / 4).await;
+            let inventory = self.views.view((self.now)()).inventory;
+            let mut live = inventory.active().iter().map(|it| &it.experiment);
+            if live.any(|it| it.declared && it.object.group != "apps") {
+                self.caches.stops.refresh_if_older(STOP_POLL_INTERVAL).await;
+            }
+        }
+    }
+
+    /// Hashes what triggers a pass: the stops, the phases of runs, and the chaos that is watched.
+    fn inputs(&self, stops: &[Arc<Object>], runs: &[Arc<StoredRun>]) -> u64 {
+        let objects = self.views.whole();
+        let is_chaos =
+            |it: &&Arc<Object>| fault::is_tool_object(it) || fault::is_labelled_as_chaos(it);
+        let versions: Vec<_> = objects
+            .iter()
+            .filter(is_chaos)
+            .map(|it| resource_version(it))
+            .collect();
+        let stops: Vec<_> = stops
+            .iter()
+            .map(|it| (it.uid(), it.at(&["spec"])))
+            .collect();
+        let phases: Vec<_> = runs.iter().map(|it| it.status.phase as u8).collect();
+        let live = self.views.view((self.now)()).inventory.active().len();
+        hash_of((stops, phases, versions, live))
+    }
+
+    /// Enforces all stops once. Returns whether nothing is left to wait for.
+    async fn enforce(&self, stops: &[Arc<Object>], runs: &[Arc<StoredRun>]) -> bool {
+        let listing = Box::pin(chaos::list(&self.client)).await;
+        let view = self.views.view((self.now)());
+        let mut is_settled = true;
+        for stop in stops {
+            // Without an inventory, every scope would cover everything.
+            let is_scoped = !ActiveStop::read(stop).covers_everything();
+            if is_scoped && view.inventory.unavailable().is_some() {
+                is_settled = false;
+                continue;
+            }
+            let status = self
+                .enforce_one(stop, runs, &listing, &view.inventory)
+                .await;
+            is_settled &= status
+                .objects
+                .iter()
+                .all(|it| it.state != StopState::Stopping);
+            is_settled &= self.update_status(stop, &status).await;
+        }
+        is_settled
+    }
+
+    async fn enforce_one(
+        &self,
+        stop: &Object,
+        runs: &[Arc<StoredRun>],
+        listing: &ChaosListing,
+        inventory: &Inventory,
+    ) -> EmergencyStopStatus {
+        let existing = ExistingChaos::find(listing.objects.iter(), inventory);
+        let targets = existing.covered_by(&ActiveStop::read(stop), inventory);
+        let cause = StopCause::of_stop(stop);
+        let current = chaos::stop(&self.client, &existing, &targets, &cause).await;
+        for it in &targets {
+            let message = format!("this chaos is in the scope of {}", ActiveStop::read(stop));
+            drop(
+                self.events
+                    .emit(it.object, "EmergencyStop", stop.uid(), &message),
+            );
+        }
+        let mut earlier = stored_runs::status::<EmergencyStopStatus>(stop).objects;
+        earlier.retain(|it| it.kind != RUN_KIND);
+        earlier.extend(chaos::stopped_by(&existing, &stop.reference().name));
+        let mut objects =
+            chaos::with_earlier(current, earlier, &existing, listing.errors.is_empty());
+
+        let since = created(stop);
+        let is_affected = |run: &&Arc<StoredRun>| {
+            let ended = run.status.timeline.last().map(|it| it.at.0);
+            let by_stop = run.status.reason.as_deref() == Some("EmergencyStop") && ended >= since;
+            let spec = run.experiment();
+            (run.status.phase != RunPhase::Closed || by_stop)
+                && spec.is_some_and(|spec| stop_covers(stop, spec, run.namespace(), inventory))
+        };
+        let runs: Vec<_> = runs.iter().filter(is_affected).collect();
+        let of_runs = runs
+            .iter()
+            .map(|it| runs::progress(it.object.reference(), &it.status, &objects));
+        objects.extend(of_runs.collect::<Vec<_>>());
+        objects.sort_by_key(|it| (it.state, it.reference()));
+        let has_stopped = objects.iter().all(|it| it.state == StopState::Stopped);
+        objects.truncate(MAX_LISTED_OBJECTS);
+        let count = |closed: bool| {
+            let matching = runs
+                .iter()
+                .filter(|it| (it.status.phase == RunPhase::Closed) == closed);
+            u32::try_from(matching.count()).unwrap_or(u32::MAX)
+        };
+        EmergencyStopStatus {
+            stopping: count(false),
+            stopped: count(true),
+            since: since.map(Rfc3339Time),
+            complete: Some(has_stopped && listing.errors.is_empty()),
+            objects,
+            unlisted: listing.errors.clone(),
+        }
+    }
+
+    /// Writes the status of a stop if it has changed. Returns whether the stored one is current.
+    async fn update_status(&self, stop: &Object, status: &EmergencyStopStatus) -> bool {
+        let before: Option<EmergencyStopStatus> = stored_runs::status(stop);
+        if before.as_ref() == Some(status) {
+            return true;
+        }
+        let written = self
+            .client
+            .write_status(stop, &serde_json::json!(status))
+            .await;
+        if let Err(failure) = &written {
+            tracing::debug!(stop = %stop.reference(), %failure, "failed to update EmergencyStop status");
+        }
+        written.is_ok()
+    }
+}

@@ -1,0 +1,124 @@
+//! The EmergencyStops of a cluster, and their scopes.
+
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use super::{Group, Inventory};
+use crate::object::{Field, Object, escape_to_one_line};
+use crate::selector::LabelSelector;
+use crate::selector_text::read_valid;
+
+/// An EmergencyStop that is in force. A part of its scope that cannot be parsed matches everything.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct ActiveStop {
+    pub(crate) name: String,
+    /// The reason that its creator gave, or an empty string.
+    pub(crate) reason: String,
+    namespaces: Option<LabelSelector>,
+    /// `spec.scope.database`.
+    database: Option<Value>,
+}
+
+/// A database or workload, which may be in the scope of a stop.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct StopTarget<'a> {
+    /// API group of the kind, if known.
+    pub(crate) api_group: Option<&'a str>,
+    pub(crate) kind: &'a str,
+    pub(crate) namespace: &'a str,
+    pub(crate) name: &'a str,
+    /// Unit of the database, or an empty string.
+    pub(crate) unit: &'a str,
+}
+
+impl<'a> From<&'a Group> for StopTarget<'a> {
+    fn from(group: &'a Group) -> Self {
+        Self {
+            api_group: Some(&group.api_group),
+            kind: &group.kind,
+            namespace: &group.namespace,
+            name: &group.name,
+            unit: &group.unit,
+        }
+    }
+}
+
+impl ActiveStop {
+    pub(crate) fn read(object: &Object) -> Self {
+        let scope = object.spec().get("scope");
+        let namespaces = Some(scope.get("namespaces")).filter(Field::is_set);
+        let reason = object.at(&["spec", "reason"]).and_then(Value::as_str);
+        let database = object.at(&["spec", "scope", "database"]);
+        Self {
+            name: object.reference().name.clone(),
+            reason: reason.unwrap_or_default().to_owned(),
+            namespaces: namespaces.and_then(|it| read_valid(&it).ok()),
+            database: database.filter(|it| it.is_object()).cloned(),
+        }
+    }
+
+    /// Whether the stop has no scope.
+    pub(crate) fn covers_everything(&self) -> bool {
+        self.namespaces.is_none() && self.database.is_none()
+    }
+
+    /// Whether a database or workload is in scope. Either side may omit the API group, and a stop
+    /// without a unit covers all units.
+    pub(crate) fn covers(&self, target: StopTarget<'_>, inventory: &Inventory) -> bool {
+        let field = |key: &str| self.database.as_ref()?.get(key)?.as_str();
+        let matches = |key: &str, value: &str| field(key).is_none_or(|it| it == value);
+        let is_kind = |kind: &str| match kind.split_once('.') {
+            Some((kind, group)) => {
+                kind == target.kind && target.api_group.is_none_or(|it| it == group)
+            }
+            None => kind == target.kind,
+        };
+        field("kind").is_none_or(is_kind)
+            && matches("namespace", target.namespace)
+            && matches("name", target.name)
+            && matches("unit", target.unit)
+            && self.selects(target.namespace, inventory)
+    }
+
+    /// Whether everything in a namespace is in scope.
+    pub(crate) fn covers_namespace(&self, namespace: &str, inventory: &Inventory) -> bool {
+        self.database.is_none() && self.selects(namespace, inventory)
+    }
+
+    /// Whether the selector matches a namespace, or the labels of that namespace are unknown.
+    fn selects(&self, namespace: &str, inventory: &Inventory) -> bool {
+        let known = self.namespaces.as_ref().zip(inventory.namespace(namespace));
+        known.is_none_or(|(selector, namespace)| selector.matches(&namespace.labels))
+    }
+}
+
+impl std::fmt::Display for ActiveStop {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "EmergencyStop {}", self.name)?;
+        if self.reason.is_empty() {
+            return Ok(());
+        }
+        write!(f, ": {}", escape_to_one_line(&self.reason))
+    }
+}
+
+impl Inventory {
+    /// Returns the EmergencyStops that are in force, sorted by name.
+    pub(crate) fn stops(&self) -> &[ActiveStop] {
+        &self.stops
+    }
+
+    /// Returns a copy in which these stops are in force instead.
+    pub(crate) fn with_stops(&self, stops: Vec<ActiveStop>) -> Self {
+        Self {
+            stops: Arc::new(stops),
+            ..self.clone()
+        }
+    }
+
+    /// Returns a copy without stops, for questions about policies alone.
+    pub(crate) fn without_stops(&self) -> Self {
+        self.with_stops(Vec::new())
+    }
+}

@@ -1,0 +1,123 @@
+//! Builds the leader elector and the controllers that the leader runs.
+
+use std::sync::Arc;
+
+use super::serve::ServerDeps;
+use crate::config::Config;
+use crate::controller::audit::Auditor;
+use crate::controller::leader::{LeaderElector, LeaderTask};
+use crate::controller::run::Scheduler;
+use crate::controller::supervisor::Supervisor;
+use crate::controller::{backup, leader};
+use crate::webhook::backup::Injector;
+
+/// Name of the leader election Lease.
+const LEASE_NAME: &str = "firebreak";
+
+pub(super) fn leader_elector(config: &Config, deps: &ServerDeps) -> LeaderElector {
+    let host = std::env::var("HOSTNAME").unwrap_or_else(|_| "firebreak".to_owned());
+    let identity = leader::identity(&host, &deps.now);
+    LeaderElector::for_lease(
+        deps.client.clone(),
+        &config.namespace,
+        LEASE_NAME,
+        &identity,
+        leader::LeaseConfig::default(),
+        Arc::clone(&deps.now),
+    )
+}
+
+/// Returns the leader task that reconciles ledgers.
+pub(super) fn ledger_task(deps: &ServerDeps) -> LeaderTask {
+    let (store, views) = (Arc::clone(&deps.store), Arc::clone(&deps.outlook));
+    Box::new(move || {
+        Box::pin(crate::controller::ledger::run(
+            Arc::clone(&store),
+            Arc::clone(&views),
+        ))
+    })
+}
+
+/// Creates the auditor, which judges existing objects periodically.
+pub(super) fn auditor(
+    config: &Config,
+    deps: &ServerDeps,
+    injector: &Arc<Injector>,
+) -> Arc<Auditor> {
+    let views = Arc::clone(&deps.outlook);
+    Arc::new(Auditor::from_parts(
+        config,
+        deps.client.clone(),
+        Arc::clone(&deps.now),
+        views,
+        Arc::clone(injector),
+    ))
+}
+
+/// Returns the leader task that reconciles backup objects and the status of BackupDefaults.
+pub(super) fn backup_task(deps: &ServerDeps, injector: &Arc<Injector>) -> LeaderTask {
+    let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
+    let injector = Arc::clone(injector);
+    Box::new(move || {
+        let views = Arc::clone(&views);
+        let backup_cache = move || views.beside();
+        Box::pin(backup::run(
+            client.clone(),
+            Arc::clone(&injector),
+            backup_cache,
+        ))
+    })
+}
+
+/// Returns the leader task that checks whether backup storage is reachable, for BackupDefaults that
+/// enable this.
+pub(super) fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTask {
+    let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
+    let namespace = namespace.to_owned();
+    Box::new(move || {
+        let views = Arc::clone(&views);
+        let backup_cache = move || views.beside();
+        Box::pin(backup::verify(
+            client.clone(),
+            namespace.clone(),
+            backup_cache,
+        ))
+    })
+}
+
+/// Creates the scheduler of sanctioned experiments.
+pub(super) fn scheduler(config: &Config, deps: &ServerDeps) -> Arc<Scheduler> {
+    let (client, now) = (deps.client.clone(), Arc::clone(&deps.now));
+    Arc::new(Scheduler::for_namespace(
+        client,
+        Arc::clone(&deps.outlook),
+        Arc::clone(&deps.store),
+        &config.namespace,
+        now,
+    ))
+}
+
+/// Returns the leader task that creates and reconciles ExperimentRuns.
+pub(super) fn scheduler_task(scheduler: &Arc<Scheduler>) -> LeaderTask {
+    let scheduler = Arc::clone(scheduler);
+    Box::new(move || {
+        let scheduler = Arc::clone(&scheduler);
+        Box::pin(async move { scheduler.run_leader().await })
+    })
+}
+
+/// Returns the leader task that enforces EmergencyStops and judges live chaos again.
+pub(super) fn supervisor_task(
+    deps: &ServerDeps,
+    scheduler: &Scheduler,
+    auditor: &Arc<Auditor>,
+) -> LeaderTask {
+    let (views, now) = (Arc::clone(&deps.outlook), Arc::clone(&deps.now));
+    Supervisor::leader_task(
+        deps.client.clone(),
+        views,
+        scheduler,
+        Arc::clone(auditor),
+        now,
+    )
+}

@@ -1,0 +1,159 @@
+//! The chaos objects that exist in a cluster, and which of them created which.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::fault::{self, STOP_LABEL, Tool};
+use crate::inventory::{ActiveStop, Inventory, is_finished, may_inject};
+use crate::judge::{Reading, is_chaos, is_in_scope};
+use crate::object::{Object, ObjectRef};
+use crate::run::pin::RUN_UID_LABEL;
+
+/// Maximum number of ancestors. Owner references may form a cycle.
+const MAX_DEPTH: usize = 4;
+
+/// An existing chaos object.
+#[derive(Debug)]
+pub(crate) struct ChaosObject<'a> {
+    pub(crate) object: &'a Object,
+    pub(crate) reading: Reading,
+    /// The schedule, workflow or engine that created it.
+    parent: Option<ObjectRef>,
+    /// Whether a fault of it is in effect, or it can still start one.
+    pub(crate) is_active: bool,
+}
+
+impl ChaosObject<'_> {
+    pub(crate) fn reference(&self) -> &ObjectRef {
+        self.object.reference()
+    }
+
+    /// Returns its tool, if it could be parsed.
+    pub(crate) fn tool(&self) -> Option<Tool> {
+        Some(self.reading.as_ref().ok()?.as_ref()?.tool)
+    }
+}
+
+/// The chaos objects of a cluster, active or not.
+#[derive(Debug, Default)]
+pub(crate) struct ExistingChaos<'a>(BTreeMap<&'a ObjectRef, ChaosObject<'a>>);
+
+impl<'a> ExistingChaos<'a> {
+    /// Finds the chaos among `objects`. A tool's internal objects and the pods of a workload are
+    /// left out, because they end with their owner.
+    pub(crate) fn find(objects: impl Iterator<Item = &'a Object>, inventory: &Inventory) -> Self {
+        let is_owned = |it: &Object| {
+            it.controller().is_some() && fault::is_workload(it) && !it.is("batch", "Job")
+        };
+        let objects = objects.filter(|it| !fault::is_internal(it) && !is_owned(it));
+        let (mut found, mut others) = (Self::default(), Vec::new());
+        for object in objects {
+            let it = ChaosObject {
+                object,
+                reading: fault::read(object, inventory.referenced_objects()),
+                parent: parent(object, inventory),
+                is_active: false,
+            };
+            if is_chaos(object, &it.reading) || object.label(RUN_UID_LABEL).is_some() {
+                found.insert(it, inventory);
+            } else if it.parent.is_some()
+                && (fault::runs_once(object) || fault::acts_through_others(object))
+            {
+                others.push(it);
+            }
+        }
+        // A Job inherits no label from its CronJob, nor a Workflow from its CronWorkflow.
+        others.retain(|it| it.parent.iter().any(|parent| found.0.contains_key(parent)));
+        for it in others {
+            found.insert(it, inventory);
+        }
+        found
+    }
+
+    fn insert(&mut self, mut it: ChaosObject<'a>, inventory: &Inventory) {
+        let object = it.object;
+        let is_suspended = object
+            .at(&["spec", "suspend"])
+            .is_some_and(|it| *it == true);
+        it.is_active = match (
+            object.reference().group.as_str(),
+            object.reference().kind.as_str(),
+        ) {
+            _ if is_finished(object) => false,
+            ("batch", "Job") => !is_suspended || has_running_pods(object),
+            ("batch", "CronJob") | ("argoproj.io", "CronWorkflow") => !is_suspended,
+            // The steps of a suspended workflow keep running.
+            ("argoproj.io" | "" | "networking.k8s.io", _) => true,
+            _ => may_inject(object, inventory),
+        };
+        self.0.insert(object.reference(), it);
+    }
+
+    /// Returns all objects, sorted by kind, namespace and name.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &ChaosObject<'a>> {
+        self.0.values()
+    }
+
+    pub(crate) fn get(&self, reference: &ObjectRef) -> Option<&ChaosObject<'a>> {
+        self.0.get(reference)
+    }
+
+    /// Returns an object, then its parent, and so on.
+    pub(crate) fn lineage<'s>(
+        &'s self,
+        it: &'s ChaosObject<'a>,
+    ) -> impl Iterator<Item = &'s ChaosObject<'a>> {
+        let parent = |it: &&ChaosObject<'a>| self.get(it.parent.as_ref()?);
+        std::iter::successors(Some(it), parent).take(MAX_DEPTH + 1)
+    }
+
+    /// Returns the outermost ancestor of an object, or the object itself.
+    pub(crate) fn root<'s>(&'s self, it: &'s ChaosObject<'a>) -> &'s ChaosObject<'a> {
+        self.lineage(it).last().unwrap_or(it)
+    }
+
+    /// Returns the active objects that must be stopped together with those that `is_selected`
+    /// accepts. That is everything with the same root: a parent undoes or repeats what is done to
+    /// its child alone, and some children outlive their parent.
+    pub(crate) fn active_families(
+        &self,
+        is_selected: impl Fn(&ChaosObject<'a>) -> bool,
+    ) -> Vec<&ChaosObject<'a>> {
+        let active = || self.iter().filter(|it| it.is_active);
+        let selected = active().filter(|it| is_selected(it));
+        let roots: BTreeSet<&ObjectRef> = selected.map(|it| self.root(it).reference()).collect();
+        active()
+            .filter(|it| roots.contains(self.root(it).reference()))
+            .collect()
+    }
+
+    /// Returns the active objects that a stop covers.
+    pub(crate) fn covered_by(
+        &self,
+        stop: &ActiveStop,
+        inventory: &Inventory,
+    ) -> Vec<&ChaosObject<'a>> {
+        self.active_families(|it| is_in_scope(stop, it.object, &it.reading, inventory))
+    }
+}
+
+/// Whether the pods of a Job are running or terminating.
+pub(super) fn has_running_pods(job: &Object) -> bool {
+    let count = |key: &str| job.at(&["status", key]).and_then(serde_json::Value::as_u64);
+    count("active") > Some(0) || count("terminating") > Some(0)
+}
+
+fn parent(object: &Object, inventory: &Inventory) -> Option<ObjectRef> {
+    let referenced = inventory.referenced_objects();
+    let label = object
+        .label(STOP_LABEL)
+        .filter(|_| fault::runs_once(object));
+    let Some(label) = label else {
+        return fault::parent_of(object, referenced);
+    };
+    // The engine of a ChaosSchedule passes on the schedule's label. Litmus then does not find the
+    // engine's Job and helper pods when it is stopped, so they count as chaos of their own.
+    let engine = ("litmuschaos.io", "ChaosEngine");
+    let mut engines = referenced.within(engine, &object.reference().namespace);
+    let engine = engines.find(|it| it.label(STOP_LABEL) == Some(label))?;
+    Some(engine.reference().clone())
+}
