@@ -37,16 +37,21 @@ impl ClusterCache {
 
     /// Stores the data that verdicts need from an object, replacing any entry with the same name.
     pub fn put(&mut self, object: Object) {
-        if let Some(trimmed_objects) = &mut self.trimmed_objects {
-            trimmed_objects.put(&object);
-        }
-        let full = self.store.put(&object);
-        if ReferencedObjects::stores_kind_of(&object) {
-            let full = full.unwrap_or_else(|| Arc::new(strip_unused(&object)));
-            Arc::make_mut(&mut self.referenced).put(full);
-        }
+        self.put_borrowed(&object);
         // The object may be large and is no longer needed.
         drop(object);
+    }
+
+    /// Stores the data that verdicts need from an object, and leaves the object to the caller.
+    pub(crate) fn put_borrowed(&mut self, object: &Object) {
+        if let Some(trimmed_objects) = &mut self.trimmed_objects {
+            trimmed_objects.put(object);
+        }
+        let full = self.store.put(object);
+        if ReferencedObjects::stores_kind_of(object) {
+            let full = full.unwrap_or_else(|| Arc::new(strip_unused(object)));
+            Arc::make_mut(&mut self.referenced).put(full);
+        }
     }
 
     /// Removes an object.

@@ -85,7 +85,7 @@ impl<'de, V: Deserialize<'de> + Into<Value>> Visitor<'de> for MetadataVisitor<V>
 
 /// Maximum nesting depth of a field. `serde_json` reads at most 127 levels, and the enclosing list
 /// and object use some of them.
-const MAX_DEPTH: u8 = 120;
+pub(super) const MAX_DEPTH: u8 = 120;
 
 /// Placeholder for a value beyond `MAX_DEPTH`. No reader accepts a string in place of a map or a
 /// list.

@@ -240,6 +240,11 @@ impl Object {
         &self.value
     }
 
+    /// Converts the object into its JSON value.
+    pub(crate) fn into_value(self) -> Value {
+        self.value
+    }
+
     /// Returns the value at a path of keys.
     #[must_use]
     pub fn at(&self, path: &[&str]) -> Option<&Value> {

@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde_json::Value;
 
+use super::overwrite;
 use super::served::ServedKind;
 use crate::k8s::strip_managed_fields::TruncatedObject;
 use crate::object::{Object, ObjectRef};
@@ -70,10 +71,47 @@ struct RawEvent {
     object: TruncatedObject,
 }
 
+/// Decodes the events of a streaming list, reusing the memory of objects that were handed back.
+#[derive(Default)]
+pub(super) struct ListDecoder {
+    /// An earlier event, to be overwritten.
+    spare: Value,
+}
+
+impl ListDecoder {
+    /// Decodes one line of a watch response. The result is the same as that of [`event`].
+    pub(super) fn event(&mut self, line: &[u8], served: &ServedKind) -> Result<Event, DecodeError> {
+        match self.parse(line) {
+            Some(raw) => from_raw(raw, served),
+            None => event(line, served),
+        }
+    }
+
+    fn parse(&mut self, line: &[u8]) -> Option<RawEvent> {
+        overwrite::event(line, &mut self.spare)?;
+        let kind = self.spare.get("type")?.as_str()?.to_owned();
+        let object = TruncatedObject(self.spare.get_mut("object")?.take());
+        let has_metadata = object.0.get("metadata")?.is_object();
+        has_metadata.then_some(RawEvent { kind, object })
+    }
+
+    /// Takes back a decoded object that is no longer needed.
+    pub(super) fn recycle(&mut self, object: Object) {
+        if let Some(spare) = self.spare.get_mut("object") {
+            *spare = object.into_value();
+        }
+    }
+}
+
 /// Decodes one line of a watch response.
 pub(super) fn event(line: &[u8], served: &ServedKind) -> Result<Event, DecodeError> {
-    let RawEvent { kind, object } = serde_json::from_slice(line)?;
-    let version = string_at(&object.0, "/metadata/resourceVersion");
+    from_raw(serde_json::from_slice(line)?, served)
+}
+
+fn from_raw(raw: RawEvent, served: &ServedKind) -> Result<Event, DecodeError> {
+    let RawEvent { kind, object } = raw;
+    let version = object.0["metadata"]["resourceVersion"].as_str();
+    let version = version.unwrap_or_default().to_owned();
     match kind.as_str() {
         "ADDED" | "MODIFIED" => Ok(Event::Applied(with_type_meta(object, served)?, version)),
         "DELETED" => {
@@ -236,6 +274,49 @@ mod tests {
         assert!(page(br#"{"metadata":{}}"#, &pods(), drop).is_err());
         assert!(page(br#"{"items":[]}"#, &pods(), drop).is_err());
         assert!(page(br#"{"metadata":{},"items":null}"#, &pods(), drop).is_ok());
+    }
+
+    /// Returns events that differ in their fields and types, including unusual and invalid ones.
+    fn varied_events() -> Vec<String> {
+        let nested = |levels| format!("{}{}", "[".repeat(levels), "]".repeat(levels));
+        let keys: Vec<String> = (0..200).map(|it| format!(r#""{it}":1"#)).collect();
+        let specs = [
+            r#"{"a":"x","b":[1,-2,0.5,null,true,"\u00e9\n"]}"#,
+            r#"{"b":[{"c":1}],"a":{"managedFields":[]}}"#,
+            r#"{"a":[],"c":{"metadata":{"managedFields":1}}}"#,
+            r#"{"a":1,"a":2}"#,
+            r#"{"\u0061":1}"#,
+            "{}",
+            "{",
+            &nested(117),
+            &nested(121),
+            &format!("{{{}}}", keys.join(",")),
+        ];
+        let metadata = r#"{"name":"a","managedFields":[{"k:\"":{}}],"resourceVersion":"1"}"#;
+        let objects = specs.map(|spec| format!(r#"{{"metadata":{metadata},"spec":{spec}}}"#));
+        let others = [r#"{"metadata":{}}"#, r#"{"metadata":1}"#, "{}", "[]"];
+        let objects = objects.iter().map(String::as_str).chain(others);
+        let events = objects.map(|it| format!(r#"{{"type":"ADDED","object":{it}}}"#));
+        let invalid = [r#"{"type":"ADDED"}"#, r#"{"object":{"metadata":{}}}"#, "1"];
+        events.chain(invalid.map(str::to_owned)).collect()
+    }
+
+    #[test]
+    fn list_decoder_matches_the_general_decoder_after_any_event() {
+        let (events, served) = (varied_events(), pods());
+        let mut decoder = ListDecoder::default();
+        assert!(decoder.parse(events[0].as_bytes()).is_some());
+        let pairs = events
+            .iter()
+            .flat_map(|first| events.iter().map(move |second| [first, second]));
+        for line in pairs.flatten() {
+            let actual = decoder.event(line.as_bytes(), &served);
+            let expected = event(line.as_bytes(), &served);
+            assert_eq!(format!("{actual:?}"), format!("{expected:?}"), "{line}");
+            if let Ok(Event::Applied(object, _)) = actual {
+                decoder.recycle(object);
+            }
+        }
     }
 
     #[test]

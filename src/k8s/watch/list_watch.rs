@@ -8,7 +8,7 @@ use tokio::sync::{Notify, Semaphore, mpsc, watch};
 use tokio::time::{Instant, sleep, timeout};
 
 use super::backoff::{Backoff, DurationRange};
-use super::decode::{self, Event, Status};
+use super::decode::{self, Event, ListDecoder, Status};
 use super::health::{HealthRegistry, WatchHealth};
 use super::requests::{self, Lines, WatchError, WatchStart};
 use super::served::ServedKind;
@@ -244,15 +244,19 @@ impl ListWatch {
     async fn list_as_stream(&mut self) -> Result<Lines, StepError> {
         let mut lines = self.open(WatchStart::InitialEvents).await?;
         let mut list = empty_cluster(self.shared.recording);
+        let mut decoder = ListDecoder::default();
         loop {
             let silence = MAX_SILENCE.random();
-            let next = timeout(silence, self.next(&mut lines)).await;
-            let Some(event) = next.unwrap_or(Err(WatchError::Timeout(silence)))? else {
+            let next = timeout(silence, lines.next()).await;
+            let Some(line) = next.unwrap_or(Err(WatchError::Timeout(silence)))? else {
                 let reason = "watch ended before the initial list was complete".to_owned();
                 return Err(WatchError::Transport(reason).into());
             };
-            match event {
-                Event::Applied(object, _) => list.put(object),
+            match decoder.event(line, self.served())? {
+                Event::Applied(object, _) => {
+                    list.put_borrowed(&object);
+                    decoder.recycle(object);
+                }
                 Event::Deleted(reference, _) => list.remove(&reference),
                 Event::Bookmark(_, false) => {}
                 Event::Bookmark(resource_version, true) => {

@@ -9,6 +9,7 @@ mod backoff;
 mod decode;
 mod discover;
 mod served;
+mod overwrite;
 mod requests;
 mod list_once;
 mod health;

@@ -1,6 +1,7 @@
 //! HTTP requests for lists and watches, with buffered or line-by-line responses.
 
 use std::fmt;
+use std::io::BufRead as _;
 use std::time::Duration;
 
 use http::header::ACCEPT;
@@ -221,6 +222,13 @@ fn percent_encode(text: &str) -> String {
     text.bytes().map(escape).collect()
 }
 
+/// Returns the offset of the first newline. `skip_until` searches many bytes at a time.
+fn find_newline(bytes: &[u8]) -> Option<usize> {
+    let mut reader = bytes;
+    let last = reader.skip_until(b'\n').ok()?.checked_sub(1)?;
+    (bytes.get(last) == Some(&b'\n')).then_some(last)
+}
+
 /// Splits a streaming response into lines.
 pub(super) struct Lines {
     body: Body,
@@ -235,7 +243,7 @@ impl Lines {
     pub(super) async fn next(&mut self) -> Result<Option<&[u8]>, WatchError> {
         loop {
             let unsearched = self.buffer.get(self.searched..).unwrap_or_default();
-            if let Some(newline) = unsearched.iter().position(|byte| *byte == b'\n') {
+            if let Some(newline) = find_newline(unsearched) {
                 let line = self.line_start..self.searched + newline;
                 (self.line_start, self.searched) = (line.end + 1, line.end + 1);
                 return Ok(self.buffer.get(line));
@@ -276,6 +284,14 @@ mod tests {
     fn reserved_characters_are_percent_encoded() {
         assert_eq!(percent_encode("a-B_9.~"), "a-B_9.~");
         assert_eq!(percent_encode("a=b&c d"), "a%3Db%26c%20d");
+    }
+
+    #[test]
+    fn first_newline_is_found() {
+        assert_eq!(find_newline(b""), None);
+        assert_eq!(find_newline(b"ab"), None);
+        assert_eq!(find_newline(b"\n"), Some(0));
+        assert_eq!(find_newline(b"ab\nc\n"), Some(2));
     }
 
     #[test]
