@@ -2,7 +2,7 @@
 //! effects but not their definitions. Scenarios in ConfigMaps are not read, because krkn may have
 //! others.
 
-use super::workload::{experiment, image, unresolved_faults};
+use super::workload::{command_line, experiment, image, unresolved_faults};
 use super::{Fault, ReadResult, ReferencedObjects, Tool, Unreadable};
 use crate::object::{Field, Object};
 
@@ -60,11 +60,9 @@ pub(super) fn read_object(object: &Object) -> ReadResult {
 }
 
 fn runs_krkn(container: &Field<'_>) -> bool {
-    let args = ["command", "args"].map(|list| container.get(list).strings().ok().flatten());
-    let mut args = args.into_iter().flatten().flatten();
     let calls = |text: &str| {
         let mut args = text.split_whitespace();
         args.any(|arg| EXECUTABLES.contains(&arg.rsplit('/').next().unwrap_or_default()))
     };
-    IMAGES.contains(&image(container)) || args.any(|arg| calls(&arg))
+    IMAGES.contains(&image(container)) || command_line(container).any(calls)
 }

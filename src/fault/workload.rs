@@ -73,6 +73,7 @@ pub(crate) fn runs_for_audit(object: &Object) -> bool {
     };
     object.controller().is_none()
         && is_workload(object)
+        && raw::has_known_container(object)
         && (is_found(raw::read_workload(object, ReferencedObjects::NONE))
             || is_found(raw::read_suspicion(object, ReferencedObjects::NONE)))
 }
@@ -178,13 +179,22 @@ pub(super) fn unresolved_faults(
 
 /// Returns the name of a container's image, without registry, tag and digest.
 pub(super) fn image<'a>(container: &Field<'a>) -> &'a str {
-    let image = container.get("image").string().ok().flatten();
+    let image = container.peek("image").and_then(Value::as_str);
     let untagged = image.unwrap_or_default().split('@').next();
     let name = untagged.unwrap_or_default().rsplit('/').next();
     name.unwrap_or_default()
         .split(':')
         .next()
         .unwrap_or_default()
+}
+
+/// Returns a container's `command` followed by its `args`. Either is ignored unless it is a list of
+/// strings.
+pub(super) fn command_line<'a>(container: &Field<'a>) -> impl Iterator<Item = &'a str> + use<'a> {
+    let lists = ["command", "args"].map(|name| container.peek(name).and_then(Value::as_array));
+    let lists = lists.into_iter().flatten();
+    let valid = lists.filter(|list| list.iter().all(Value::is_string));
+    valid.flatten().filter_map(Value::as_str)
 }
 
 /// Creates the experiment of an object that declares itself as chaos.

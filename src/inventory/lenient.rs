@@ -16,14 +16,18 @@ fn at<'v>(value: &'v Value, pointer: &str) -> Option<&'v Value> {
         let Some(below) = rest.strip_prefix('/') else {
             break;
         };
-        let (key, after) = below.split_at(below.find('/').unwrap_or(below.len()));
-        if key.contains('~') {
+        let end = below.bytes().position(|byte| matches!(byte, b'/' | b'~'));
+        let (key, after) = below.split_at(end.unwrap_or(below.len()));
+        if after.starts_with('~') {
             break;
         }
         found = map.get(key)?;
         rest = after;
     }
-    // The remainder is empty, an array index, or an escaped key.
+    if rest.is_empty() {
+        return Some(found);
+    }
+    // The remainder is an array index, or an escaped key.
     found.pointer(rest)
 }
 

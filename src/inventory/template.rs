@@ -72,9 +72,8 @@ impl SharedPodSpec {
 const EXPORTER_NAMES: &[&str] = &["metrics", "exporter", "prom"];
 
 fn is_exporter(value: &Value) -> bool {
-    EXPORTER_NAMES
-        .iter()
-        .any(|it| text(value, "/name").contains(it))
+    let name = text(value, "/name");
+    EXPORTER_NAMES.iter().any(|it| name.contains(it))
 }
 
 fn ports(container: &Value) -> &[Value] {

@@ -80,6 +80,12 @@ impl<'a> Field<'a> {
         self.child(Step::Key(key), self.value.and_then(|value| value.get(key)))
     }
 
+    /// Returns the value of the entry `key` of this map. Unlike [`Self::get`], it formats no path,
+    /// so it suits checks that run on every pod and report no errors.
+    pub(crate) fn peek(&self, key: &str) -> Option<&'a Value> {
+        self.value?.get(key)
+    }
+
     /// Creates an error with this field's path and value, and a description of what is accepted.
     #[must_use]
     pub fn unreadable(&self, expected: impl Into<String>) -> Unreadable {
@@ -151,15 +157,19 @@ impl<'a> Field<'a> {
     /// # Errors
     /// Fails if the value is not a list, or an item is not a string.
     pub fn strings(&self) -> Result<Option<Vec<String>>, Unreadable> {
-        if !self.is_set() {
+        let Some(value) = self.value else {
             return Ok(None);
-        }
-        let text = |item: Field<'a>| item.required_string().map(str::to_owned);
-        self.items()?
-            .into_iter()
-            .map(text)
-            .collect::<Result<_, _>>()
-            .map(Some)
+        };
+        let items = value.as_array().ok_or_else(|| self.unreadable("a list"))?;
+        let text = |(index, item): (usize, &'a Value)| {
+            let error = || {
+                self.child(Step::Index(index), Some(item))
+                    .unreadable("a string")
+            };
+            item.as_str().map(str::to_owned).ok_or_else(error)
+        };
+        let strings: Result<_, _> = items.iter().enumerate().map(text).collect();
+        strings.map(Some)
     }
 
     /// Returns the entries of the map in key order; empty if the field is absent.

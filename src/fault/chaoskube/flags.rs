@@ -36,7 +36,7 @@ impl Flags {
         let args = container.get("args");
         let command = container.get("command").strings()?.unwrap_or_default();
         let argv = args.strings()?.unwrap_or_default();
-        let (tokens, expansion_prefix) = tokenize([command, argv].concat());
+        let (tokens, expansion_prefix) = tokenize(command.into_iter().chain(argv).collect());
         let runs = |token: &String| token.rsplit('/').next() == Some(binary);
         if !image_matches && !tokens.iter().any(runs) {
             return Ok(None);

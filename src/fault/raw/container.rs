@@ -2,7 +2,7 @@
 
 use super::workload_spec::WorkloadSpec;
 use crate::fault::shell::{SHELLS, Script, basename};
-use crate::fault::workload::image;
+use crate::fault::workload::{command_line, image};
 use crate::object::Field;
 
 /// Command-line clients of the API server.
@@ -46,24 +46,19 @@ pub(super) fn has_command(container: &Field<'_>) -> bool {
 
 /// Returns `command` followed by `args`.
 pub(super) fn argv(container: &Field<'_>) -> Vec<String> {
-    let list = |name: &str| container.get(name).strings().ok().flatten();
-    let mut args = list("command").unwrap_or_default();
-    args.extend(list("args").unwrap_or_default());
-    args
+    command_line(container).map(str::to_owned).collect()
 }
 
-/// Splits strings into the names of programs that they might mention, without parsing them.
-pub(super) fn program_names(strings: &[String]) -> impl Iterator<Item = &str> {
-    let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"-_./".contains(c);
-    let parts = strings
-        .iter()
-        .flat_map(move |text| text.split(is_separator));
-    parts.map(basename)
+/// Splits a string into the names of programs that it might mention, without parsing it.
+pub(super) fn program_names(text: &str) -> impl Iterator<Item = &str> {
+    let is_separator = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_' | '.' | '/');
+    text.split(is_separator).map(basename)
 }
 
 /// Returns true if one of `wanted` occurs as a word in these strings.
 pub(super) fn mentions(strings: &[String], wanted: &[&str]) -> bool {
-    program_names(strings).any(|name| wanted.contains(&name))
+    let mut names = strings.iter().flat_map(|text| program_names(text));
+    names.any(|name| wanted.contains(&name))
 }
 
 pub(super) fn is_privileged(container: &Field<'_>) -> bool {

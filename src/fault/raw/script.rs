@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use super::call::{Certainty, blocking_time, changes_identity, selects_cluster};
-use super::container::{CLIENTS, ParsedContainer, argv, is_privileged, mentions};
+use super::container::{CLIENTS, ParsedContainer, argv, is_privileged, mentions, program_names};
 use super::findings::Findings;
 use super::load::{is_stressor, parse_seconds};
 use super::node_tools::is_tool;
@@ -12,7 +12,7 @@ use super::workload_spec::WorkloadSpec;
 use super::{kubectl, rbac, volume};
 use crate::calendar::parse_duration;
 use crate::fault::shell::{Command, basename};
-use crate::fault::workload::image;
+use crate::fault::workload::{command_line, image};
 use crate::fault::{Action, Fault, Lifetime, Note, Unreadable};
 use crate::object::Field;
 
@@ -67,18 +67,19 @@ pub(super) fn read(
 
 /// Returns true if the image or the command line refers to the API server.
 pub(super) fn calls_api(container: &Field<'_>) -> bool {
-    let words = argv(container);
-    CLIENTS.contains(&image(container)) || mentions(&words, CLIENTS) || has_direct_access(&words)
+    let mut names = command_line(container).flat_map(program_names);
+    CLIENTS.contains(&image(container))
+        || names.any(|name| CLIENTS.contains(&name))
+        || has_direct_access(container)
 }
 
-fn has_direct_access(words: &[String]) -> bool {
-    let mut words = words.iter();
-    words.any(|word| DIRECT_ACCESS.iter().any(|it| word.contains(it)))
+fn has_direct_access(container: &Field<'_>) -> bool {
+    command_line(container).any(|word| DIRECT_ACCESS.iter().any(|it| word.contains(it)))
 }
 
 /// Returns true if an unresolved command or an unparsed line looks like a destructive API request.
 fn may_destroy(container: &ParsedContainer<'_>, unresolved: &[&Command]) -> bool {
-    let is_direct = has_direct_access(&argv(&container.field));
+    let is_direct = has_direct_access(&container.field);
     let commands = unresolved.iter().map(|it| request_args(it));
     let lines = container.script.unparsed.iter().map(|it| vec![it.clone()]);
     commands.chain(lines).any(|words| {

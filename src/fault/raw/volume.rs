@@ -1,6 +1,8 @@
 //! Reads volumes that do not belong to a workload: the PVC of a database, or a `hostPath`
 //! directory.
 
+use serde_json::Value;
+
 use super::container::is_privileged;
 use super::findings::Findings;
 use super::workload_spec::WorkloadSpec;
@@ -36,7 +38,7 @@ pub(super) fn read(workload: &WorkloadSpec<'_>, is_chaos: bool) -> Result<Findin
         let name = name(&volume);
         if let Some(owners) = &workload.owners
             && let Some(pvc) = writable_pvc(&volume)
-            && is_writable(workload, &name)
+            && is_writable(workload, name)
         {
             let query = PodQuery {
                 namespaces: Namespaces::of(workload.namespace),
@@ -54,7 +56,7 @@ pub(super) fn read(workload: &WorkloadSpec<'_>, is_chaos: bool) -> Result<Findin
         let directory =
             directory.filter(|it| !it.ends_with(SOCKET_SUFFIX) && !is_under_any(it, KERNEL_PATHS));
         let is_chaos = workload.marked || is_chaos;
-        if is_chaos && directory.is_some() && is_writable(workload, &name) {
+        if is_chaos && directory.is_some() && is_writable(workload, name) {
             let target = FaultTarget::Nodes(placement::nodes(workload)?);
             let lifetime = workload.lifetime(None)?;
             findings
@@ -72,26 +74,26 @@ pub(super) fn controls_node(workload: &WorkloadSpec<'_>) -> bool {
     volumes.iter().any(|volume| {
         let path = host_path(volume);
         path.is_some_and(|path| {
-            path.ends_with(SOCKET_SUFFIX) || is_writable(workload, &name(volume))
+            path.ends_with(SOCKET_SUFFIX) || is_writable(workload, name(volume))
         })
     })
 }
 
-fn name(volume: &Field<'_>) -> String {
-    let name = volume.get("name").string().ok().flatten();
-    name.unwrap_or_default().to_owned()
+fn name<'a>(volume: &Field<'a>) -> &'a str {
+    let name = volume.peek("name").and_then(Value::as_str);
+    name.unwrap_or_default()
 }
 
 fn writable_pvc<'a>(volume: &Field<'a>) -> Option<&'a str> {
-    let pvc = volume.get("persistentVolumeClaim");
-    let read_only = pvc.get("readOnly").boolean().ok().flatten() == Some(true);
-    let name = pvc.get("claimName").string().ok().flatten();
+    let pvc = volume.peek("persistentVolumeClaim")?;
+    let read_only = pvc.get("readOnly") == Some(&Value::Bool(true));
+    let name = pvc.get("claimName")?.as_str();
     name.filter(|_| !read_only)
 }
 
 /// Returns the `hostPath` of a volume, unless it is harmless.
 fn host_path<'a>(volume: &Field<'a>) -> Option<&'a str> {
-    let path = volume.get("hostPath").get("path").string().ok().flatten();
+    let path = volume.peek("hostPath")?.get("path")?.as_str();
     path.filter(|path| !is_under_any(path, HARMLESS_HOST_PATHS))
 }
 
@@ -112,8 +114,8 @@ fn is_writable(workload: &WorkloadSpec<'_>, name: &str) -> bool {
         let uses = |list: &str| {
             let mounts = container.get(list).items().unwrap_or_default();
             mounts.into_iter().any(|mount| {
-                let read_only = mount.get("readOnly").boolean().ok().flatten() == Some(true);
-                mount.get("name").string().ok().flatten() == Some(name)
+                let read_only = mount.peek("readOnly") == Some(&Value::Bool(true));
+                mount.peek("name").and_then(Value::as_str) == Some(name)
                     && (!read_only || is_privileged(&container))
             })
         };

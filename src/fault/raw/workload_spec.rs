@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use super::container::{ParsedContainer, argv, program_names};
+use super::container::{ParsedContainer, program_names};
 use super::findings::Findings;
 use super::{is_marked, load, node_tools, script, volume};
 use crate::calendar::Dialect;
 use crate::fault::recurrence::{self, Cadence};
-use crate::fault::workload::{experiment, image};
+use crate::fault::workload::{command_line, experiment, image};
 use crate::fault::{
     Experiment, Lifetime, Mode, Note, ReadResult, Recurrence, ReferencedObjects, Tool, Unreadable,
 };
@@ -75,6 +75,13 @@ pub(in crate::fault) fn read_suspicion(
         return Ok(None);
     }
     to_experiment(object, findings)
+}
+
+/// Returns true if any container of a workload needs parsing. Otherwise its only possible faults
+/// are mounted PVCs.
+pub(in crate::fault) fn has_known_container(object: &Object) -> bool {
+    WorkloadSpec::of(object, ReferencedObjects::NONE)
+        .is_ok_and(|it| it.marked || it.containers().any(|it| is_worth_parsing(&it)))
 }
 
 fn to_experiment(object: &Object, findings: Findings) -> ReadResult {
@@ -201,15 +208,19 @@ impl<'a> WorkloadSpec<'a> {
         }
     }
 
+    /// Returns the containers of all three types.
+    fn containers(&self) -> impl Iterator<Item = Field<'a>> {
+        let lists = ["initContainers", "containers", "ephemeralContainers"].into_iter();
+        // A value that is not a list is invalid, and the API server rejects it.
+        lists.flat_map(|list| self.pod.get(list).items().unwrap_or_default())
+    }
+
     /// Returns the findings of all containers. A container that is marked as chaos and cannot be
     /// understood may do anything.
     fn findings(&self) -> Result<Findings, Unreadable> {
         let mut findings = Findings::default();
-        for list in ["initContainers", "containers", "ephemeralContainers"] {
-            // A value that is not a list is invalid, and the API server rejects it.
-            for container in self.pod.get(list).items().unwrap_or_default() {
-                findings.add(self.container(&container)?);
-            }
+        for container in self.containers() {
+            findings.add(self.container(&container)?);
         }
         findings.add(volume::read(self, !findings.faults.is_empty())?);
         findings.declared |= self.marked && !findings.faults.is_empty();
@@ -313,7 +324,9 @@ fn is_worth_parsing(container: &Field<'_>) -> bool {
     is_known(image)
         || load::is_stressor_image(image)
         || script::RUNNER_IMAGES.contains(&image)
-        || program_names(&argv(container)).any(is_known)
+        || command_line(container)
+            .flat_map(program_names)
+            .any(is_known)
         || script::calls_api(container)
 }
 
