@@ -148,6 +148,15 @@ impl Inventory {
         self.set_health(pods, |_| true);
     }
 
+    /// Marks a database as unhealthy, unless it already reports that.
+    pub(crate) fn mark_database_unhealthy(&mut self, id: super::GroupId, reason: &str) {
+        let groups = &mut Arc::make_mut(&mut self.resources).groups;
+        let group = groups.get_mut(id.0 as usize);
+        if let Some(database) = group.and_then(|it| it.database.as_mut()) {
+            database.unhealthy.get_or_insert_with(|| reason.to_owned());
+        }
+    }
+
     fn set_health(&mut self, pods: &[PodId], healthy: impl Fn(&Pod) -> bool) {
         if pods.is_empty() {
             return;

@@ -128,13 +128,26 @@ impl Baseline {
         let mut live = inventory.active().to_vec();
         live.retain(|it| !is_delegated(&it.experiment.object));
         let (mut victims, mut removed) = (BTreeSet::new(), BTreeMap::new());
+        let mut hits = BTreeMap::<GroupId, u32>::new();
         for active in &live {
             let blast = blast::measure(&active.experiment, &idle);
             add_victims(active, &blast, &idle, &mut victims, &mut removed);
+            for impact in blast.impacts.iter().filter(|it| it.effect.takes_down()) {
+                *hits.entry(impact.group).or_default() += impact.hits;
+            }
         }
         let mut inventory = idle.with_active(live);
         inventory.mark_healthy(&victims.into_iter().collect::<Vec<_>>());
-        Self { inventory, removed }
+        let mut baseline = Self { inventory, removed };
+        for (id, hits) in hits {
+            // Without an operator, nothing reports a database as unhealthy when a member fails.
+            let (group, failed) = (baseline.inventory.group(id), baseline.other_failures(id));
+            if group.database.is_some() && failed > 0 && (failed + hits) * 2 >= group.size {
+                let reason = "another member is down, so no majority is left with this fault";
+                baseline.inventory.mark_database_unhealthy(id, reason);
+            }
+        }
+        baseline
     }
 
     /// Returns the inventory with all live experiments but one.
@@ -144,13 +157,14 @@ impl Baseline {
         self.inventory.clone().with_active(others)
     }
 
-    /// Whether a member is down that no live chaos accounts for.
-    fn has_other_failure(&self, id: GroupId) -> bool {
+    /// Returns the number of members that are down and that no live chaos accounts for.
+    fn other_failures(&self, id: GroupId) -> u32 {
         let group = self.inventory.group(id);
         let members = group.members.iter();
         let healthy = members.filter(|it| self.inventory.pod(**it).healthy);
         let removed = self.removed.get(&id).copied().unwrap_or_default();
-        healthy.count() < group.size.saturating_sub(removed) as usize
+        let healthy = u32::try_from(healthy.count()).unwrap_or(u32::MAX);
+        group.size.saturating_sub(removed).saturating_sub(healthy)
     }
 
     /// Whether a violation counts standbys while there is no known primary to tell them from. A fault
@@ -177,7 +191,7 @@ impl Baseline {
                     || BY_COUNT.contains(&it.reason)
                         && !groups.clone().any(|it| self.removed.contains_key(&it))
                     || [BY_COUNT, BY_STATUS].concat().contains(&it.reason)
-                        && groups.any(|it| self.has_other_failure(it)))
+                        && groups.any(|it| self.other_failures(it) > 0))
         };
         // An Exemption has to cover the whole duration of a fault, which counts from its start.
         let now = started.unwrap_or(case.now);

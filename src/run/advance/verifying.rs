@@ -385,10 +385,10 @@ mod tests {
     #[test]
     fn recovery_upper_bound_is_rounded_up() {
         let recovery = pending_recovery(Rfc3339Time(NOW));
-        let took = [1_000, 1_500].map(|after| {
-            let good = NOW + Duration::from_millis(after);
+        let took = [1_000_000, 1_500_001].map(|after| {
+            let good = NOW + Duration::from_micros(after);
             bounds(&recovery, good).high
         });
-        assert_eq!(took, [1, 2]);
+        assert_eq!(took, [1_000, 1_501]);
     }
 }

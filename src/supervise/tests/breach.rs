@@ -120,6 +120,15 @@ fn failure_of_another_member_is_a_breach() {
     }
 }
 
+#[test]
+fn database_without_an_operator_is_unhealthy_once_another_failure_leaves_no_majority() {
+    let rules = [limits(&json!({"database": {"state": "Healthy"}}))];
+    let found = |states| reasons(&Cluster::new(&database(states), &[live_failure()]), &rules);
+    assert_eq!(found("PrR"), NONE);
+    assert_eq!(found("Prr"), ["DatabaseUnhealthy"]);
+    assert_eq!(found("PrrRR"), NONE);
+}
+
 /// `pg-2` still has its labels, so it is not a replacement. The next round would leave one member.
 #[test]
 fn pod_delete_does_not_account_for_a_member_that_it_cannot_select() {
