@@ -28,6 +28,15 @@ podAnnotations: {}
 podLabels: {}
 # Enable if the API server cannot reach the pod network.
 hostNetwork: false
+# Added to the pod and to firebreak's container, for example for the file that config.clientCaFile names.
+extraVolumes: []
+extraVolumeMounts: []
+
+record:
+  # Record admission reviews for `firebreak replay`, in a volume. config.recordSize limits their size, by default to 256Mi.
+  enabled: false
+  # Source of the volume, such as {ephemeral: {...}}. Each replica needs its own. Defaults to an emptyDir.
+  volume: {}
 
 # firebreak's configuration file. Merged over the settings that the chart generates.
 config:
@@ -73,6 +82,41 @@ backups:
   # Names of the backup storage Secrets that firebreak may get, in any namespace. List those that your BackupDefaults use.
   secrets:
     - percona-backup-minio-credentials
+
+# Anyone who can write a SanctionedExperiment acts with the access that this section grants; see docs/security.md.
+runs:
+  # Let firebreak run experiments: binds the ClusterRole firebreak-injections, and opens the egress below.
+  enabled: false
+  # Bind that role only in these namespaces, which must exist. Cordons and drains then do not work. Empty means cluster-wide.
+  namespaces: []
+  egress:
+    # Any port of any pod: for probes, to confirm a partition, and to read each member's replication state.
+    allPods: true
+    # TCP ports of any host, except link-local addresses. networkPolicy.apiServerPorts, which include 443, are always open.
+    ports: [80, 3306, 5432, 8080, 9090]
+  # Namespaces in which probes may get Secrets, ConfigMaps and the kinds that firebreak watches. They must exist.
+  probeNamespaces: []
+  # Names of the Secrets and ConfigMaps that probes may get there. Empty means all of them.
+  probeSecrets: []
+  # Also let `exec` probes run commands in any pod there.
+  probeExec: false
+
+monitoring:
+  # A PodMonitor, and a PrometheusRule with the alerts. Both need the Prometheus Operator's CRDs.
+  podMonitor: false
+  prometheusRule: false
+  # A PrometheusRule that records firebreak's metrics under the names that other chaos frameworks use.
+  formerNames: false
+  # Extra labels by which your Prometheus selects these objects, such as {release: kube-prometheus-stack}.
+  labels: {}
+  # URL at which you serve docs/runbook, for the alerts' runbook_url.
+  runbookUrl: ""
+  # A ConfigMap with the dashboard, for Grafana's sidecar.
+  dashboard: false
+  # Labels of that ConfigMap. Defaults to {grafana_dashboard: "1"}.
+  dashboardLabels: {}
+  # Namespace of that ConfigMap. Defaults to the release namespace.
+  dashboardNamespace: ""
 
 accounts:
   # Controllers are recognized by their RBAC permissions. These ServiceAccounts are trusted without that check.

@@ -89,7 +89,13 @@ fn install_yaml_contains_every_manifest_in_order() {
 #[test]
 fn every_manifest_is_installed_or_listed_as_optional() {
     let listed: BTreeSet<String> = manifest_paths().into_iter().collect();
-    let optional = ["deletions.yaml", "install.yaml", "kustomization.yaml"];
+    let optional = [
+        "deletions.yaml",
+        "install.yaml",
+        "kustomization.yaml",
+        "probes.yaml",
+        "runs.yaml",
+    ];
     for file in sources("manifests") {
         let separate = [
             "manifests/chart/",
@@ -122,6 +128,22 @@ fn chart_has_the_same_crds_and_certificates() {
         sources("manifests/chart/files/crds").len(),
         sources("manifests/crds").len()
     );
+}
+
+#[test]
+fn chart_has_the_same_monitoring_objects() {
+    for name in [
+        "dashboard.json",
+        "former-names-prometheusrule.yaml",
+        "podmonitor.yaml",
+        "rules-prometheusrule.yaml",
+    ] {
+        let original = source(&format!("manifests/monitoring/{name}")).text;
+        assert_up_to_date(
+            &format!("manifests/chart/files/monitoring/{name}"),
+            &original,
+        );
+    }
 }
 
 #[test]

@@ -25,6 +25,9 @@ app.kubernetes.io/part-of: firebreak
 {{- if or .Values.accounts.tools .Values.accounts.operators -}}
 {{- $_ := set $config "accounts" .Values.accounts -}}
 {{- end -}}
+{{- with include "firebreak.recordings" . -}}
+{{- $_ := set $config "record" . -}}
+{{- end -}}
 {{- toYaml (mergeOverwrite $config (deepCopy .Values.config)) -}}
 {{- end }}
 
@@ -79,4 +82,32 @@ app.kubernetes.io/part-of: firebreak
 {{- end -}}
 {{- end -}}
 {{ toYaml $configuration }}
+{{- end }}
+
+{{/* Binds a role to firebreak's ServiceAccount: in .namespace, or cluster-wide if that is empty. */}}
+{{- define "firebreak.binding" -}}
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ if .namespace }}RoleBinding{{ else }}ClusterRoleBinding{{ end }}
+metadata:
+  name: {{ .name }}
+  {{- with .namespace }}
+  namespace: {{ quote . }}
+  {{- end }}
+  labels:
+    {{- include "firebreak.labels" . | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: {{ .kind }}
+  name: {{ .role }}
+subjects:
+  - kind: ServiceAccount
+    name: firebreak
+    namespace: {{ .root.Release.Namespace }}
+{{- end }}
+
+{{/* Directory of the recordings if the chart mounts a volume for them, or else empty. */}}
+{{- define "firebreak.recordings" -}}
+{{- if (.Values.record | default dict).enabled -}}
+{{ .Values.config.record | default "/var/lib/firebreak/recordings" }}
+{{- end -}}
 {{- end }}

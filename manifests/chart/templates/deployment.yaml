@@ -158,6 +158,13 @@ spec:
               mountPath: /etc/firebreak-tls
               readOnly: true
             {{- end }}
+            {{- with include "firebreak.recordings" . }}
+            - name: record
+              mountPath: {{ quote . }}
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
       volumes:
         - name: config
           configMap:
@@ -166,4 +173,11 @@ spec:
         - name: tls
           secret:
             secretName: {{ .Values.certificates.secret }}
+        {{- end }}
+        {{- if include "firebreak.recordings" . }}
+        - name: record
+          {{- .Values.record.volume | default (dict "emptyDir" dict) | toYaml | nindent 10 }}
+        {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}

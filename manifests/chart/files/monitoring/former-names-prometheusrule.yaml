@@ -1,0 +1,71 @@
+# Generated from the rule file in this directory; do not edit.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: firebreak-former-names
+  namespace: firebreak
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  # Optional recording rules: firebreak's metrics under the names that dashboards of other chaos frameworks query.
+  # Sums of counters drop when a replica is replaced, so compute rates from the metrics in docs/metrics.md.
+  groups:
+    - name: firebreak-former-names
+      rules:
+        # Open runs, by phase.
+        - record: chaos_experiment_status
+          expr: |
+            sum by (experiment_type, status) (label_replace(label_replace(
+              max by (fault, run, phase) (firebreak_run_phase),
+              "experiment_type", "$1", "fault", "(.*)"), "status", "$1", "phase", "(.*)"))
+        # Mean run duration over the last day.
+        - record: chaos_experiment_duration_seconds
+          expr: |
+            sum by (experiment_type) (label_replace(
+              increase(firebreak_run_duration_seconds_sum[1d]), "experiment_type", "$1", "fault", "(.*)"))
+            / (sum by (experiment_type) (label_replace(
+              increase(firebreak_run_duration_seconds_count[1d]), "experiment_type", "$1", "fault", "(.*)")) > 0)
+        - record: chaos_pods_killed_total
+          expr: |
+            sum by (namespace, app, scenario) (label_replace(label_replace(
+              firebreak_pods_affected_total{fault=~"PodKill|PodFailure|ContainerKill"},
+              "app", "$1", "database", ".*/(.*)"), "scenario", "$1", "experiment", "(.*)"))
+        - record: chaos_pod_kill_failures_total
+          expr: |
+            sum by (namespace) (
+              firebreak_injections_total{fault=~"PodKill|PodFailure|ContainerKill", outcome!="Confirmed"})
+        - record: chaos_network_partitions_created_total
+          expr: |
+            sum by (scenario, partition_type) (label_replace(label_replace(
+              firebreak_injections_total{fault=~"Network.+", outcome="Confirmed"},
+              "scenario", "$1", "experiment", "(.*)"), "partition_type", "$1", "fault", "(.*)"))
+        - record: chaos_partition_health_status
+          expr: |
+            min by (service) (label_replace(
+              firebreak_probe_success{fault=~"Network.+"}, "service", "$1", "database", ".*/(.*)"))
+        - record: chaos_stress_pods_created_total
+          expr: |
+            sum by (scenario, resource_type) (label_replace(label_replace(
+              firebreak_injections_total{fault=~".+Stress", outcome="Confirmed"},
+              "scenario", "$1", "experiment", "(.*)"), "resource_type", "$1", "fault", "(.*)Stress"))
+        - record: chaos_stress_health_status
+          expr: |
+            min by (service) (label_replace(
+              firebreak_probe_success{fault=~".+Stress"}, "service", "$1", "database", ".*/(.*)"))
+        - record: chaos_dependency_failures_created_total
+          expr: |
+            sum by (scenario, failure_type) (label_replace(label_replace(
+              firebreak_injections_total{fault=~"Dns.+|HttpFault", outcome="Confirmed"},
+              "scenario", "$1", "experiment", "(.*)"), "failure_type", "$1", "fault", "(.*)"))
+        - record: chaos_fallback_verification_status
+          expr: |
+            min by (scenario, check_type) (label_replace(label_replace(
+              firebreak_probe_success, "scenario", "$1", "experiment", "(.*)"), "check_type", "$1", "probe", "(.*)"))
+        # Keeps the `le` label, so that histogram_quantile(0.99, cnpg_chaos_recovery_time_seconds) works unchanged.
+        - record: cnpg_chaos_recovery_time_seconds
+          expr: |
+            sum by (le) (firebreak_recovery_seconds_bucket{database=~"Cluster .+"})
+        - record: cnpg_chaos_data_inconsistency_total
+          expr: |
+            sum(firebreak_data_inconsistencies_total{database=~"Cluster .+"})
