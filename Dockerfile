@@ -2,7 +2,7 @@
 #
 #   docker build --tag firebreak:0.1.0 .
 #
-# `make image` builds the binary and also works outside a container. The build stage's base image
+# `make image` builds an image with the same contents without Docker. The build stage's base image
 # is pinned by version. When you publish an image, pin it by digest as well:
 #   docker build --build-arg BASE=rust:1.95-slim-bookworm@sha256:... .
 ARG BASE=rust:1.95-slim-bookworm
@@ -23,7 +23,7 @@ COPY manifests/crds ./manifests/crds
 # Cargo requires every target listed in Cargo.toml to exist.
 COPY tests ./tests
 COPY benches ./benches
-RUN make image OUT=/out
+RUN make binary OUT=/out
 
 FROM scratch
 LABEL org.opencontainers.image.title="firebreak" \

@@ -9,10 +9,10 @@ OUT ?= target/image
 ARCH ?= $(shell uname -m)
 
 # Every target that `help` lists is phony.
-.PHONY: $(shell sed -nE 's/^([a-z-]+):.*## .*/\1/p' $(firstword $(MAKEFILE_LIST)))
+.PHONY: $(shell sed -nE 's/^([a-z0-9-]+):.*## .*/\1/p' $(firstword $(MAKEFILE_LIST)))
 
 help: ## list the targets
-	@sed -nE 's/^([a-z-]+):.*## (.*)/  \1\t\2/p' $(firstword $(MAKEFILE_LIST)) | expand -t 26
+	@sed -nE 's/^([a-z0-9-]+):.*## (.*)/  \1\t\2/p' $(firstword $(MAKEFILE_LIST)) | expand -t 26
 
 build: ## build the release binary
 	cargo build --locked --release
@@ -20,8 +20,8 @@ build: ## build the release binary
 # A reproducible static binary: it contains no build paths, and no timestamp (the allocator's C code embeds one).
 # Without musl-gcc, the system compiler builds the C code of the crypto library for musl. Packing the relocations saves
 # megabytes; older linkers only warn about that flag.
-image: triple := $(ARCH)-unknown-linux-musl
-image: ## build the static binary for the image into OUT (target/image); ARCH selects the architecture
+binary: triple := $(ARCH)-unknown-linux-musl
+binary: ## build the static binary into OUT (target/image); ARCH selects the architecture
 	rustup target add $(triple)
 	home="$${CARGO_HOME:-$$HOME/.cargo}"; \
 	export SOURCE_DATE_EPOCH=0; \
@@ -37,6 +37,9 @@ image: ## build the static binary for the image into OUT (target/image); ARCH se
 	if [ -n "$${TARGET_CC:-}" ]; then TARGET_CFLAGS+=" -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=0"; fi; \
 	cargo build --locked --release --target $(triple) --target-dir target/static
 	install -D -m 0755 target/static/$(triple)/release/firebreak $(OUT)/firebreak
+
+image: binary ## build the static binary and its OCI archive, firebreak.oci.tar, into OUT (needs Go, but not Docker)
+	release/image $(OUT)/firebreak $(ARCH) $(OUT)/firebreak.oci.tar
 
 demo: ## run the webhook on example chaos objects, without a cluster
 	cargo run --locked -- demo
@@ -75,7 +78,7 @@ test-cluster-versions: ## run the cluster tests on the oldest and newest support
 	  FIREBREAK_KUBERNETES=$$version cargo test --locked --test cluster; \
 	done
 
-test-image: image ## run the cluster tests with the static binary
+test-image: binary ## run the cluster tests with the static binary
 	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" cargo test --locked --test cluster
 
 playground: ## start a control plane with firebreak and the example cluster, until Ctrl-C
@@ -156,7 +159,7 @@ bench-webhook: ## measure webhook throughput, memory, startup time and admission
 
 bench-build: ## build the static binary from scratch, print the CPU time, and fail if it exceeds 40 MB
 	rm -rf target/static
-	time $(MAKE) image OUT=target/measured
+	time $(MAKE) binary OUT=target/measured
 	bytes=$$(stat --format %s target/measured/firebreak); \
 	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 40000000 ]
 
@@ -182,7 +185,7 @@ release: OUT := target/release-files
 release: ## build the release files into OUT (target/release-files); IMAGE and PROGRAMS name prebuilt inputs
 	release/files "$(OUT)" $(PROGRAMS)
 
-reproducible: ## build the static binary in two directories, and fail if the results differ
+reproducible: ## build the static binary and its image in two directories, and fail if the results differ
 	release/reproducible
 
 released: ## record the current interfaces as the compatibility baseline

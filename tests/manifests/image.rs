@@ -89,10 +89,10 @@ fn image_is_built_with_pinned_versions() {
         "{toolchain}"
     );
     let runs = arguments_of("RUN").join("\n");
-    assert!(runs.contains("make image OUT=/out"), "{runs}");
+    assert!(runs.contains("make binary OUT=/out"), "{runs}");
     let make = source("Makefile").text;
     let recipe = make
-        .split("\nimage: ##")
+        .split("\nbinary: ##")
         .nth(1)
         .unwrap()
         .split("\n\n")
