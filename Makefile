@@ -81,17 +81,27 @@ test-cluster-versions: ## run the cluster tests on the oldest and newest support
 test-image: binary ## run the cluster tests with the static binary
 	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" cargo test --locked --test cluster
 
-playground: ## start a control plane with firebreak and the example cluster, until Ctrl-C
+e2e: ## run the end-to-end tests on a real node with real databases (needs root and Linux); TESTS selects some
+	tests/e2e/python -m pytest $(TESTS)
+
+playground: ## start a control plane with firebreak and the example cluster, until Ctrl-C; NODE=real shows a real failover
+ifeq ($(NODE),real)
+	tests/e2e/python playground.py
+else
 	cargo test --locked --test cluster -- playground
+endif
 
 dashboard: ## start the playground with Prometheus and the alerts, for your Grafana (needs Debian's prometheus)
 	cargo test --locked --test cluster -- dashboard
 
 MANIFESTS := Cargo.toml fuzz/Cargo.toml tests/mutants/Cargo.toml
 
-lint: ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck)
+lint: ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck and Python)
 	for manifest in $(MANIFESTS); do cargo fmt --check --manifest-path $$manifest; done
 	shellcheck --severity=warning $$(git grep -lE '^#!/(usr/bin/env bash|bin/sh)' -- ':!*.rs' ':!*.md')
+	tests/e2e/python -m ruff format --check --quiet
+	tests/e2e/python -m ruff check --quiet
+	tests/e2e/python -m mypy
 	for manifest in $(MANIFESTS); do \
 	  cargo clippy --locked --all-targets --manifest-path $$manifest --target-dir "$${CARGO_TARGET_DIR:-target}" -- -D warnings; \
 	done

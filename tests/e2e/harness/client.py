@@ -1,0 +1,71 @@
+"""What the independent client (pods/writer.py) saw."""
+
+import time
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Protocol
+
+from harness.node import Node
+from harness.system import until
+
+
+class Database(Protocol):
+    name: str
+
+    def query(self, statement: str) -> list[str]:
+        """Returns the lines of the result, from a member that accepts writes."""
+
+
+@dataclass(frozen=True)
+class Write:
+    time: float
+    row: int
+    acknowledged: bool
+
+
+@dataclass(frozen=True)
+class Observation:
+    acknowledged: int
+    failed: int
+    lost: int
+    # Longest time between two acknowledgements, in seconds.
+    longest_gap: float
+
+    def __str__(self) -> str:
+        counts = f"{self.lost} of {self.acknowledged} writes lost, {self.failed} failed"
+        return f"longest gap {self.longest_gap:.1f} s; {counts}"
+
+
+class Client:
+    """A pod that writes to a database until the node stops."""
+
+    def __init__(self, node: Node, database: Database) -> None:
+        self._node = node
+        self._database = database
+        node.apply(f"manifests/{database.name}-client.yaml")
+        self.next_write()
+
+    def writes(self) -> list[Write]:
+        log = self._node.kubectl("logs", "--namespace=shop", f"{self._database.name}-client")
+        lines = (line.split() for line in log.split("\n")[:-1])
+        return [Write(float(at), int(row), result == "ok") for at, row, result, *_ in lines]
+
+    def next_write(self) -> Write:
+        """Waits for a write to be acknowledged."""
+        now = time.time()
+        return until(
+            "the client to write", lambda: next((w for w in self.writes() if w.acknowledged and w.time > now), None)
+        )
+
+    def since(self, first: Write) -> Observation:
+        """Compares the log from `first` on with the rows that the database has now."""
+        last = self.next_write()
+        writes = [write for write in self.writes() if first.row <= write.row <= last.row]
+        acknowledged = [write for write in writes if write.acknowledged]
+        stored = set(map(int, self._database.query(f"SELECT id FROM client_writes WHERE id >= {first.row}")))
+        return Observation(
+            acknowledged=len(acknowledged),
+            failed=len(writes) - len(acknowledged),
+            lost=sum(write.row not in stored for write in acknowledged),
+            longest_gap=max(later.time - earlier.time for earlier, later in pairwise(acknowledged)),
+        )

@@ -1,0 +1,90 @@
+"""firebreak, installed with its Helm chart."""
+
+import subprocess
+from pathlib import Path
+
+import yaml
+
+from harness import programs
+from harness.node import Node
+from harness.runs import Run
+from harness.system import E2E, REPOSITORY, Argument, attempt, run, until
+
+CHART = "manifests/chart"
+
+
+class Firebreak:
+    def __init__(self, node: Node) -> None:
+        """Imports the image of this tree's binary, without installing it."""
+        self._node = node
+        self._installed = False
+        self._import(programs.current(), "firebreak")
+        (node.state / "bin/firebreak").symlink_to(programs.current())
+
+    def install(self) -> None:
+        """Installs this tree's chart and the tests' policy, unless they are installed."""
+        if not self._installed:
+            self.upgrade()
+            self._protect()
+            self._installed = True
+
+    def install_released(self) -> None:
+        """Replaces the installation with the last release."""
+        self.uninstall()
+        self._import(programs.released(), "firebreak-released")
+        values = ["--set=image.repository=firebreak-released", f"--values={E2E}/manifests/released-values.yaml"]
+        self._helm("install", "firebreak", programs.released_source() / CHART, "--create-namespace", *values)
+        self._node.apply("manifests/released-rbac.yaml")
+        self._protect()
+
+    def upgrade(self) -> None:
+        values = f"--values={E2E}/manifests/values.yaml"
+        self._helm("upgrade", "--install", "firebreak", REPOSITORY / CHART, "--create-namespace", values)
+
+    def roll_back(self) -> None:
+        self._helm("rollback", "firebreak")
+
+    def uninstall(self) -> None:
+        self._installed = False
+        self._helm("uninstall", "firebreak", "--ignore-not-found")
+        self._node.kubectl("delete", "--ignore-not-found", f"--filename={E2E}/manifests/released-rbac.yaml")
+        self._node.kubectl("delete", "--ignore-not-found", "namespace", "firebreak")
+
+    def images(self) -> list[str]:
+        """Returns the repository of each pod's image."""
+        pods = self._node.get("pods", "--namespace=firebreak")["items"]
+        return [pod["spec"]["containers"][0]["image"].split(":")[0] for pod in pods]
+
+    def denies_chaos(self) -> bool:
+        """Returns whether the webhook answers, by a dry run of a partition of all PostgreSQL members."""
+        dry_run = ["kubectl", "create", "--dry-run=server", f"--filename={E2E}/manifests/forbidden.yaml"]
+        return "MaxShareExceeded" in attempt(*self._node.enter, *dry_run).stderr
+
+    def command(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+        """Runs this tree's binary as the cluster's administrator."""
+        return attempt(*self._node.enter, "firebreak", *arguments)
+
+    def start(self, experiment: str) -> Run:
+        """Applies a file of experiments/ and starts a run of it."""
+        self._node.apply(f"experiments/{experiment}.yaml")
+        manifest = {
+            "apiVersion": "firebreak.dev/v1alpha1",
+            "kind": "ExperimentRun",
+            "metadata": {"generateName": f"{experiment}-", "namespace": "shop"},
+            "spec": {"experiment": experiment},
+        }
+        created = self._node.kubectl("create", "--filename=-", "--output=name", stdin=yaml.safe_dump(manifest))
+        return Run(self._node, created.strip().split("/")[1])
+
+    def _import(self, binary: Path, repository: str) -> None:
+        archive = self._node.state / f"{repository}.tar"
+        programs.oci_archive(binary, archive)
+        self._node.load(archive, repository)
+
+    def _helm(self, *arguments: Argument) -> None:
+        helm = programs.go_binaries("helm") / "helm"
+        run(*self._node.enter, helm, *arguments, "--namespace=firebreak", "--wait")
+
+    def _protect(self) -> None:
+        apply = ["apply", f"--filename={E2E}/manifests/policy.yaml"]
+        until("the webhook to admit the policy", lambda: self._node.kubectl(*apply))

@@ -1,0 +1,45 @@
+"""Image archives of the databases and of BusyBox, in the format of `docker save`."""
+
+import hashlib
+import json
+import platform
+import shutil
+from pathlib import Path
+
+from harness import debian
+from harness.system import cached, run
+
+ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}
+
+
+def database(name: str) -> Path:
+    """Returns the archive of the image `NAME:e2e`."""
+    files = debian.root(name)
+    return cached(f"image-{files.parent.name}", lambda out: _write(out, files, [f"{name}:e2e"])) / "image.tar"
+
+
+def busybox(directory: Path) -> Path:
+    """Returns the archive of an image that only sleeps. It also stands in for the quick start's web server."""
+    files = directory / "files"
+    files.mkdir(parents=True)
+    shutil.copy(debian.root("node") / "bin/busybox", files)
+    _write(directory, files, ["pause:e2e", "busybox:e2e", "nginx:alpine"], "/busybox", "sleep", "infinity")
+    return directory / "image.tar"
+
+
+def _write(directory: Path, files: Path, names: list[str], *entrypoint: str) -> None:
+    layer = directory / "layer.tar"
+    run("tar", "--create", "--numeric-owner", "--file", layer, "--directory", files, ".")
+    with layer.open("rb") as stream:
+        digest = hashlib.file_digest(stream, "sha256").hexdigest()
+    config = {
+        "architecture": ARCHITECTURE[platform.machine()],
+        "os": "linux",
+        "config": {"Entrypoint": entrypoint, "Env": ["PATH=/usr/sbin:/usr/bin"]},
+        "rootfs": {"type": "layers", "diff_ids": [f"sha256:{digest}"]},
+    }
+    manifest = [{"Config": "config.json", "RepoTags": names, "Layers": [layer.name]}]
+    (directory / "config.json").write_text(json.dumps(config))
+    (directory / "manifest.json").write_text(json.dumps(manifest))
+    members = ["config.json", "manifest.json", layer.name]
+    run("tar", "--create", "--remove-files", "--file", directory / "image.tar", "--directory", directory, *members)

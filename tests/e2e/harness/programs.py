@@ -1,0 +1,57 @@
+"""The binaries under test and the Kubernetes binaries, built on first use."""
+
+import os
+import platform
+from functools import cache
+from pathlib import Path
+
+from harness.system import REPOSITORY, cached, run
+
+TARGET = REPOSITORY / os.environ.get("CARGO_TARGET_DIR", "target")
+BUILD_TIMEOUT = 3600
+
+
+@cache
+def go_binaries(*group: str) -> Path:
+    """Returns the directory of a group of binaries, by default the control plane."""
+    return Path(run(REPOSITORY / "tests/cluster/controlplane/build", *group, timeout=BUILD_TIMEOUT).strip())
+
+
+@cache
+def current() -> Path:
+    """Returns the firebreak binary of this tree."""
+    if given := os.environ.get("FIREBREAK_PROGRAM"):
+        return REPOSITORY / given
+    run("make", "binary", f"OUT={TARGET}/image", timeout=BUILD_TIMEOUT)
+    return TARGET / "image/firebreak"
+
+
+def released_source() -> Path:
+    """Returns the source tree of the last release."""
+    commit = (REPOSITORY / "tests/data/released/commit").read_text().strip()
+
+    def extract(directory: Path) -> None:
+        run("bash", "-o", "pipefail", "-c", 'git archive "$1" | tar --extract --directory "$2"', "-", commit, directory)
+
+    return cached(f"source-{commit[:12]}", extract)
+
+
+def released() -> Path:
+    """Returns the firebreak binary of the last release."""
+    if given := os.environ.get("FIREBREAK_RELEASED_PROGRAM"):
+        return REPOSITORY / given
+    source = released_source()
+
+    def build(directory: Path) -> None:
+        run("make", "--directory", source, "image", f"OUT={directory}", timeout=BUILD_TIMEOUT)
+        run("rm", "-rf", source / "target")
+
+    return cached(source.name.replace("source", "binary"), build) / "firebreak"
+
+
+def oci_archive(binary: Path, archive: Path) -> str:
+    """Writes the image of a binary as `make image` does, without its debug information. Returns its digest."""
+    if ".debug_info" in run("readelf", "--section-headers", "--wide", binary):
+        run("strip", "-o", archive.with_suffix(""), binary)
+        binary = archive.with_suffix("")
+    return run(REPOSITORY / "release/image", binary, platform.machine(), archive, timeout=BUILD_TIMEOUT).strip()

@@ -1,0 +1,10 @@
+"""Downloads and builds what the short tests need, so that this does not compete with tests that have timeouts."""
+
+from harness import debian, images, programs
+from harness.node import unsupported
+
+if __name__ == "__main__" and not unsupported():
+    debian.root("node")
+    images.database("postgres")
+    programs.go_binaries("node")
+    programs.go_binaries("umoci")
