@@ -19,6 +19,10 @@ pub struct Node {
     pub zone: SharedStr,
     /// `spec.providerID` in lower case: the provider's name for the machine.
     pub machine: SharedStr,
+    /// `status.allocatable.cpu`, as a quantity, or empty.
+    pub allocatable_cpu: SharedStr,
+    /// `status.allocatable.memory`, as a quantity, or empty.
+    pub allocatable_memory: SharedStr,
     /// Pods on this node, in ascending order. Assumed pods may run anywhere, so they are listed on
     /// every node.
     pub pods: Vec<PodId>,
@@ -46,6 +50,8 @@ impl Node {
             machine: text(object.value(), "/spec/providerID")
                 .to_lowercase()
                 .into(),
+            allocatable_cpu: interner.string(text(object.value(), "/status/allocatable/cpu")),
+            allocatable_memory: interner.string(text(object.value(), "/status/allocatable/memory")),
             pods: Vec::new(),
             failing: is_failing(object),
             known: true,

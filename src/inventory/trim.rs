@@ -55,6 +55,8 @@ const BUDGET: Paths = &[
 const NODE: Paths = &[
     "metadata/labels",
     "spec/providerID",
+    "status/allocatable/cpu",
+    "status/allocatable/memory",
     "status/conditions/*/type",
     "status/conditions/*/status",
 ];

@@ -3,7 +3,9 @@
 pub mod spec;
 
 pub mod effect;
+pub mod evidence;
 pub mod observed;
+pub(crate) mod outcome;
 pub mod plan;
 pub mod state;
 pub mod tick;

@@ -3,10 +3,12 @@
 
 use super::pin::Victim;
 use super::spec::native::NativeSpec;
+use crate::cel::functions::approximate_quantity;
 use crate::fault::{
     Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
     NodeQuery, NodeTarget, Overlap, PodQuery, Selection, Target, Tool,
 };
+use crate::inventory::{Inventory, Node};
 use crate::object::ObjectRef;
 use crate::policy::spec::values::{Count, DurationString};
 
@@ -39,6 +41,40 @@ pub fn experiment(native: &NativeSpec, object: &ObjectRef, victims: &[Victim<'_>
         refusals: Vec::new(),
         dormant: false,
         declared: true,
+    }
+}
+
+/// Sets the intensity of a stress fault to the share of a node that its limits allow, on the
+/// smallest of its nodes. It stays at 100% if the size of a node is unknown.
+pub(crate) fn size_stress(experiment: &mut Experiment, native: &NativeSpec, inventory: &Inventory) {
+    let Some(stress) = &native.stress else {
+        return;
+    };
+    for fault in &mut experiment.faults {
+        let FaultTarget::Nodes(NodeTarget {
+            nodes: Some(query), ..
+        }) = &fault.aim
+        else {
+            continue;
+        };
+        let percent = |resource: &str, allocatable: fn(&Node) -> &str| {
+            // A limit of 0 means no limit.
+            let limit =
+                approximate_quantity(stress.limits.get(resource)?).filter(|it| *it > 0.0)?;
+            let on_node = |name: &String| {
+                let (_, node) = inventory.nodes().find(|it| it.1.name == name.as_str())?;
+                let size = approximate_quantity(allocatable(node))?;
+                (1..100).find(|percent| limit * 100.0 <= size * f64::from(*percent))
+            };
+            query
+                .names
+                .iter()
+                .map(|it| on_node(it).unwrap_or(100))
+                .max()
+        };
+        fault.intensity.cpu_percent = percent("cpu", |it| &it.allocatable_cpu).or(Some(100));
+        fault.intensity.memory_percent =
+            percent("memory", |it| &it.allocatable_memory).or(Some(100));
     }
 }
 
@@ -201,6 +237,39 @@ mod tests {
             field: "spec.native.stress".to_owned(),
         };
         assert_eq!(fault.aim, FaultTarget::Nodes(hosts));
+    }
+
+    #[test]
+    fn stress_intensity_is_its_limits_against_the_smallest_node() {
+        let node = |name: &str, allocatable: serde_json::Value| {
+            let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name},
+                "status": {"allocatable": allocatable}});
+            crate::object::Object::new(node).unwrap()
+        };
+        let nodes = [
+            node("large", json!({"cpu": "8", "memory": "16777216Ki"})),
+            node("small", json!({"cpu": "1500m", "memory": "512Mi"})),
+            node("unsized", json!({})),
+        ];
+        let inventory = Inventory::from_objects(&nodes, crate::inventory::Origin::Recorded);
+        for (cpu, names, expected) in [
+            ("1", &["large"][..], (13, 7)),
+            ("2", &["large"], (25, 7)),
+            ("0", &["large"], (100, 7)),
+            ("1", &["large", "small"], (67, 100)),
+            ("1", &["large", "unsized"], (100, 100)),
+            ("1", &["missing"], (100, 100)),
+        ] {
+            let stress = json!({"stress": {"duration": "60s", "image": "stress:1",
+                "command": ["stress"], "limits": {"cpu": cpu, "memory": "1Gi"}}});
+            let native: NativeSpec = serde_json::from_value(stress).unwrap();
+            let victims: Vec<_> = names.iter().map(|node| Victim { node, ..VICTIM }).collect();
+            let mut built = experiment(&native, &ObjectRef::default(), &victims);
+            size_stress(&mut built, &native, &inventory);
+            let found = built.faults[0].intensity;
+            let found = found.cpu_percent.zip(found.memory_percent);
+            assert_eq!(found, Some(expected), "{cpu} on {names:?}");
+        }
     }
 
     #[test]

@@ -229,6 +229,11 @@ pub struct ChaosObjectState {
     pub state: ToolState,
     /// Whether the tool has started the fault a second time.
     pub again: bool,
+    /// Message, if the tool has judged its own experiment as failed.
+    pub failure: Option<String>,
+    /// Result of looking for the fault's effect. Present only while injecting, for faults that
+    /// firebreak can look for.
+    pub confirmation: Option<super::evidence::Confirmation>,
 }
 
 /// State of a chaos object as reported by its tool.
@@ -273,6 +278,8 @@ pub struct SelectedTargets {
     pub fence: String,
     /// Digest of the policies that allowed the run.
     pub policies: String,
+    /// Addresses at which the targets of a partition accept connections, by pod name.
+    pub endpoints: std::collections::BTreeMap<String, String>,
 }
 
 /// Error when no targets could be selected, or the selected ones may not be hit.

@@ -99,6 +99,12 @@ fn cluster() -> Arc<FakeViewSource> {
     Arc::new(source)
 }
 
+/// Copies a policy from the API server to the cache, as a watch would.
+fn sync_policy(api: &FakeApi, source: &FakeViewSource, name: &str) {
+    let path = format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
+    source.put(api.get(&path).unwrap());
+}
+
 /// A replica that runs the auditor as the leader.
 struct Leader {
     api: FakeApi,
@@ -206,11 +212,11 @@ async fn existing_objects_are_reported_in_the_preferred_report_api() {
 async fn failed_status_write_does_not_block_other_policies() {
     let (api, source) = (FakeApi::default(), cluster());
     let path = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
-    // This policy is listed, but no longer exists when its status is written.
-    api.put(&path("gone"), Some(policy(1)));
+    // The policy `production` is in the cache, but no longer exists when its status is written.
     let mut other = policy(1);
     other["metadata"]["name"] = json!("staging");
     api.put(&path("staging"), Some(other));
+    sync_policy(&api, &source, "staging");
     let leader = start_leader(&api, &source, "10m");
     let views: Arc<dyn ViewSource> = source;
     let leader_task = policy_status::leader_task(&api.client(), &views, &leader.auditor);
@@ -230,6 +236,7 @@ async fn invalid_policy_is_reported_and_does_not_block_other_statuses() {
     later["metadata"]["name"] = json!("later");
     later["spec"]["limits"]["maxMoons"] = json!(1);
     api.put(&path("later"), Some(later));
+    sync_policy(&api, &source, "later");
     api.put(&path("production"), Some(policy(1)));
     let leader = start_leader(&api, &source, "10m");
     let views: Arc<dyn ViewSource> = source;
@@ -255,13 +262,19 @@ async fn policy_status_is_not_rewritten_in_steady_state() {
     let path = all("blastradiuspolicies/production");
     api.put(&path, Some(policy(1)));
     let leader = start_leader(&api, &source, "10m");
-    let views: Arc<dyn ViewSource> = source;
+    let views: Arc<dyn ViewSource> = source.clone();
     let leader_task = policy_status::leader_task(&api.client(), &views, &leader.auditor);
     let task = tokio::spawn(leader_task());
-    sleep(AUDIT_INTERVAL).await;
+    let watch_for = async |duration: Duration| {
+        for _ in 0..duration.as_secs() / 5 {
+            sleep(Duration::from_secs(5)).await;
+            sync_policy(&api, &source, "production");
+        }
+    };
+    watch_for(AUDIT_INTERVAL).await;
     let before = api.writes().len();
     assert!(before > 0);
-    sleep(10 * AUDIT_INTERVAL).await;
+    watch_for(10 * AUDIT_INTERVAL).await;
     task.abort();
     assert_eq!(api.writes().len(), before);
 }

@@ -26,6 +26,8 @@ mod versions;
 mod jsonpatch;
 pub(super) mod opaque;
 
+pub(crate) use quantity::approximate_quantity;
+
 use super::budget::{CostBudget, EvalResult};
 use super::value::Value;
 

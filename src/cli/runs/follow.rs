@@ -34,6 +34,8 @@ const RETRY_TIMEOUT: Duration = Duration::from_mins(1);
 const EXIT_TIMEOUT: u8 = 6;
 /// Exit code on SIGINT, following the shell convention.
 const EXIT_INTERRUPTED: u8 = 130;
+/// Name of the check that counts the ready members.
+const MEMBERS_CHECK: &str = "NotReady";
 /// Status reason of a completed dry run.
 const DRY_RUN_REASON: &str = "DryRun";
 
@@ -178,7 +180,7 @@ fn spinner() -> ProgressBar {
 struct EventPrinter {
     /// Time of the last event printed.
     printed_until: Option<Timestamp>,
-    /// Last observation, used to avoid repeats when there is no terminal to show it.
+    /// Last observation without its measurements, to avoid repeats when there is no terminal.
     last_observation: String,
 }
 
@@ -214,12 +216,29 @@ impl EventPrinter {
             .map(|it| it.at.0)
             .or(self.printed_until);
         let observation = describe_observation(run, &status);
-        if with_observations && !observation.is_empty() && observation != self.last_observation {
+        let state = without_measurements(&observation);
+        if with_observations && !observation.is_empty() && state != self.last_observation {
             writeln!(out, "{}", format_line(now, status.phase, &observation))?;
         }
-        self.last_observation = observation;
+        self.last_observation = state;
         out.flush()
     }
+}
+
+/// Removes the numbers that change with every sample, such as a probe's count of failed attempts.
+/// Numbers in names, and the count of ready members, are kept.
+fn without_measurements(observation: &str) -> String {
+    let is_measurement = |word: &&str| {
+        let word = word.trim_start_matches('(');
+        word.starts_with(|it: char| it.is_ascii_digit())
+    };
+    let parts = observation.split("; ").map(|part| {
+        let counts_members = part.starts_with(MEMBERS_CHECK);
+        let words = part.split(' ');
+        let words = words.filter(|it| counts_members || !is_measurement(it));
+        words.collect::<Vec<_>>().join(" ")
+    });
+    parts.collect::<Vec<_>>().join("; ")
 }
 
 fn format_line(at: Timestamp, phase: RunPhase, message: &str) -> String {
@@ -446,5 +465,25 @@ mod tests {
         };
         assert_eq!(written(true), line("1 of 3") + &line("2 of 3"));
         assert_eq!(written(false), "");
+    }
+
+    #[test]
+    fn new_measurement_of_the_same_failure_prints_no_line() {
+        let (mut printer, mut out) = (EventPrinter::default(), Vec::new());
+        let printed = [
+            "writes: 3 of 5 attempts failed (60%) in 30s",
+            "writes: 4 of 6 attempts failed (67%) in 30s",
+            "NotReady: 1 of 3 members are ready",
+            "NotReady: 2 of 3 members are ready",
+        ]
+        .map(|missing| {
+            let recovery = json!({"recovery": {"clockStart": now(), "deadline": now(),
+                "missing": [missing]}});
+            let run = run_in_phase("Verifying", &recovery);
+            out.clear();
+            printer.write(&run, now(), true, &mut out).unwrap();
+            !out.is_empty()
+        });
+        assert_eq!(printed, [true, false, true, true]);
     }
 }

@@ -116,6 +116,9 @@ pub struct RunRow {
     pub phase: RunPhase,
     /// Outcome of the run.
     pub outcome: Option<RunOutcome>,
+    /// Whether firebreak observed the fault itself. Absent if nothing was injected.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub verified: Option<bool>,
     /// Machine-readable reason for the outcome.
     pub reason: Option<String>,
     /// Human-readable explanation of the outcome.
@@ -165,6 +168,7 @@ impl From<&ExperimentRun> for RunRow {
             dry_run: run.spec.dry_run,
             phase: status.phase,
             outcome: status.outcome,
+            verified: status.injection.map(|it| it.verified),
             reason: status.reason,
             message: status.message,
             targets: pinned

@@ -134,6 +134,14 @@ impl RunReport<'_> {
                 status.injected_at.map(|it| format!("{:.1}", it.0)),
             ),
             (
+                if run.verified == Some(true) {
+                    "Evidence"
+                } else {
+                    "Not verified"
+                },
+                status.injection.as_ref().map(|it| it.evidence.clone()),
+            ),
+            (
                 "Fault ends",
                 status.fault_ends_at.map(|it| format!("{:.1}", it.0)),
             ),

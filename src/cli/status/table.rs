@@ -161,6 +161,8 @@ fn describe_stop(stop: &StopRow) -> String {
 
 fn cells(row: &RunRow, now: Timestamp) -> Cells {
     let or_none = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
+    let is_unverified = row.verified == Some(false);
+    let remark = if is_unverified { " (not verified)" } else { "" };
     let precise = row
         .recovery_milliseconds
         .map(BoundsStatus::describe_milliseconds);
@@ -168,7 +170,7 @@ fn cells(row: &RunRow, now: Timestamp) -> Cells {
         format!("{}/{}", row.namespace, row.name),
         row.experiment.clone(),
         variant_name(row.phase),
-        or_none(row.outcome.map(variant_name)),
+        or_none(row.outcome.map(|it| variant_name(it) + remark)),
         or_none(row.reason.clone()),
         or_none(targets(&row.targets)),
         or_none(precise.or(row.recovery.map(|it| format!("{}-{}s", it.low, it.high)))),
@@ -247,6 +249,7 @@ mod tests {
             dry_run: false,
             phase: RunPhase::Active,
             outcome: None,
+            verified: None,
             reason: None,
             message: None,
             targets: vec!["db/pg-1".to_owned()],

@@ -231,7 +231,6 @@ impl Auditor {
             return Ok(None);
         };
         let findings = self.findings().get(object.reference()).cloned();
-        all_results.extend(findings.iter().flatten().map(results::violation_result));
         let (view, account, now) = (view.clone(), self.account.clone(), (self.now)());
         let started = Instant::now();
         let subject = object.reference().clone();
@@ -245,6 +244,16 @@ impl Auditor {
             results(&context.judge(&object, &User::default()))
         });
         all_results.extend(task.await.map_err(|error| error.to_string())?);
+        for finding in findings.iter().flatten().map(results::violation_result) {
+            // Admission would often deny the object for the same reason.
+            let is_same = |it: &PolicyResult| {
+                (it.word, &it.policy, &it.reason)
+                    == (finding.word, &finding.policy, &finding.reason)
+            };
+            if !all_results.iter().any(is_same) {
+                all_results.push(finding);
+            }
+        }
         // A policy that is breached has not passed.
         let breached = |policy: &str| findings.iter().flatten().any(|it| it.policy == policy);
         all_results.retain(|it| it.word != ResultKind::Pass || !breached(&it.policy));

@@ -6,7 +6,7 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 use super::native_fault::NativeFault;
 use super::policy_recheck::policy_set_hash;
-use super::{changes, native, removal};
+use super::{changes, evidence, native, removal};
 use crate::fault::Experiment;
 use crate::inventory::{Group, GroupId, Inventory};
 use crate::k8s::dynamic::DynamicClient;
@@ -64,6 +64,7 @@ pub(super) async fn choose(
         (Vec::new(), Some(dry_run_create(client, &desired).await?))
     };
     Ok(SelectedTargets {
+        endpoints: evidence::reachable_endpoints(client, object.as_ref(), &members).await,
         undo,
         object: object.as_ref().map(chaos_object),
         members: members.into_iter().cloned().collect(),

@@ -8,6 +8,7 @@ use super::Scheduler;
 use crate::k8s::stored_runs::{GENERATION, StoredRun};
 use crate::object::{LAST_APPLIED, Object};
 use crate::policy::spec::values::Rfc3339Time;
+use crate::run::outcome::{EXTERNAL_ABORTS, INTENDED_ABORTS};
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::sanctioned::HistorySpec;
 use crate::run::spec::status::{ExperimentRunStatus, RunOutcome};
@@ -18,26 +19,6 @@ const DEFAULT_HISTORY_LIMIT: u32 = 10;
 /// Annotation of an experiment that restarts its schedule. Runs that were created up to this time
 /// no longer count as failures.
 pub(crate) const RESUMED_AFTER: &str = "firebreak.dev/resumed-after";
-
-/// Abort reasons that are not a failure as long as the fault ends: the abort was intended, or the
-/// recovery deadline can no longer be read.
-const INTENDED_ABORTS: [&str; 5] = [
-    "Blackout",
-    "EmergencyStop",
-    "ExperimentUnreadable",
-    "PolicyChanged",
-    "UserAbort",
-];
-
-/// Abort reasons that the database did not cause. Whether it recovered afterwards still counts.
-const EXTERNAL_ABORTS: [&str; 6] = [
-    "Blind",
-    "InjectionFailed",
-    "Maintenance",
-    "ObjectGone",
-    "ObjectReplaced",
-    "UnrelatedFailure",
-];
 
 /// Effect of a finished run on the count of consecutive failures. A run that never injected is
 /// neutral.

@@ -19,6 +19,7 @@ mod recovery;
 mod sweep;
 
 // Inputs of the state machine.
+mod evidence;
 mod observe;
 mod sanction;
 mod emergency_stop;

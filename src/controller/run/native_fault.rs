@@ -12,9 +12,11 @@ use crate::policy::{PolicySet, Violation};
 use crate::request::{Request, User};
 use crate::run::native;
 use crate::run::pin::Victim;
+use crate::run::spec::native::NativeSpec;
 
 /// A native fault and the request that it is judged as.
 pub(super) struct NativeFault {
+    spec: NativeSpec,
     experiment: Experiment,
     request: Request,
 }
@@ -25,6 +27,7 @@ impl NativeFault {
         let native = loaded.spec.native.as_ref()?;
         let run = &loaded.stored.object;
         Some(Self {
+            spec: native.clone(),
             experiment: native::experiment(native, run.reference(), victims),
             request: Request::create(run.clone(), User::named(account)),
         })
@@ -48,7 +51,9 @@ impl NativeFault {
         policies: &PolicySet,
         now: Timestamp,
     ) -> Vec<Violation> {
-        evaluate_experiment(&self.experiment, &self.request, inventory, policies, now).0
+        let mut experiment = self.experiment.clone();
+        native::size_stress(&mut experiment, &self.spec, inventory);
+        evaluate_experiment(&experiment, &self.request, inventory, policies, now).0
     }
 }
 

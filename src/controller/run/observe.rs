@@ -10,7 +10,7 @@ use super::checks::preflight_checks;
 use super::choose::{self, SelectionContext};
 use super::emergency_stop::{Stops, stop_reason};
 use super::policy_recheck::current_denial;
-use super::{ReplicaRole, Scheduler, backups, changes};
+use super::{ReplicaRole, Scheduler, backups, changes, evidence};
 use crate::inventory::{Group, GroupId};
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::dynamic::{ApiError, Consistency, kind_ref};
@@ -65,6 +65,7 @@ impl Scheduler {
             self.reservations.observe(loaded, &view, now),
             self.observe_backup(loaded, id.map(|id| inventory.group(id)), &cache),
         );
+        let object = evidence::with_confirmation(&self.client, loaded, object, role).await;
         let subject = self.with_generation(subject, id.map(|id| inventory.group(id)), phase);
         let probes = self.probe_results(loaded, &subject, role).await;
         let chosen = self.choose_targets(loaded, &subject, id, &view).await;

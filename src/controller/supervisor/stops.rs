@@ -84,13 +84,16 @@ impl Supervisor {
             .filter(is_chaos)
             .map(|it| resource_version(it))
             .collect();
+        // The status of a workload such as chaoskube changes too often, so only its spec counts.
+        let workloads = objects.iter().filter(|it| fault::is_workload(it));
+        let generations: Vec<_> = workloads.map(|it| it.generation()).collect();
         let stops: Vec<_> = stops
             .iter()
             .map(|it| (it.uid(), it.at(&["spec"])))
             .collect();
         let phases: Vec<_> = runs.iter().map(|it| it.status.phase as u8).collect();
         let live = self.views.view((self.now)()).inventory.active().len();
-        hash_of((stops, phases, versions, live))
+        hash_of((stops, phases, versions, generations, live))
     }
 
     /// Enforces all stops once. Returns whether nothing is left to wait for.

@@ -126,5 +126,7 @@ pub(super) fn object_state(uid: &str, state: ToolState) -> ChaosObjectState {
         deleting: false,
         state,
         again: false,
+        failure: None,
+        confirmation: None,
     }
 }

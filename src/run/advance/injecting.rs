@@ -3,21 +3,22 @@
 
 use std::time::Duration;
 
-use super::active::{EXCESS_KILLS, RESTARTED_MESSAGE, is_any_change_reverted};
+use super::active::is_any_change_reverted;
+use super::confirming::{await_effect, confirm, enter_active};
 use super::members::{drift, hit_targets, promoted_target, targets};
 use super::reserving::{health_problem, with_last_failure};
 use super::transition::Transition;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::effect::RunEffect;
-use crate::run::observed::{ChaosObjectState, Member, Observation, ToolState};
+use crate::run::observed::{Member, Observation};
 use crate::run::plan::InjectionEvidence;
-use crate::run::spec::status::{ChaosObject, RunOutcome, RunPhase, WatchStatus};
+use crate::run::spec::status::{ChaosObject, RunOutcome};
 
 /// Reason used when another object has replaced the one that the run created.
 const OBJECT_REPLACED: &str = "ObjectReplaced";
 const REPLACED_MESSAGE: &str = "the chaos object was replaced externally";
 
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
+pub(super) const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 pub(super) fn step(transition: &mut Transition<'_>) {
     match &transition.run.status.chaos_object {
@@ -40,7 +41,16 @@ fn inject_directly(transition: &mut Transition<'_>) {
     let mut reverted = transition.observed.put_back.iter();
     let is_changed = reverted.all(|it| *it == Observation::Seen(false));
     if requested.is_some() && has_effect && is_changed {
-        enter_active(transition);
+        let nodes = transition.run.status.undo.iter().map(|it| it.name.as_str());
+        let observed: Vec<&str> = match transition.plan.evidence {
+            InjectionEvidence::Pods => hit.iter().map(String::as_str).collect(),
+            InjectionEvidence::ToolAlone => nodes.collect(),
+        };
+        enter_active(
+            transition,
+            true,
+            format!("observed on {}", observed.join(", ")),
+        );
     } else if timed_out(transition) {
         let message = with_last_failure(transition, "timed out before the fault took full effect");
         transition.revert("InjectionUnconfirmed", &message);
@@ -119,7 +129,7 @@ fn may_inject(transition: &mut Transition<'_>) -> bool {
 
 fn inject_with_object(transition: &mut Transition<'_>, object: &ChaosObject) {
     match (&transition.observed.object, &object.uid) {
-        (Observation::Blind(_), _) => await_effect(transition),
+        (Observation::Blind(_), _) => await_effect(transition, None),
         (Observation::Seen(None), None) => create(transition, object),
         (Observation::Seen(None), Some(_)) => {
             transition.revert("ObjectGone", "the chaos object was deleted externally");
@@ -161,75 +171,12 @@ fn create(transition: &mut Transition<'_>, object: &ChaosObject) {
     transition.wait(POLL_INTERVAL);
 }
 
-fn confirm(transition: &mut Transition<'_>, object: &ChaosObjectState) {
-    if object.again {
-        return transition.revert(EXCESS_KILLS, RESTARTED_MESSAGE);
-    }
-    let has_effect = match transition.plan.evidence {
-        InjectionEvidence::ToolAlone => true,
-        InjectionEvidence::Pods => !hit_targets(transition).is_empty(),
-    };
-    match &object.state {
-        ToolState::Failed(detail) => transition.revert("InjectionFailed", detail),
-        // The tool's report is the only evidence here. Where pods show the effect, they take
-        // precedence.
-        ToolState::Void if transition.plan.evidence == InjectionEvidence::ToolAlone => {
-            transition.revert(
-                "InjectionUnconfirmed",
-                "the chaos object finished without injecting the fault",
-            );
-        }
-        ToolState::InEffect | ToolState::Over | ToolState::Stopped | ToolState::Void
-            if has_effect =>
-        {
-            enter_active(transition);
-        }
-        ToolState::Beginning
-        | ToolState::InEffect
-        | ToolState::Over
-        | ToolState::Stopped
-        | ToolState::Void => await_effect(transition),
-    }
-}
-
-fn await_effect(transition: &mut Transition<'_>) {
-    if timed_out(transition) {
-        transition.revert(
-            "InjectionUnconfirmed",
-            "timed out waiting for the fault to take effect",
-        );
-    } else {
-        transition.wait(POLL_INTERVAL);
-    }
-}
-
-fn timed_out(transition: &Transition<'_>) -> bool {
+pub(super) fn timed_out(transition: &Transition<'_>) -> bool {
     let timeout = transition
         .plan
         .create_within
         .saturating_add(transition.plan.confirm_within);
     transition.elapsed() > timeout
-}
-
-fn enter_active(transition: &mut Transition<'_>) {
-    let hit = hit_targets(transition);
-    let ends = transition
-        .now
-        .saturating_add(transition.plan.active_duration());
-    transition.next.injected_at = Some(Rfc3339Time(transition.now));
-    transition.next.fault_ends_at = ends.ok().map(Rfc3339Time);
-    transition.next.watch = Some(WatchStatus {
-        last_sample: Some(Rfc3339Time(transition.now)),
-        hit: hit.clone(),
-        ..WatchStatus::default()
-    });
-    let message = match transition.plan.evidence {
-        InjectionEvidence::Pods => format!("injected; observed on {}", hit.join(", ")),
-        InjectionEvidence::ToolAlone => {
-            "injected, as reported by the tool (not verified on the pods)".to_owned()
-        }
-    };
-    transition.enter(RunPhase::Active, &message);
 }
 
 #[cfg(test)]
@@ -238,7 +185,9 @@ mod tests {
 
     use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
+    use crate::run::observed::ToolState;
     use crate::run::observed::{Observed, RunSubject};
+    use crate::run::spec::status::RunPhase;
 
     /// Returns an observation in which the database's operator is busy.
     fn busy() -> Observed {

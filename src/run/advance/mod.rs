@@ -10,6 +10,7 @@ mod preflight;
 mod backing_up;
 mod reserving;
 mod injecting;
+mod confirming;
 mod active;
 mod reverting;
 mod verifying;
@@ -46,7 +47,10 @@ pub struct Step {
 #[must_use]
 pub fn advance(run: &Run, observed: &Observed, now: Timestamp) -> Step {
     let mut transition = Transition::new(run, observed, now);
-    if !tampered::repair(&mut transition) && !transition.abort_if_required() {
+    if !tampered::repair(&mut transition)
+        && !transition.abort_if_required()
+        && !confirming::revert_if_tool_failed(&mut transition)
+    {
         match run.status.phase {
             RunPhase::Pending => pending::step(&mut transition),
             RunPhase::Preflight => preflight::step(&mut transition),

@@ -117,6 +117,7 @@ fn pin(transition: &mut Transition<'_>, selected: &SelectedTargets) {
     transition.next.generation = transition.subject().and_then(|it| it.generation);
     transition.next.undo.clone_from(&selected.undo);
     transition.next.chaos_object.clone_from(&selected.object);
+    transition.next.endpoints.clone_from(&selected.endpoints);
     transition.next.fence = Some(selected.fence.clone());
     transition.next.policies = Some(selected.policies.clone());
     if transition.run.spec.dry_run {

@@ -10,6 +10,7 @@ use super::preflight::{BUSY, SPLIT_BRAIN, subject_checks};
 use super::reverting;
 use super::transition::{DURATION_OVER, Transition};
 use crate::policy::spec::values::Rfc3339Time;
+use crate::run::outcome::score;
 use crate::run::spec::recovery::{BoundsStatus, RecoveryStatus};
 use crate::run::spec::status::{CheckOutcome, RunOutcome};
 
@@ -198,6 +199,7 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
     } else {
         format!("did not recover in time: {missing}")
     };
+    let summary = summary + &not_verified(transition).unwrap_or_default();
     let data = transition
         .observed
         .probes
@@ -205,13 +207,7 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
         .find_map(|it| it.data.clone());
     let unobserved = recovery.and_then(|it| it.last_sample) != Some(Rfc3339Time(transition.now));
     let disturbance = side_effect(transition);
-    let intact = data.is_none() && disturbance.is_none() && !had_split_brain(transition);
-    score(
-        transition,
-        recovered,
-        revert_reason == DURATION_OVER,
-        intact,
-    );
+    let survived = recovered && data.is_none() && !had_split_brain(transition);
     match (data, revert_reason.as_str()) {
         (Some(inconsistency), _) => {
             transition.close(RunOutcome::Failed, "DataInconsistency", &inconsistency);
@@ -242,24 +238,18 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
             None => transition.close(RunOutcome::Passed, "Recovered", &summary),
         },
     }
+    let next = &mut transition.next;
+    let reason = next.reason.as_deref().unwrap_or_default();
+    next.score = next.outcome.and_then(|it| score(it, reason, survived));
 }
 
-/// Sets the score: the percentage of checks that passed.
-fn score(transition: &mut Transition<'_>, recovered: bool, undisturbed: bool, intact: bool) {
-    let checks = transition
-        .next
-        .checks
-        .iter()
-        .filter(|it| it.result == CheckOutcome::Good);
-    let good = checks.count();
-    let known = transition.next.checks.iter();
-    let known = known
-        .filter(|it| it.result != CheckOutcome::Unknown)
-        .count();
-    let own = [recovered, undisturbed, intact];
-    let good = good + own.iter().filter(|it| **it).count();
-    let all = known + own.len();
-    transition.next.score = u32::try_from(good * 100 / all).ok();
+/// Returns the remark for a fault that counts as injected although firebreak did not observe it.
+fn not_verified(transition: &Transition<'_>) -> Option<String> {
+    let status = &transition.run.status;
+    let reason = status.revert.as_ref().map(|it| it.reason.as_str());
+    let injection = status.injection.as_ref().filter(|it| !it.verified)?;
+    (reason != Some("InjectionUnconfirmed"))
+        .then(|| format!("; injection not verified: {}", injection.evidence))
 }
 
 #[cfg(test)]

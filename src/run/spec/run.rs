@@ -28,6 +28,7 @@ use crate::policy::spec::values::Rfc3339Time;
     printcolumn = r#"{"name": "Reason", "type": "string", "jsonPath": ".status.reason"}"#,
     printcolumn = r#"{"name": "Targets", "type": "string", "jsonPath": ".status.pinned[*].name"}"#,
     printcolumn = r#"{"name": "Recovery", "type": "string", "jsonPath": ".status.recovery.took"}"#,
+    printcolumn = r#"{"name": "Verified", "type": "boolean", "jsonPath": ".status.injection.verified"}"#,
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]

@@ -1,6 +1,8 @@
 //! Status of an ExperimentRun. It holds the complete state of the run, so a new leader needs
 //! nothing else to continue it.
 
+use std::collections::BTreeMap;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -138,6 +140,13 @@ pub struct ExperimentRunStatus {
     /// Time at which the fault was observed to be in effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub injected_at: Option<Rfc3339Time>,
+    /// Addresses at which the targets of a partition accepted connections before the fault, by pod
+    /// name.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub endpoints: BTreeMap<String, String>,
+    /// Whether firebreak observed the fault itself, and how.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub injection: Option<InjectionStatus>,
     /// Time at which the fault is due to end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fault_ends_at: Option<Rfc3339Time>,
@@ -156,12 +165,24 @@ pub struct ExperimentRunStatus {
     /// Measurements of the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub metrics: Option<ResilienceMetrics>,
-    /// Percentage of the run's checks that passed.
+    /// 100 if the run passed. 50 if the target recovered in time with its data intact, but the run
+    /// failed or breached a safety condition. 0 if it did not recover in time, lost data or had a
+    /// split brain. Absent if the run says nothing about the target.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub score: Option<u32>,
     /// Notable events of the run, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub timeline: Vec<TimelineEntry>,
+}
+
+/// Evidence that a fault was injected.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct InjectionStatus {
+    /// True if firebreak observed the fault's effect. A report by the chaos tool is not enough.
+    pub verified: bool,
+    /// What firebreak observed, or why it could not verify the fault.
+    pub evidence: String,
 }
 
 /// Result of one pre-flight check.

@@ -38,6 +38,19 @@ pub(super) fn state(object: &Object) -> ToolState {
     }
 }
 
+/// Describes an experiment whose verdict is `Error` or `Fail`.
+pub(super) fn failure(object: &Object) -> Option<String> {
+    let experiments = object.root().get("status").get("experiments").items();
+    experiments.ok()?.iter().find_map(|it| {
+        let text = |field: &'static str| it.get(field).string().ok().flatten();
+        let verdict = text("verdict").filter(|it| ["Error", "Fail"].contains(it))?;
+        let name = text("name").unwrap_or("the experiment");
+        Some(format!(
+            "Litmus ended {name} with the verdict {verdict}; its ChaosResult has the cause"
+        ))
+    })
+}
+
 /// The runner creates one Job for the experiment, and another each time it restarts after a crash.
 pub(super) fn jobs(object: &Object) -> Option<String> {
     object.uid().map(|uid| format!("chaosUID={uid}"))

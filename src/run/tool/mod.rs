@@ -23,6 +23,7 @@ struct ToolAdapter {
     stop: fn(&Object) -> Option<Value>,
     force: fn(&Object) -> Option<Value>,
     jobs: fn(&Object) -> Option<String>,
+    failure: fn(&Object) -> Option<String>,
 }
 
 const ADAPTERS: [ToolAdapter; 4] = [
@@ -33,6 +34,7 @@ const ADAPTERS: [ToolAdapter; 4] = [
         stop: chaos_mesh::stop,
         force: |_| Some(chaos_mesh::force()),
         jobs: |_| None,
+        failure: |_| None,
     },
     ToolAdapter {
         group: "litmuschaos.io",
@@ -41,6 +43,7 @@ const ADAPTERS: [ToolAdapter; 4] = [
         stop: |_| Some(litmus::stop()),
         force: |_| Some(litmus::force()),
         jobs: litmus::jobs,
+        failure: litmus::failure,
     },
     ToolAdapter {
         group: "networking.k8s.io",
@@ -50,6 +53,7 @@ const ADAPTERS: [ToolAdapter; 4] = [
         stop: |_| None,
         force: |_| None,
         jobs: |_| None,
+        failure: |_| None,
     },
     ToolAdapter {
         group: "batch",
@@ -58,6 +62,7 @@ const ADAPTERS: [ToolAdapter; 4] = [
         stop: |_| Some(kubernetes::suspend()),
         force: |_| None,
         jobs: |_| None,
+        failure: |_| None,
     },
 ];
 
@@ -83,6 +88,8 @@ pub fn object_state(object: &Object, run_uid: &str, fence: Option<&str>) -> Chao
         deleting: object.is_terminating(),
         state: adapter_for(object).map_or(ToolState::Beginning, |adapter| (adapter.state)(object)),
         again: false,
+        failure: adapter_for(object).and_then(|adapter| (adapter.failure)(object)),
+        confirmation: None,
     }
 }
 
@@ -350,5 +357,17 @@ mod tests {
         assert_eq!(stop(&job), Some(json!({"spec": {"suspend": true}})));
         let selectors = [&network, &engine].map(jobs);
         assert_eq!(selectors, [None, Some("chaosUID=u".to_owned())]);
+    }
+
+    #[test]
+    fn litmus_verdicts_error_and_fail_are_failures() {
+        let failures = ["Error", "Fail", "Pass", "Awaited"].map(|verdict| {
+            let engine = json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
+                "metadata": {"name": "e", "namespace": "db"},
+                "status": {"experiments": [{"name": "pod-delete", "verdict": verdict}]}});
+            let state = object_state(&Object::new(engine).unwrap(), "run", None);
+            state.failure.map(|it| it.contains(verdict))
+        });
+        assert_eq!(failures, [Some(true), Some(true), None, None]);
     }
 }

@@ -29,6 +29,7 @@ pub const FAMILIES: &[Family] = &[
     Family::LastRecovery,
     Family::Deadline,
     Family::Score,
+    Family::InjectionVerified,
     Family::LastDowntime,
     Family::LastSuccess,
     Family::Drop,
@@ -67,6 +68,9 @@ const LAST_RUN_GAUGES: &[LastRunGauge] = &[
     (Family::Deadline, |it| {
         let recovery = it.recovery.as_ref()?;
         seconds_between(recovery.clock_start.0, Some(recovery.deadline))
+    }),
+    (Family::InjectionVerified, |it| {
+        Some(f64::from(it.injection.as_ref()?.verified))
     }),
     (Family::Score, |it| Some(f64::from(it.score?) / 100.0)),
     (Family::LastDowntime, |it| {

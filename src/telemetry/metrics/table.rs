@@ -281,7 +281,11 @@ families! {
     /// Resilience score of the last run.
     Score => "firebreak_resilience_score_ratio", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "Fraction of the scored checks that passed in the last non-skipped run.";
+        "Score of the last non-skipped run: 1 if it passed, 0.5 if the target recovered with its data but the run failed or breached a safety condition, 0 if it did not.";
+    /// Whether the fault of the last run was observed.
+    InjectionVerified => "firebreak_last_injection_verified", MetricKind::ByLeader,
+        ["namespace", "experiment", "database", "fault"],
+        "1 if firebreak observed the fault of the last non-skipped run, and 0 if it could not verify it.";
     /// Downtime in the last run.
     LastDowntime => "firebreak_last_downtime_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],

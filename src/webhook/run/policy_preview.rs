@@ -167,7 +167,8 @@ impl PreviewContext<'_> {
         let run = self
             .sanctioned
             .judged_object(&self.sanctioned.namespace, &self.sanctioned.name);
-        let experiment = native::experiment(spec, &run, targets);
+        let mut experiment = native::experiment(spec, &run, targets);
+        native::size_stress(&mut experiment, spec, self.inventory);
         let value = json!({"apiVersion": run.api_version(), "kind": run.kind,
             "metadata": {"namespace": run.namespace, "name": run.name}});
         let object = Object::new(value).map_err(|error| error.to_string())?;

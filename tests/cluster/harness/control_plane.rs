@@ -286,6 +286,8 @@ impl ControlPlane {
         flags(&[
             ("kubeconfig", &self.path("kwok.kubeconfig")),
             ("manage-all-nodes", "true"),
+            // firebreak connects to the targets of a partition, and tests use only loopback.
+            ("cidr", "127.1.0.1/16"),
             // Without node Leases, nodes flap, and so do their pods.
             ("node-lease-duration-seconds", "40"),
             // KWOK completes the pods of Jobs immediately, unless they have this annotation.

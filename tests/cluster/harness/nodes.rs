@@ -154,7 +154,11 @@ pub(crate) async fn sync_ignored_pods(client: &Client) -> Result<(), String> {
             api_request(client, "DELETE", &forced_path, None).await?;
         } else if is_scheduled {
             let ready = json!([{"type": "Ready", "status": "True"}]);
-            let status = json!({"status": {"phase": "Running", "conditions": ready}});
+            let container = &pod["spec"]["containers"][0];
+            let running = json!([{"name": container["name"], "image": container["image"],
+                "imageID": "", "ready": true, "restartCount": 0, "state": {"running": {}}}]);
+            let status = json!({"status": {"phase": "Running", "conditions": ready,
+                "containerStatuses": running}});
             api_request(client, "PATCH", &format!("{path}/status"), Some(&status)).await?;
         }
     }

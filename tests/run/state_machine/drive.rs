@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use firebreak::run::advance;
 use firebreak::run::effect::RunEffect;
+use firebreak::run::evidence::Confirmation;
 use firebreak::run::observed::{TargetingError, TargetingErrorReason, WindowClosure};
 use firebreak::run::spec::status::{CheckOutcome, RunPhase};
 
@@ -187,6 +188,8 @@ fn apply_dependency_event(world: &mut World, tokens: &[&str]) -> bool {
     match tokens {
         ["tool", behavior] => world.tool = parse_tool_behavior(behavior),
         ["tool", "injects", "again"] => world.tool_restarted = true,
+        ["tool", "verdict", verdict] => world.verdict = Some(format!("verdict {verdict}")),
+        ["effect", state] => world.confirmation = Some(parse_confirmation(state)),
         ["emergency", "stop"] => world.stopped = true,
         ["emergency", "stop", "released"] => world.stopped = false,
         ["blackout"] => start_blackout(world, false),
@@ -233,6 +236,16 @@ fn parse_tool_behavior(behavior: &str) -> ToolBehavior {
         "ignores-stop" => ToolBehavior::Deaf,
         "fails" => ToolBehavior::Fails,
         _ => panic!("unknown tool behaviour {behavior:?}"),
+    }
+}
+
+fn parse_confirmation(state: &str) -> Confirmation {
+    match state {
+        "confirmed" => Confirmation::Confirmed("connections fail".to_owned()),
+        "pending" => Confirmation::Pending("not scheduled".to_owned()),
+        "refuted" => Confirmation::Refuted("connections still work".to_owned()),
+        "unobservable" => Confirmation::Unobservable("no port to test".to_owned()),
+        other => panic!("unknown state of the effect: {other}"),
     }
 }
 

@@ -7,6 +7,7 @@ use firebreak::fault::{self, Experiment, ReferencedObjects};
 use firebreak::object::Object;
 use firebreak::policy::spec::values::{DurationString, Rfc3339Time};
 use firebreak::run::effect::RunEffect;
+use firebreak::run::evidence::Confirmation;
 use firebreak::run::observed::{
     BackupState, ChaosObjectState, Check, Member, Observation, Observed, ProbeResult,
     RunReservation, RunSubject, SelectedTargets, TargetingError, ToolState, WindowClosure,
@@ -195,6 +196,10 @@ pub(crate) struct World {
     pub(crate) rows_lost: bool,
     /// Whether the tool has started the fault a second time.
     pub(crate) tool_restarted: bool,
+    /// The tool's own verdict, if it is a failure.
+    pub(crate) verdict: Option<String>,
+    /// What firebreak finds when it looks for the fault's effect.
+    pub(crate) confirmation: Option<Confirmation>,
     /// `metadata.generation` of the database.
     pub(crate) generation: i64,
     /// Time that a member takes to recover.
@@ -295,6 +300,8 @@ impl World {
             probe: CheckOutcome::Good,
             rows_lost: false,
             tool_restarted: false,
+            verdict: None,
+            confirmation: None,
             generation: 1,
             recovery_time: seconds(20),
             notifications: Vec::new(),
@@ -598,6 +605,8 @@ impl World {
             deleting: object.deleting,
             state,
             again: self.tool_restarted,
+            failure: self.verdict.clone(),
+            confirmation: self.confirmation.clone(),
         }
     }
 
@@ -616,6 +625,7 @@ impl World {
             object,
             fence: format!("fence-{}", self.now),
             policies: "p".to_owned(),
+            endpoints: std::collections::BTreeMap::new(),
         }
     }
 

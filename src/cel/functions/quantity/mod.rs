@@ -177,6 +177,12 @@ fn quantity<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     Ok(quantity_value(amount, false))
 }
 
+/// Returns the approximate value of a quantity, or `None` if it is invalid or absurdly large.
+pub(crate) fn approximate_quantity(text: &str) -> Option<f64> {
+    let amount = Amount::from_notation(&Notation::parse(text)?, &mut CostBudget::new(1_000));
+    Some(amount.ok()?.to_double())
+}
+
 fn is_quantity<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let text = string_arg(args, budget)?;
     Ok(Value::Bool(Notation::parse(text).is_some()))

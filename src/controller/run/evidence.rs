@@ -1,0 +1,95 @@
+//! Looks for the effect of faults that do not change their target pods: connects to the targets of
+//! a partition, and reads the pods of a stress Job.
+
+use std::collections::BTreeMap;
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use futures::future::join_all;
+use tokio::net::TcpStream;
+use tokio::time::timeout;
+
+use super::ReplicaRole;
+use crate::k8s::dynamic::{Consistency, DynamicClient, kind_ref, named_ref};
+use crate::k8s::stored_runs::LoadedRun;
+use crate::object::Object;
+use crate::run::evidence::{Confirmation, Partition, confirm_stress, tcp_addresses};
+use crate::run::observed::{ChaosObjectState, Member, Observation, ToolState};
+use crate::run::pin::RUN_UID_LABEL;
+use crate::run::spec::status::RunPhase;
+
+/// Long enough for one lost SYN to be sent again.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
+
+async fn accepts(address: SocketAddr) -> bool {
+    let connected = timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await;
+    matches!(connected, Ok(Ok(_)))
+}
+
+/// Returns an address at which each target of a partition accepts connections, by pod name.
+pub(super) async fn reachable_endpoints(
+    client: &DynamicClient,
+    object: Option<&Object>,
+    targets: &[&Member],
+) -> BTreeMap<String, String> {
+    let partition = object.and_then(|it| Partition::of(it.value()));
+    if partition.is_none_or(|it| it == Partition::Egress) {
+        return BTreeMap::new();
+    }
+    let endpoints = targets.iter().map(|target| async {
+        let pod = named_ref("", "v1", "Pod", &target.namespace, &target.name);
+        let addresses = tcp_addresses(&client.get(&pod).await.ok()??);
+        let accepted = join_all(addresses.iter().copied().map(accepts)).await;
+        let (address, _) = addresses.iter().zip(accepted).find(|it| it.1)?;
+        Some((target.name.clone(), address.to_string()))
+    });
+    join_all(endpoints).await.into_iter().flatten().collect()
+}
+
+/// Adds the confirmation to the chaos object of a run that is injecting. Only the leader looks,
+/// because another replica may reach other pods.
+pub(super) async fn with_confirmation(
+    client: &DynamicClient,
+    loaded: &LoadedRun,
+    mut object: Observation<Option<ChaosObjectState>>,
+    role: ReplicaRole,
+) -> Observation<Option<ChaosObjectState>> {
+    if role == ReplicaRole::Leader
+        && loaded.run.status.phase == RunPhase::Injecting
+        && let Observation::Seen(Some(object)) = &mut object
+    {
+        object.confirmation = confirm(client, loaded, &object.state).await;
+    }
+    object
+}
+
+async fn confirm(
+    client: &DynamicClient,
+    loaded: &LoadedRun,
+    state: &ToolState,
+) -> Option<Confirmation> {
+    let status = &loaded.run.status;
+    // The state machine first records the object's UID.
+    let object = status.chaos_object.as_ref().filter(|it| it.uid.is_some())?;
+    let targets = status.pinned.as_deref()?;
+    if object.kind == "Job" {
+        let kind = kind_ref("", "v1", "Pod", &object.namespace);
+        let label = format!("{RUN_UID_LABEL}={}", loaded.run.uid);
+        let pods = client.list(&kind, &label, Consistency::Latest).await;
+        return Some(match pods {
+            Ok(pods) => confirm_stress(targets, &pods),
+            Err(error) => Confirmation::Pending(format!("failed to list Pods: {error}")),
+        });
+    }
+    let partition = Partition::of(&object.object).filter(|_| *state == ToolState::InEffect)?;
+    let reachable = status.endpoints.iter().map(|(name, address)| async {
+        // An address that cannot be tested is no evidence of a partition.
+        let blocked = match address.parse() {
+            Ok(address) => !accepts(address).await,
+            Err(_) => false,
+        };
+        (!blocked).then_some(name.as_str())
+    });
+    let reachable: Vec<&str> = join_all(reachable).await.into_iter().flatten().collect();
+    Some(partition.confirm(targets, &status.endpoints, &reachable))
+}
