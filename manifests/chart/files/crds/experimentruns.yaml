@@ -35,6 +35,9 @@ spec:
     - jsonPath: .status.recovery.took
       name: Recovery
       type: string
+    - jsonPath: .status.injection.verified
+      name: Verified
+      type: boolean
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -1414,6 +1417,13 @@ spec:
                   - seen
                   type: object
                 type: array
+              endpoints:
+                additionalProperties:
+                  type: string
+                description: |-
+                  Addresses at which the targets of a partition accepted connections before the fault, by pod
+                  name.
+                type: object
               epoch:
                 description: Counter that is incremented on every change of this status.
                 minimum: 0.0
@@ -1451,6 +1461,21 @@ spec:
                 format: date-time
                 maxLength: 40
                 type: string
+              injection:
+                description: Whether firebreak observed the fault itself, and how.
+                properties:
+                  evidence:
+                    description: What firebreak observed, or why it could not verify the fault.
+                    type: string
+                  verified:
+                    description: >-
+                      True if firebreak observed the fault's effect. A report by the chaos tool is
+                      not enough.
+                    type: boolean
+                required:
+                - evidence
+                - verified
+                type: object
               message:
                 description: Human-readable explanation of the outcome.
                 type: string
@@ -1683,7 +1708,10 @@ spec:
                 - requestedAt
                 type: object
               score:
-                description: Percentage of the run's checks that passed.
+                description: |-
+                  100 if the run passed. 50 if the target recovered in time with its data intact, but the run
+                  failed or breached a safety condition. 0 if it did not recover in time, lost data or had a
+                  split brain. Absent if the run says nothing about the target.
                 minimum: 0.0
                 type: integer
               since:
