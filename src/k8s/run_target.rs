@@ -120,6 +120,7 @@ fn subject(spec: &SanctionedExperimentSpec, group: &Group, members: Vec<Member>)
         busy: database.and_then(|it| it.busy.clone()),
         mending: database.is_some_and(|it| it.mending),
         lag: database.and_then(|it| it.lag),
+        replication: None,
         probable_primary: None,
         failing: None,
         generation: None,
@@ -232,11 +233,13 @@ fn member_from_pod(object: &Object, primary: bool) -> Member {
     let restarts = statuses.filter_map(|it| it.get("restartCount")?.as_u64());
     let restarts = restarts.fold(0_u64, u64::saturating_add);
     let node = object.at(&["spec", "nodeName"]).and_then(Value::as_str);
+    let ip = object.at(&["status", "podIP"]).and_then(Value::as_str);
     Member {
         namespace: object.reference().namespace.clone(),
         name: object.reference().name.clone(),
         uid: object.uid().unwrap_or_default().to_owned(),
         node: node.unwrap_or_default().to_owned(),
+        ip: ip.unwrap_or_default().to_owned(),
         container: default_container(object).to_owned(),
         ready: object.has_condition(&["Ready"]) && !object.is_terminating(),
         hidden: false,

@@ -2,50 +2,14 @@
 
 use http::Request;
 
-use super::secrets::{Cached, SecretReader};
+use super::auth::AuthClient;
 use super::window::{AttemptResult, ProbeError};
 use crate::run::spec::probe::HttpSpec;
-use crate::tls::http_client::{HttpResponse, fetch};
+use crate::tls::http_client::HttpResponse;
 
-/// Probe for one URL.
-pub(super) struct HttpProbe {
-    spec: HttpSpec,
-    secrets: SecretReader,
-    ca: Cached<Option<String>>,
-}
-
-impl HttpProbe {
-    pub(super) fn new(spec: &HttpSpec, secrets: SecretReader) -> Self {
-        Self {
-            spec: spec.clone(),
-            secrets,
-            ca: Cached::default(),
-        }
-    }
-
-    /// Loads the custom CA certificate, if one is configured.
-    pub(super) async fn prepare(&self) -> Result<(), String> {
-        let read = async {
-            match &self.spec.authority_secret {
-                Some(name) => self.secrets.read_ca(name).await.map(Some),
-                None => Ok(None),
-            }
-        };
-        self.ca.get_or_refresh(read).await.map(drop)
-    }
-
-    pub(super) async fn probe(&self) -> AttemptResult {
-        let Some(ca) = self.ca.last_value() else {
-            return Err(ProbeError::Failed(
-                "the CA certificate has not been loaded".to_owned(),
-            ));
-        };
-        let request = Request::get(self.spec.url.as_str());
-        let response = fetch(request, Vec::new(), (*ca).as_deref()).await;
-        response
-            .map_err(ProbeError::Failed)
-            .and_then(|response| evaluate(&self.spec, &response))
-    }
+pub(super) async fn probe(spec: &HttpSpec, client: &AuthClient) -> AttemptResult {
+    let response = client.send(Request::get(spec.url.as_str()), Vec::new());
+    evaluate(spec, &response.await.map_err(ProbeError::Failed)?)
 }
 
 /// Checks the status and body of a response against the spec.

@@ -5,15 +5,17 @@ use std::time::Duration;
 use kube::Client;
 use tokio::time::Instant;
 
+use super::auth::AuthClient;
 use super::condition::ConditionProbe;
 use super::exec::{ExecProbe, Members};
-use super::http::HttpProbe;
 use super::secrets::SecretReader;
 use super::sql::SqlProbe;
 use super::window::{AttemptResult, ProbeError};
-use super::{promql, tcp};
+use super::{http, promql, tcp};
 use crate::k8s::Clock;
-use crate::run::spec::probe::{ProbeSpec, QuerySpec, TcpSpec};
+use crate::run::spec::probe::{HttpSpec, ProbeSpec, QuerySpec, TcpSpec};
+use crate::run::spec::sanctioned::SubjectSpec;
+use crate::run::sql_endpoint::SqlEndpoint;
 use crate::telemetry::metrics::probes::ProbeTraffic;
 
 /// Clients and run identity that a probe needs.
@@ -23,15 +25,16 @@ pub(super) struct ProbeContext {
     pub(super) uid: String,
     pub(super) namespace: String,
     pub(super) members: Members,
+    pub(super) database: Option<SubjectSpec>,
 }
 
 /// A probe of any type.
 pub(super) enum ProbeKind {
-    Http(HttpProbe),
+    Http(Box<HttpSpec>, AuthClient),
     Tcp(TcpSpec),
     Exec(ExecProbe),
     Sql(Box<SqlProbe>),
-    Query(QuerySpec),
+    Query(Box<QuerySpec>, AuthClient),
     Condition(ConditionProbe),
     Empty,
 }
@@ -53,13 +56,17 @@ impl ProbeKind {
             uid,
             namespace,
             members,
+            database,
         } = context;
         let secrets = || SecretReader {
             client: client.clone(),
             namespace: namespace.clone(),
         };
         if let Some(spec) = http {
-            Self::Http(HttpProbe::new(spec, secrets()))
+            Self::Http(
+                Box::new(spec.clone()),
+                AuthClient::new(spec.into(), secrets()),
+            )
         } else if let Some(spec) = tcp {
             Self::Tcp(spec.clone())
         } else if let Some(spec) = exec {
@@ -70,14 +77,16 @@ impl ProbeKind {
                 members,
             })
         } else if let Some(spec) = sql {
-            Self::Sql(Box::new(SqlProbe::new(
-                spec,
-                secrets(),
-                &uid,
-                writer_token(&now),
-            )))
+            // Validation rejects a spec that does not resolve.
+            SqlEndpoint::resolve(spec, database.as_ref(), &namespace).map_or(Self::Empty, |it| {
+                let probe = SqlProbe::new(it, spec.mode, secrets(), &uid, writer_token(&now));
+                Self::Sql(Box::new(probe))
+            })
         } else if let Some(spec) = prometheus {
-            Self::Query(spec.clone())
+            Self::Query(
+                Box::new(spec.clone()),
+                AuthClient::new(spec.into(), secrets()),
+            )
         } else if let Some(spec) = condition {
             Self::Condition(ConditionProbe::new(client, spec, &namespace))
         } else {
@@ -88,21 +97,19 @@ impl ProbeKind {
     /// Loads the credentials and CA certificates that the probe needs.
     pub(super) async fn prepare(&self) -> Result<(), String> {
         match self {
-            Self::Http(http) => http.prepare().await,
+            Self::Http(_, client) | Self::Query(_, client) => client.prepare().await,
             Self::Sql(sql) => sql.prepare().await,
-            Self::Tcp(_) | Self::Exec(_) | Self::Query(_) | Self::Condition(_) | Self::Empty => {
-                Ok(())
-            }
+            Self::Tcp(_) | Self::Exec(_) | Self::Condition(_) | Self::Empty => Ok(()),
         }
     }
 
     pub(super) async fn probe(&self) -> AttemptResult {
         match self {
-            Self::Http(http) => http.probe().await,
+            Self::Http(spec, client) => http::probe(spec, client).await,
             Self::Tcp(spec) => tcp::probe(spec).await,
             Self::Exec(exec) => exec.probe().await,
             Self::Sql(sql) => sql.probe().await,
-            Self::Query(spec) => promql::probe(spec).await,
+            Self::Query(spec, client) => promql::probe(spec, client).await,
             Self::Condition(condition) => condition.probe().await,
             Self::Empty => Err(ProbeError::Failed(
                 "the probe specifies no check".to_owned(),
@@ -112,10 +119,14 @@ impl ProbeKind {
 
     /// Returns the error for a probe that exceeded its timeout.
     pub(super) fn timeout_error(&self, limit: Duration) -> ProbeError {
-        let detail = format!("timed out after {}s", limit.as_secs_f64());
+        self.no_response(format!("timed out after {}s", limit.as_secs_f64()))
+    }
+
+    /// Returns the error for an attempt that got no response.
+    pub(super) fn no_response(&self, detail: String) -> ProbeError {
         match self {
-            Self::Query(_) => ProbeError::NoData(detail),
-            Self::Http(_)
+            Self::Query(..) => ProbeError::NoData(detail),
+            Self::Http(..)
             | Self::Tcp(_)
             | Self::Exec(_)
             | Self::Sql(_)
@@ -127,10 +138,10 @@ impl ProbeKind {
     fn sql(&self) -> Option<&SqlProbe> {
         match self {
             Self::Sql(sql) => Some(sql),
-            Self::Http(_)
+            Self::Http(..)
             | Self::Tcp(_)
             | Self::Exec(_)
-            | Self::Query(_)
+            | Self::Query(..)
             | Self::Condition(_)
             | Self::Empty => None,
         }
@@ -138,7 +149,7 @@ impl ProbeKind {
 
     /// Whether the probe sends requests like a real client, and so counts as traffic.
     pub(super) fn is_traffic(&self) -> bool {
-        matches!(self, Self::Http(_) | Self::Tcp(_) | Self::Sql(_))
+        matches!(self, Self::Http(..) | Self::Tcp(_) | Self::Sql(_))
     }
 
     pub(super) fn has_open_session(&self) -> bool {

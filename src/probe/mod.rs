@@ -5,6 +5,8 @@
 //! `kind` dispatches to one file per probe type: `http`, `tcp`, `exec`, `promql`, `condition`, and
 //! `sql`, which uses `postgres` or `mysql`. A write probe tracks its rows in `writes`.
 //!
+//! `monitor` reads the replication state of each member, with `postgres_state` or `mysql_state`.
+//!
 //! Soundness: a probe that has not run is unknown, one that could not run has failed, and a missing
 //! value counts as out of bounds. Results never contain Secret data.
 
@@ -20,6 +22,7 @@ mod writes;
 mod throughput;
 mod outage;
 mod secrets;
+mod auth;
 mod http;
 mod tcp;
 mod exec;
@@ -28,6 +31,9 @@ mod condition;
 mod postgres;
 mod mysql;
 mod sql;
+mod postgres_state;
+mod mysql_state;
+mod monitor;
 mod kind;
 mod runner;
 
@@ -39,13 +45,18 @@ use jiff::Timestamp;
 use kube::Client;
 
 use crate::k8s::Clock;
-use crate::run::observed::{Member, ProbeResult};
+use crate::run::observed::{Member, ProbeResult, RunSubject};
+use crate::run::replication::ReplicationHealth;
 use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
+use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
+use crate::run::sql_endpoint::{SqlEndpoint, may_serve};
 use crate::telemetry::metrics::probes::ProbeTraffic;
 use exec::Members;
 use kind::ProbeContext;
 use latency::LatencyHistogram;
+use monitor::ReplicationMonitor;
 use runner::ProbeRunner;
+use secrets::SecretReader;
 use throughput::Throughput;
 
 /// Maximum number of probes per run. It covers all that an experiment can declare.
@@ -70,6 +81,22 @@ pub struct RunProbes<'a> {
     pub breakers: Vec<&'a BreakerSpec>,
     /// Current members of the database or workload.
     pub members: &'a [Member],
+    /// The experiment's `spec.database`, whose operator determines the defaults of SQL probes.
+    pub database: Option<&'a SubjectSpec>,
+}
+
+/// A run and the database that it targets.
+pub struct RunDatabase<'a> {
+    /// UID of the run.
+    pub uid: &'a str,
+    /// Namespace of the experiment, from which Secrets are read.
+    pub namespace: &'a str,
+    /// Spec of the experiment.
+    pub spec: &'a SanctionedExperimentSpec,
+    /// Engine of the database, as the inventory names it.
+    pub engine: &'a str,
+    /// Current state of the database's pods.
+    pub subject: &'a RunSubject,
 }
 
 /// Probe state of one run.
@@ -77,6 +104,7 @@ pub struct RunProbes<'a> {
 struct RunState {
     members: Members,
     runners: Vec<ProbeRunner>,
+    monitor: Option<ReplicationMonitor>,
     /// Stage of the fault when this process first probed the run.
     first_stage: Option<FaultStage>,
     /// Measurements of stopped probes.
@@ -122,13 +150,13 @@ impl Prober {
     ///
     /// Starts new probes and stops those that are no longer listed. Write probes continue until the
     /// run is stopped and are still reported under their names, because their rows must exist at
-    /// the end of the run.
+    /// the end of the run. Other traffic continues, unreported, until its throughput is measured.
     pub fn results(&self, run: &RunProbes<'_>) -> Ready<Vec<ProbeResult>> {
         let specs = run.specs();
         let mut runs = self.runs();
         let state = runs.entry(run.uid.to_owned()).or_default();
         state.members.set(run.members);
-        state.retain_runners(|runner| specs.contains(runner.spec()) || runner.writes());
+        state.retain_runners(|it| specs.contains(it.spec()) || it.writes() || it.is_measuring());
         for spec in &specs {
             if state.runner(spec).is_none() && state.runners.len() < MAX_PROBES_PER_RUN {
                 let context = self.context(run, &state.members);
@@ -140,9 +168,30 @@ impl Prober {
         let results = specs.iter().map(|it| state.result(it));
         let mut results: Vec<ProbeResult> = results.collect();
         let background_writers = state.runners.iter();
-        let background_writers = background_writers.filter(|it| !specs.contains(it.spec()));
+        let background_writers =
+            background_writers.filter(|it| it.writes() && !specs.contains(it.spec()));
         results.extend(background_writers.map(ProbeRunner::background_result));
         ready(results)
+    }
+
+    /// Returns the health of a database according to its members, and starts to sample them on the
+    /// first call. Returns `None` if the run has no SQL probe that can log in to them.
+    #[must_use]
+    pub fn replication(&self, run: &RunDatabase<'_>) -> Option<ReplicationHealth> {
+        let endpoints = run.endpoints();
+        if endpoints.is_empty() {
+            return None;
+        }
+        let mut runs = self.runs();
+        let state = runs.entry(run.uid.to_owned()).or_default();
+        let monitor = state.monitor.get_or_insert_with(|| {
+            let secrets = SecretReader {
+                client: self.client.clone(),
+                namespace: run.namespace.to_owned(),
+            };
+            ReplicationMonitor::start(&endpoints, &run.subject.members, secrets, self.now.clone())
+        });
+        Some(monitor.health(run.subject))
     }
 
     /// Clears the result windows and probes immediately, because results from during a fault say
@@ -150,6 +199,7 @@ impl Prober {
     pub fn reset(&self, uid: &str) {
         if let Some(run) = self.runs().get(uid) {
             run.runners.iter().for_each(ProbeRunner::reset);
+            run.monitor.iter().for_each(ReplicationMonitor::reset);
         }
     }
 
@@ -198,7 +248,8 @@ impl Prober {
     }
 
     /// Returns the fraction, from 0 to 1, by which the rate of successful requests fell during the
-    /// fault. Returns `None` if no probe ran for long enough.
+    /// fault, or during the 30 seconds from its injection if it was shorter. Returns `None` if no
+    /// probe ran for long enough.
     #[must_use]
     pub fn throughput_drop(&self, uid: &str) -> Option<f64> {
         let runs = self.runs();
@@ -257,6 +308,7 @@ impl Prober {
             uid: run.uid.to_owned(),
             namespace: run.namespace.to_owned(),
             members: members.clone(),
+            database: run.database.cloned(),
         }
     }
 
@@ -275,6 +327,29 @@ impl RunProbes<'_> {
         };
         let probes = self.probes.iter().map(|it| (*it).clone());
         probes.chain(self.breakers.iter().map(breaker)).collect()
+    }
+}
+
+impl RunDatabase<'_> {
+    /// Returns the distinct logins of the SQL probes that may be used on the members.
+    fn endpoints(&self) -> Vec<SqlEndpoint> {
+        let spec = self.spec;
+        let lists = [
+            &spec.safety.probes,
+            &spec.recovery.probes,
+            &spec.preflight.probes,
+        ];
+        let resolve = |it: &ProbeSpec| {
+            SqlEndpoint::resolve(it.sql.as_ref()?, spec.database.as_ref(), self.namespace).ok()
+        };
+        let mut endpoints = Vec::new();
+        for it in lists.into_iter().flatten().filter_map(resolve) {
+            let applies = it.member_port.is_some() && may_serve(self.engine, it.engine);
+            if applies && !endpoints.contains(&it) {
+                endpoints.push(it);
+            }
+        }
+        endpoints
     }
 }
 

@@ -7,15 +7,15 @@ use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 use tokio_postgres::config::SslMode;
 use tokio_postgres::error::SqlState;
-use tokio_postgres::{Client, Config, Error, NoTls, SimpleQueryMessage};
+use tokio_postgres::{Client, Config, Error, NoTls, SimpleQueryMessage, SimpleQueryRow};
 
 use super::secrets::Credentials;
-use super::sql::{RowCounts, SqlError};
-use crate::run::spec::probe::{SqlSpec, SqlTlsMode};
+use super::sql::{Row, RowCounts, SqlError};
+use crate::run::spec::probe::SqlTlsMode;
+use crate::run::sql_endpoint::SqlEndpoint;
 use crate::tls;
 use crate::tls::http_client::error_chain;
 
-const DEFAULT_PORT: u16 = 5432;
 /// SQLSTATE class of authorization failures.
 const AUTH_ERROR_CLASS: &str = "28";
 /// The `SSLRequest` message: its length, and a code that is not a protocol version.
@@ -29,20 +29,26 @@ pub(super) struct Session {
 }
 
 impl Session {
-    pub(super) async fn open(spec: &SqlSpec, login: &Credentials) -> Result<Self, SqlError> {
-        let port = spec.port.unwrap_or(DEFAULT_PORT);
-        let stream = TcpStream::connect((spec.host.as_str(), port)).await;
+    pub(super) async fn open(
+        endpoint: &SqlEndpoint,
+        login: &Credentials,
+    ) -> Result<Self, SqlError> {
+        let stream = TcpStream::connect((endpoint.host.as_str(), endpoint.port)).await;
         let stream = stream.map_err(|error| SqlError::new(error.to_string()))?;
-        match spec.tls {
-            SqlTlsMode::Disable => Self::start(spec, login, stream).await,
+        match endpoint.tls {
+            SqlTlsMode::Disable => Self::start(endpoint, login, stream).await,
             SqlTlsMode::Verify | SqlTlsMode::Encrypt => {
-                let stream = start_tls(spec, login, stream).await?;
-                Self::start(spec, login, stream).await
+                let stream = start_tls(endpoint, login, stream).await?;
+                Self::start(endpoint, login, stream).await
             }
         }
     }
 
-    async fn start<S>(spec: &SqlSpec, login: &Credentials, stream: S) -> Result<Self, SqlError>
+    async fn start<S>(
+        endpoint: &SqlEndpoint,
+        login: &Credentials,
+        stream: S,
+    ) -> Result<Self, SqlError>
     where
         S: AsyncRead + AsyncWrite + Send + Unpin + 'static,
     {
@@ -50,7 +56,7 @@ impl Session {
         config
             .user(&login.username)
             .password(&login.password)
-            .dbname(&spec.database)
+            .dbname(&endpoint.database)
             .application_name("firebreak")
             // The stream is already encrypted if TLS is configured.
             .ssl_mode(SslMode::Disable);
@@ -67,21 +73,22 @@ impl Session {
     }
 
     pub(super) async fn query_counts(&mut self, statement: &str) -> Result<RowCounts, SqlError> {
-        let messages = self.query(statement).await?;
-        let row = |message| {
-            if let SimpleQueryMessage::Row(row) = message {
-                Some(row)
-            } else {
-                None
-            }
-        };
-        let rows = messages.into_iter().filter_map(row);
+        let rows = only_rows(self.query(statement).await?);
         let number = |text: Option<&str>| text.and_then(|it| it.parse::<u64>().ok());
         let pairs = rows.map(|row| Some((number(row.get(0))?, number(row.get(1))?)));
         let pairs: Option<RowCounts> = pairs.collect();
         pairs.ok_or_else(|| {
             SqlError::new("unexpected query result, expected two integers per row".to_owned())
         })
+    }
+
+    pub(super) async fn rows(&mut self, statement: &str) -> Result<Vec<Row>, SqlError> {
+        let named = |row: SimpleQueryRow| {
+            let columns = row.columns().iter().enumerate();
+            let values = columns.filter_map(|(index, it)| Some((it.name(), row.get(index)?)));
+            values.collect()
+        };
+        Ok(only_rows(self.query(statement).await?).map(named).collect())
     }
 
     /// Disconnects gracefully.
@@ -104,10 +111,20 @@ impl Session {
     }
 }
 
+fn only_rows(messages: Vec<SimpleQueryMessage>) -> impl Iterator<Item = SimpleQueryRow> {
+    messages.into_iter().filter_map(|message| {
+        if let SimpleQueryMessage::Row(row) = message {
+            Some(row)
+        } else {
+            None
+        }
+    })
+}
+
 /// Upgrades the stream to TLS. Only the one-byte reply to `SSLRequest` is read, so plaintext
 /// injected before the handshake is never trusted.
 async fn start_tls(
-    spec: &SqlSpec,
+    endpoint: &SqlEndpoint,
     login: &Credentials,
     mut stream: TcpStream,
 ) -> Result<impl AsyncRead + AsyncWrite + Send + Unpin + use<>, SqlError> {
@@ -116,13 +133,13 @@ async fn start_tls(
     if stream.read_u8().await.map_err(io_error)? != b'S' {
         return Err(SqlError::new("the server does not support TLS".to_owned()));
     }
-    let config = match (spec.tls, &login.ca) {
+    let config = match (endpoint.tls, &login.ca) {
         (SqlTlsMode::Verify, Some(ca)) => tls::client_config_with_ca(ca),
         (SqlTlsMode::Verify, None) => tls::public_client_config(true),
         (SqlTlsMode::Encrypt | SqlTlsMode::Disable, _) => tls::public_client_config(false),
     };
     let config = config.map_err(|error| SqlError::new(error.to_string()))?;
-    let stream = tls::connect(config, &spec.host, stream).await;
+    let stream = tls::connect(config, &endpoint.server_name, stream).await;
     stream.map_err(|error| SqlError::new(error.to_string()))
 }
 
@@ -133,6 +150,7 @@ fn to_sql_error(error: &Error) -> SqlError {
     SqlError {
         table_missing: *db_error.code() == SqlState::UNDEFINED_TABLE,
         auth_failed: db_error.code().code().starts_with(AUTH_ERROR_CLASS),
+        denied: *db_error.code() == SqlState::INSUFFICIENT_PRIVILEGE,
         message: format!("{} ({})", db_error.message(), db_error.code().code()),
     }
 }

@@ -1,25 +1,34 @@
 //! Probe that checks that a PromQL query stays within bounds. A missing value counts as out of
-//! bounds: no response, an error, an empty or non-numeric result, or NaN.
+//! bounds: no response, an error, an empty, partial or non-numeric result, or NaN.
 
 use http::Request;
 use serde_json::Value;
 
+use super::auth::AuthClient;
 use super::window::{AttemptResult, ProbeError};
 use crate::run::spec::probe::QuerySpec;
-use crate::tls::http_client::{HttpResponse, fetch};
+use crate::tls::http_client::HttpResponse;
 
 /// Maximum length of a reported server error, in characters.
-const MAX_ERROR_CHARS: usize = 200;
+const MAX_ERROR_CHARS: usize = 256;
 
-pub(super) async fn probe(spec: &QuerySpec) -> AttemptResult {
+pub(super) async fn probe(spec: &QuerySpec, client: &AuthClient) -> AttemptResult {
     let url = format!("{}/api/v1/query", spec.url.trim_end_matches('/'));
     let form = "application/x-www-form-urlencoded";
     let request = Request::post(url).header("content-type", form);
     let body = format!("query={}", form_encode(&spec.query));
-    let response = fetch(request, body.into_bytes(), None).await;
+    let response = client.send(request, body.into_bytes()).await;
     let values = response.and_then(|response| parse_values(&response));
+    // Masking comes first, because truncation could leave a part of a Secret value.
+    let sanitize = |error: String| {
+        client
+            .redact(&error)
+            .chars()
+            .take(MAX_ERROR_CHARS)
+            .collect()
+    };
     values
-        .map_err(ProbeError::NoData)
+        .map_err(|error| ProbeError::NoData(sanitize(error)))
         .and_then(|it| check_bounds(spec, &it))
 }
 
@@ -62,8 +71,12 @@ fn parse_values(response: &HttpResponse) -> Result<Vec<f64>, String> {
     if json["status"] != "success" {
         let kind = json["errorType"].as_str().unwrap_or("error");
         let error = json["error"].as_str().unwrap_or_default();
-        let error: String = error.chars().take(MAX_ERROR_CHARS).collect();
         return Err(format!("{}, {kind}: {error}", response.status));
+    }
+    // Thanos and remote reads report this way that some of the data was unavailable.
+    if let Some(warning) = items(&json["warnings"]).first() {
+        let warning = warning.as_str().unwrap_or_default();
+        return Err(format!("the result may be partial: {warning}"));
     }
     let result = &json["data"]["result"];
     let pairs: Vec<&Value> = match json["data"]["resultType"].as_str() {
@@ -169,6 +182,16 @@ mod tests {
         let histogram = json!({"status": "success", "data": {"resultType": "vector",
             "result": [{"metric": {}, "histogram": [1, {}]}]}});
         assert!(is_no_data(&check(&histogram)));
+    }
+
+    #[test]
+    fn result_with_warnings_is_not_a_success() {
+        let mut body = vector(&["0.1"]);
+        (body["warnings"], body["infos"]) = (json!([]), json!(["not a counter"]));
+        assert!(check(&body).is_ok());
+        body["warnings"] = json!(["store is down"]);
+        let expected = "the result may be partial: store is down".to_owned();
+        assert_eq!(check(&body), Err(ProbeError::NoData(expected)));
     }
 
     #[test]

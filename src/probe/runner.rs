@@ -13,7 +13,7 @@ use super::latency::LatencyHistogram;
 use super::outage::Outage;
 use super::rule::{MAX_BACKOFF, ProbeRule};
 use super::throughput::{Throughput, ThroughputMeter};
-use super::window::{AttemptResult, ProbeError, ResultWindow};
+use super::window::{AttemptResult, ResultWindow};
 use super::{FaultStage, Measurements};
 use crate::k8s::Clock;
 use crate::run::observed::ProbeResult;
@@ -55,6 +55,13 @@ struct State {
     /// Start of the latest failed attempt.
     failed_at: Option<Timestamp>,
     meter: ThroughputMeter,
+}
+
+impl State {
+    fn advance_meter(&mut self) {
+        let successes = self.requests.saturating_sub(self.failed);
+        self.meter.advance(Instant::now(), successes);
+    }
 }
 
 /// Returns an `Unknown` result for the named probe.
@@ -150,8 +157,14 @@ impl ProbeRunner {
 
     /// Returns the throughput before and during the fault, if the probe counts as traffic.
     pub(super) fn throughput(&self) -> Option<Throughput> {
-        let state = self.worker.kind.is_traffic().then(|| self.worker.state())?;
+        let mut state = self.worker.kind.is_traffic().then(|| self.worker.state())?;
+        state.advance_meter();
         state.meter.throughput(self.worker.rule.interval)
+    }
+
+    /// Whether the probe counts as traffic and its throughput window is still open.
+    pub(super) fn is_measuring(&self) -> bool {
+        self.worker.kind.is_traffic() && self.worker.state().meter.is_measuring()
     }
 
     /// Clears the result window and probes immediately.
@@ -246,7 +259,7 @@ impl Worker {
     async fn attempt(&self) -> bool {
         self.state().outage.start_attempt(Instant::now());
         if let Err(error) = self.kind.prepare().await {
-            self.record(Err(ProbeError::Failed(error)), None);
+            self.record(Err(self.kind.no_response(error)), None);
             return false;
         }
         let started = Instant::now();
@@ -260,6 +273,7 @@ impl Worker {
 
     fn record(&self, result: AttemptResult, elapsed: Option<Duration>) {
         let mut state = self.state();
+        state.advance_meter();
         state.requests = state.requests.saturating_add(1);
         let failed = result.is_err();
         if failed {

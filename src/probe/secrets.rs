@@ -12,14 +12,12 @@ use kube::{Api, Client};
 use tokio::time::{Instant, timeout};
 
 use super::rule::PREPARE_TIMEOUT;
+use crate::run::sql_endpoint::{CaSource, SqlLogin};
 
 /// Time for which a value is cached. A changed password takes effect after this.
 const CACHE_TTL: Duration = Duration::from_mins(1);
 /// Remaining cache time of credentials after a server has rejected them.
 const REJECTED_TTL: Duration = Duration::from_secs(1);
-
-/// Data key of the CA certificate.
-const CA_KEY: &str = "ca.crt";
 
 /// Database credentials and the CA of the server.
 pub(super) struct Credentials {
@@ -32,9 +30,34 @@ pub(super) struct Credentials {
 impl Credentials {
     /// Masks the username and password in a server message.
     pub(super) fn redact(&self, text: &str) -> String {
-        let secrets = [&self.password, &self.username].into_iter();
-        let secrets = secrets.filter(|it| !it.is_empty());
-        secrets.fold(text.to_owned(), |text, it| text.replace(it.as_str(), "***"))
+        redact(text, &[&self.password, &self.username])
+    }
+}
+
+/// Masks these values in a message, longest first, so that no part of one remains.
+pub(super) fn redact(text: &str, values: &[impl AsRef<str>]) -> String {
+    let values = values.iter().map(AsRef::as_ref);
+    let mut values: Vec<&str> = values.filter(|it| !it.is_empty()).collect();
+    values.sort_by_key(|it| std::cmp::Reverse(it.len()));
+    let mask = |text: String, value| text.replace(value, "***");
+    values.into_iter().fold(text.to_owned(), mask)
+}
+
+/// The data of one Secret.
+pub(super) struct SecretData {
+    name: String,
+    secret: Secret,
+}
+
+impl SecretData {
+    fn get(&self, key: &str) -> Option<String> {
+        let value = self.secret.data.as_ref()?.get(key)?;
+        String::from_utf8(value.0.clone()).ok()
+    }
+
+    pub(super) fn required(&self, key: &str) -> Result<String, String> {
+        let missing = || format!("Secret {:?} has no UTF-8 value for key {key:?}", self.name);
+        self.get(key).ok_or_else(missing)
     }
 }
 
@@ -46,48 +69,51 @@ pub(super) struct SecretReader {
 }
 
 impl SecretReader {
-    /// Reads database credentials from a Secret.
-    pub(super) async fn read_credentials(&self, name: &str) -> Result<Credentials, String> {
-        let secret = self.get_secret(name).await?;
-        let value_of = |key: &str| string_value(&secret, key);
-        let missing = |key: &str| format!("Secret {name:?} has no UTF-8 value for key {key:?}");
+    /// Reads database credentials, and the CA of the server.
+    pub(super) async fn read_credentials(&self, login: &SqlLogin) -> Result<Credentials, String> {
+        let secret = self.read(&login.secret).await?;
+        let username = match &login.username {
+            Some(name) => name.clone(),
+            None => secret.required(&login.username_key)?,
+        };
+        let password = secret.required(&login.password_key)?;
+        let ca = match (&login.ca, secret.get(&login.ca_key)) {
+            (CaSource::Named(name), _) => Some(self.read_ca(name, &login.ca_key).await?),
+            (CaSource::Operator(name), None) => {
+                Some(self.read(name).await?.required(&login.ca_key)?)
+            }
+            (CaSource::Operator(_) | CaSource::Credentials, own) => own,
+        };
         Ok(Credentials {
-            username: value_of("username").ok_or_else(|| missing("username"))?,
-            password: value_of("password").ok_or_else(|| missing("password"))?,
-            ca: value_of(CA_KEY),
+            username,
+            password,
+            ca,
         })
     }
 
     /// Reads a CA certificate from the ConfigMap `name`, falling back to the Secret of that name.
-    pub(super) async fn read_ca(&self, name: &str) -> Result<String, String> {
+    pub(super) async fn read_ca(&self, name: &str, key: &str) -> Result<String, String> {
         validate_name(name)?;
         let maps: Api<ConfigMap> = Api::namespaced(self.client.clone(), &self.namespace);
         if let Ok(map) = maps.get(name).await
-            && let Some(ca) = map.data.and_then(|mut data| data.remove(CA_KEY))
+            && let Some(ca) = map.data.and_then(|mut data| data.remove(key))
         {
             return Ok(ca);
         }
-        let secret = self.get_secret(name).await?;
-        let missing = || format!("neither ConfigMap nor Secret {name:?} has key {CA_KEY:?}");
-        string_value(&secret, CA_KEY).ok_or_else(missing)
+        let missing = || format!("neither ConfigMap nor Secret {name:?} has key {key:?}");
+        self.read(name).await?.get(key).ok_or_else(missing)
     }
 
-    async fn get_secret(&self, name: &str) -> Result<Secret, String> {
+    pub(super) async fn read(&self, name: &str) -> Result<SecretData, String> {
         validate_name(name)?;
         let secrets: Api<Secret> = Api::namespaced(self.client.clone(), &self.namespace);
-        let secret = secrets.get(name).await;
-        secret.map_err(|error| {
-            format!(
-                "failed to get Secret {name:?}: {}",
-                describe_api_error(&error)
-            )
-        })
+        let secret = secrets.get(name).await.map_err(|error| {
+            let reason = describe_api_error(&error);
+            format!("failed to get Secret {name:?}: {reason}")
+        })?;
+        let name = name.to_owned();
+        Ok(SecretData { name, secret })
     }
-}
-
-fn string_value(secret: &Secret, key: &str) -> Option<String> {
-    let value = secret.data.as_ref()?.get(key)?;
-    String::from_utf8(value.0.clone()).ok()
 }
 
 /// Checks that `text` is a valid name, so that it cannot alter the path of an API request.

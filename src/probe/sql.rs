@@ -14,6 +14,7 @@
 //!   statement must succeed, or it would go undetected.
 
 use std::collections::BTreeMap;
+use std::str::FromStr;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -25,7 +26,8 @@ use super::secrets::{Cached, Credentials, SecretReader};
 use super::window::{AttemptResult, ProbeError};
 use super::writes::WriteLog;
 use super::{mysql, postgres};
-use crate::run::spec::probe::{SqlEngine, SqlProbeMode, SqlSpec};
+use crate::run::spec::probe::{SqlEngine, SqlProbeMode};
+use crate::run::sql_endpoint::SqlEndpoint;
 
 /// Timeout for closing a session.
 const CLOSE_TIMEOUT: Duration = Duration::from_millis(250);
@@ -33,12 +35,40 @@ const CLOSE_TIMEOUT: Duration = Duration::from_millis(250);
 /// Row count by sequence number.
 pub(super) type RowCounts = BTreeMap<u64, u64>;
 
+/// Values of one row that are not null, by lower-case column name.
+#[derive(Default)]
+pub(super) struct Row(BTreeMap<String, String>);
+
+impl Row {
+    pub(super) fn get(&self, column: &str) -> Option<&str> {
+        self.0.get(column).map(String::as_str)
+    }
+
+    /// Returns a value, or the empty string if it is null.
+    pub(super) fn text(&self, column: &str) -> &str {
+        self.get(column).unwrap_or_default()
+    }
+
+    pub(super) fn parse<T: FromStr>(&self, column: &str) -> Option<T> {
+        self.get(column)?.parse().ok()
+    }
+}
+
+impl<K: AsRef<str>, V: Into<String>> FromIterator<(K, V)> for Row {
+    fn from_iter<I: IntoIterator<Item = (K, V)>>(columns: I) -> Self {
+        let entry = |(name, value): (K, V)| (name.as_ref().to_lowercase(), value.into());
+        Self(columns.into_iter().map(entry).collect())
+    }
+}
+
 /// Error from the database server or the connection to it.
 pub(super) struct SqlError {
     /// Whether the table is missing, in which case the statement certainly had no effect.
     pub(super) table_missing: bool,
     /// Whether authentication failed.
     pub(super) auth_failed: bool,
+    /// Whether the user lacks a privilege.
+    pub(super) denied: bool,
     /// Error message. It may contain the username.
     pub(super) message: String,
 }
@@ -48,6 +78,7 @@ impl SqlError {
         Self {
             table_missing: false,
             auth_failed: false,
+            denied: false,
             message,
         }
     }
@@ -55,7 +86,7 @@ impl SqlError {
 
 /// Probe for one database.
 pub(super) struct SqlProbe {
-    spec: SqlSpec,
+    endpoint: SqlEndpoint,
     secrets: SecretReader,
     credentials: Cached<Credentials>,
     /// Whether the current attempt has opened a session.
@@ -111,8 +142,14 @@ static MYSQL: EngineSql = EngineSql {
 
 impl SqlProbe {
     /// Creates a probe for `run`. The `writer` token must be unique among probers.
-    pub(super) fn new(spec: &SqlSpec, secrets: SecretReader, run: &str, writer: String) -> Self {
-        let engine = match spec.engine {
+    pub(super) fn new(
+        endpoint: SqlEndpoint,
+        mode: SqlProbeMode,
+        secrets: SecretReader,
+        run: &str,
+        writer: String,
+    ) -> Self {
+        let engine = match endpoint.engine {
             SqlEngine::PostgreSQL => &POSTGRES,
             SqlEngine::MySQL => &MYSQL,
         };
@@ -124,17 +161,17 @@ impl SqlProbe {
             writes: Mutex::default(),
         };
         Self {
-            spec: spec.clone(),
+            endpoint,
             secrets,
             credentials: Cached::default(),
             session_open: AtomicBool::new(false),
-            write_state: (spec.mode == SqlProbeMode::WriteThenRead).then_some(write_state),
+            write_state: (mode == SqlProbeMode::WriteThenRead).then_some(write_state),
         }
     }
 
     /// Loads the credentials.
     pub(super) async fn prepare(&self) -> Result<(), String> {
-        let read = self.secrets.read_credentials(&self.spec.credentials_secret);
+        let read = self.secrets.read_credentials(&self.endpoint.login);
         self.credentials.get_or_refresh(read).await.map(drop)
     }
 
@@ -165,7 +202,7 @@ impl SqlProbe {
         credentials: &Credentials,
         number: Option<u64>,
     ) -> Result<String, SqlError> {
-        let mut session = Session::open(&self.spec, credentials).await?;
+        let mut session = Session::open(&self.endpoint, credentials).await?;
         self.session_open.store(true, Ordering::Relaxed);
         let result = match (&self.write_state, number) {
             (Some(write_state), Some(number)) => {
@@ -208,7 +245,7 @@ impl SqlProbe {
             return;
         };
         let delete = async {
-            let mut session = Session::open(&self.spec, &credentials).await?;
+            let mut session = Session::open(&self.endpoint, &credentials).await?;
             let result = session.execute(&write_state.delete_sql()).await;
             session.close().await;
             result
@@ -219,7 +256,7 @@ impl SqlProbe {
             Err(_) => "timed out".to_owned(),
         };
         tracing::warn!(
-            host = self.spec.host,
+            host = self.endpoint.host,
             seen,
             "failed to delete probe rows from table firebreak_probe"
         );
@@ -322,18 +359,21 @@ fn sanitize_uid(uid: &str) -> String {
 }
 
 /// An open connection to either engine.
-enum Session {
+pub(super) enum Session {
     Postgres(postgres::Session),
     MySql(mysql::Session),
 }
 
 impl Session {
-    async fn open(spec: &SqlSpec, credentials: &Credentials) -> Result<Self, SqlError> {
-        match spec.engine {
-            SqlEngine::PostgreSQL => postgres::Session::open(spec, credentials)
+    pub(super) async fn open(
+        endpoint: &SqlEndpoint,
+        credentials: &Credentials,
+    ) -> Result<Self, SqlError> {
+        match endpoint.engine {
+            SqlEngine::PostgreSQL => postgres::Session::open(endpoint, credentials)
                 .await
                 .map(Self::Postgres),
-            SqlEngine::MySQL => mysql::Session::open(spec, credentials)
+            SqlEngine::MySQL => mysql::Session::open(endpoint, credentials)
                 .await
                 .map(Self::MySql),
         }
@@ -353,7 +393,25 @@ impl Session {
         }
     }
 
-    async fn close(self) {
+    pub(super) async fn rows(&mut self, statement: &str) -> Result<Vec<Row>, SqlError> {
+        match self {
+            Self::Postgres(session) => session.rows(statement).await,
+            Self::MySql(session) => session.rows(statement).await,
+        }
+    }
+
+    /// Like `rows`, but returns `None` if the user lacks a privilege.
+    pub(super) async fn rows_if_allowed(
+        &mut self,
+        statement: &str,
+    ) -> Result<Option<Vec<Row>>, SqlError> {
+        match self.rows(statement).await {
+            Err(error) if error.denied => Ok(None),
+            other => other.map(Some),
+        }
+    }
+
+    pub(super) async fn close(self) {
         let closed = async {
             match self {
                 Self::Postgres(session) => session.close().await,

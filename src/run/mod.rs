@@ -7,6 +7,8 @@ pub mod evidence;
 pub mod observed;
 pub(crate) mod outcome;
 pub mod plan;
+pub mod replication;
+pub(crate) mod sql_endpoint;
 pub mod state;
 pub mod tick;
 

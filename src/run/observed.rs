@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use super::replication::ReplicationHealth;
 use super::spec::status::CheckOutcome;
 
 /// All external state that a run depends on. Anything that could not be observed is marked as such.
@@ -97,6 +98,8 @@ pub struct RunSubject {
     pub failing: Option<String>,
     /// Replication lag, if it is reported.
     pub lag: Option<Duration>,
+    /// Health according to the members themselves, if the run has an SQL probe.
+    pub replication: Option<ReplicationHealth>,
     /// `metadata.generation` of the resource. `None` if it changes during normal recovery.
     pub generation: Option<i64>,
 }
@@ -107,6 +110,33 @@ impl RunSubject {
     pub fn writers(&self) -> Option<usize> {
         let writers = self.members.iter().filter(|it| it.primary && it.ready);
         self.has_primary.then(|| writers.count())
+    }
+
+    /// Sets the health that the members report. Their lag replaces that from the operator.
+    pub fn set_replication(&mut self, health: ReplicationHealth) {
+        self.lag = health.lag.as_ref().map(|(_, lag)| *lag).or(self.lag);
+        self.replication = Some(health);
+    }
+
+    /// Whether the labels or the members themselves show who accepts writes.
+    pub(crate) fn reports_writers(&self) -> bool {
+        let health = self.replication.as_ref();
+        self.has_primary || health.is_some_and(|it| !it.writers.is_empty())
+    }
+
+    /// Describes the split brain that the members report, if any.
+    pub(crate) fn split_brain(&self) -> Option<&str> {
+        self.replication.as_ref()?.split_brain.as_deref()
+    }
+
+    /// Whether the members report that their only writer is gone.
+    pub(crate) fn is_read_only(&self) -> bool {
+        self.replication.as_ref().is_some_and(|it| it.writer_lost)
+    }
+
+    /// Whether the run reads the members through SQL, and a result is outstanding.
+    pub(crate) fn is_sampling(&self) -> bool {
+        self.replication.as_ref().is_some_and(|it| it.sampling)
     }
 
     /// Returns the number of ready members.
@@ -146,6 +176,8 @@ pub struct Member {
     pub uid: String,
     /// Node of the pod; empty if it is not scheduled.
     pub node: String,
+    /// IP address of the pod; empty if it has none.
+    pub ip: String,
     /// Default container for `kubectl exec`; empty if there is none.
     pub container: String,
     /// Whether the pod is ready and not terminating.

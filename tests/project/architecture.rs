@@ -105,6 +105,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
         &[
             "src/cel/json.rs",
             "src/fault/argo/encoded.rs",
+            "src/probe/auth.rs",
             "src/webhook/review/response.rs",
         ],
     ),

@@ -266,6 +266,77 @@ const PROBES: [(Change, &str); 20] = [
     ),
 ];
 
+/// Validates an experiment on `database` with one probe of type `kind`.
+fn validate_probe(database: &Value, kind: &str, spec: &Value) -> String {
+    validate(|it| {
+        it["spec"]["database"] = database.clone();
+        it["spec"]["safety"] = json!({"probes": [{"name": "a", kind: spec}]});
+    })
+}
+
+#[test]
+fn sql_probe_may_omit_only_what_the_operator_determines() {
+    let cnpg = json!({"kind": "Cluster", "name": "pg"});
+    let elsewhere = json!({"kind": "Cluster", "name": "pg", "namespace": "other"});
+    let pxc = json!({"kind": "PerconaXtraDBCluster", "name": "pxc"});
+    let plain = json!({"kind": "StatefulSet", "name": "pg"});
+    let writes = json!({"mode": "WriteThenRead"});
+    let no_engine = json!({"host": "pg", "database": "app", "credentialsSecret": "app"});
+    let both = json!({"username": "a", "usernameKey": "b"});
+    for (database, sql, expected) in [
+        (&cnpg, &writes, "accepted"),
+        (&pxc, &json!({}), "accepted"),
+        (&elsewhere, &json!({"credentialsSecret": "a"}), "accepted"),
+        (&elsewhere, &json!({}), "only in the experiment's namespace"),
+        (&pxc, &writes, "creates no user or database for writes"),
+        (&cnpg, &json!({"engine": "MySQL"}), "sql.host: missing"),
+        (&cnpg, &both, "at most one of username and usernameKey"),
+        (
+            &plain,
+            &no_engine,
+            "spec.safety.probes[0].sql.engine: missing, expected PostgreSQL or MySQL, because it \
+             has a default only if spec.database is one of: Cluster, PostgresCluster,",
+        ),
+    ] {
+        let found = validate_probe(database, "sql", sql);
+        assert!(found.contains(expected), "{sql}: {found}");
+    }
+}
+
+#[test]
+fn web_probe_needs_one_authorization_and_valid_headers() {
+    let database = json!({"kind": "Cluster", "name": "pg"});
+    let secret = json!({"secret": "login"});
+    let header = |header: Value| json!({"headers": [header]});
+    for (fields, expected) in [
+        (json!({"bearerToken": secret, "caSecret": "ca"}), "accepted"),
+        (
+            header(json!({"name": "A", "valueFrom": secret})),
+            "accepted",
+        ),
+        (
+            json!({"bearerToken": secret, "basicAuth": secret}),
+            "at most one",
+        ),
+        (json!({"caKey": "root.pem"}), "caSecret: missing"),
+        (header(json!({"name": "A"})), "headers[0]: neither"),
+        (
+            header(json!({"name": "A B", "value": ""})),
+            "an HTTP header",
+        ),
+        (header(json!({"name": "User-Agent", "value": ""})), "itself"),
+        (header(json!({"name": "A", "value": "a\nb"})), "of one line"),
+    ] {
+        let mut spec = fields.clone();
+        spec["url"] = json!("https://shop");
+        let http = validate_probe(&database, "http", &spec);
+        (spec["query"], spec["over"]) = (json!("up"), json!(1));
+        for found in [http, validate_probe(&database, "prometheus", &spec)] {
+            assert!(found.contains(expected), "{fields}: {found}");
+        }
+    }
+}
+
 #[test]
 fn probe_needs_one_check_and_valid_timing() {
     for list in ["preflight", "safety", "recovery"] {

@@ -16,6 +16,7 @@ mod windows;
 mod history;
 mod reconcile;
 mod recovery;
+mod replication;
 mod sweep;
 
 // Inputs of the state machine.

@@ -69,7 +69,7 @@ impl Scheduler {
         let subject = self.with_generation(subject, id.map(|id| inventory.group(id)), phase);
         let probes = self.probe_results(loaded, &subject, role).await;
         let chosen = self.choose_targets(loaded, &subject, id, &view).await;
-        Observed {
+        let mut observed = Observed {
             started_at: Some(now),
             stopped: stop_reason(stops, spec, &loaded.run.namespace, inventory),
             closed: id.and_then(|id| self.closed_window(loaded, &view, id)),
@@ -85,7 +85,11 @@ impl Scheduler {
             leftovers,
             last_failure: self.last_failure.get(&loaded.run.uid),
             chosen,
+        };
+        if let (Some(id), ReplicaRole::Leader) = (id, role) {
+            self.add_replication(loaded, inventory.group(id), &mut observed);
         }
+        observed
     }
 
     /// Observes the backup. One whose request was permanently rejected counts as failed.
@@ -283,6 +287,7 @@ impl Scheduler {
             probes,
             breakers,
             members: &members,
+            database: loaded.spec.database.as_ref(),
         };
         self.prober.results(&probed).await
     }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::members::{changed_members, hit_targets, is_target, promoted_target};
 use super::preflight::{SPLIT_BRAIN, UNRELATED_FAILURE};
+use super::replication::{NOT_REPLICATING, broken_bystanders};
 use super::transition::{DURATION_OVER, Transition};
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::observed::{Observation, RunSubject, ToolState};
@@ -184,25 +185,7 @@ fn member_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Vec<Bre
         );
         breaches.push(Breach::immediate("InsufficientHealthyReplicas", message));
     }
-    if let Some(writers) = subject.writers().filter(|it| *it > 1) {
-        // During a failover, the old and the new primary may briefly both be reported as primary.
-        breaches.push(Breach {
-            samples: 2,
-            ..Breach::after(
-                SPLIT_BRAIN,
-                format!("{writers} members accept writes"),
-                transition.plan.watch,
-            )
-        });
-    }
-    if transition.writers(subject) == Some(0) {
-        let tolerance = transition.plan.max_no_primary;
-        breaches.push(Breach::after(
-            "NoWritableMember",
-            "no ready member is the primary",
-            tolerance,
-        ));
-    }
+    breaches.extend(replication_breaches(transition, subject));
     if is_any_change_reverted(transition) {
         // The observation may be one sample out of date.
         breaches.push(Breach {
@@ -234,6 +217,32 @@ fn member_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Vec<Bre
     let expected = subject.mending && !hit_targets(transition).is_empty();
     if let Some(busy) = subject.busy.as_ref().filter(|_| !expected) {
         breaches.push(Breach::immediate("Maintenance", busy));
+    }
+    breaches
+}
+
+/// Returns the breaches of the members' roles and replication.
+fn replication_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Vec<Breach> {
+    let mut breaches = Vec::new();
+    let labelled = subject.writers().filter(|it| *it > 1);
+    let labelled = labelled.map(|writers| format!("{writers} members accept writes"));
+    if let Some(message) = subject.split_brain().map(str::to_owned).or(labelled) {
+        // During a failover, the old and the new primary may briefly both be reported as primary.
+        breaches.push(Breach {
+            samples: 2,
+            ..Breach::after(SPLIT_BRAIN, message, transition.plan.watch)
+        });
+    }
+    if transition.writers(subject) == Some(0) || subject.is_read_only() {
+        let tolerance = transition.plan.max_no_primary;
+        breaches.push(Breach::after(
+            "NoWritableMember",
+            "no ready member is the primary",
+            tolerance,
+        ));
+    }
+    if let Some((message, tolerance)) = broken_bystanders(transition) {
+        breaches.push(Breach::after(NOT_REPLICATING, message, tolerance));
     }
     breaches
 }

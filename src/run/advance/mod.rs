@@ -17,6 +17,7 @@ mod verifying;
 mod closing;
 
 mod members;
+mod replication;
 mod tampered;
 mod transition;
 

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::replication;
 use super::transition::Transition;
 use crate::policy::age_of;
 use crate::policy::spec::values::Rfc3339Time;
@@ -31,6 +32,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let at = Rfc3339Time(transition.now);
     transition.next.checks = checks
         .into_iter()
+        .chain(replication::unverified_check(transition))
         .map(|it| check_status(transition, it, at))
         .collect();
     if let Some((name, detail)) = bad {
@@ -160,6 +162,7 @@ pub(super) fn other_checks(transition: &Transition<'_>) -> Vec<Check> {
         .iter()
         .cloned()
         .chain(probes)
+        .chain(replication::settled_check(transition))
         .collect()
 }
 
@@ -168,7 +171,7 @@ pub(super) fn other_checks(transition: &Transition<'_>) -> Vec<Check> {
 pub(super) fn subject_checks(subject: &RunSubject, transition: &Transition<'_>) -> Vec<Check> {
     let (ready, size) = (subject.ready(), subject.size);
     let writers = transition.writers(subject);
-    let primary = writers != Some(0);
+    let primary = writers != Some(0) && !subject.is_read_only();
     let awaited = |name: &str, good: bool, detail: String| {
         let result = if good {
             CheckOutcome::Good
@@ -181,7 +184,7 @@ pub(super) fn subject_checks(subject: &RunSubject, transition: &Transition<'_>) 
         let detail = problem.map_or(otherwise, String::as_str);
         awaited(name, problem.is_none(), detail.to_owned())
     };
-    vec![
+    let mut all = vec![
         awaited(
             "NotReady",
             ready >= size && size > 0,
@@ -202,35 +205,53 @@ pub(super) fn subject_checks(subject: &RunSubject, transition: &Transition<'_>) 
             }
             .to_owned(),
         ),
-        awaited(
-            SPLIT_BRAIN,
-            writers.is_none_or(|it| it < 2),
-            writers.map_or("member roles are not reported".to_owned(), |it| {
-                format!("members that accept writes: {it}")
-            }),
-        ),
+        split_brain_check(subject, writers),
         unless(
             UNRELATED_FAILURE,
             subject.failing.as_ref(),
             "no dependency is failing",
         ),
         unless(BUSY, subject.busy.as_ref(), "no operation is in progress"),
-        lag_check(subject.lag, transition.plan),
-    ]
+    ];
+    all.extend(replication::checks(subject, transition));
+    all.push(lag_check(subject, transition.plan));
+    all
+}
+
+/// Checks that at most one member accepts writes, according to the members and to their labels.
+fn split_brain_check(subject: &RunSubject, labelled: Option<usize>) -> Check {
+    if let Some(detail) = subject.split_brain() {
+        return check(SPLIT_BRAIN, CheckOutcome::Waiting, detail);
+    }
+    let result = if labelled.is_none_or(|it| it < 2) {
+        CheckOutcome::Good
+    } else {
+        CheckOutcome::Waiting
+    };
+    let detail = match labelled {
+        Some(count) => &format!("members that accept writes: {count}"),
+        None if subject.reports_writers() => "no members write independently of each other",
+        None => "member roles are not reported",
+    };
+    check(SPLIT_BRAIN, result, detail)
 }
 
 /// Checks replication lag. An unreported lag passes unless the spec sets `maxLag` explicitly.
-fn lag_check(lag: Option<Duration>, plan: &Plan) -> Check {
-    let (result, detail) = match lag {
+fn lag_check(subject: &RunSubject, plan: &Plan) -> Check {
+    let health = subject.replication.as_ref();
+    let slowest = health.and_then(|it| it.lag.as_ref());
+    let slowest = slowest.map_or("a replica", |(name, _)| name);
+    let (result, detail) = match subject.lag {
         Some(lag) if lag > plan.max_lag => (
             CheckOutcome::Waiting,
-            format!("a replica is {lag:?} behind"),
+            format!("{slowest} is {lag:?} behind"),
         ),
         Some(_) => (
             CheckOutcome::Good,
             "replication lag is within the limit".to_owned(),
         ),
-        None if plan.lag_matters => (
+        // An outstanding sample is awaited by itself.
+        None if plan.lag_matters && !subject.is_sampling() => (
             CheckOutcome::Unknown,
             "replication lag is not reported, but preflight.maxLag is set".to_owned(),
         ),
@@ -353,7 +374,13 @@ mod tests {
         let plan = run(false, Timestamp::UNIX_EPOCH).plan;
         let limit = plan.max_lag;
         let lags = [limit, limit + Duration::from_secs(1)];
-        let results = lags.map(|lag| lag_check(Some(lag), &plan).result);
+        let results = lags.map(|lag| {
+            let subject = RunSubject {
+                lag: Some(lag),
+                ..RunSubject::default()
+            };
+            lag_check(&subject, &plan).result
+        });
         assert_eq!(results, [CheckOutcome::Good, CheckOutcome::Waiting]);
     }
 

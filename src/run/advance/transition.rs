@@ -164,7 +164,7 @@ impl<'a> Transition<'a> {
         let worst = WorstObservedStatus {
             lag_seconds: longest,
             split_brains: subject
-                .has_primary
+                .reports_writers()
                 .then_some(splits)
                 .or(before.split_brains),
             role_change_seconds: before

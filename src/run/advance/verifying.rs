@@ -100,7 +100,7 @@ fn failing_checks(transition: &Transition<'_>) -> Option<Vec<String>> {
         .chain(failed)
         .collect();
     // A probe without a result cannot confirm recovery, but other failures still count.
-    (!no_result || !missing.is_empty()).then_some(missing)
+    (!no_result && !subject.is_sampling() || !missing.is_empty()).then_some(missing)
 }
 
 /// Returns the recovery status updated with one sample.

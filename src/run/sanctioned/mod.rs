@@ -1,6 +1,7 @@
 //! Compiles and statically validates a SanctionedExperiment. Anything that would keep its runs from
 //! starting, being pinned or ending is reported, with the field path, when it is applied.
 
+mod http_auth;
 mod probes;
 
 use std::time::Duration;
@@ -72,7 +73,11 @@ impl CompiledExperiment {
         let (template, experiment) = read_fault(object, &spec, referenced, &mut errors);
         let schedules = parse_schedules(object, &spec, &mut errors);
         validate_fields(object, &field, &spec, &mut errors);
-        errors.extend(probes::validate(&field, &spec));
+        errors.extend(probes::validate(
+            &field,
+            &spec,
+            &object.reference().namespace,
+        ));
         let plan = experiment.map(|experiment| Plan::new(&spec, &experiment));
         let Some(plan) = plan.filter(|_| errors.is_empty()) else {
             return Err(errors);

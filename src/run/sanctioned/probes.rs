@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use super::http_auth;
 use crate::object::{Field, Unreadable};
 use crate::policy::spec::values::DurationString;
-use crate::run::spec::probe::{ProbeSpec, QuerySpec};
-use crate::run::spec::sanctioned::{SafetySpec, SanctionedExperimentSpec};
+use crate::run::spec::probe::{ProbeSpec, QuerySpec, SqlSpec};
+use crate::run::spec::sanctioned::{SafetySpec, SanctionedExperimentSpec, SubjectSpec};
+use crate::run::sql_endpoint::SqlEndpoint;
 
 /// Minimum probe interval, and maximum window of results.
 const MIN_INTERVAL: Duration = Duration::from_millis(100);
@@ -15,22 +17,57 @@ const MAX_WINDOW: Duration = Duration::from_hours(1);
 const DEFAULT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Returns the validation errors of an experiment's probes and circuit breakers.
-pub(super) fn validate(field: &Field<'_>, spec: &SanctionedExperimentSpec) -> Vec<Unreadable> {
-    let safety = field.get("safety");
-    let mut errors = validate_probes(
-        &field.get("preflight").get("probes"),
-        &spec.preflight.probes,
-    );
-    errors.extend(validate_probes(&safety.get("probes"), &spec.safety.probes));
-    errors.extend(validate_breakers(
-        &safety.get("circuitBreakers"),
-        &spec.safety,
-    ));
-    errors.extend(validate_probes(
-        &field.get("recovery").get("probes"),
-        &spec.recovery.probes,
-    ));
+pub(super) fn validate(
+    field: &Field<'_>,
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+) -> Vec<Unreadable> {
+    let mut errors = Vec::new();
+    for (section, probes) in [
+        ("preflight", &spec.preflight.probes),
+        ("safety", &spec.safety.probes),
+        ("recovery", &spec.recovery.probes),
+    ] {
+        let section_field = field.get(section);
+        let list = section_field.get("probes");
+        errors.extend(validate_probes(&list, probes));
+        for (field, probe) in list.items().unwrap_or_default().iter().zip(probes) {
+            if let Some(sql) = &probe.sql {
+                let database = spec.database.as_ref();
+                errors.extend(validate_sql(&field.get("sql"), sql, database, namespace));
+            }
+        }
+        if section == "safety" {
+            let breakers = section_field.get("circuitBreakers");
+            errors.extend(validate_breakers(&breakers, &spec.safety));
+        }
+    }
     errors
+}
+
+/// Returns errors for omitted fields that have no default, and for fields that exclude each other.
+fn validate_sql(
+    field: &Field<'_>,
+    sql: &SqlSpec,
+    database: Option<&SubjectSpec>,
+    namespace: &str,
+) -> Vec<Unreadable> {
+    let missing = SqlEndpoint::resolve(sql, database, namespace).err();
+    let missing = missing.into_iter().flatten();
+    let missing = missing.map(|it| field.get(it.name).unreadable(it.expected));
+    let both = sql.username.is_some() && sql.username_key.is_some();
+    let rows = [
+        ("port", sql.port == Some(0), "a port"),
+        ("memberPort", sql.member_port == Some(0), "a port"),
+        (
+            "usernameKey",
+            both,
+            "at most one of username and usernameKey",
+        ),
+    ];
+    let invalid = rows.into_iter().filter(|(_, invalid, _)| *invalid);
+    let invalid = invalid.map(|(name, _, expected)| field.get(name).unreadable(expected));
+    missing.chain(invalid).collect()
 }
 
 fn validate_probes(list: &Field<'_>, probes: &[ProbeSpec]) -> Vec<Unreadable> {
@@ -97,6 +134,7 @@ fn validate_probe(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
     }
     if let Some(http) = &probe.http {
         errors.extend(validate_url(&field.get("http").get("url"), &http.url));
+        errors.extend(http_auth::validate(&field.get("http"), &http.into()));
     }
     if let Some(query) = &probe.prometheus {
         errors.extend(validate_query(&field.get("prometheus"), query));
@@ -144,13 +182,6 @@ fn validate_required(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
     if let Some(exec) = &probe.exec {
         rows.push(("exec", "command", exec.command.is_empty(), "a command"));
     }
-    if let Some(sql) = &probe.sql {
-        let secret = sql.credentials_secret.is_empty();
-        rows.push(("sql", "host", sql.host.is_empty(), "a host"));
-        rows.push(("sql", "port", sql.port == Some(0), "a port"));
-        rows.push(("sql", "database", sql.database.is_empty(), "a database"));
-        rows.push(("sql", "credentialsSecret", secret, "the name of a Secret"));
-    }
     if let Some(it) = &probe.condition {
         let version = it.api_version.is_empty() || it.api_version.matches('/').count() > 1;
         rows.push((
@@ -176,6 +207,7 @@ fn validate_required(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
 
 fn validate_query(field: &Field<'_>, query: &QuerySpec) -> Vec<Unreadable> {
     let mut errors = validate_url(&field.get("url"), &query.url);
+    errors.extend(http_auth::validate(field, &query.into()));
     if query.over.is_none() && query.under.is_none() {
         errors.push(
             field

@@ -5,6 +5,7 @@ pub mod probe;
 pub mod recovery;
 pub mod run;
 pub mod sanctioned;
+mod sql;
 pub mod status;
 pub mod stop;
 

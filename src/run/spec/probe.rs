@@ -4,6 +4,7 @@ use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 
 use super::sanctioned::TargetRole;
+use super::sql::SqlFields;
 use crate::policy::spec::values::DurationString;
 
 /// A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
@@ -75,6 +76,100 @@ pub struct HttpSpec {
     #[serde(default, alias = "caSecret", skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
     pub authority_secret: Option<String>,
+    /// Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 253))]
+    pub ca_key: Option<String>,
+    /// Token to send in the `Authorization` header.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bearer_token: Option<SecretKeySpec>,
+    /// Username and password to send in the `Authorization` header.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub basic_auth: Option<BasicAuthSpec>,
+    /// Additional request headers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 16))]
+    pub headers: Vec<HeaderSpec>,
+}
+
+/// A value in a Secret.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct SecretKeySpec {
+    /// Name of a Secret in the experiment's namespace.
+    #[schemars(length(min = 1, max = 253))]
+    pub secret: String,
+    /// Key of the value. Defaults to `token`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 253))]
+    pub key: Option<String>,
+}
+
+/// Credentials for HTTP basic authentication.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct BasicAuthSpec {
+    /// Name of a Secret in the experiment's namespace.
+    #[schemars(length(min = 1, max = 253))]
+    pub secret: String,
+    /// Key of the username. Defaults to `username`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 253))]
+    pub username_key: Option<String>,
+    /// Key of the password. Defaults to `password`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 253))]
+    pub password_key: Option<String>,
+}
+
+/// An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct HeaderSpec {
+    /// Name of the header.
+    #[schemars(length(min = 1, max = 128))]
+    pub name: String,
+    /// Value of the header.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(max = 4096))]
+    pub value: Option<String>,
+    /// Secret that holds the value of the header.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub value_from: Option<SecretKeySpec>,
+}
+
+/// The fields for authentication that `http` and `prometheus` probes share.
+#[derive(Debug, Clone)]
+pub(crate) struct HttpAuth {
+    pub(crate) bearer_token: Option<SecretKeySpec>,
+    pub(crate) basic_auth: Option<BasicAuthSpec>,
+    pub(crate) headers: Vec<HeaderSpec>,
+    pub(crate) ca_secret: Option<String>,
+    pub(crate) ca_key: Option<String>,
+}
+
+impl From<&HttpSpec> for HttpAuth {
+    fn from(spec: &HttpSpec) -> Self {
+        Self {
+            bearer_token: spec.bearer_token.clone(),
+            basic_auth: spec.basic_auth.clone(),
+            headers: spec.headers.clone(),
+            ca_secret: spec.authority_secret.clone(),
+            ca_key: spec.ca_key.clone(),
+        }
+    }
+}
+
+impl From<&QuerySpec> for HttpAuth {
+    fn from(spec: &QuerySpec) -> Self {
+        Self {
+            bearer_token: spec.bearer_token.clone(),
+            basic_auth: spec.basic_auth.clone(),
+            headers: spec.headers.clone(),
+            ca_secret: spec.ca_secret.clone(),
+            ca_key: spec.ca_key.clone(),
+        }
+    }
 }
 
 /// Adds the alias `caSecret` to the schema, and marks `authoritySecret` as deprecated.
@@ -115,35 +210,43 @@ pub struct ExecSpec {
     pub command: Vec<String>,
 }
 
-/// A SQL statement that must succeed.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
+/// A SQL statement that must succeed. An empty string stands for an omitted field, whose default
+/// comes from the operator of the experiment's database.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(from = "SqlFields", into = "SqlFields")]
 pub struct SqlSpec {
-    /// Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona.
+    /// Wire protocol. It has no meaning if `engine_omitted` is set.
     pub engine: SqlEngine,
+    /// Whether the spec omits `engine`.
+    pub engine_omitted: bool,
     /// Host of the database server.
-    #[schemars(length(min = 1, max = 253))]
     pub host: String,
     /// Port of the database server. Defaults to the engine's standard port.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schemars(range(min = 1, max = 65535))]
     pub port: Option<u16>,
     /// Name of the database.
-    #[schemars(length(min = 1, max = 63))]
     pub database: String,
-    /// Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-    /// `ca.crt` if the server uses a private CA.
-    #[schemars(length(min = 1, max = 253))]
+    /// Name of the Secret with the username and password.
     pub credentials_secret: String,
-    /// `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
-    /// verifying, and `Disable` turns TLS off. Defaults to `Verify`.
-    #[serde(default)]
+    /// TLS mode.
     pub tls: SqlTlsMode,
-    /// `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
-    /// `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
-    /// `Read`.
-    #[serde(default)]
+    /// Operation to perform.
     pub mode: SqlProbeMode,
+    /// Name of the user, if the Secret holds only a password.
+    pub username: Option<String>,
+    /// Key of the username in the Secret.
+    pub username_key: Option<String>,
+    /// Key of the password in the Secret.
+    pub password_key: Option<String>,
+    /// Name of a ConfigMap or Secret with the CA.
+    pub ca_secret: Option<String>,
+    /// Key of the CA certificate.
+    pub ca_key: Option<String>,
+    /// Name that certificates must have.
+    pub server_name: Option<String>,
+    /// Whether to read the replication state of each member.
+    pub member_health: Option<bool>,
+    /// Port of the database server in the members' pods.
+    pub member_port: Option<u16>,
 }
 
 /// Wire protocol of a database.
@@ -198,6 +301,25 @@ pub struct QuerySpec {
     /// consecutive results. Missing results always count after three in a row.
     #[serde(default, skip_serializing_if = "Option::is_none", rename = "for")]
     pub lasting: Option<DurationString>,
+    /// Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+    /// the public CAs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 253))]
+    pub ca_secret: Option<String>,
+    /// Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 253))]
+    pub ca_key: Option<String>,
+    /// Token to send in the `Authorization` header.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bearer_token: Option<SecretKeySpec>,
+    /// Username and password to send in the `Authorization` header.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub basic_auth: Option<BasicAuthSpec>,
+    /// Additional request headers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 16))]
+    pub headers: Vec<HeaderSpec>,
 }
 
 /// A status condition that an object must have.

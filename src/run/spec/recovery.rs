@@ -114,7 +114,9 @@ pub struct ResilienceMetrics {
     /// 99th percentile of probe latency, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub latency_p99_seconds: Option<f64>,
-    /// Fraction by which probe throughput dropped compared with before the fault, from 0 to 1.
+    /// Fraction by which the rate of successful probe requests dropped compared with before the
+    /// fault, from 0 to 1. Measured from injection until the fault ends, and for at least 30
+    /// seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub throughput_drop_ratio: Option<f64>,
     /// Highest replication lag, in seconds.

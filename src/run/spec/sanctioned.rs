@@ -209,8 +209,8 @@ pub struct PreflightSpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stable_for: Option<DurationString>,
     /// Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
-    /// explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
-    /// replication.
+    /// explicitly, a run is skipped when lag is not reported. Lag is known if the experiment has an
+    /// `sql` probe, and for a MariaDB with replication.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_lag: Option<DurationString>,
     /// Probes that must succeed before injection.

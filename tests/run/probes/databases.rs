@@ -43,12 +43,15 @@ fn sql_probe(engine: Engine, port: u16, change: &Value) -> Value {
 
 /// Connects to PostgreSQL, with retries. During recovery it accepts TCP connections but rejects
 /// logins.
-async fn connect_postgres(port: u16) -> (Client, Connection<TcpStream, NoTlsStream>) {
+pub(super) async fn connect_postgres(
+    ip: &str,
+    port: u16,
+) -> (Client, Connection<TcpStream, NoTlsStream>) {
     let mut config = tokio_postgres::Config::new();
     config.user(USER).password(PASSWORD).dbname("postgres");
     let started = Instant::now();
     loop {
-        let stream = TcpStream::connect(("127.0.0.1", port)).await.unwrap();
+        let stream = TcpStream::connect((ip, port)).await.unwrap();
         match config.connect_raw(stream, NoTls).await {
             Ok(session) => return session,
             Err(error) => assert!(started.elapsed() < WAIT_TIMEOUT, "{error}"),
@@ -61,7 +64,7 @@ async fn connect_postgres(port: u16) -> (Client, Connection<TcpStream, NoTlsStre
 async fn execute(engine: Engine, port: u16, statement: &str) -> u64 {
     match engine {
         Engine::PostgreSQL => {
-            let (client, connection) = connect_postgres(port).await;
+            let (client, connection) = connect_postgres("127.0.0.1", port).await;
             let connection = tokio::spawn(connection);
             let messages = client.simple_query(statement).await.unwrap();
             let count = messages.iter().find_map(|it| {
@@ -242,6 +245,12 @@ async fn check_tls_and_auth(engine: Engine, name: &str) {
     harness(json!({"tls": "Encrypt"}))
         .wait_for_result(CheckOutcome::Good)
         .await;
+
+    // A named CA takes precedence, and the certificate may have another name than the host.
+    put_secret(&api, "pg-ca", &[("ca.crt", &server.ca)]);
+    let named = json!({"tls": "Verify", "caSecret": "pg-ca", "host": "localhost",
+        "serverName": "127.0.0.1"});
+    harness(named).wait_for_result(CheckOutcome::Good).await;
 
     let [auth_error, database_error] = match engine {
         Engine::PostgreSQL => ["28P01", "3D000"],

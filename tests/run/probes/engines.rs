@@ -34,7 +34,10 @@ pub(super) struct DatabaseServer {
     engine: Engine,
     binaries: Binaries,
     dir: PathBuf,
+    pub(super) ip: &'static str,
     pub(super) port: u16,
+    /// Additional command-line arguments of the server.
+    pub(super) options: Vec<String>,
     pub(super) ca: String,
     child: Option<Child>,
 }
@@ -86,6 +89,13 @@ impl DatabaseServer {
     /// Starts a server with an empty database (`shop` on MariaDB). Panics if the binaries are not
     /// installed.
     pub(super) fn start(engine: Engine, name: &str) -> Self {
+        let mut server = Self::install(engine, name);
+        server.serve();
+        server
+    }
+
+    /// Creates a server without starting it.
+    pub(super) fn install(engine: Engine, name: &str) -> Self {
         let binaries = engine.programs();
         let dir = format!("firebreak-{}-{name}", std::process::id());
         let dir = std::env::temp_dir().join(dir);
@@ -96,15 +106,35 @@ impl DatabaseServer {
             engine,
             binaries,
             dir,
+            ip: "127.0.0.1",
             port,
+            options: Vec::new(),
             ca: String::new(),
             child: None,
         };
         server.issue_certificate();
         chown_to_server_user(&server.dir);
-        server.install();
-        server.serve();
+        server.create_data_dir();
         server
+    }
+
+    /// Copies a stopped server to another loopback address, with the same port and certificate.
+    pub(super) fn copy_to(&self, ip: &'static str) -> Self {
+        let dir = PathBuf::from(format!("{}-{ip}", self.dir.display()));
+        drop(std::fs::remove_dir_all(&dir));
+        let mut copy = Command::new("cp");
+        let copied = copy.arg("-a").args([&self.dir, &dir]).status();
+        assert!(copied.unwrap().success());
+        Self {
+            engine: self.engine,
+            binaries: self.engine.programs(),
+            dir,
+            ip,
+            port: self.port,
+            options: Vec::new(),
+            ca: self.ca.clone(),
+            child: None,
+        }
     }
 
     /// Returns the certificate of an unrelated CA.
@@ -117,7 +147,7 @@ impl DatabaseServer {
         generate_ca(validity).unwrap().certificate
     }
 
-    fn data_dir(&self) -> PathBuf {
+    pub(super) fn data_dir(&self) -> PathBuf {
         self.dir.join("data")
     }
 
@@ -158,7 +188,7 @@ impl DatabaseServer {
         std::fs::read_to_string(self.dir.join("log")).unwrap_or_default()
     }
 
-    fn install(&self) {
+    fn create_data_dir(&self) {
         let mut command = self.command(&self.binaries.install);
         let data = self.data_dir();
         match self.engine {
@@ -207,7 +237,7 @@ impl DatabaseServer {
                 command.arg("-D").arg(data).args(["-p", &port]);
                 let (certificate, key) = (file("tls.crt"), file("tls.key"));
                 for setting in [
-                    "listen_addresses=127.0.0.1",
+                    &format!("listen_addresses={}", self.ip),
                     "unix_socket_directories=",
                     "fsync=off",
                     "ssl=on",
@@ -220,7 +250,7 @@ impl DatabaseServer {
             Engine::MariaDB => {
                 command.args([
                     "--no-defaults",
-                    "--bind-address=127.0.0.1",
+                    &format!("--bind-address={}", self.ip),
                     "--skip-name-resolve",
                 ]);
                 command.arg(format!("--port={port}"));
@@ -232,13 +262,13 @@ impl DatabaseServer {
                 command.arg(format!("--ssl-key={}", file("tls.key")));
             }
         }
-        self.child = Some(command.spawn().unwrap());
+        self.child = Some(command.args(&self.options).spawn().unwrap());
         self.await_port();
     }
 
     fn await_port(&mut self) {
         let started = Instant::now();
-        while TcpStream::connect(("127.0.0.1", self.port)).is_err() {
+        while TcpStream::connect((self.ip, self.port)).is_err() {
             let exit_status = self.child.as_mut().and_then(|it| it.try_wait().unwrap());
             assert!(
                 exit_status.is_none() && started.elapsed() < STARTUP_TIMEOUT,

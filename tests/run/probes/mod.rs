@@ -4,6 +4,7 @@ mod databases;
 mod engines;
 mod kubernetes;
 mod relay;
+mod replication;
 mod web;
 
 use std::sync::Arc;
@@ -14,6 +15,7 @@ use base64::engine::general_purpose::STANDARD;
 use firebreak::probe::{FaultStage, Prober, RunProbes};
 use firebreak::run::observed::{Member, ProbeResult};
 use firebreak::run::spec::probe::{BreakerSpec, ProbeSpec};
+use firebreak::run::spec::sanctioned::SubjectSpec;
 use firebreak::run::spec::status::CheckOutcome;
 use firebreak::telemetry::metrics::probes::ProbeTraffic;
 use jiff::Timestamp;
@@ -32,6 +34,7 @@ struct ProbeHarness {
     probes: Vec<ProbeSpec>,
     breakers: Vec<BreakerSpec>,
     members: Vec<Member>,
+    database: Option<SubjectSpec>,
 }
 
 impl ProbeHarness {
@@ -46,6 +49,7 @@ impl ProbeHarness {
             probes: probes.collect::<Result<_, _>>().unwrap(),
             breakers: Vec::new(),
             members: Vec::new(),
+            database: None,
         }
     }
 
@@ -57,6 +61,7 @@ impl ProbeHarness {
             probes: self.probes.iter().collect(),
             breakers: self.breakers.iter().collect(),
             members: &self.members,
+            database: self.database.as_ref(),
         };
         self.prober.results(&run).await
     }

@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use axum::Router;
 use axum::body::Bytes;
-use axum::http::StatusCode;
+use axum::http::{HeaderMap, StatusCode};
+use firebreak::probe::FaultStage;
 use firebreak::run::spec::status::CheckOutcome;
 use firebreak::tls::EphemeralCa;
 use firebreak::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
@@ -23,6 +24,7 @@ struct HttpServer {
     /// Number of requests, and the body of the last one.
     requests: Arc<AtomicU64>,
     last_body: Arc<Mutex<String>>,
+    last_headers: Arc<Mutex<HeaderMap>>,
     /// Current and maximum number of requests in flight.
     in_flight: Arc<Mutex<(usize, usize)>>,
     _phase: watch::Sender<ListenerPhase>,
@@ -55,13 +57,16 @@ impl HttpServer {
         let requests = Arc::new(AtomicU64::new(0));
         let last_body = Arc::new(Mutex::new(String::new()));
         let in_flight = Arc::new(Mutex::new((0, 0)));
+        let last_headers = Arc::new(Mutex::new(HeaderMap::new()));
+        let shared_headers = last_headers.clone();
         let shared = (
             response.clone(),
             requests.clone(),
             last_body.clone(),
             in_flight.clone(),
         );
-        let routes = Router::new().fallback(move |body: Bytes| {
+        let routes = Router::new().fallback(move |headers: HeaderMap, body: Bytes| {
+            *shared_headers.lock().unwrap() = headers;
             let (response, requests, last_body, in_flight) = shared.clone();
             async move {
                 let _guard = InFlightGuard::new(&in_flight);
@@ -85,6 +90,7 @@ impl HttpServer {
             response,
             requests,
             last_body,
+            last_headers,
             in_flight,
             _phase: phase,
         }
@@ -92,6 +98,11 @@ impl HttpServer {
 
     fn respond_with(&self, status: u16, text: &str) {
         *self.response.lock().unwrap() = (status, text.to_owned());
+    }
+
+    fn header(&self, name: &str) -> String {
+        let headers = self.last_headers.lock().unwrap();
+        headers[name].to_str().unwrap().to_owned()
     }
 
     fn request_count(&self) -> u64 {
@@ -185,6 +196,76 @@ async fn https_probe_trusts_the_configured_ca() {
     ProbeHarness::new(&api, &[probe("http", spec)])
         .wait_for_result(CheckOutcome::Good)
         .await;
+}
+
+#[tokio::test]
+async fn http_probe_sends_basic_auth_and_headers() {
+    let server = HttpServer::start(None);
+    let api = FakeApi::default();
+    let values = [("username", "a"), ("pw", "b"), ("token", "two\nlines")];
+    put_secret(&api, "login", &values);
+    let harness = |key: &str| {
+        let headers = json!([{"name": "X-Tenant", "value": "shop"},
+            {"name": "X-Key", "valueFrom": {"secret": "login", "key": key}}]);
+        let spec = json!({"url": server.url, "headers": headers,
+            "basicAuth": {"secret": "login", "passwordKey": "pw"}});
+        ProbeHarness::new(&api, &[probe("http", spec)])
+    };
+    harness("pw").wait_for_result(CheckOutcome::Good).await;
+    let sent = ["authorization", "x-tenant", "x-key"].map(|it| server.header(it));
+    assert_eq!(sent, ["Basic YTpi", "shop", "b"]);
+    for (key, expected) in [
+        ("token", "header \"X-Key\" has an invalid character"),
+        ("no", "Secret \"login\" has no UTF-8 value for key \"no\""),
+    ] {
+        let harness = harness(key);
+        let result = harness.wait_until(|it| it.result != CheckOutcome::Unknown);
+        assert!(result.await.seen.ends_with(expected), "{expected}");
+    }
+}
+
+#[tokio::test]
+async fn prometheus_probe_sends_a_token_and_never_reports_it() {
+    let certificate = EphemeralCa::new(&["127.0.0.1"]).unwrap();
+    let server = HttpServer::start(Some(&certificate));
+    server.respond_with_values(&["0"]);
+    let api = FakeApi::default();
+    let put_token = |token| {
+        let values = [("token", token), ("root.pem", &*certificate.authority)];
+        put_secret(&api, "prometheus", &values);
+    };
+    put_token("first-s3cret\n");
+    let spec = json!({"url": server.url, "query": "up", "over": 1, "caSecret": "prometheus",
+        "caKey": "root.pem", "bearerToken": {"secret": "prometheus"}});
+    let harness = ProbeHarness::new(&api, &[probe("prometheus", spec)]);
+    harness.wait_for_result(CheckOutcome::Good).await;
+    assert_eq!(server.header("authorization"), "Bearer first-s3cret");
+
+    let error = json!({"status": "error", "error": "token first-s3cret has expired"});
+    server.respond_with(401, &error.to_string());
+    harness
+        .wait_for_message(CheckOutcome::Bad, "token *** has expired")
+        .await;
+    // A rejected token is read again.
+    put_token("second");
+    harness
+        .wait_until(|_| server.header("authorization") == "Bearer second")
+        .await;
+}
+
+#[tokio::test]
+async fn traffic_continues_unreported_until_throughput_is_measured() {
+    let server = HttpServer::start(None);
+    let spec = probe("http", json!({"url": server.url}));
+    let mut harness = ProbeHarness::new(&FakeApi::default(), &[spec]);
+    harness.results().await;
+    for stage in [FaultStage::Before, FaultStage::During, FaultStage::After] {
+        harness.prober.enter_stage("0b5c", stage);
+    }
+    harness.probes.clear();
+    assert_eq!(harness.results().await, []);
+    harness.wait_for_traffic(|it| it.asked >= 3).await;
+    assert_eq!(harness.prober.throughput_drop("0b5c"), None);
 }
 
 #[tokio::test]

@@ -256,6 +256,7 @@ impl World {
             name: format!("pg-{index}"),
             uid: format!("uid-{index}"),
             node: format!("node-{index}"),
+            ip: String::new(),
             container: "postgres".to_owned(),
             ready: true,
             hidden: false,
@@ -580,6 +581,7 @@ impl World {
                 .or_else(busy_reason),
             mending,
             lag: self.lag,
+            replication: None,
             generation: Some(self.generation),
         }
     }
