@@ -386,10 +386,66 @@ fn assert_chart_matches_manifest(cluster: &TestCluster) {
     assert_eq!(*rolling_update, one_by_one);
 }
 
+/// Checks that the values for runs add the objects of the optional manifests, and nothing else.
+fn assert_run_values_match_manifests(cluster: &TestCluster) {
+    let default = render_chart(cluster, &[]);
+    let mut added = render_chart(
+        cluster,
+        &["--set=runs.enabled=true,runs.probeNamespaces={shop}"],
+    );
+    added.retain(|name, object| default.get(name) != Some(object));
+    let read = |file| objects(&std::fs::read_to_string(path(file)).unwrap());
+    let mut expected = read("manifests/probes.yaml");
+    for object in expected.values_mut() {
+        object["metadata"]["namespace"] = "shop".into();
+    }
+    expected.extend(read("manifests/runs.yaml"));
+    assert_eq!(added, expected);
+}
+
+/// Upgrades a release with the optional values, and checks what they grant.
+fn check_optional_values(cluster: &TestCluster, chart: &str) {
+    let values = "--set=runs.enabled=true,runs.namespaces={default},runs.probeNamespaces={default},\
+                  runs.probeSecrets={app},record.enabled=true,monitoring.dashboard=true";
+    run_helm(
+        cluster,
+        &[
+            "upgrade",
+            "firebreak",
+            chart,
+            "--namespace=firebreak",
+            "--reuse-values",
+            values,
+        ],
+    );
+    let (inside, outside) = ("--namespace=default", "--namespace=kube-system");
+    for granted in [["delete", "pods", inside], ["get", "secrets/app", inside]] {
+        until("the permission is granted", || can_i(cluster, &granted));
+    }
+    let forbidden: [&[&str]; 4] = [
+        &["delete", "pods", outside],
+        &["get", "secrets/app", outside],
+        &["get", "secrets/other", inside],
+        &["create", "pods", "--subresource=exec", inside],
+    ];
+    for permission in forbidden {
+        assert!(can_i(cluster, permission).is_err(), "{permission:?}");
+    }
+    let dashboard = cluster.get("/api/v1/namespaces/firebreak/configmaps/firebreak-dashboard");
+    let shipped = std::fs::read_to_string(path("manifests/monitoring/dashboard.json")).unwrap();
+    assert_eq!(dashboard["data"]["firebreak.json"], shipped);
+    let deployment = cluster.get("/apis/apps/v1/namespaces/firebreak/deployments/firebreak");
+    let mount = &deployment["spec"]["template"]["spec"]["containers"][0]["volumeMounts"][1];
+    let config = cluster.get("/api/v1/namespaces/firebreak/configmaps/firebreak");
+    let setting = format!("record: {}", mount["mountPath"].as_str().unwrap());
+    assert!(config.to_string().contains(&setting), "{config}");
+}
+
 pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluster) {
     let chart = path("manifests/chart");
     run_helm(cluster, &["lint", "--strict", &chart]);
     assert_chart_matches_manifest(cluster);
+    assert_run_values_match_manifests(cluster);
 
     let namespace_flag = "--namespace=firebreak";
     remove(cluster);
@@ -437,6 +493,7 @@ pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluste
         .kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak-deletions"])
         .fails();
     assert!(error.contains("NotFound"), "{error}");
+    check_optional_values(cluster, &chart);
     wait_crds_listable(cluster);
     run_helm(
         cluster,
