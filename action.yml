@@ -18,16 +18,19 @@ inputs:
     description: File to write the verdicts to instead of the log
     default: ''
   binary:
-    description: Path of an existing firebreak binary; if empty, the action builds one, which needs Rust and takes minutes
+    description: Path of an existing firebreak binary; if empty, the action downloads the release's, or else builds one, which needs Rust
     default: ''
 runs:
   using: composite
   steps:
-    - name: Build firebreak
+    - name: Install firebreak
       if: inputs.binary == ''
       shell: bash
-      working-directory: ${{ github.action_path }}
-      run: cargo install --locked --path . --root "$RUNNER_TEMP/firebreak"
+      env:
+        ACTION: ${{ github.action_path }}
+        REPOSITORY: ${{ github.action_repository }}
+        REF: ${{ github.action_ref }}
+      run: bash "$ACTION/.github/install-firebreak" "$RUNNER_TEMP/firebreak"
     - name: Judge
       shell: bash
       env:

@@ -137,6 +137,20 @@ fn run_script(dir: &TempDir, script: &str, variables: &BTreeMap<String, String>)
     command.output().unwrap().into()
 }
 
+/// Returns the environment variables of a runner, whose GitHub server is the directory `server`.
+fn runner_variables(dir: &TempDir) -> BTreeMap<String, String> {
+    let dir = dir.path().display();
+    let variables = [
+        ("RUNNER_TEMP", format!("{dir}/temporary")),
+        ("GITHUB_SERVER_URL", format!("file://{dir}/server")),
+        ("RUNNER_OS", "Linux".to_owned()),
+        ("RUNNER_ARCH", "X64".to_owned()),
+    ];
+    variables
+        .map(|(name, value)| (name.to_owned(), value))
+        .into()
+}
+
 /// Runs the steps of the action until one fails.
 fn run_action(dir: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
     let action = documents("action.yml").remove(0);
@@ -152,6 +166,7 @@ fn run_action(dir: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
                 .unwrap_or_else(|| panic!("{name} is not an input of the action"))
                 .to_owned()
         }
+        ("github", "action_path") => root().display().to_string(),
         ("github", "action_repository") => "sre/firebreak".to_owned(),
         ("github", "action_ref") => concat!("v", env!("CARGO_PKG_VERSION")).to_owned(),
         other => panic!("unsupported expression {other:?}"),
@@ -171,10 +186,14 @@ fn run_action(dir: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
                 )
             })
             .collect();
-        let temporary = dir.path().join("temporary").display().to_string();
-        variables.insert("RUNNER_TEMP".to_owned(), temporary);
-        let server = "https://github.com".to_owned();
-        variables.insert("GITHUB_SERVER_URL".to_owned(), server);
+        variables.extend(runner_variables(dir));
+        if step["name"] == "Judge" {
+            // This step downloads nothing, and links to the documentation only over HTTP.
+            variables.insert(
+                "GITHUB_SERVER_URL".to_owned(),
+                "https://github.example".to_owned(),
+            );
+        }
         let step = run_script(dir, string(&step["run"]), &variables);
         let failed = step.code != Some(0);
         ended = Some(step);
@@ -203,6 +222,56 @@ fn action_annotates_denied_objects() {
             .join("temporary/firebreak/bin/firebreak")
             .exists()
     );
+}
+
+/// Creates a workspace whose server has a release with a stand-in for the x86_64 binary. Also
+/// returns the path of that binary.
+fn workspace_with_release() -> (TempDir, String) {
+    let (dir, version) = (ci_workspace(), env!("CARGO_PKG_VERSION"));
+    let release = format!("server/sre/firebreak/releases/download/v{version}");
+    let binary = format!("{release}/firebreak-{version}-linux-x86_64");
+    dir.add(&binary, "#!/bin/sh\necho released \"$@\"\n");
+    let script = format!("cd {release} && sha256sum firebreak-* >SHA256SUMS");
+    assert_output(&run_script(&dir, &script, &BTreeMap::new()), 0, &[]);
+    (dir, binary)
+}
+
+#[test]
+fn action_uses_the_released_binary() {
+    let (dir, _) = workspace_with_release();
+    let ended = run_action(&dir, &[("paths", "chaos/one.yaml")]);
+    assert_output(&ended, 0, &["released check --format=github"]);
+}
+
+#[test]
+fn action_rejects_a_binary_with_the_wrong_checksum() {
+    let (dir, binary) = workspace_with_release();
+    dir.add(&binary, "#!/bin/sh\necho truncated\n");
+    let ended = run_action(&dir, &[("paths", "chaos/one.yaml")]);
+    assert_eq!(ended.code, Some(1), "{}", ended.describe());
+    assert!(ended.describe().contains("has the checksum"));
+    assert!(!dir.path().join("temporary").exists());
+}
+
+#[test]
+fn action_builds_where_no_binary_is_released() {
+    let script = root().join(".github/install-firebreak");
+    let (tag, script) = (concat!("v", env!("CARGO_PKG_VERSION")), script.display());
+    for (variable, reason) in [
+        ("REF=main", "is not the tag of a release"),
+        ("REF=v99.0.0", "could not be downloaded"),
+        ("RUNNER_OS=macOS", "no binary for macOS"),
+        ("RUNNER_ARCH=ARM64", "linux-aarch64"),
+    ] {
+        let (dir, _) = workspace_with_release();
+        let install = format!(
+            "REPOSITORY=sre/firebreak REF={tag} {variable} bash '{script}' \"$RUNNER_TEMP\""
+        );
+        let ended = run_script(&dir, &install, &runner_variables(&dir));
+        assert_eq!(ended.code, Some(0), "{}", ended.describe());
+        assert!(ended.describe().contains(reason), "{}", ended.describe());
+        assert!(dir.path().join("temporary/bin/firebreak").is_symlink());
+    }
 }
 
 #[test]
