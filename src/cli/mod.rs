@@ -31,6 +31,7 @@ pub mod demo;
 pub mod serve;
 pub mod runs;
 pub mod status;
+mod doctor;
 pub mod schedule;
 pub mod dr;
 pub mod snapshot;
@@ -48,6 +49,7 @@ use clap::{Parser, Subcommand, ValueEnum};
 use audit::AuditArgs;
 use check::CheckArgs;
 use demo::DemoArgs;
+use doctor::DoctorArgs;
 use dr::DrArgs;
 use hash_names::HashNamesArgs;
 use invocation::{CompletionsArgs, ManArgs};
@@ -101,6 +103,11 @@ enum Command {
     Demo(DemoArgs),
     /// Run the admission webhooks and controllers
     Serve(ServeArgs),
+    /// Check the installation in a live cluster, and suggest fixes
+    ///
+    /// Only reads and sends dry runs. Exits with 1 if there is a problem, and otherwise with 2 if
+    /// a check could not be made.
+    Doctor(DoctorArgs),
     /// List the supported kinds of chaos objects and databases
     Kinds(KindsArgs),
     /// Evaluate CEL rule expressions
@@ -155,7 +162,7 @@ const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
     ("Record and replay", &["snapshot", "hash-names", "replay"]),
     (
         "Install and operate",
-        &["serve", "crds", "manifests", "completions", "man"],
+        &["doctor", "serve", "crds", "manifests", "completions", "man"],
     ),
 ];
 
@@ -238,6 +245,7 @@ pub fn run() -> ExitCode {
         Command::Test(test) => test.run(&mut out),
         Command::Demo(demo) => demo.run(&mut out),
         Command::Serve(serve) => serve.run(&mut out),
+        Command::Doctor(doctor) => doctor.run(&mut out),
         Command::Kinds(kinds) => kinds.run(&mut out),
         Command::Rules(rules) => rules.run(&mut out),
         Command::Schedule(schedule) => schedule.run(&mut out),

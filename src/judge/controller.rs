@@ -255,7 +255,8 @@ pub(crate) fn operator_checks(
     checks
 }
 
-fn wildcard(namespace: &str) -> Permission {
+/// Returns a permission that only a rule for all API groups grants.
+pub(crate) fn wildcard(namespace: &str) -> Permission {
     Permission::new(
         "patch",
         "wildcard.firebreak.dev",

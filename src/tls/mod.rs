@@ -73,7 +73,7 @@ pub fn client_config_with_ca(ca: &str) -> anyhow::Result<ClientConfig> {
 }
 
 /// Parses the certificates in PEM data. Fails if there are none.
-fn parse_certificates(pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, CertError> {
+pub(crate) fn parse_certificates(pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, CertError> {
     let parsed: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
     let parsed = parsed.map_err(|_| CertError::Unreadable)?;
     if parsed.is_empty() {

@@ -49,6 +49,7 @@ mod cluster;
 mod backup_objects;
 mod controllers;
 mod databases;
+mod doctor;
 mod drains;
 mod endurance;
 mod evidence;
@@ -116,6 +117,7 @@ const TESTS: &[Test] = tests! {
         tenant_with_a_controllers_name_cannot_forge_records, repeated_denials_end_and_are_reported,
         failed_authorization_check_starts_no_loop, only_declared_chaos_waits_while_firebreak_is_down;
     cli_reads: viewer_gets_verdicts_and_a_snapshot_without_writing;
+    doctor: findings_follow_the_installation_and_nothing_is_stored;
     client_auth: api_server_client_certificate_is_accepted, client_certificate_from_another_ca_is_rejected;
     install: single_manifest_installs_and_uninstalls_everything, cluster_works_and_restarts_while_webhook_is_down,
         webhooks_are_deleted_with_their_owner_namespace, overlays_are_accepted,

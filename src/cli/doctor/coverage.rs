@@ -1,0 +1,281 @@
+//! Checks the policies, and the databases that they protect.
+
+use super::observation::Observation;
+use super::report::{Check, Finding, Status, counted};
+use crate::inventory::{Database, Group, Inventory, PodId, ROLE_LABEL, Writer, families};
+use crate::k8s::watch;
+use crate::policy::spec::{GROUP, POLICY};
+use crate::policy::{Enforcement, Policy, PolicySet};
+
+pub(super) const VIEWER: &str = "list what the ClusterRole firebreak-viewer allows";
+
+pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
+    let mut findings: Vec<Finding> = emergency_stops(observed).collect();
+    let set = watch::policies(&observed.cluster);
+    let errors: Vec<String> = observed.list_errors().map(str::to_owned).collect();
+    if let Some((first, others)) = errors.split_first() {
+        let message = "the cluster could be read only in part, so what is protected is unknown";
+        findings.push(
+            Check::Cluster
+                .not_verified(message, first, VIEWER)
+                .details(others.to_vec()),
+        );
+    }
+    match observed.cluster.list_error(GROUP, POLICY) {
+        Some(error) => findings.push(Check::Policies.not_verified(
+            "the policies could not be listed",
+            error,
+            VIEWER,
+        )),
+        None => findings.extend(policy_set(&set)),
+    }
+    if !errors.is_empty() {
+        return findings;
+    }
+    findings.extend(
+        set.policies()
+            .iter()
+            .map(|it| policy(it, observed, inventory)),
+    );
+    let before = findings.len();
+    for (_, group) in inventory.groups() {
+        let found = group.database.as_deref();
+        findings.extend(found.map(|it| database(group, it, &set, inventory)));
+    }
+    if findings.len() == before {
+        let none = Check::Databases.finding(Status::Note, "no database was found");
+        findings.push(none.fix("if there is one, annotate it as in docs/databases.md"));
+    }
+    findings
+}
+
+fn emergency_stops(observed: &Observation) -> impl Iterator<Item = Finding> {
+    observed.cluster.all(GROUP, "EmergencyStop").map(|stop| {
+        let name = &stop.reference().name;
+        Check::Cluster
+            .finding(
+                Status::Warning,
+                format!("EmergencyStop {name} denies chaos in its scope"),
+            )
+            .fix(format!(
+                "when the incident is over, run `firebreak resume --stop {name}`"
+            ))
+    })
+}
+
+fn denies(policy: &Policy) -> bool {
+    policy.enforcement == Enforcement::Deny
+}
+
+fn policy_set(set: &PolicySet) -> Option<Finding> {
+    let check = Check::Policies;
+    if set.is_empty() {
+        let none = check.finding(
+            Status::Problem,
+            "there is no BlastRadiusPolicy, so all chaos is admitted",
+        );
+        Some(none.fix("kubectl apply --filename policies/default.yaml"))
+    } else if !set.broken().is_empty() {
+        let invalid = check.finding(
+            Status::Problem,
+            "a policy is invalid, so all chaos is denied",
+        );
+        let problems = set.broken().iter().map(ToString::to_string);
+        Some(
+            invalid
+                .details(problems)
+                .fix("correct or delete the policy"),
+        )
+    } else if set.policies().iter().any(denies) {
+        None
+    } else {
+        let lenient = check.finding(
+            Status::Warning,
+            "no policy denies chaos; violations are only reported",
+        );
+        Some(lenient.fix("set `enforcement: Deny` in a policy"))
+    }
+}
+
+fn policy(policy: &Policy, observed: &Observation, inventory: &Inventory) -> Finding {
+    let groups = inventory.groups().map(|(_, group)| group);
+    let covered = groups.filter(|it| policy.protects.covers(it, &[], inventory));
+    let (databases, workloads): (Vec<_>, Vec<_>) = covered.partition(|it| it.database.is_some());
+    let title = format!("{} ({:?})", policy.name, policy.enforcement);
+    if databases.is_empty() && workloads.is_empty() {
+        let idle = Check::Policies.finding(
+            Status::Note,
+            format!("{title} protects nothing that runs now"),
+        );
+        return idle.fix("if it should, check its spec.protects");
+    }
+    let mut objects = observed.cluster.all(GROUP, POLICY);
+    let object = objects.find(|it| it.reference().name == policy.name);
+    let conditions = object.and_then(|it| it.value().pointer("/spec/matchConditions/0"));
+    let message = format!(
+        "{title} protects {} and {}{}",
+        counted(databases.len(), "database"),
+        counted(workloads.len(), "other workload"),
+        conditions.map_or("", |_| ", where its match conditions hold"),
+    );
+    let names = databases.iter().chain(&workloads).map(ToString::to_string);
+    Check::Policies.finding(Status::Ok, message).details(names)
+}
+
+fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inventory) -> Finding {
+    let healthy = group
+        .members
+        .iter()
+        .filter(|it| inventory.pod(**it).healthy)
+        .count();
+    let message = format!(
+        "{group} ({}): {healthy} of {} members healthy, {}",
+        database.engine,
+        group.size,
+        describe_primary(&database.writer, inventory)
+    );
+    let protecting = set
+        .policies()
+        .iter()
+        .filter(|it| denies(it) && it.protects.covers(group, &[], inventory));
+    let protecting: Vec<&str> = protecting.map(|it| it.name.as_str()).collect();
+    let mut finding = Check::Databases.finding(Status::Ok, message);
+    let mut fixes = Vec::new();
+    if protecting.is_empty() {
+        finding
+            .details
+            .push("no policy with `enforcement: Deny` protects it".to_owned());
+        fixes.push("apply policies/default.yaml, or widen spec.protects of a policy".to_owned());
+    } else {
+        finding
+            .details
+            .push(format!("protected by {}", protecting.join(", ")));
+    }
+    if let Some(doubt) = &database.doubt {
+        finding
+            .details
+            .push(format!("its state may be read incorrectly: {doubt}"));
+        let has_operator = families().any(|it| group.api_group == it.group);
+        let fix = if has_operator {
+            "upgrade firebreak"
+        } else {
+            "annotate it as in docs/databases.md"
+        };
+        fixes.push(fix.to_owned());
+    } else if matches!(database.writer, Writer::Untold { .. }) && !database.paused {
+        finding
+            .details
+            .push("every member is protected as if it were the primary".to_owned());
+        fixes.push(format!(
+            "if no failover is in progress, name its role label in {ROLE_LABEL} (docs/databases.md)"
+        ));
+    }
+    if let Some(reason) = database.unhealthy.as_ref().filter(|_| !database.paused) {
+        finding.details.push(format!("it is unhealthy: {reason}"));
+        fixes.push("repair it before any experiment".to_owned());
+    }
+    if !fixes.is_empty() {
+        finding.status = Status::Warning;
+        finding.fix = Some(fixes.join("; "));
+    }
+    finding
+}
+
+fn describe_primary(writer: &Writer, inventory: &Inventory) -> String {
+    let name = |pod: &PodId| inventory.pod(*pod).name.as_str();
+    match writer {
+        Writer::Known(pods) if pods.is_empty() => "no primary".to_owned(),
+        Writer::Known(pods) => format!(
+            "primary {}",
+            pods.iter().map(name).collect::<Vec<_>>().join(" and ")
+        ),
+        Writer::Any { .. } => "any member may take writes".to_owned(),
+        Writer::Untold { .. } => "primary unknown".to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::super::observation::{pod, policy};
+    use super::*;
+
+    /// Returns a StatefulSet of two PostgreSQL pods with these values of the label `role`.
+    fn postgres(roles: [&str; 2]) -> Vec<Value> {
+        let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
+            "metadata": {"namespace": "shop", "name": "pg", "annotations": {ROLE_LABEL: "role=primary", "firebreak.dev/database": "postgresql"}},
+            "spec": {"replicas": 2}});
+        let pods = roles.iter().enumerate().map(|(index, role)| {
+            let mut pod = pod("shop", &format!("pg-{index}"), "postgres:17");
+            pod["metadata"]["labels"] = json!({"role": role});
+            pod["metadata"]["ownerReferences"] =
+                json!([{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "pg", "controller": true}]);
+            pod
+        });
+        pods.chain([set]).collect()
+    }
+
+    #[test]
+    fn missing_invalid_or_lenient_policies_are_found() {
+        Observation::with([]).assert_finds(
+            Check::Policies,
+            Status::Problem,
+            "no BlastRadiusPolicy",
+        );
+        let invalid = Observation::with([policy(&json!({"unknown": 1}))]);
+        invalid.assert_finds(Check::Policies, Status::Problem, "is invalid");
+        let lenient = Observation::with([policy(&json!({"enforcement": "Audit"}))]);
+        lenient.assert_finds(Check::Policies, Status::Warning, "no policy denies");
+    }
+
+    #[test]
+    fn database_is_shown_with_its_primary_and_policies() {
+        let with =
+            |roles, spec| Observation::with(postgres(roles).into_iter().chain([policy(&spec)]));
+        let protected = with(["replica", "primary"], json!({}));
+        protected.assert_finds(
+            Check::Databases,
+            Status::Ok,
+            "2 of 2 members healthy, primary pg-1",
+        );
+        protected.assert_finds(
+            Check::Policies,
+            Status::Ok,
+            "first (Deny) protects 1 database and 0",
+        );
+        let elsewhere = with(
+            ["replica", "primary"],
+            json!({"protects": {"pods": {"matchLabels": {"a": "b"}}}}),
+        );
+        elsewhere.assert_finds(Check::Databases, Status::Warning, "no policy");
+        elsewhere.assert_finds(Check::Policies, Status::Note, "protects nothing");
+        with(["", ""], json!({})).assert_finds(
+            Check::Databases,
+            Status::Warning,
+            "primary unknown",
+        );
+    }
+
+    #[test]
+    fn policy_with_match_conditions_is_marked() {
+        let spec = json!({"matchConditions": [{"name": "always", "expression": "true"}]});
+        let observed = Observation::with([policy(&spec), pod("shop", "web", "web")]);
+        observed.assert_finds(
+            Check::Policies,
+            Status::Ok,
+            "where its match conditions hold",
+        );
+    }
+
+    #[test]
+    fn forbidden_lists_are_not_taken_for_empty_ones() {
+        let mut observed = Observation::with([]);
+        observed
+            .cluster
+            .set_list_error(GROUP, POLICY, Some("forbidden".to_owned()));
+        let findings = check(&observed, &observed.cluster.inventory());
+        let statuses: Vec<Status> = findings.iter().map(|it| it.status).collect();
+        assert_eq!(statuses, [Status::NotVerified; 2]);
+    }
+}

@@ -1,0 +1,275 @@
+//! Checks that the API server calls the validating webhook, and trusts its certificate.
+
+use jiff::SignedDuration;
+
+use super::observation::{DryRun, Observation, Webhook};
+use super::report::{Check, Finding, Status};
+use crate::inventory::Inventory;
+use crate::manifests::NAME;
+use crate::manifests::entries::ENTRIES;
+use crate::manifests::webhooks::DOMAIN;
+
+/// A CA that expires sooner than this gets a warning.
+const MIN_CA_VALIDITY: SignedDuration = SignedDuration::from_hours(30 * 24);
+pub(super) const REINSTALL: &str =
+    "run `helm upgrade`, or `kubectl apply --filename manifests/install.yaml`";
+const GET_CONFIGURATIONS: &str = "get validatingwebhookconfigurations";
+
+pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
+    if !observed.is_installed() {
+        let missing = Check::Webhook.finding(
+            Status::Problem,
+            "firebreak is not installed: its CRDs are missing",
+        );
+        return vec![
+            missing.fix("check the kubeconfig context, or install firebreak as in docs/install.md"),
+        ];
+    }
+    if observed.webhooks.as_ref().is_ok_and(Vec::is_empty) {
+        let message =
+            "the ValidatingWebhookConfiguration firebreak does not exist, so nothing is judged";
+        return vec![
+            Check::Webhook
+                .finding(Status::Problem, message)
+                .fix(REINSTALL),
+        ];
+    }
+    let mut findings = vec![reachability(observed)];
+    findings.extend(replicas(observed, inventory));
+    match &observed.webhooks {
+        Ok(webhooks) => {
+            findings.extend(configuration(webhooks));
+            findings.push(certificate(observed, webhooks));
+        }
+        Err(error) => {
+            let message = "the webhook configuration and its CA could not be read";
+            findings.push(Check::Certificate.not_verified(message, error, GET_CONFIGURATIONS));
+        }
+    }
+    findings
+}
+
+fn reachability(observed: &Observation) -> Finding {
+    match &observed.policy_dry_run {
+        DryRun::Denied | DryRun::DeniedWithoutPing => Check::Webhook.finding(
+            Status::Ok,
+            "the webhook responds: it denied a dry run, as it must",
+        ),
+        DryRun::Admitted => Check::Webhook
+            .finding(
+                Status::Problem,
+                "a dry run that the webhook must deny was admitted, so chaos may be admitted too",
+            )
+            .fix(format!(
+                "{}; if they are ready, {REINSTALL}",
+                check_pods(observed)
+            )),
+        DryRun::CallFailed(error) => Check::Webhook
+            .finding(
+                Status::Problem,
+                "the API server cannot call the webhook, so it rejects chaos and policies",
+            )
+            .details([error.clone()])
+            .fix(fix_failed_call(observed, error)),
+        DryRun::NotSent(error) => Check::Webhook.not_verified(
+            "the dry run did not reach the webhook",
+            error,
+            "create blastradiuspolicies",
+        ),
+    }
+}
+
+fn check_pods(observed: &Observation) -> String {
+    format!(
+        "check the pods with `kubectl --namespace {} get pods`",
+        observed.namespace
+    )
+}
+
+fn fix_failed_call(observed: &Observation, error: &str) -> String {
+    if error.contains("x509") {
+        fix_certificate(observed)
+    } else if error.contains("not found") {
+        REINSTALL.to_owned()
+    } else {
+        let network = "let the API server reach their port 9443 (docs/install.md#managed-clusters)";
+        format!("{}; if they are ready, {network}", check_pods(observed))
+    }
+}
+
+fn fix_certificate(observed: &Observation) -> String {
+    format!(
+        "renew the certificate and set caBundle to its CA; if firebreak issues its own, see why it cannot in \
+         `kubectl --namespace {} logs deployment/firebreak`",
+        observed.namespace
+    )
+}
+
+fn replicas(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
+    let mut groups = inventory.groups_in(&observed.namespace);
+    let (_, group) = groups.find(|(_, it)| it.kind == "Deployment" && it.name == NAME)?;
+    let ready = group
+        .members
+        .iter()
+        .filter(|it| inventory.pod(**it).is_ready())
+        .count();
+    let message = format!("{ready} of {} replicas are ready", group.size);
+    Some(if ready < usize::try_from(group.size).ok()? {
+        Check::Webhook
+            .finding(Status::Warning, message)
+            .fix(check_pods(observed))
+    } else {
+        Check::Webhook.finding(Status::Ok, message)
+    })
+}
+
+/// Compares the webhooks with the shipped ones. Without match conditions, their names have a prefix.
+fn configuration(webhooks: &[Webhook]) -> Option<Finding> {
+    let (mut differences, mut status) = (Vec::new(), Status::Warning);
+    for entry in ENTRIES {
+        let name = format!("{}.{DOMAIN}", entry.name);
+        match webhooks.iter().find(|it| it.name.ends_with(&name)) {
+            None => {
+                status = if entry.closed {
+                    Status::Problem
+                } else {
+                    status
+                };
+                differences.push(format!("{name} is missing"));
+            }
+            Some(found) if entry.closed && !found.fails_closed => {
+                differences.push(format!("{name} admits everything while firebreak is down"));
+            }
+            Some(_) => {}
+        }
+    }
+    (!differences.is_empty()).then(|| {
+        Check::Webhook
+            .finding(
+                status,
+                "the webhook configuration guards less than the shipped one",
+            )
+            .details(differences)
+            .fix(format!(
+                "{REINSTALL}; the chart needs webhooks.failurePolicy=Fail"
+            ))
+    })
+}
+
+fn certificate(observed: &Observation, webhooks: &[Webhook]) -> Finding {
+    let bad = |status, message: String| {
+        Check::Certificate
+            .finding(status, message)
+            .fix(fix_certificate(observed))
+    };
+    let Some(expiry) = webhooks.iter().map(|it| it.ca_expiry).min().flatten() else {
+        return bad(
+            Status::Problem,
+            "a webhook has no CA certificate in its caBundle".to_owned(),
+        );
+    };
+    let date = expiry.strftime("%F");
+    let remaining = expiry.duration_since(observed.now);
+    match &observed.policy_dry_run {
+        _ if remaining.is_negative() => bad(Status::Problem, format!("the CA expired on {date}")),
+        DryRun::CallFailed(error) if error.contains("x509") => bad(
+            Status::Problem,
+            "the API server does not accept the serving certificate".to_owned(),
+        ),
+        _ if remaining < MIN_CA_VALIDITY => {
+            bad(Status::Warning, format!("the CA expires on {date}"))
+        }
+        DryRun::Denied | DryRun::DeniedWithoutPing => Check::Certificate.finding(
+            Status::Ok,
+            format!("the API server accepts the serving certificate; its CA is valid until {date}"),
+        ),
+        DryRun::Admitted | DryRun::CallFailed(_) | DryRun::NotSent(_) => Check::Certificate
+            .finding(
+                Status::NotVerified,
+                "only a response of the webhook shows that its certificate is valid",
+            )
+            .fix("resolve the finding above"),
+    }
+}
+
+pub(super) fn check_deletions(observed: &Observation) -> Finding {
+    let check = Check::Deletions;
+    let unknown = "it is unknown whether pod deletions are judged";
+    match (&observed.eviction_dry_run, &observed.deletion_webhooks) {
+        (DryRun::Denied | DryRun::DeniedWithoutPing, _) => check.finding(
+            Status::Ok,
+            "deletions and evictions of pods are judged: the webhook denied a dry run of an eviction",
+        ),
+        (_, Err(error)) => check.not_verified(unknown, error, GET_CONFIGURATIONS),
+        (_, Ok(webhooks)) if webhooks.is_empty() => check
+            .finding(Status::Note, "deletions and evictions of pods are not judged")
+            .fix("set the chart value webhooks.guardDeletions=true, or `kubectl apply -k overlays/guard-deletions`"),
+        (DryRun::NotSent(error), Ok(_)) => check.not_verified(unknown, error, "create pods/eviction"),
+        (_, Ok(_)) if observed.policy_dry_run == DryRun::DeniedWithoutPing => check
+            .finding(Status::NotVerified, "firebreak-deletions exists, but the server is too old to confirm that it is called")
+            .fix("upgrade the server to the version of this command"),
+        (DryRun::Admitted | DryRun::CallFailed(_), Ok(_)) => check
+            .finding(Status::Problem, "firebreak-deletions exists, but the webhook did not deny a dry run of an eviction")
+            .fix("resolve any finding on the webhook, and compare this configuration's caBundle with that of firebreak"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn webhook_that_does_not_deny_the_dry_run_is_never_ok() {
+        let mut observed = Observation::with([]);
+        observed.assert_finds(Check::Webhook, Status::Ok, "responds");
+        observed.policy_dry_run = DryRun::Admitted;
+        observed.assert_finds(Check::Webhook, Status::Problem, "was admitted");
+        observed.assert_finds(Check::Certificate, Status::NotVerified, "");
+        observed.policy_dry_run = DryRun::CallFailed("i/o timeout".to_owned());
+        observed.assert_finds(Check::Webhook, Status::Problem, "port 9443");
+        observed.policy_dry_run = DryRun::NotSent("forbidden".to_owned());
+        observed.assert_finds(Check::Webhook, Status::NotVerified, "forbidden");
+    }
+
+    #[test]
+    fn missing_installation_or_weakened_configuration_is_found() {
+        let mut observed = Observation::with([]);
+        observed.webhooks.as_mut().unwrap()[0].fails_closed = false;
+        observed.assert_finds(Check::Webhook, Status::Warning, "admits everything");
+        observed.webhooks.as_mut().unwrap().remove(0);
+        observed.assert_finds(
+            Check::Webhook,
+            Status::Problem,
+            "create.chaos.firebreak.dev is missing",
+        );
+        observed.webhooks = Ok(Vec::new());
+        observed.assert_finds(Check::Webhook, Status::Problem, "does not exist");
+        observed.served.clear();
+        observed.assert_finds(Check::Webhook, Status::Problem, "not installed");
+    }
+
+    #[test]
+    fn rejected_expiring_or_missing_certificate_is_found() {
+        let mut observed = Observation::with([]);
+        observed.now = "2029-12-20T00:00:00Z".parse().unwrap();
+        observed.assert_finds(Check::Certificate, Status::Warning, "expires on 2030-01-01");
+        observed.policy_dry_run = DryRun::CallFailed("x509: unknown authority".to_owned());
+        observed.assert_finds(Check::Certificate, Status::Problem, "does not accept");
+        observed.now = "2030-01-02T00:00:00Z".parse().unwrap();
+        observed.assert_finds(Check::Certificate, Status::Problem, "expired");
+        observed.webhooks.as_mut().unwrap()[3].ca_expiry = None;
+        observed.assert_finds(Check::Certificate, Status::Problem, "no CA certificate");
+    }
+
+    #[test]
+    fn deletions_count_as_guarded_only_after_a_denial() {
+        let mut observed = Observation::with([]);
+        observed.assert_finds(Check::Deletions, Status::Note, "not judged");
+        observed.deletion_webhooks = observed.webhooks.clone();
+        observed.assert_finds(Check::Deletions, Status::Problem, "did not deny");
+        observed.policy_dry_run = DryRun::DeniedWithoutPing;
+        observed.assert_finds(Check::Deletions, Status::NotVerified, "too old");
+        observed.eviction_dry_run = DryRun::Denied;
+        observed.assert_finds(Check::Deletions, Status::Ok, "are judged");
+    }
+}

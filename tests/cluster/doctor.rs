@@ -1,0 +1,120 @@
+//! Tests `firebreak doctor` against a real API server, while parts of the installation fail in turn.
+
+use serde_json::{Value, json};
+
+use crate::cli_reads::firebreak;
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::webhook::with_max_timeouts;
+use crate::harness::{TestCluster, until};
+use crate::support::guarded::GuardedCluster;
+
+/// An administrator that only `doctor` uses, so that the audit log shows its requests.
+const USER: &str = "system:serviceaccount:firebreak:doctor";
+
+/// Waits until `doctor` exits with `code`, and has these checks with these statuses.
+fn expect(flags: &[&str], code: i32, expected: &[(&str, &str)]) -> Value {
+    until(&format!("doctor reports {expected:?}"), || {
+        let (ended, out, err) = firebreak(&[&["doctor", "--format=json"], flags].concat());
+        let report: Value = serde_json::from_str(&out).map_err(|_| err)?;
+        let findings = report["findings"].as_array().unwrap();
+        let is_found = |(check, status): &(&str, &str)| {
+            findings
+                .iter()
+                .any(|it| it["check"] == *check && it["status"] == *status)
+        };
+        if ended == Some(code) && expected.iter().all(is_found) {
+            Ok(report)
+        } else {
+            Err(out)
+        }
+    })
+}
+
+pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &TestCluster) {
+    let mut guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
+    guarded.wait_synced();
+    let account = cluster.service_account_kubeconfig("firebreak", "doctor");
+    let kubeconfig = cluster.dir().join("doctor.kubeconfig");
+    std::fs::write(&kubeconfig, account.to_string()).unwrap();
+    let flags = ["--kubeconfig", kubeconfig.to_str().unwrap()];
+
+    let report = expect(&flags, 2, &[("Webhook", "NotVerified")]);
+    let mut findings = report["findings"].as_array().unwrap().iter();
+    assert!(findings.all(|it| it["status"] == "NotVerified"), "{report}");
+
+    let (role, user) = ("--clusterrole=cluster-admin", format!("--user={USER}"));
+    cluster
+        .kubectl(&["create", "clusterrolebinding", "doctor", role, &user])
+        .succeeds();
+    let healthy = [
+        ("Webhook", "Ok"),
+        ("Certificate", "Ok"),
+        ("Policies", "Ok"),
+        ("Permissions", "Ok"),
+        ("Stops", "Ok"),
+        ("Deletions", "Note"),
+    ];
+    let report = expect(&flags, 0, &healthy);
+    assert!(
+        report.to_string().contains("StatefulSet guarded/ledger"),
+        "{report}"
+    );
+
+    let configuration = cluster
+        .kubectl(&["get", "validatingwebhookconfiguration", "firebreak"])
+        .json();
+    let mut deletions = with_max_timeouts("deletions.yaml");
+    for webhook in deletions[0]["webhooks"].as_array_mut().unwrap() {
+        webhook["clientConfig"] = configuration["webhooks"][0]["clientConfig"].clone();
+    }
+    let deletions = cluster.register(deletions, guarded.guards.balancer.port(), None);
+    expect(&flags, 0, &[("Deletions", "Ok")]);
+
+    let policy = ["blastradiuspolicy", "guarded"];
+    let abort = json!({"spec": {"onBreach": "Abort"}}).to_string();
+    cluster
+        .kubectl(
+            &[
+                &["patch"],
+                &policy[..],
+                &["--type=merge", "--patch", &abort],
+            ]
+            .concat(),
+        )
+        .succeeds();
+    cluster
+        .kubectl(&["delete", "clusterrolebinding", "firebreak-stops"])
+        .succeeds();
+    expect(&flags, 1, &[("Stops", "Problem"), ("Webhook", "Ok")]);
+
+    cluster
+        .kubectl(&[&["delete"], &policy[..]].concat())
+        .succeeds();
+    expect(&flags, 1, &[("Policies", "Problem"), ("Stops", "Warning")]);
+
+    guarded.guards.all.clear();
+    expect(
+        &flags,
+        1,
+        &[("Webhook", "Problem"), ("Deletions", "Problem")],
+    );
+    drop(deletions);
+    cluster
+        .kubectl(&["delete", "clusterrolebinding", "doctor"])
+        .succeeds();
+    assert_nothing_was_stored(cluster);
+}
+
+fn assert_nothing_was_stored(cluster: &TestCluster) {
+    let mut writes = cluster.audit_events();
+    writes.retain(|it| it.user == USER && it.is_write());
+    assert!(writes.iter().any(|it| it.dry_run));
+    for it in writes {
+        assert!(
+            it.dry_run || it.resource == "subjectaccessreviews",
+            "{} {}",
+            it.verb,
+            it.resource
+        );
+    }
+}
