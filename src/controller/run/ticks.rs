@@ -135,6 +135,9 @@ impl Scheduler {
         before.consecutive_failures =
             consecutive_failures(&since_resume(&runs, object), object.generation());
         before.last_outcome = last_outcome(&runs).or(before.last_outcome);
+        if let Some(last) = runs.iter().find(|it| it.is_finished()) {
+            before.last_verified = last.status.injection.as_ref().map(|it| it.verified);
+        }
         let circumstances =
             build_tick_context(&sanctioned, &self.account, snapshot, &runs, view, now);
         let decision = sanctioned.timetable.decide(&before, &circumstances, now);

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use super::members::{changed_members, hit_targets, is_target, promoted_target};
+use super::members::{changed_members, hit_targets, is_target, promoted_target, targets};
 use super::preflight::{SPLIT_BRAIN, UNRELATED_FAILURE};
 use super::replication::{NOT_REPLICATING, broken_bystanders};
 use super::transition::{DURATION_OVER, Transition};
@@ -214,7 +214,9 @@ fn member_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Vec<Bre
         breaches.push(Breach::immediate("TargetDrift", message));
     }
     // An operator that restores the victims is doing exactly what the experiment tests.
-    let expected = subject.mending && !hit_targets(transition).is_empty();
+    // Its status may still say so when they are ready again.
+    let was_hit = targets(transition).any(|it| transition.was_hit(&it.name));
+    let expected = subject.mending && (was_hit || !hit_targets(transition).is_empty());
     if let Some(busy) = subject.busy.as_ref().filter(|_| !expected) {
         breaches.push(Breach::immediate("Maintenance", busy));
     }
@@ -333,6 +335,36 @@ mod tests {
         let mut transition = Transition::new(run, &observed, NOW);
         step(&mut transition);
         transition.next.revert.map(|it| it.reason)
+    }
+
+    #[test]
+    fn operator_may_still_be_restoring_a_target_that_is_ready_again() {
+        let mut observed = observed(Observation::Seen(false));
+        if let Observation::Seen(subject) = &mut observed.subject {
+            subject.busy = Some("it is initializing".to_owned());
+            subject.mending = true;
+            let recorded = active().status.before.into_iter();
+            subject.members = recorded
+                .map(|it| crate::run::observed::Member {
+                    namespace: it.namespace,
+                    name: it.name,
+                    uid: it.uid,
+                    ready: true,
+                    ..Default::default()
+                })
+                .collect();
+        }
+        let reasons = [vec!["pg-1".to_owned()], Vec::new()].map(|hit| {
+            let mut run = active();
+            run.status.watch = Some(WatchStatus {
+                hit,
+                ..WatchStatus::default()
+            });
+            let mut transition = Transition::new(&run, &observed, NOW);
+            step(&mut transition);
+            transition.next.revert.map(|it| it.reason)
+        });
+        assert_eq!(reasons, [None, Some("Maintenance".to_owned())]);
     }
 
     #[test]

@@ -31,6 +31,7 @@ use crate::policy::spec::values::{Count, DurationString, Rfc3339Time};
     printcolumn = r#"{"name": "Next", "type": "string", "jsonPath": ".status.nextTicks[0]"}"#,
     printcolumn = r#"{"name": "Last", "type": "string", "jsonPath": ".status.lastOutcome"}"#,
     printcolumn = r#"{"name": "Ready", "type": "string", "jsonPath": ".status.conditions[?(@.type=='Ready')].status"}"#,
+    printcolumn = r#"{"name": "Verified", "type": "boolean", "jsonPath": ".status.lastVerified"}"#,
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
@@ -339,6 +340,9 @@ pub struct SanctionedExperimentStatus {
     /// Outcome of the most recent closed run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_outcome: Option<RunOutcome>,
+    /// Whether firebreak observed the fault of that run itself. Absent if nothing was injected.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_verified: Option<bool>,
     /// The most recent tick that started no run, and the reason.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_skip: Option<SkipStatus>,
