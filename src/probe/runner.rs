@@ -297,6 +297,9 @@ impl Worker {
     }
 }
 
+/// Number of consecutive attempts that may hang before the probe backs off.
+const HUNG_ATTEMPTS_BEFORE_BACKOFF: u32 = 10;
+
 /// Returns the delay between the starts of two attempts. It backs off exponentially while a server
 /// accepts sessions but does not respond, because each attempt may use up one of its few
 /// connections. The first attempts keep the interval, so that a stall during a failover is measured
