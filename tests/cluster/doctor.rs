@@ -60,13 +60,7 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
         "{report}"
     );
 
-    let configuration = cluster
-        .kubectl(&["get", "validatingwebhookconfiguration", "firebreak"])
-        .json();
-    let mut deletions = with_max_timeouts("deletions.yaml");
-    for webhook in deletions[0]["webhooks"].as_array_mut().unwrap() {
-        webhook["clientConfig"] = configuration["webhooks"][0]["clientConfig"].clone();
-    }
+    let deletions = deletion_configuration(cluster);
     let deletions = cluster.register(deletions, guarded.guards.balancer.port(), None);
     expect(&flags, 0, &[("Deletions", "Ok")]);
 
@@ -103,6 +97,18 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
         .kubectl(&["delete", "clusterrolebinding", "doctor"])
         .succeeds();
     assert_nothing_was_stored(cluster);
+}
+
+/// Returns the configuration that guards deletions, with the address and CA of the registered one.
+fn deletion_configuration(cluster: &TestCluster) -> Vec<Value> {
+    let configuration = cluster
+        .kubectl(&["get", "validatingwebhookconfiguration", "firebreak"])
+        .json();
+    let mut deletions = with_max_timeouts("deletions.yaml");
+    for webhook in deletions[0]["webhooks"].as_array_mut().unwrap() {
+        webhook["clientConfig"] = configuration["webhooks"][0]["clientConfig"].clone();
+    }
+    deletions
 }
 
 fn assert_nothing_was_stored(cluster: &TestCluster) {

@@ -79,6 +79,9 @@ impl Observation {
 }
 
 #[cfg(test)]
+pub(super) use tests::{grant, pod, policy};
+
+#[cfg(test)]
 mod tests {
     use serde_json::{Value, json};
 
@@ -185,6 +188,3 @@ mod tests {
         assert!(findings.iter().all(is_harmless), "{findings:#?}");
     }
 }
-
-#[cfg(test)]
-pub(super) use tests::{grant, pod, policy};
