@@ -6,6 +6,7 @@ use firebreak::run::advance;
 use firebreak::run::effect::RunEffect;
 use firebreak::run::evidence::Confirmation;
 use firebreak::run::observed::{TargetingError, TargetingErrorReason, WindowClosure};
+use firebreak::run::replication::{MemberProblem, ReplicationHealth};
 use firebreak::run::spec::status::{CheckOutcome, RunPhase};
 
 use crate::run::state_machine::world::{ToolBehavior, World, seconds};
@@ -100,9 +101,29 @@ pub(crate) fn drive(world: &mut World, events: &[Event], crash: Crash) -> usize 
 pub(crate) fn apply_event(world: &mut World, action: &str) {
     let tokens: Vec<&str> = action.split_whitespace().collect();
     let recognized = apply_database_event(world, &tokens)
+        || apply_replication_event(world, &tokens)
         || apply_run_event(world, &tokens)
         || apply_dependency_event(world, &tokens);
     assert!(recognized, "unknown event {action:?}");
+}
+
+/// Applies an event that shows only through SQL. Returns whether it was recognized.
+fn apply_replication_event(world: &mut World, tokens: &[&str]) -> bool {
+    let problem = |name: &str, detail: &str| {
+        let (member, detail) = (name.to_owned(), detail.to_owned());
+        vec![MemberProblem { member, detail }]
+    };
+    let mut health = ReplicationHealth {
+        writers: vec!["pg-0".to_owned()],
+        ..ReplicationHealth::default()
+    };
+    match tokens {
+        [name, "stops", "replicating"] => health.broken = problem(name, "it has no WAL receiver"),
+        [name, "stops", "responding"] => health.unsettled = problem(name, "it no longer responds"),
+        _ => return false,
+    }
+    world.replication = Some(health);
+    true
 }
 
 /// Applies an event that affects the database. Returns whether it was recognized.

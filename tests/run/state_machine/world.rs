@@ -13,6 +13,7 @@ use firebreak::run::observed::{
     RunReservation, RunSubject, SelectedTargets, TargetingError, ToolState, WindowClosure,
 };
 use firebreak::run::plan::{InjectionEvidence, Plan};
+use firebreak::run::replication::ReplicationHealth;
 use firebreak::run::spec::native::NativeSpec;
 use firebreak::run::spec::run::ExperimentRunSpec;
 use firebreak::run::spec::sanctioned::{
@@ -180,6 +181,7 @@ pub(crate) struct World {
     pub(crate) unhealthy: bool,
     pub(crate) other_node_failing: bool,
     pub(crate) lag: Option<Duration>,
+    pub(crate) replication: Option<ReplicationHealth>,
     pub(crate) backup: Option<Timestamp>,
     /// Whether `backup` was requested by the run.
     backed_up: bool,
@@ -289,6 +291,7 @@ impl World {
             unhealthy: false,
             other_node_failing: false,
             lag: None,
+            replication: None,
             backup: None,
             backed_up: false,
             primary_unknown: false,
@@ -581,7 +584,7 @@ impl World {
                 .or_else(busy_reason),
             mending,
             lag: self.lag,
-            replication: None,
+            replication: self.replication.clone(),
             generation: Some(self.generation),
         }
     }
