@@ -1973,8 +1973,8 @@ spec:
                       maxLag:
                         description: |-
                           Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
-                          explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
-                          replication.
+                          explicitly, a run is skipped when lag is not reported. Lag is known if the experiment has an
+                          `sql` probe, and for a MariaDB with replication.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                         type: string
@@ -2062,6 +2062,48 @@ spec:
                                   maxLength: 253
                                   minLength: 1
                                   type: string
+                                basicAuth:
+                                  description: Username and password to send in the `Authorization` header.
+                                  properties:
+                                    passwordKey:
+                                      description: Key of the password. Defaults to `password`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    usernameKey:
+                                      description: Key of the username. Defaults to `username`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                bearerToken:
+                                  description: Token to send in the `Authorization` header.
+                                  properties:
+                                    key:
+                                      description: Key of the value. Defaults to `token`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                caKey:
+                                  description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 caSecret:
                                   description: |-
                                     Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
@@ -2074,6 +2116,41 @@ spec:
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
+                                headers:
+                                  description: Additional request headers.
+                                  items:
+                                    description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                    properties:
+                                      name:
+                                        description: Name of the header.
+                                        maxLength: 128
+                                        minLength: 1
+                                        type: string
+                                      value:
+                                        description: Value of the header.
+                                        maxLength: 4096
+                                        type: string
+                                      valueFrom:
+                                        description: Secret that holds the value of the header.
+                                        properties:
+                                          key:
+                                            description: Key of the value. Defaults to `token`.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                          secret:
+                                            description: Name of a Secret in the experiment's namespace.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                        required:
+                                        - secret
+                                        type: object
+                                    required:
+                                    - name
+                                    type: object
+                                  maxItems: 16
+                                  type: array
                                 status:
                                   description: Expected status code. Defaults to any from 200 to 299.
                                   maximum: 599.0
@@ -2114,6 +2191,55 @@ spec:
                             prometheus:
                               description: Checks that the result of a PromQL query is within bounds.
                               properties:
+                                basicAuth:
+                                  description: Username and password to send in the `Authorization` header.
+                                  properties:
+                                    passwordKey:
+                                      description: Key of the password. Defaults to `password`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    usernameKey:
+                                      description: Key of the username. Defaults to `username`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                bearerToken:
+                                  description: Token to send in the `Authorization` header.
+                                  properties:
+                                    key:
+                                      description: Key of the value. Defaults to `token`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                caKey:
+                                  description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                    the public CAs.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 for:
                                   description: |-
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -2121,6 +2247,41 @@ spec:
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
+                                headers:
+                                  description: Additional request headers.
+                                  items:
+                                    description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                    properties:
+                                      name:
+                                        description: Name of the header.
+                                        maxLength: 128
+                                        minLength: 1
+                                        type: string
+                                      value:
+                                        description: Value of the header.
+                                        maxLength: 4096
+                                        type: string
+                                      valueFrom:
+                                        description: Secret that holds the value of the header.
+                                        properties:
+                                          key:
+                                            description: Key of the value. Defaults to `token`.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                          secret:
+                                            description: Name of a Secret in the experiment's namespace.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                        required:
+                                        - secret
+                                        type: object
+                                    required:
+                                    - name
+                                    type: object
+                                  maxItems: 16
+                                  type: array
                                 over:
                                   description: "Upper bound: a value above this number is a breach."
                                   format: double
@@ -2146,29 +2307,54 @@ spec:
                             sql:
                               description: Runs a SQL query, or writes a row and reads it back.
                               properties:
+                                caKey:
+                                  description: Key of the CA certificate. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                    the CA in `credentialsSecret`, then to the operator's CA if the host is the operator's
+                                    Service, then to the public CAs.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 credentialsSecret:
                                   description: |-
-                                    Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-                                    `ca.crt` if the server uses a private CA.
+                                    Name of a Secret in the experiment's namespace with the username and password. Defaults to
+                                    the one that the operator creates.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Name of the database.
+                                  description: Name of the database. Defaults to the one that the operator creates.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 engine:
-                                  description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
+                                  description: Wire protocol of a database.
                                   enum:
                                   - PostgreSQL
                                   - MySQL
                                   type: string
                                 host:
-                                  description: Host of the database server.
+                                  description: Host of the database server. Defaults to the operator's Service for writes.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
+                                memberHealth:
+                                  description: |-
+                                    Whether to log in to each member of the target to read its replication state. Defaults to
+                                    true.
+                                  type: boolean
+                                memberPort:
+                                  description: |-
+                                    Port of the database server in the members' pods. Defaults to `port`, or to the engine's
+                                    standard port if `port` is that of a well-known pooler or proxy.
+                                  maximum: 65535.0
+                                  minimum: 1.0
+                                  type: integer
                                 mode:
                                   default: Read
                                   description: |-
@@ -2179,11 +2365,23 @@ spec:
                                   - Read
                                   - WriteThenRead
                                   type: string
+                                passwordKey:
+                                  description: Key of the password in `credentialsSecret`. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 port:
                                   description: Port of the database server. Defaults to the engine's standard port.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
+                                serverName:
+                                  description: >-
+                                    Name that the certificates of the server and of the members must have. Defaults
+                                    to `host`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 tls:
                                   default: Verify
                                   description: |-
@@ -2194,11 +2392,16 @@ spec:
                                   - Encrypt
                                   - Disable
                                   type: string
-                              required:
-                              - credentialsSecret
-                              - database
-                              - engine
-                              - host
+                                username:
+                                  description: Name of the user, if `credentialsSecret` holds only a password.
+                                  maxLength: 128
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username in `credentialsSecret`. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                               type: object
                             tcp:
                               description: Opens a TCP connection.
@@ -2348,6 +2551,48 @@ spec:
                                   maxLength: 253
                                   minLength: 1
                                   type: string
+                                basicAuth:
+                                  description: Username and password to send in the `Authorization` header.
+                                  properties:
+                                    passwordKey:
+                                      description: Key of the password. Defaults to `password`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    usernameKey:
+                                      description: Key of the username. Defaults to `username`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                bearerToken:
+                                  description: Token to send in the `Authorization` header.
+                                  properties:
+                                    key:
+                                      description: Key of the value. Defaults to `token`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                caKey:
+                                  description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 caSecret:
                                   description: |-
                                     Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
@@ -2360,6 +2605,41 @@ spec:
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
+                                headers:
+                                  description: Additional request headers.
+                                  items:
+                                    description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                    properties:
+                                      name:
+                                        description: Name of the header.
+                                        maxLength: 128
+                                        minLength: 1
+                                        type: string
+                                      value:
+                                        description: Value of the header.
+                                        maxLength: 4096
+                                        type: string
+                                      valueFrom:
+                                        description: Secret that holds the value of the header.
+                                        properties:
+                                          key:
+                                            description: Key of the value. Defaults to `token`.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                          secret:
+                                            description: Name of a Secret in the experiment's namespace.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                        required:
+                                        - secret
+                                        type: object
+                                    required:
+                                    - name
+                                    type: object
+                                  maxItems: 16
+                                  type: array
                                 status:
                                   description: Expected status code. Defaults to any from 200 to 299.
                                   maximum: 599.0
@@ -2400,6 +2680,55 @@ spec:
                             prometheus:
                               description: Checks that the result of a PromQL query is within bounds.
                               properties:
+                                basicAuth:
+                                  description: Username and password to send in the `Authorization` header.
+                                  properties:
+                                    passwordKey:
+                                      description: Key of the password. Defaults to `password`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    usernameKey:
+                                      description: Key of the username. Defaults to `username`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                bearerToken:
+                                  description: Token to send in the `Authorization` header.
+                                  properties:
+                                    key:
+                                      description: Key of the value. Defaults to `token`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                caKey:
+                                  description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                    the public CAs.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 for:
                                   description: |-
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -2407,6 +2736,41 @@ spec:
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
+                                headers:
+                                  description: Additional request headers.
+                                  items:
+                                    description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                    properties:
+                                      name:
+                                        description: Name of the header.
+                                        maxLength: 128
+                                        minLength: 1
+                                        type: string
+                                      value:
+                                        description: Value of the header.
+                                        maxLength: 4096
+                                        type: string
+                                      valueFrom:
+                                        description: Secret that holds the value of the header.
+                                        properties:
+                                          key:
+                                            description: Key of the value. Defaults to `token`.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                          secret:
+                                            description: Name of a Secret in the experiment's namespace.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                        required:
+                                        - secret
+                                        type: object
+                                    required:
+                                    - name
+                                    type: object
+                                  maxItems: 16
+                                  type: array
                                 over:
                                   description: "Upper bound: a value above this number is a breach."
                                   format: double
@@ -2432,29 +2796,54 @@ spec:
                             sql:
                               description: Runs a SQL query, or writes a row and reads it back.
                               properties:
+                                caKey:
+                                  description: Key of the CA certificate. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                    the CA in `credentialsSecret`, then to the operator's CA if the host is the operator's
+                                    Service, then to the public CAs.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 credentialsSecret:
                                   description: |-
-                                    Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-                                    `ca.crt` if the server uses a private CA.
+                                    Name of a Secret in the experiment's namespace with the username and password. Defaults to
+                                    the one that the operator creates.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Name of the database.
+                                  description: Name of the database. Defaults to the one that the operator creates.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 engine:
-                                  description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
+                                  description: Wire protocol of a database.
                                   enum:
                                   - PostgreSQL
                                   - MySQL
                                   type: string
                                 host:
-                                  description: Host of the database server.
+                                  description: Host of the database server. Defaults to the operator's Service for writes.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
+                                memberHealth:
+                                  description: |-
+                                    Whether to log in to each member of the target to read its replication state. Defaults to
+                                    true.
+                                  type: boolean
+                                memberPort:
+                                  description: |-
+                                    Port of the database server in the members' pods. Defaults to `port`, or to the engine's
+                                    standard port if `port` is that of a well-known pooler or proxy.
+                                  maximum: 65535.0
+                                  minimum: 1.0
+                                  type: integer
                                 mode:
                                   default: Read
                                   description: |-
@@ -2465,11 +2854,23 @@ spec:
                                   - Read
                                   - WriteThenRead
                                   type: string
+                                passwordKey:
+                                  description: Key of the password in `credentialsSecret`. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 port:
                                   description: Port of the database server. Defaults to the engine's standard port.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
+                                serverName:
+                                  description: >-
+                                    Name that the certificates of the server and of the members must have. Defaults
+                                    to `host`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 tls:
                                   default: Verify
                                   description: |-
@@ -2480,11 +2881,16 @@ spec:
                                   - Encrypt
                                   - Disable
                                   type: string
-                              required:
-                              - credentialsSecret
-                              - database
-                              - engine
-                              - host
+                                username:
+                                  description: Name of the user, if `credentialsSecret` holds only a password.
+                                  maxLength: 128
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username in `credentialsSecret`. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                               type: object
                             tcp:
                               description: Opens a TCP connection.
@@ -2541,6 +2947,55 @@ spec:
                             prometheus:
                               description: The PromQL query and its bounds.
                               properties:
+                                basicAuth:
+                                  description: Username and password to send in the `Authorization` header.
+                                  properties:
+                                    passwordKey:
+                                      description: Key of the password. Defaults to `password`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    usernameKey:
+                                      description: Key of the username. Defaults to `username`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                bearerToken:
+                                  description: Token to send in the `Authorization` header.
+                                  properties:
+                                    key:
+                                      description: Key of the value. Defaults to `token`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                caKey:
+                                  description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                    the public CAs.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 for:
                                   description: |-
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -2548,6 +3003,41 @@ spec:
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
+                                headers:
+                                  description: Additional request headers.
+                                  items:
+                                    description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                    properties:
+                                      name:
+                                        description: Name of the header.
+                                        maxLength: 128
+                                        minLength: 1
+                                        type: string
+                                      value:
+                                        description: Value of the header.
+                                        maxLength: 4096
+                                        type: string
+                                      valueFrom:
+                                        description: Secret that holds the value of the header.
+                                        properties:
+                                          key:
+                                            description: Key of the value. Defaults to `token`.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                          secret:
+                                            description: Name of a Secret in the experiment's namespace.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                        required:
+                                        - secret
+                                        type: object
+                                    required:
+                                    - name
+                                    type: object
+                                  maxItems: 16
+                                  type: array
                                 over:
                                   description: "Upper bound: a value above this number is a breach."
                                   format: double
@@ -2672,6 +3162,48 @@ spec:
                                   maxLength: 253
                                   minLength: 1
                                   type: string
+                                basicAuth:
+                                  description: Username and password to send in the `Authorization` header.
+                                  properties:
+                                    passwordKey:
+                                      description: Key of the password. Defaults to `password`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    usernameKey:
+                                      description: Key of the username. Defaults to `username`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                bearerToken:
+                                  description: Token to send in the `Authorization` header.
+                                  properties:
+                                    key:
+                                      description: Key of the value. Defaults to `token`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                caKey:
+                                  description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 caSecret:
                                   description: |-
                                     Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
@@ -2684,6 +3216,41 @@ spec:
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
+                                headers:
+                                  description: Additional request headers.
+                                  items:
+                                    description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                    properties:
+                                      name:
+                                        description: Name of the header.
+                                        maxLength: 128
+                                        minLength: 1
+                                        type: string
+                                      value:
+                                        description: Value of the header.
+                                        maxLength: 4096
+                                        type: string
+                                      valueFrom:
+                                        description: Secret that holds the value of the header.
+                                        properties:
+                                          key:
+                                            description: Key of the value. Defaults to `token`.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                          secret:
+                                            description: Name of a Secret in the experiment's namespace.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                        required:
+                                        - secret
+                                        type: object
+                                    required:
+                                    - name
+                                    type: object
+                                  maxItems: 16
+                                  type: array
                                 status:
                                   description: Expected status code. Defaults to any from 200 to 299.
                                   maximum: 599.0
@@ -2724,6 +3291,55 @@ spec:
                             prometheus:
                               description: Checks that the result of a PromQL query is within bounds.
                               properties:
+                                basicAuth:
+                                  description: Username and password to send in the `Authorization` header.
+                                  properties:
+                                    passwordKey:
+                                      description: Key of the password. Defaults to `password`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    usernameKey:
+                                      description: Key of the username. Defaults to `username`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                bearerToken:
+                                  description: Token to send in the `Authorization` header.
+                                  properties:
+                                    key:
+                                      description: Key of the value. Defaults to `token`.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    secret:
+                                      description: Name of a Secret in the experiment's namespace.
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - secret
+                                  type: object
+                                caKey:
+                                  description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                    the public CAs.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 for:
                                   description: |-
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -2731,6 +3347,41 @@ spec:
                                   maxLength: 32
                                   pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                                   type: string
+                                headers:
+                                  description: Additional request headers.
+                                  items:
+                                    description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                    properties:
+                                      name:
+                                        description: Name of the header.
+                                        maxLength: 128
+                                        minLength: 1
+                                        type: string
+                                      value:
+                                        description: Value of the header.
+                                        maxLength: 4096
+                                        type: string
+                                      valueFrom:
+                                        description: Secret that holds the value of the header.
+                                        properties:
+                                          key:
+                                            description: Key of the value. Defaults to `token`.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                          secret:
+                                            description: Name of a Secret in the experiment's namespace.
+                                            maxLength: 253
+                                            minLength: 1
+                                            type: string
+                                        required:
+                                        - secret
+                                        type: object
+                                    required:
+                                    - name
+                                    type: object
+                                  maxItems: 16
+                                  type: array
                                 over:
                                   description: "Upper bound: a value above this number is a breach."
                                   format: double
@@ -2756,29 +3407,54 @@ spec:
                             sql:
                               description: Runs a SQL query, or writes a row and reads it back.
                               properties:
+                                caKey:
+                                  description: Key of the CA certificate. Defaults to `ca.crt`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                caSecret:
+                                  description: |-
+                                    Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                    the CA in `credentialsSecret`, then to the operator's CA if the host is the operator's
+                                    Service, then to the public CAs.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 credentialsSecret:
                                   description: |-
-                                    Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-                                    `ca.crt` if the server uses a private CA.
+                                    Name of a Secret in the experiment's namespace with the username and password. Defaults to
+                                    the one that the operator creates.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Name of the database.
+                                  description: Name of the database. Defaults to the one that the operator creates.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
                                 engine:
-                                  description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
+                                  description: Wire protocol of a database.
                                   enum:
                                   - PostgreSQL
                                   - MySQL
                                   type: string
                                 host:
-                                  description: Host of the database server.
+                                  description: Host of the database server. Defaults to the operator's Service for writes.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
+                                memberHealth:
+                                  description: |-
+                                    Whether to log in to each member of the target to read its replication state. Defaults to
+                                    true.
+                                  type: boolean
+                                memberPort:
+                                  description: |-
+                                    Port of the database server in the members' pods. Defaults to `port`, or to the engine's
+                                    standard port if `port` is that of a well-known pooler or proxy.
+                                  maximum: 65535.0
+                                  minimum: 1.0
+                                  type: integer
                                 mode:
                                   default: Read
                                   description: |-
@@ -2789,11 +3465,23 @@ spec:
                                   - Read
                                   - WriteThenRead
                                   type: string
+                                passwordKey:
+                                  description: Key of the password in `credentialsSecret`. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 port:
                                   description: Port of the database server. Defaults to the engine's standard port.
                                   maximum: 65535.0
                                   minimum: 1.0
                                   type: integer
+                                serverName:
+                                  description: >-
+                                    Name that the certificates of the server and of the members must have. Defaults
+                                    to `host`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                                 tls:
                                   default: Verify
                                   description: |-
@@ -2804,11 +3492,16 @@ spec:
                                   - Encrypt
                                   - Disable
                                   type: string
-                              required:
-                              - credentialsSecret
-                              - database
-                              - engine
-                              - host
+                                username:
+                                  description: Name of the user, if `credentialsSecret` holds only a password.
+                                  maxLength: 128
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username in `credentialsSecret`. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
                               type: object
                             tcp:
                               description: Opens a TCP connection.
@@ -3178,9 +3871,10 @@ spec:
                     format: double
                     type: number
                   throughputDropRatio:
-                    description: >-
-                      Fraction by which probe throughput dropped compared with before the fault, from
-                      0 to 1.
+                    description: |-
+                      Fraction by which the rate of successful probe requests dropped compared with before the
+                      fault, from 0 to 1. Measured from injection until the fault ends, and for at least 30
+                      seconds.
                     format: double
                     type: number
                   timeToDetectionSeconds:
@@ -3570,6 +4264,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=='Ready')].status
       name: Ready
       type: string
+    - jsonPath: .status.lastVerified
+      name: Verified
+      type: boolean
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -3828,8 +4525,8 @@ spec:
                   maxLag:
                     description: |-
                       Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
-                      explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
-                      replication.
+                      explicitly, a run is skipped when lag is not reported. Lag is known if the experiment has an
+                      `sql` probe, and for a MariaDB with replication.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
@@ -3917,6 +4614,48 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             caSecret:
                               description: |-
                                 Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
@@ -3929,6 +4668,41 @@ spec:
                               maxLength: 1024
                               minLength: 1
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             status:
                               description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
@@ -3969,6 +4743,55 @@ spec:
                         prometheus:
                           description: Checks that the result of a PromQL query is within bounds.
                           properties:
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             for:
                               description: |-
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -3976,6 +4799,41 @@ spec:
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             over:
                               description: "Upper bound: a value above this number is a breach."
                               format: double
@@ -4001,29 +4859,54 @@ spec:
                         sql:
                           description: Runs a SQL query, or writes a row and reads it back.
                           properties:
+                            caKey:
+                              description: Key of the CA certificate. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the CA in `credentialsSecret`, then to the operator's CA if the host is the operator's
+                                Service, then to the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             credentialsSecret:
                               description: |-
-                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-                                `ca.crt` if the server uses a private CA.
+                                Name of a Secret in the experiment's namespace with the username and password. Defaults to
+                                the one that the operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database.
+                              description: Name of the database. Defaults to the one that the operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
+                              description: Wire protocol of a database.
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host of the database server.
+                              description: Host of the database server. Defaults to the operator's Service for writes.
                               maxLength: 253
                               minLength: 1
                               type: string
+                            memberHealth:
+                              description: |-
+                                Whether to log in to each member of the target to read its replication state. Defaults to
+                                true.
+                              type: boolean
+                            memberPort:
+                              description: |-
+                                Port of the database server in the members' pods. Defaults to `port`, or to the engine's
+                                standard port if `port` is that of a well-known pooler or proxy.
+                              maximum: 65535.0
+                              minimum: 1.0
+                              type: integer
                             mode:
                               default: Read
                               description: |-
@@ -4034,11 +4917,23 @@ spec:
                               - Read
                               - WriteThenRead
                               type: string
+                            passwordKey:
+                              description: Key of the password in `credentialsSecret`. Defaults to `password`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             port:
                               description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
+                            serverName:
+                              description: >-
+                                Name that the certificates of the server and of the members must have. Defaults
+                                to `host`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             tls:
                               default: Verify
                               description: |-
@@ -4049,11 +4944,16 @@ spec:
                               - Encrypt
                               - Disable
                               type: string
-                          required:
-                          - credentialsSecret
-                          - database
-                          - engine
-                          - host
+                            username:
+                              description: Name of the user, if `credentialsSecret` holds only a password.
+                              maxLength: 128
+                              minLength: 1
+                              type: string
+                            usernameKey:
+                              description: Key of the username in `credentialsSecret`. Defaults to `username`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                           type: object
                         tcp:
                           description: Opens a TCP connection.
@@ -4203,6 +5103,48 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             caSecret:
                               description: |-
                                 Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
@@ -4215,6 +5157,41 @@ spec:
                               maxLength: 1024
                               minLength: 1
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             status:
                               description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
@@ -4255,6 +5232,55 @@ spec:
                         prometheus:
                           description: Checks that the result of a PromQL query is within bounds.
                           properties:
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             for:
                               description: |-
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -4262,6 +5288,41 @@ spec:
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             over:
                               description: "Upper bound: a value above this number is a breach."
                               format: double
@@ -4287,29 +5348,54 @@ spec:
                         sql:
                           description: Runs a SQL query, or writes a row and reads it back.
                           properties:
+                            caKey:
+                              description: Key of the CA certificate. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the CA in `credentialsSecret`, then to the operator's CA if the host is the operator's
+                                Service, then to the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             credentialsSecret:
                               description: |-
-                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-                                `ca.crt` if the server uses a private CA.
+                                Name of a Secret in the experiment's namespace with the username and password. Defaults to
+                                the one that the operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database.
+                              description: Name of the database. Defaults to the one that the operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
+                              description: Wire protocol of a database.
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host of the database server.
+                              description: Host of the database server. Defaults to the operator's Service for writes.
                               maxLength: 253
                               minLength: 1
                               type: string
+                            memberHealth:
+                              description: |-
+                                Whether to log in to each member of the target to read its replication state. Defaults to
+                                true.
+                              type: boolean
+                            memberPort:
+                              description: |-
+                                Port of the database server in the members' pods. Defaults to `port`, or to the engine's
+                                standard port if `port` is that of a well-known pooler or proxy.
+                              maximum: 65535.0
+                              minimum: 1.0
+                              type: integer
                             mode:
                               default: Read
                               description: |-
@@ -4320,11 +5406,23 @@ spec:
                               - Read
                               - WriteThenRead
                               type: string
+                            passwordKey:
+                              description: Key of the password in `credentialsSecret`. Defaults to `password`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             port:
                               description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
+                            serverName:
+                              description: >-
+                                Name that the certificates of the server and of the members must have. Defaults
+                                to `host`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             tls:
                               default: Verify
                               description: |-
@@ -4335,11 +5433,16 @@ spec:
                               - Encrypt
                               - Disable
                               type: string
-                          required:
-                          - credentialsSecret
-                          - database
-                          - engine
-                          - host
+                            username:
+                              description: Name of the user, if `credentialsSecret` holds only a password.
+                              maxLength: 128
+                              minLength: 1
+                              type: string
+                            usernameKey:
+                              description: Key of the username in `credentialsSecret`. Defaults to `username`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                           type: object
                         tcp:
                           description: Opens a TCP connection.
@@ -4396,6 +5499,55 @@ spec:
                         prometheus:
                           description: The PromQL query and its bounds.
                           properties:
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             for:
                               description: |-
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -4403,6 +5555,41 @@ spec:
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             over:
                               description: "Upper bound: a value above this number is a breach."
                               format: double
@@ -4527,6 +5714,48 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             caSecret:
                               description: |-
                                 Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
@@ -4539,6 +5768,41 @@ spec:
                               maxLength: 1024
                               minLength: 1
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             status:
                               description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
@@ -4579,6 +5843,55 @@ spec:
                         prometheus:
                           description: Checks that the result of a PromQL query is within bounds.
                           properties:
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             for:
                               description: |-
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -4586,6 +5899,41 @@ spec:
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             over:
                               description: "Upper bound: a value above this number is a breach."
                               format: double
@@ -4611,29 +5959,54 @@ spec:
                         sql:
                           description: Runs a SQL query, or writes a row and reads it back.
                           properties:
+                            caKey:
+                              description: Key of the CA certificate. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the CA in `credentialsSecret`, then to the operator's CA if the host is the operator's
+                                Service, then to the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             credentialsSecret:
                               description: |-
-                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-                                `ca.crt` if the server uses a private CA.
+                                Name of a Secret in the experiment's namespace with the username and password. Defaults to
+                                the one that the operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database.
+                              description: Name of the database. Defaults to the one that the operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
+                              description: Wire protocol of a database.
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host of the database server.
+                              description: Host of the database server. Defaults to the operator's Service for writes.
                               maxLength: 253
                               minLength: 1
                               type: string
+                            memberHealth:
+                              description: |-
+                                Whether to log in to each member of the target to read its replication state. Defaults to
+                                true.
+                              type: boolean
+                            memberPort:
+                              description: |-
+                                Port of the database server in the members' pods. Defaults to `port`, or to the engine's
+                                standard port if `port` is that of a well-known pooler or proxy.
+                              maximum: 65535.0
+                              minimum: 1.0
+                              type: integer
                             mode:
                               default: Read
                               description: |-
@@ -4644,11 +6017,23 @@ spec:
                               - Read
                               - WriteThenRead
                               type: string
+                            passwordKey:
+                              description: Key of the password in `credentialsSecret`. Defaults to `password`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             port:
                               description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
+                            serverName:
+                              description: >-
+                                Name that the certificates of the server and of the members must have. Defaults
+                                to `host`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             tls:
                               default: Verify
                               description: |-
@@ -4659,11 +6044,16 @@ spec:
                               - Encrypt
                               - Disable
                               type: string
-                          required:
-                          - credentialsSecret
-                          - database
-                          - engine
-                          - host
+                            username:
+                              description: Name of the user, if `credentialsSecret` holds only a password.
+                              maxLength: 128
+                              minLength: 1
+                              type: string
+                            usernameKey:
+                              description: Key of the username in `credentialsSecret`. Defaults to `username`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                           type: object
                         tcp:
                           description: Opens a TCP connection.
@@ -4875,6 +6265,11 @@ spec:
                 - reason
                 - tick
                 type: object
+              lastVerified:
+                description: >-
+                  Whether firebreak observed the fault of that run itself. Absent if nothing was
+                  injected.
+                type: boolean
               missedTicks:
                 default: 0
                 description: Number of ticks that were missed while the controller was not running.

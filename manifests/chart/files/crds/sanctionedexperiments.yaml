@@ -34,6 +34,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=='Ready')].status
       name: Ready
       type: string
+    - jsonPath: .status.lastVerified
+      name: Verified
+      type: boolean
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -292,8 +295,8 @@ spec:
                   maxLag:
                     description: |-
                       Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
-                      explicitly, a run is skipped when lag is not reported. Lag is known for a MariaDB with
-                      replication.
+                      explicitly, a run is skipped when lag is not reported. Lag is known if the experiment has an
+                      `sql` probe, and for a MariaDB with replication.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
@@ -381,6 +384,48 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             caSecret:
                               description: |-
                                 Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
@@ -393,6 +438,41 @@ spec:
                               maxLength: 1024
                               minLength: 1
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             status:
                               description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
@@ -433,6 +513,55 @@ spec:
                         prometheus:
                           description: Checks that the result of a PromQL query is within bounds.
                           properties:
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             for:
                               description: |-
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -440,6 +569,41 @@ spec:
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             over:
                               description: "Upper bound: a value above this number is a breach."
                               format: double
@@ -465,29 +629,54 @@ spec:
                         sql:
                           description: Runs a SQL query, or writes a row and reads it back.
                           properties:
+                            caKey:
+                              description: Key of the CA certificate. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the CA in `credentialsSecret`, then to the operator's CA if the host is the operator's
+                                Service, then to the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             credentialsSecret:
                               description: |-
-                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-                                `ca.crt` if the server uses a private CA.
+                                Name of a Secret in the experiment's namespace with the username and password. Defaults to
+                                the one that the operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database.
+                              description: Name of the database. Defaults to the one that the operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
+                              description: Wire protocol of a database.
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host of the database server.
+                              description: Host of the database server. Defaults to the operator's Service for writes.
                               maxLength: 253
                               minLength: 1
                               type: string
+                            memberHealth:
+                              description: |-
+                                Whether to log in to each member of the target to read its replication state. Defaults to
+                                true.
+                              type: boolean
+                            memberPort:
+                              description: |-
+                                Port of the database server in the members' pods. Defaults to `port`, or to the engine's
+                                standard port if `port` is that of a well-known pooler or proxy.
+                              maximum: 65535.0
+                              minimum: 1.0
+                              type: integer
                             mode:
                               default: Read
                               description: |-
@@ -498,11 +687,23 @@ spec:
                               - Read
                               - WriteThenRead
                               type: string
+                            passwordKey:
+                              description: Key of the password in `credentialsSecret`. Defaults to `password`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             port:
                               description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
+                            serverName:
+                              description: >-
+                                Name that the certificates of the server and of the members must have. Defaults
+                                to `host`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             tls:
                               default: Verify
                               description: |-
@@ -513,11 +714,16 @@ spec:
                               - Encrypt
                               - Disable
                               type: string
-                          required:
-                          - credentialsSecret
-                          - database
-                          - engine
-                          - host
+                            username:
+                              description: Name of the user, if `credentialsSecret` holds only a password.
+                              maxLength: 128
+                              minLength: 1
+                              type: string
+                            usernameKey:
+                              description: Key of the username in `credentialsSecret`. Defaults to `username`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                           type: object
                         tcp:
                           description: Opens a TCP connection.
@@ -667,6 +873,48 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             caSecret:
                               description: |-
                                 Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
@@ -679,6 +927,41 @@ spec:
                               maxLength: 1024
                               minLength: 1
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             status:
                               description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
@@ -719,6 +1002,55 @@ spec:
                         prometheus:
                           description: Checks that the result of a PromQL query is within bounds.
                           properties:
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             for:
                               description: |-
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -726,6 +1058,41 @@ spec:
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             over:
                               description: "Upper bound: a value above this number is a breach."
                               format: double
@@ -751,29 +1118,54 @@ spec:
                         sql:
                           description: Runs a SQL query, or writes a row and reads it back.
                           properties:
+                            caKey:
+                              description: Key of the CA certificate. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the CA in `credentialsSecret`, then to the operator's CA if the host is the operator's
+                                Service, then to the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             credentialsSecret:
                               description: |-
-                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-                                `ca.crt` if the server uses a private CA.
+                                Name of a Secret in the experiment's namespace with the username and password. Defaults to
+                                the one that the operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database.
+                              description: Name of the database. Defaults to the one that the operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
+                              description: Wire protocol of a database.
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host of the database server.
+                              description: Host of the database server. Defaults to the operator's Service for writes.
                               maxLength: 253
                               minLength: 1
                               type: string
+                            memberHealth:
+                              description: |-
+                                Whether to log in to each member of the target to read its replication state. Defaults to
+                                true.
+                              type: boolean
+                            memberPort:
+                              description: |-
+                                Port of the database server in the members' pods. Defaults to `port`, or to the engine's
+                                standard port if `port` is that of a well-known pooler or proxy.
+                              maximum: 65535.0
+                              minimum: 1.0
+                              type: integer
                             mode:
                               default: Read
                               description: |-
@@ -784,11 +1176,23 @@ spec:
                               - Read
                               - WriteThenRead
                               type: string
+                            passwordKey:
+                              description: Key of the password in `credentialsSecret`. Defaults to `password`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             port:
                               description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
+                            serverName:
+                              description: >-
+                                Name that the certificates of the server and of the members must have. Defaults
+                                to `host`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             tls:
                               default: Verify
                               description: |-
@@ -799,11 +1203,16 @@ spec:
                               - Encrypt
                               - Disable
                               type: string
-                          required:
-                          - credentialsSecret
-                          - database
-                          - engine
-                          - host
+                            username:
+                              description: Name of the user, if `credentialsSecret` holds only a password.
+                              maxLength: 128
+                              minLength: 1
+                              type: string
+                            usernameKey:
+                              description: Key of the username in `credentialsSecret`. Defaults to `username`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                           type: object
                         tcp:
                           description: Opens a TCP connection.
@@ -860,6 +1269,55 @@ spec:
                         prometheus:
                           description: The PromQL query and its bounds.
                           properties:
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             for:
                               description: |-
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -867,6 +1325,41 @@ spec:
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             over:
                               description: "Upper bound: a value above this number is a breach."
                               format: double
@@ -991,6 +1484,48 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             caSecret:
                               description: |-
                                 Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
@@ -1003,6 +1538,41 @@ spec:
                               maxLength: 1024
                               minLength: 1
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             status:
                               description: Expected status code. Defaults to any from 200 to 299.
                               maximum: 599.0
@@ -1043,6 +1613,55 @@ spec:
                         prometheus:
                           description: Checks that the result of a PromQL query is within bounds.
                           properties:
+                            basicAuth:
+                              description: Username and password to send in the `Authorization` header.
+                              properties:
+                                passwordKey:
+                                  description: Key of the password. Defaults to `password`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                usernameKey:
+                                  description: Key of the username. Defaults to `username`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            bearerToken:
+                              description: Token to send in the `Authorization` header.
+                              properties:
+                                key:
+                                  description: Key of the value. Defaults to `token`.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                secret:
+                                  description: Name of a Secret in the experiment's namespace.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - secret
+                              type: object
+                            caKey:
+                              description: Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             for:
                               description: |-
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
@@ -1050,6 +1669,41 @@ spec:
                               maxLength: 32
                               pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                               type: string
+                            headers:
+                              description: Additional request headers.
+                              items:
+                                description: An HTTP request header. Exactly one of `value` and `valueFrom` must be set.
+                                properties:
+                                  name:
+                                    description: Name of the header.
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  value:
+                                    description: Value of the header.
+                                    maxLength: 4096
+                                    type: string
+                                  valueFrom:
+                                    description: Secret that holds the value of the header.
+                                    properties:
+                                      key:
+                                        description: Key of the value. Defaults to `token`.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      secret:
+                                        description: Name of a Secret in the experiment's namespace.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - secret
+                                    type: object
+                                required:
+                                - name
+                                type: object
+                              maxItems: 16
+                              type: array
                             over:
                               description: "Upper bound: a value above this number is a breach."
                               format: double
@@ -1075,29 +1729,54 @@ spec:
                         sql:
                           description: Runs a SQL query, or writes a row and reads it back.
                           properties:
+                            caKey:
+                              description: Key of the CA certificate. Defaults to `ca.crt`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            caSecret:
+                              description: |-
+                                Name of a ConfigMap or Secret with the CA that signed the server's certificate. Defaults to
+                                the CA in `credentialsSecret`, then to the operator's CA if the host is the operator's
+                                Service, then to the public CAs.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             credentialsSecret:
                               description: |-
-                                Name of a Secret in the experiment's namespace with the keys `username` and `password`, and
-                                `ca.crt` if the server uses a private CA.
+                                Name of a Secret in the experiment's namespace with the username and password. Defaults to
+                                the one that the operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database.
+                              description: Name of the database. Defaults to the one that the operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
                             engine:
-                              description: "Wire protocol: `PostgreSQL`, or `MySQL` for MySQL, MariaDB and Percona."
+                              description: Wire protocol of a database.
                               enum:
                               - PostgreSQL
                               - MySQL
                               type: string
                             host:
-                              description: Host of the database server.
+                              description: Host of the database server. Defaults to the operator's Service for writes.
                               maxLength: 253
                               minLength: 1
                               type: string
+                            memberHealth:
+                              description: |-
+                                Whether to log in to each member of the target to read its replication state. Defaults to
+                                true.
+                              type: boolean
+                            memberPort:
+                              description: |-
+                                Port of the database server in the members' pods. Defaults to `port`, or to the engine's
+                                standard port if `port` is that of a well-known pooler or proxy.
+                              maximum: 65535.0
+                              minimum: 1.0
+                              type: integer
                             mode:
                               default: Read
                               description: |-
@@ -1108,11 +1787,23 @@ spec:
                               - Read
                               - WriteThenRead
                               type: string
+                            passwordKey:
+                              description: Key of the password in `credentialsSecret`. Defaults to `password`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             port:
                               description: Port of the database server. Defaults to the engine's standard port.
                               maximum: 65535.0
                               minimum: 1.0
                               type: integer
+                            serverName:
+                              description: >-
+                                Name that the certificates of the server and of the members must have. Defaults
+                                to `host`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                             tls:
                               default: Verify
                               description: |-
@@ -1123,11 +1814,16 @@ spec:
                               - Encrypt
                               - Disable
                               type: string
-                          required:
-                          - credentialsSecret
-                          - database
-                          - engine
-                          - host
+                            username:
+                              description: Name of the user, if `credentialsSecret` holds only a password.
+                              maxLength: 128
+                              minLength: 1
+                              type: string
+                            usernameKey:
+                              description: Key of the username in `credentialsSecret`. Defaults to `username`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
                           type: object
                         tcp:
                           description: Opens a TCP connection.
@@ -1339,6 +2035,11 @@ spec:
                 - reason
                 - tick
                 type: object
+              lastVerified:
+                description: >-
+                  Whether firebreak observed the fault of that run itself. Absent if nothing was
+                  injected.
+                type: boolean
               missedTicks:
                 default: 0
                 description: Number of ticks that were missed while the controller was not running.
