@@ -9,7 +9,7 @@ spec:
     podDelete: {count: 1, grace: 0s}
   minimumInterval: 1s
   # The test cuts off the standbys during pre-flight, and the lag must not stop the run.
-  preflight: {stableFor: 15s}
+  preflight: {stableFor: 15s, maxLag: 10m}
   safety:
     probes:
       - name: writes
