@@ -1,5 +1,7 @@
 """A run passes only if its fault happened."""
 
+from collections.abc import Iterator
+
 import pytest
 
 from harness.client import Client
@@ -46,6 +48,14 @@ def test_ignored_partition_is_inconclusive(
     assert "NetworkPolic" in status["message"]
 
 
+@pytest.fixture
+def stress_allowed(node: Node, firebreak: Firebreak) -> Iterator[None]:
+    node.apply("manifests/stress-policy.yaml")
+    yield
+    node.apply("manifests/policy.yaml")
+
+
+@pytest.mark.usefixtures("stress_allowed")
 def test_stress_is_confirmed_when_its_container_ran(
     node: Node, firebreak: Firebreak, postgres: Postgres, client: Client, results: Results
 ) -> None:
@@ -62,6 +72,7 @@ def test_stress_is_confirmed_when_its_container_ran(
     assert "node-0" in status["injection"]["evidence"]
 
 
+@pytest.mark.usefixtures("stress_allowed")
 def test_stress_is_inconclusive_when_its_image_cannot_be_pulled(
     node: Node, firebreak: Firebreak, postgres: Postgres, client: Client, results: Results
 ) -> None:

@@ -35,9 +35,9 @@ def test_doctor_accepts_a_good_installation_and_not_one_without_policies(
 
     primary = postgres.primary()
     reported = f"exit code {good.returncode}; without policies, {unprotected.returncode}"
-    results.add("`firebreak doctor`", reported, "")
     assert (good.returncode, report.returncode, unprotected.returncode) == (0, 0, 1)
     assert primary in json.dumps(json.loads(report.stdout))
+    results.add("`firebreak doctor`", reported, f"its report names the real primary, {primary}")
 
 
 @pytest.fixture
