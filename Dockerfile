@@ -19,7 +19,7 @@ COPY src ./src
 COPY examples ./examples
 COPY policies ./policies
 COPY docs/checks.md ./docs/checks.md
-COPY manifests/crds ./manifests/crds
+COPY manifests ./manifests
 # Cargo requires every target listed in Cargo.toml to exist.
 COPY tests ./tests
 COPY benches ./benches
