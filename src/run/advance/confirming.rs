@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::active::{EXCESS_KILLS, RESTARTED_MESSAGE};
 use super::injecting::{POLL_INTERVAL, timed_out};
-use super::members::{hit_targets, is_target};
+use super::members::{hit_targets, is_target, promoted_target};
 use super::transition::Transition;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::evidence::Confirmation;
@@ -37,6 +37,13 @@ pub(super) fn revert_if_tool_failed(transition: &mut Transition<'_>) -> bool {
 pub(super) fn confirm(transition: &mut Transition<'_>, object: &ChaosObjectState) {
     if object.again {
         return transition.revert(EXCESS_KILLS, RESTARTED_MESSAGE);
+    }
+    // The fault may already be in effect without showing.
+    if let Some(message) = transition
+        .subject()
+        .and_then(|it| promoted_target(transition, it))
+    {
+        return transition.revert("TargetDrift", &message);
     }
     let hit = hit_targets(transition);
     match (&object.state, transition.plan.evidence) {
