@@ -141,7 +141,7 @@ impl<'s> DatabaseRelease<'s> {
             standbys: self.standbys(&writer, fails_over),
             quorum: self.quorum(&writer, role.moves),
             writer,
-            unhealthy: self.unhealthy(sentinels),
+            unhealthy: self.unhealthy(&role, sentinels),
             busy: backups.running(),
             mending: false,
             paused: self.workloads.iter().all(|it| it.set.is_scaled_to_zero()),
@@ -290,7 +290,7 @@ impl<'s> DatabaseRelease<'s> {
         workloads.map(|it| it.size).fold(0, u32::saturating_add)
     }
 
-    fn unhealthy(&self, sentinels: Option<Sentinels>) -> Option<String> {
+    fn unhealthy(&self, role: &LabelledPrimary, sentinels: Option<Sentinels>) -> Option<String> {
         let scaled_down = |it: &&DatabaseWorkload<'_>| it.is_core() && it.set.is_scaled_to_zero();
         let scaled_down = self
             .workloads
@@ -300,7 +300,9 @@ impl<'s> DatabaseRelease<'s> {
         let scaled_down =
             scaled_down.map(|it| format!("its workload {} is scaled to zero", it.set.owner.name));
         let mut members = self.members().peekable();
-        let no_primary = members.peek().is_some() && members.all(|it| self.is_replica(&it));
+        let no_primary = role.writers.is_empty()
+            && members.peek().is_some()
+            && members.all(|it| self.is_replica(&it));
         let no_primary = no_primary.then(|| "all of its pods are replicas".to_owned());
         scaled_down
             .or(no_primary)
