@@ -237,7 +237,7 @@ fn check(example: &Example) -> Result<(), String> {
 }
 
 /// Subcommands that need a cluster. Their arguments are only parsed.
-const CLUSTER_COMMANDS: [&str; 2] = ["run", "status"];
+const CLUSTER_COMMANDS: [&str; 3] = ["doctor", "run", "status"];
 
 fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String> {
     let mut words = words(arguments);
