@@ -157,6 +157,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/tls/http_client.rs",
         ],
     ),
+    ("ignore", &[]),
     ("include_dir", &["src/cli/examples.rs"]),
     ("indicatif", &["src/cli/"]),
     ("ipnet", &["src/cel/functions/network/cidr.rs"]),
