@@ -145,7 +145,12 @@ impl Loader {
     async fn write_status(&mut self, object: &Value) {
         let api = self.api(object).await;
         let name = text(&object["metadata"]["name"]);
-        let patch = Patch::Merge(json!({"status": complete_status(&object["status"])}));
+        let mut status = complete_status(&object["status"]);
+        // firebreak connects to the targets of a partition, so pods keep KWOK's loopback addresses.
+        if let Some(status) = status.as_object_mut() {
+            status.retain(|field, _| !field.starts_with("podIP"));
+        }
+        let patch = Patch::Merge(json!({"status": status}));
         let params = PatchParams::default();
         let capabilities = &self.resources[&self::type_key(object)].1;
         let has_status = |(resource, _): &(ApiResource, _)| resource.plural == "status";
