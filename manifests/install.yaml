@@ -77,8 +77,13 @@ spec:
                     type: array
                   namespaces:
                     description: |-
-                      Label selector for the namespaces of the databases. Defaults to all namespaces. Databases
-                      and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are skipped.
+                      Namespaces of the databases: a list of names, or a label selector. Defaults to all namespaces.
+                      Databases and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are
+                      skipped.
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
                     properties:
                       matchExpressions:
                         description: Label selector requirements.
@@ -115,7 +120,7 @@ spec:
                           type: string
                         description: Labels and their required values.
                         type: object
-                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
                 required:
                 - databases
                 type: object
@@ -171,7 +176,7 @@ spec:
                   interval:
                     description: Interval between log uploads. Defaults to the operator's own default.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                 required:
                 - enabled
@@ -662,7 +667,7 @@ spec:
                           maxAge:
                             description: Maximum age of the latest completed backup.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           onUnknown:
                             default: Deny
@@ -681,7 +686,7 @@ spec:
                       maxReplicationLag:
                         description: Maximum replication lag. Unknown lag exceeds the limit.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       maxUnits:
                         description: |-
@@ -752,7 +757,7 @@ spec:
                       latency:
                         description: Maximum delay added to each packet, call or file operation.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       lossPercent:
                         description: Maximum percentage of packets that are lost or corrupted.
@@ -774,12 +779,12 @@ spec:
                       Maximum duration of a fault. A fault that never ends exceeds any limit, and an instantaneous
                       fault satisfies any limit.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   maxDurations:
                     additionalProperties:
                       maxLength: 32
-                      pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                      pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                       type: string
                     description: |-
                       Maximum duration of a fault, by action. If `maxDuration` is also set, the smaller limit
@@ -827,7 +832,7 @@ spec:
                       Minimum time between two runs of a schedule, and between the start of one experiment and the
                       next on the same workload or database.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   optIn:
                     description: Label that pods or their namespace must have before chaos may reach them.
@@ -916,9 +921,13 @@ spec:
                     minItems: 1
                     type: array
                   namespaces:
-                    description: >-
-                      Label selector for the namespace of the workload or database. Defaults to all
+                    description: |-
+                      Namespaces of the workload or database: a list of names, or a label selector. Defaults to all
                       namespaces.
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
                     properties:
                       matchExpressions:
                         description: Label selector requirements.
@@ -955,7 +964,7 @@ spec:
                           type: string
                         description: Labels and their required values.
                         type: object
-                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   pods:
                     description: |-
                       Label selector for pods. A workload or database is protected if any of its pods matches.
@@ -1140,7 +1149,7 @@ spec:
                             Duration of a recurring blackout. With `fromDatabaseBackups`, the assumed duration of a
                             backup, which defaults to 1h.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                         from:
                           description: Start of a one-time blackout.
@@ -1201,7 +1210,8 @@ spec:
               conditions:
                 description: |-
                   Conditions of the policy. `Ready` reports whether the policy is valid and can be evaluated.
-                  `Audited` reports the findings of the last audit for this policy.
+                  `Audited` reports the findings of the last audit for this policy. `SelectsNothing` is present
+                  while `protects` matches nothing in the cluster.
                 items:
                   description: One aspect of the current state of a resource.
                   properties:
@@ -1341,8 +1351,12 @@ spec:
                     type: object
                   namespaces:
                     description: |-
-                      Selects experiments that hit pods in namespaces with these labels. Defaults to all
-                      namespaces.
+                      Selects experiments that hit pods in these namespaces: a list of names, or a label selector.
+                      If it is unset or invalid, all namespaces are selected.
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
                     properties:
                       matchExpressions:
                         description: Label selector requirements.
@@ -1379,7 +1393,7 @@ spec:
                           type: string
                         description: Labels and their required values.
                         type: object
-                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
                 type: object
             type: object
           status:
@@ -1570,11 +1584,11 @@ spec:
                   rule: has(self.kinds) || has(self.namespaces) || has(self.names)
               permits:
                 description: |-
-                  Reasons of the violations to lift: those listed in `docs/checks.md`, or the custom reasons
-                  of rules.
+                  Violations to lift, as denials print them: a reason such as `QuorumLost`, a limit such as
+                  `minHealthy` or `database.quorum`, `rule NAME`, or the custom reason of a rule.
                 items:
-                  maxLength: 63
-                  pattern: ^[A-Z][A-Za-z0-9]*$
+                  maxLength: 322
+                  pattern: ^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$
                   type: string
                 maxItems: 64
                 minItems: 1
@@ -1617,8 +1631,12 @@ spec:
             - fieldPath: .until
               message: until must be after from and at most 30 days later
               rule: self.until > self.from && self.until - self.from <= duration('720h')
-            - message: primary must be Allowed if and only if permits includes PrimaryAtRisk
-              rule: has(self.primary) == self.permits.exists(reason, reason == 'PrimaryAtRisk')
+            - message: >-
+                primary must be Allowed if and only if permits includes PrimaryAtRisk or
+                database.primary
+              rule: >-
+                has(self.primary) == self.permits.exists(it, it == 'PrimaryAtRisk' || it ==
+                'database.primary')
           status:
             description: Observed state of an Exemption.
             properties:
@@ -1640,6 +1658,11 @@ spec:
                   counted.
                 minimum: 0.0
                 type: integer
+              warnings:
+                description: The policies and reasons in the spec that do not exist.
+                items:
+                  type: string
+                type: array
             type: object
         required:
         - spec
@@ -1758,7 +1781,7 @@ spec:
                           default is `24h`. With `Never` it causes the run to be skipped, and by default any age is
                           accepted.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                     type: object
                   concurrency:
@@ -1825,7 +1848,7 @@ spec:
                       Maximum random delay added to the start of a run. A given tick always gets the same delay.
                       Defaults to no delay.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   minimumInterval:
                     description: |-
@@ -1833,7 +1856,7 @@ spec:
                       creation if it was started manually. Defaults to twice the recovery deadline, and at least
                       `10m`.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   native:
                     description: A fault that firebreak injects itself, without a chaos tool.
@@ -1849,7 +1872,7 @@ spec:
                           duration:
                             description: Time for which the nodes stay cordoned.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           evict:
                             default: false
@@ -1879,7 +1902,7 @@ spec:
                           duration:
                             description: Duration of the partition.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                         required:
                         - duration
@@ -1897,7 +1920,7 @@ spec:
                               Termination grace period. Defaults to the pod's own. `0s` kills the pod
                               immediately.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           how:
                             default: Delete
@@ -1918,7 +1941,7 @@ spec:
                           duration:
                             description: Time for which the workload stays scaled down.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                         required:
                         - by
@@ -1942,7 +1965,7 @@ spec:
                           duration:
                             description: Duration of the stress.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           image:
                             description: Container image of the Job.
@@ -1976,7 +1999,7 @@ spec:
                           explicitly, a run is skipped when lag is not reported. Lag is known if the experiment has an
                           `sql` probe, and for a MariaDB with replication.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       probes:
                         description: Probes that must succeed before injection.
@@ -2167,7 +2190,7 @@ spec:
                             interval:
                               description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             maxFailedPercent:
                               description: |-
@@ -2186,7 +2209,7 @@ spec:
                                 Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
                                 to `60s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             prometheus:
                               description: Checks that the result of a PromQL query is within bounds.
@@ -2245,7 +2268,7 @@ spec:
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
                                     consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
-                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                                   type: string
                                 headers:
                                   description: Additional request headers.
@@ -2425,7 +2448,7 @@ spec:
                                 Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
                                 shorter.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                           required:
                           - name
@@ -2440,7 +2463,7 @@ spec:
                           Time for which the database must be observed as continuously healthy. Defaults
                           to `45s`.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                     type: object
                   recovery:
@@ -2452,7 +2475,7 @@ spec:
                           Time allowed for recovery, measured from the point set by `from`. Defaults to
                           `120s`.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       from:
                         description: Point from which recovery time is measured.
@@ -2465,7 +2488,7 @@ spec:
                           Interval between recovery checks. Defaults to `15s`, or to half the deadline if that is
                           shorter.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       probes:
                         description: Probes that must succeed, in addition to the health checks of the database.
@@ -2656,7 +2679,7 @@ spec:
                             interval:
                               description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             maxFailedPercent:
                               description: |-
@@ -2675,7 +2698,7 @@ spec:
                                 Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
                                 to `60s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             prometheus:
                               description: Checks that the result of a PromQL query is within bounds.
@@ -2734,7 +2757,7 @@ spec:
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
                                     consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
-                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                                   type: string
                                 headers:
                                   description: Additional request headers.
@@ -2914,7 +2937,7 @@ spec:
                                 Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
                                 shorter.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                           required:
                           - name
@@ -2927,7 +2950,7 @@ spec:
                       stableFor:
                         description: Time for which all checks must pass to count as recovered. Defaults to `30s`.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                     type: object
                   safety:
@@ -3001,7 +3024,7 @@ spec:
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
                                     consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
-                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                                   type: string
                                 headers:
                                   description: Additional request headers.
@@ -3069,7 +3092,7 @@ spec:
                       maxNoPrimary:
                         description: Maximum time without a writable member. Defaults to `60s`.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       minHealthy:
                         description: |-
@@ -3267,7 +3290,7 @@ spec:
                             interval:
                               description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             maxFailedPercent:
                               description: |-
@@ -3286,7 +3309,7 @@ spec:
                                 Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
                                 to `60s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             prometheus:
                               description: Checks that the result of a PromQL query is within bounds.
@@ -3345,7 +3368,7 @@ spec:
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
                                     consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
-                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                                   type: string
                                 headers:
                                   description: Additional request headers.
@@ -3525,7 +3548,7 @@ spec:
                                 Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
                                 shorter.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                           required:
                           - name
@@ -3561,7 +3584,7 @@ spec:
                   startingDeadline:
                     description: Maximum delay before a run starts, at least `10s`. Defaults to `5m`.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   stopAfterFailures:
                     description: |-
@@ -4310,7 +4333,7 @@ spec:
                       default is `24h`. With `Never` it causes the run to be skipped, and by default any age is
                       accepted.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                 type: object
               concurrency:
@@ -4377,7 +4400,7 @@ spec:
                   Maximum random delay added to the start of a run. A given tick always gets the same delay.
                   Defaults to no delay.
                 maxLength: 32
-                pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                 type: string
               minimumInterval:
                 description: |-
@@ -4385,7 +4408,7 @@ spec:
                   creation if it was started manually. Defaults to twice the recovery deadline, and at least
                   `10m`.
                 maxLength: 32
-                pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                 type: string
               native:
                 description: A fault that firebreak injects itself, without a chaos tool.
@@ -4401,7 +4424,7 @@ spec:
                       duration:
                         description: Time for which the nodes stay cordoned.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       evict:
                         default: false
@@ -4431,7 +4454,7 @@ spec:
                       duration:
                         description: Duration of the partition.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                     required:
                     - duration
@@ -4449,7 +4472,7 @@ spec:
                           Termination grace period. Defaults to the pod's own. `0s` kills the pod
                           immediately.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       how:
                         default: Delete
@@ -4470,7 +4493,7 @@ spec:
                       duration:
                         description: Time for which the workload stays scaled down.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                     required:
                     - by
@@ -4494,7 +4517,7 @@ spec:
                       duration:
                         description: Duration of the stress.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       image:
                         description: Container image of the Job.
@@ -4528,7 +4551,7 @@ spec:
                       explicitly, a run is skipped when lag is not reported. Lag is known if the experiment has an
                       `sql` probe, and for a MariaDB with replication.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   probes:
                     description: Probes that must succeed before injection.
@@ -4719,7 +4742,7 @@ spec:
                         interval:
                           description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                         maxFailedPercent:
                           description: |-
@@ -4738,7 +4761,7 @@ spec:
                             Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
                             to `60s`.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                         prometheus:
                           description: Checks that the result of a PromQL query is within bounds.
@@ -4797,7 +4820,7 @@ spec:
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
                                 consecutive results. Missing results always count after three in a row.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             headers:
                               description: Additional request headers.
@@ -4977,7 +5000,7 @@ spec:
                             Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
                             shorter.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                       required:
                       - name
@@ -4992,7 +5015,7 @@ spec:
                       Time for which the database must be observed as continuously healthy. Defaults
                       to `45s`.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                 type: object
               recovery:
@@ -5004,7 +5027,7 @@ spec:
                       Time allowed for recovery, measured from the point set by `from`. Defaults to
                       `120s`.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   from:
                     description: Point from which recovery time is measured.
@@ -5017,7 +5040,7 @@ spec:
                       Interval between recovery checks. Defaults to `15s`, or to half the deadline if that is
                       shorter.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   probes:
                     description: Probes that must succeed, in addition to the health checks of the database.
@@ -5208,7 +5231,7 @@ spec:
                         interval:
                           description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                         maxFailedPercent:
                           description: |-
@@ -5227,7 +5250,7 @@ spec:
                             Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
                             to `60s`.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                         prometheus:
                           description: Checks that the result of a PromQL query is within bounds.
@@ -5286,7 +5309,7 @@ spec:
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
                                 consecutive results. Missing results always count after three in a row.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             headers:
                               description: Additional request headers.
@@ -5466,7 +5489,7 @@ spec:
                             Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
                             shorter.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                       required:
                       - name
@@ -5479,7 +5502,7 @@ spec:
                   stableFor:
                     description: Time for which all checks must pass to count as recovered. Defaults to `30s`.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                 type: object
               safety:
@@ -5553,7 +5576,7 @@ spec:
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
                                 consecutive results. Missing results always count after three in a row.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             headers:
                               description: Additional request headers.
@@ -5621,7 +5644,7 @@ spec:
                   maxNoPrimary:
                     description: Maximum time without a writable member. Defaults to `60s`.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   minHealthy:
                     description: |-
@@ -5819,7 +5842,7 @@ spec:
                         interval:
                           description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                         maxFailedPercent:
                           description: |-
@@ -5838,7 +5861,7 @@ spec:
                             Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
                             to `60s`.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                         prometheus:
                           description: Checks that the result of a PromQL query is within bounds.
@@ -5897,7 +5920,7 @@ spec:
                                 Time for which the value must be out of bounds to count as a breach. Defaults to three
                                 consecutive results. Missing results always count after three in a row.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             headers:
                               description: Additional request headers.
@@ -6077,7 +6100,7 @@ spec:
                             Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
                             shorter.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                       required:
                       - name
@@ -6113,7 +6136,7 @@ spec:
               startingDeadline:
                 description: Maximum delay before a run starts, at least `10s`. Defaults to `5m`.
                 maxLength: 32
-                pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                 type: string
               stopAfterFailures:
                 description: |-

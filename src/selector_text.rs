@@ -11,6 +11,9 @@ pub use crate::compat::core_paths::selector_text::*;
 #[error("{0}")]
 pub struct SelectorError(String);
 
+/// Label that Kubernetes sets on every namespace.
+pub(crate) const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
+
 /// Maximum length of a label value, and of the name part of a key.
 const MAX_NAME_LEN: usize = 63;
 /// Maximum length of the prefix of a key.
@@ -87,6 +90,43 @@ pub fn read_valid(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
         )),
         None => Ok(selector),
     }
+}
+
+/// Reads a field of a firebreak custom resource that selects namespaces: a list of names, or a
+/// selector as in [`read_valid`].
+pub(crate) fn read_namespaces(field: &Field<'_>) -> Result<LabelSelector, Vec<Unreadable>> {
+    let Some(items) = field.items().ok().filter(|_| field.is_set()) else {
+        return read_valid(field).map_err(|error| vec![error]);
+    };
+    if items.is_empty() {
+        let accepted = "at least one name; omit the field to select all namespaces";
+        return Err(vec![field.unreadable(accepted)]);
+    }
+    let (mut values, mut errors) = (Vec::new(), Vec::new());
+    for item in &items {
+        match item.required_string() {
+            Ok(name) if is_dns_label(name) => {
+                values.push(name.to_owned());
+            }
+            Ok(_) | Err(_) => errors.push(item.unreadable(
+                "the name of one namespace: lower-case letters, digits and '-', without wildcards",
+            )),
+        }
+    }
+    if !errors.is_empty() {
+        return Err(errors);
+    }
+    let requirements = vec![Requirement {
+        key: NAMESPACE_NAME_LABEL.to_owned(),
+        operator: Operator::In,
+        values,
+    }];
+    Ok(LabelSelector { requirements })
+}
+
+/// Whether `name` is a DNS label, as the name of a namespace is.
+pub(crate) fn is_dns_label(name: &str) -> bool {
+    valid_prefix(name) && name.len() <= MAX_NAME_LEN && !name.contains('.')
 }
 
 fn valid_prefix(prefix: &str) -> bool {

@@ -14,7 +14,7 @@ use crate::object::{Field, Object, ObjectRef, Unreadable};
 use crate::policy;
 use crate::policy::spec::GROUP;
 use crate::selector::{LabelSelector, Operator, Requirement};
-use crate::selector_text::read_valid;
+use crate::selector_text::read_namespaces;
 
 /// Kind of BackupDefaults objects.
 pub const KIND: &str = "BackupDefaults";
@@ -98,7 +98,7 @@ impl Defaults {
                 Some(tie) => Err(vec![tie]),
                 None => Ok(compiled),
             };
-            match CompiledDefaults::compile(object).and_then(reject_tie) {
+            match policy::compile_spec(object, CompiledDefaults::compile).and_then(reject_tie) {
                 Ok(compiled) => defaults.all.push(compiled),
                 Err(errors) => problems.extend(errors.into_iter().map(|problem| DefaultsError {
                     object: object.reference().clone(),
@@ -218,20 +218,20 @@ fn may_overlap(first: &LabelSelector, second: &LabelSelector) -> bool {
 }
 
 impl CompiledDefaults {
-    fn compile(object: &Object) -> Result<Self, Vec<Unreadable>> {
-        let single = |problem| vec![problem];
-        let spec: BackupDefaultsSpec = policy::read(object).map_err(single)?;
-        let applies = object.spec().get("appliesTo");
-        let kinds = parse_kinds(&applies.get("databases")).map_err(single)?;
+    fn compile(object: &Object, spec: BackupDefaultsSpec) -> Result<Self, Vec<Unreadable>> {
+        let (applies, mut problems) = (object.spec().get("appliesTo"), Vec::new());
+        let kinds = parse_kinds(&applies.get("databases"), &mut problems);
         let dialects: Vec<&Dialect> = kinds.iter().filter_map(|kinds| kinds.dialect()).collect();
-        let problems = validate_spec(&object.spec(), &spec, &dialects);
-        if !problems.is_empty() {
+        problems.extend(validate_spec(&object.spec(), &spec, &dialects));
+        let namespaces = read_namespaces(&applies.get("namespaces"));
+        let namespaces = namespaces.map_err(|errors| problems.extend(errors));
+        let Some(namespaces) = namespaces.ok().filter(|_| problems.is_empty()) else {
             return Err(problems);
-        }
+        };
         Ok(Self {
             name: object.reference().name.clone(),
             generation: object.generation().unwrap_or(0),
-            namespaces: read_valid(&applies.get("namespaces")).map_err(single)?,
+            namespaces,
             kinds,
             spec,
         })
@@ -268,13 +268,14 @@ impl CompiledDefaults {
     }
 }
 
-fn parse_kinds(field: &Field<'_>) -> Result<Vec<KindSelector>, Unreadable> {
-    let kinds: Result<Vec<KindSelector>, Unreadable> =
-        field.items()?.iter().map(parse_kind).collect();
-    match kinds? {
-        none if none.is_empty() => Err(field.unreadable("at least one kind, or \"*\"")),
-        kinds => Ok(kinds),
+/// Returns the valid kinds, and appends the errors of the others.
+fn parse_kinds(field: &Field<'_>, errors: &mut Vec<Unreadable>) -> Vec<KindSelector> {
+    let items = field.items().unwrap_or_default();
+    if items.is_empty() {
+        errors.push(field.unreadable("at least one kind, or \"*\""));
     }
+    let parse = |item| parse_kind(item).map_err(|error| errors.push(error)).ok();
+    items.iter().filter_map(parse).collect()
 }
 
 fn parse_kind(field: &Field<'_>) -> Result<KindSelector, Unreadable> {

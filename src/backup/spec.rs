@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use crate::policy;
-use crate::policy::spec::Selector;
 use crate::policy::spec::condition::Condition;
 use crate::policy::spec::values::DurationString;
+use crate::policy::spec::{Selector, namespaces};
 
 /// Backup configuration that is added to databases that are applied without any. If several
 /// BackupDefaults match a database, the most specific one is used.
@@ -83,9 +83,12 @@ pub struct BackupDefaultsSpec {
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AppliesTo {
-    /// Label selector for the namespaces of the databases. Defaults to all namespaces. Databases
-    /// and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are skipped.
+    /// Namespaces of the databases: a list of names, or a label selector. Defaults to all namespaces.
+    /// Databases and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are
+    /// skipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "namespaces::deserialize")]
+    #[schemars(schema_with = "namespaces::schema")]
     pub namespaces: Option<Selector>,
     /// Database kinds, such as `PerconaXtraDBCluster` or, with the API group,
     /// `Cluster.postgresql.cnpg.io`. `*` matches every supported kind.

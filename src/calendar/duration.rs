@@ -19,6 +19,9 @@ const UNITS: [(&str, u64); 8] = [
     ("h", 3_600_000_000_000),
 ];
 
+/// Additional units of firebreak's own durations. A day is always 24 hours.
+const LONG_UNITS: [(&str, u64); 2] = [("d", 86_400_000_000_000), ("w", 604_800_000_000_000)];
+
 /// Units used for formatting, in milliseconds, largest first.
 const FORMAT_UNITS: [(&str, u128); 4] = [("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1)];
 
@@ -76,6 +79,11 @@ impl GoDuration {
 ///
 /// Fails if Go would reject the input.
 pub fn parse_go_duration(text: &str) -> Result<GoDuration, DurationError> {
+    parse_with(text, &[])
+}
+
+/// Parses a Go duration that may also use `extra_units`.
+fn parse_with(text: &str, extra_units: &[(&str, u64)]) -> Result<GoDuration, DurationError> {
     let (negative, mut rest) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
         None => (false, text.strip_prefix('+').unwrap_or(text)),
@@ -88,7 +96,7 @@ pub fn parse_go_duration(text: &str) -> Result<GoDuration, DurationError> {
     }
     let mut total = 0_u64;
     while !rest.is_empty() {
-        let (part, after) = parse_component(text, rest)?;
+        let (part, after) = parse_component(text, rest, extra_units)?;
         total = total
             .checked_add(part)
             .filter(|&sum| sum <= MAX_MAGNITUDE)
@@ -100,13 +108,22 @@ pub fn parse_go_duration(text: &str) -> Result<GoDuration, DurationError> {
         .ok_or_else(|| too_long(text))
 }
 
-/// Parses a duration in firebreak's own resources: Go syntax, not negative.
+/// Parses a Go duration that is not negative.
 ///
 /// # Errors
 ///
 /// Fails if the input is not a duration, or is negative.
 pub fn parse_duration(text: &str) -> Result<Duration, DurationError> {
-    let duration = parse_go_duration(text)?;
+    non_negative(text, parse_go_duration(text)?)
+}
+
+/// Parses a duration in firebreak's own resources, settings and flags. Unlike the chaos tools, these
+/// also accept days and weeks, as in `1d12h` or `2w`.
+pub(crate) fn parse_own_duration(text: &str) -> Result<Duration, DurationError> {
+    non_negative(text, parse_with(text, &LONG_UNITS)?)
+}
+
+fn non_negative(text: &str, duration: GoDuration) -> Result<Duration, DurationError> {
     if duration.0 < 0 {
         return Err(DurationError::Negative(text.to_owned()));
     }
@@ -135,7 +152,11 @@ pub fn format_duration(duration: Duration) -> String {
 
 /// Parses one number and its unit from the start of `rest`. Returns nanoseconds and the remaining
 /// input.
-fn parse_component<'t>(text: &str, rest: &'t str) -> Result<(u64, &'t str), DurationError> {
+fn parse_component<'t>(
+    text: &str,
+    rest: &'t str,
+    extra_units: &[(&str, u64)],
+) -> Result<(u64, &'t str), DurationError> {
     let (integer, after) = split_digits(rest);
     let (fraction, after) = match after.strip_prefix('.') {
         Some(after) => split_digits(after),
@@ -152,7 +173,9 @@ fn parse_component<'t>(text: &str, rest: &'t str) -> Result<(u64, &'t str), Dura
         return Err(malformed(text, "missing unit"));
     }
     let (_, unit) = UNITS
-        .into_iter()
+        .iter()
+        .chain(extra_units)
+        .copied()
         .find(|(name, _)| *name == unit)
         .ok_or_else(|| malformed(text, "unknown unit"))?;
     let nanoseconds = leading_integer(integer)
@@ -325,6 +348,17 @@ mod tests {
             parse_go_duration("-1s").map(GoDuration::is_positive),
             Ok(false)
         );
+    }
+
+    #[test]
+    fn only_own_durations_have_days_and_weeks() {
+        for (text, hours) in [("1d", 24), ("1w", 168), ("1.5d", 36), ("1w2d3h", 219)] {
+            assert_eq!(parse_own_duration(text), Ok(Duration::from_hours(hours)));
+            parse_duration(text).unwrap_err();
+        }
+        for invalid in ["-1d", "1day", "1y", "99999w"] {
+            parse_own_duration(invalid).unwrap_err();
+        }
     }
 
     #[test]

@@ -11,7 +11,7 @@ use http::Uri;
 use serde_json::Value;
 
 use super::table::{SETTINGS, STANDARD_ENV_VARS, Setting, SettingType};
-use crate::calendar::parse_duration;
+use crate::calendar::parse_own_duration;
 use crate::yaml::{self, Positions};
 
 /// Size suffixes and their multipliers.
@@ -232,7 +232,7 @@ impl RawSettings {
         };
         let minimum = Duration::from_secs(minimum);
         let read = |text: &str| {
-            parse_duration(text)
+            parse_own_duration(text)
                 .ok()
                 .filter(|duration| *duration >= minimum)
         };

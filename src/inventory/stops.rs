@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::{Group, Inventory};
 use crate::object::{Field, Object, escape_to_one_line};
 use crate::selector::LabelSelector;
-use crate::selector_text::read_valid;
+use crate::selector_text::read_namespaces;
 
 /// An EmergencyStop that is in force. A part of its scope that cannot be parsed matches everything.
 #[derive(Debug, Clone, PartialEq)]
@@ -53,7 +53,7 @@ impl ActiveStop {
         Self {
             name: object.reference().name.clone(),
             reason: reason.unwrap_or_default().to_owned(),
-            namespaces: namespaces.and_then(|it| read_valid(&it).ok()),
+            namespaces: namespaces.and_then(|it| read_namespaces(&it).ok()),
             database: database.filter(|it| it.is_object()).cloned(),
         }
     }

@@ -3,13 +3,13 @@
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::Arc;
 
-use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::Enforcement;
 use super::exemption::Exemption;
 use super::limits::{self, Limit};
 use super::protects::ProtectedSelector;
+use super::read::compile_spec;
 use super::rules::CompiledRules;
 use super::spec::limits::Limits;
 use super::spec::{BlastRadiusPolicySpec, BreachAction, EXEMPTION, GROUP, POLICY, VERSION};
@@ -117,7 +117,7 @@ impl PolicySet {
         for object in objects {
             let added = match object.reference().kind.as_str() {
                 _ if object.reference().group != GROUP => Ok(()),
-                POLICY => compile_policy(object).and_then(|policy| set.add(policy)),
+                POLICY => compile_spec(object, compile_policy).and_then(|policy| set.add(policy)),
                 EXEMPTION => set.add_exemption(object),
                 _ => Ok(()),
             };
@@ -145,8 +145,9 @@ impl PolicySet {
         Ok(())
     }
 
-    fn add_exemption(&mut self, object: &Object) -> Result<(), Vec<Unreadable>> {
-        let exemption = Exemption::compile(object).map_err(|problem| vec![problem])?;
+    /// Compiles an Exemption and adds it to the set.
+    pub(crate) fn add_exemption(&mut self, object: &Object) -> Result<(), Vec<Unreadable>> {
+        let exemption = compile_spec(object, Exemption::compile)?;
         Arc::make_mut(&mut self.exemptions).push(exemption);
         Ok(())
     }
@@ -276,42 +277,31 @@ fn digest(object: &Object) -> u64 {
     hasher.finish()
 }
 
-fn compile_policy(object: &Object) -> Result<Policy, Vec<Unreadable>> {
-    let spec: BlastRadiusPolicySpec = read(object).map_err(|problem| vec![problem])?;
-    let rules = CompiledRules::compile(&spec);
-    match (compile_without_rules(object, spec), rules) {
-        (Ok(policy), Ok(rules)) => Ok(Policy {
-            rules: Arc::new(rules),
-            ..policy
-        }),
-        (Err(problem), rules) => {
-            let others = rules.err().unwrap_or_default();
-            Err([problem].into_iter().chain(others).collect())
-        }
-        (Ok(_), Err(problems)) => Err(problems),
-    }
-}
-
-/// Compiles a policy without its CEL rules.
-fn compile_without_rules(
-    object: &Object,
-    spec: BlastRadiusPolicySpec,
-) -> Result<Policy, Unreadable> {
+fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy, Vec<Unreadable>> {
     let field = object.spec();
-    validate_limits(&field.get("limits"), &spec.limits)?;
+    let mut errors = validate_limits(&field.get("limits"), &spec.limits);
+    let rules = CompiledRules::compile(&spec);
+    let protects = ProtectedSelector::compile(&field.get("protects"), spec.protects.databases);
+    let windows = spec.windows;
+    let windows = windows.map(|it| PolicyWindows::compile(&field.get("windows"), it));
+    let (protects, windows, rules) = match (protects, windows.transpose(), rules) {
+        (Ok(protects), Ok(windows), Ok(rules)) if errors.is_empty() => (protects, windows, rules),
+        (protects, windows, rules) => {
+            let others = [protects.err(), windows.err(), rules.err()];
+            errors.extend(others.into_iter().flatten().flatten());
+            return Err(errors);
+        }
+    };
     let policy = Policy {
         name: object.reference().name.clone(),
         enforcement: spec.enforcement.into(),
         suspected_chaos: spec.suspected_chaos.map_or(Enforcement::Audit, Into::into),
         on_breach: spec.on_breach.unwrap_or_default(),
-        protects: ProtectedSelector::compile(&field.get("protects"), spec.protects.databases)?,
+        protects,
         limits: spec.limits,
         active_limits: Vec::new(),
-        windows: spec
-            .windows
-            .map(|windows| PolicyWindows::compile(&field.get("windows"), windows))
-            .transpose()?,
-        rules: Arc::default(),
+        windows,
+        rules: Arc::new(rules),
     };
     Ok(Policy {
         active_limits: limits::limits_set_by(&policy),
@@ -319,97 +309,47 @@ fn compile_without_rules(
     })
 }
 
-/// Deserializes the `spec` of a firebreak resource. Unknown fields are errors.
-///
-/// # Errors
-///
-/// Returns the invalid field, its value and the accepted values.
-pub fn read<T: DeserializeOwned>(object: &Object) -> Result<T, Unreadable> {
-    const TOP_LEVEL_FIELDS: [&str; 5] = ["apiVersion", "kind", "metadata", "spec", "status"];
-    let root = object.root();
-    if object.reference().version != VERSION {
-        let accepted = format!("{GROUP}/{VERSION}");
-        return Err(root.get("apiVersion").unreadable(accepted));
-    }
-    if object.reference().name.is_empty() {
-        return Err(root.get("metadata").get("name").unreadable("a name"));
-    }
-    for (key, field) in root.entries()? {
-        if !TOP_LEVEL_FIELDS.contains(&key) {
-            return Err(
-                field.unreadable("no such field at the top level; settings belong under spec")
-            );
-        }
-    }
-    let spec = object.spec();
-    let value = spec.value().ok_or_else(|| spec.unreadable("a map"))?;
-    serde_path_to_error::deserialize(value).map_err(|error| split_serde_error(&error))
-}
-
-/// Splits a serde error into the field, the value found and the accepted values.
-fn split_serde_error(error: &serde_path_to_error::Error<serde_json::Error>) -> Unreadable {
-    let field = match error.path().to_string().as_str() {
-        "." => "spec".to_owned(),
-        path => format!("spec.{path}"),
-    };
-    let text = error.inner().to_string();
-    let (found, accepted) = text
-        .split_once(", expected ")
-        .unwrap_or((&text, "it to be set"));
-    Unreadable::new(field, found, accepted)
-}
-
 /// Validates the constraints on limits that their types do not express.
-fn validate_limits(field: &Field<'_>, limits: &Limits) -> Result<(), Unreadable> {
-    let reject_if = |invalid: bool, path: &[&str], accepted: &str| {
-        let at = path.iter().fold(field.clone(), |field, key| field.get(key));
-        if invalid {
-            Err(at.unreadable(accepted))
-        } else {
-            Ok(())
-        }
+fn validate_limits(field: &Field<'_>, limits: &Limits) -> Vec<Unreadable> {
+    let mut errors = Vec::new();
+    let mut reject_if = |invalid: bool, path: &'static str, accepted: &str| {
+        let at = || path.split('.').fold(field.clone(), |at, key| at.get(key));
+        errors.extend(invalid.then(|| at().unreadable(accepted)));
     };
     let database = limits.database.as_ref();
     let actions = limits.actions.as_ref();
     let opt_in = limits.opt_in.as_ref();
-    let is_zero = |count: Option<u32>| count == Some(0);
     reject_if(
-        limits
-            .max_share_percent
-            .is_some_and(|percent| percent > 100),
-        &["maxSharePercent"],
+        limits.max_share_percent > Some(100),
+        "maxSharePercent",
         "a percentage from 0 to 100",
-    )?;
-    reject_if(
-        is_zero(limits.max_concurrent),
-        &["maxConcurrent"],
-        "1 or more",
-    )?;
-    reject_if(
-        database.is_some_and(|database| is_zero(database.min_standbys)),
-        &["database", "minStandbys"],
-        "1 or more",
-    )?;
-    reject_if(
-        database.is_some_and(|database| is_zero(database.max_units)),
-        &["database", "maxUnits"],
-        "1 or more",
-    )?;
+    );
+    for (count, path) in [
+        (limits.max_concurrent, "maxConcurrent"),
+        (
+            database.and_then(|it| it.min_standbys),
+            "database.minStandbys",
+        ),
+        (database.and_then(|it| it.max_units), "database.maxUnits"),
+    ] {
+        reject_if(count == Some(0), path, "1 or more");
+    }
     reject_if(
         actions.is_some_and(|actions| actions.allow.is_some() == actions.deny.is_some()),
-        &["actions"],
+        "actions",
         "exactly one of allow and deny",
-    )?;
+    );
     reject_if(
         opt_in.is_some_and(|opt_in| !valid_key(&opt_in.label)),
-        &["optIn", "label"],
+        "optIn.label",
         "a valid label key",
-    )?;
+    );
     reject_if(
         opt_in.is_some_and(|opt_in| !valid_value(&opt_in.value)),
-        &["optIn", "value"],
+        "optIn.value",
         "a valid label value",
-    )
+    );
+    errors
 }
 
 #[cfg(test)]
@@ -435,15 +375,15 @@ mod tests {
             ),
             (
                 json!({"limits": {"maxDurations": {"Sleep": "5m"}}}),
-                "\"Sleep\", expected an action such as",
+                "spec.limits.maxDurations.Sleep: unknown action `Sleep`, expected one of `PodKill`",
             ),
             (
                 json!({"enforcement": "Maybe"}),
-                "spec.enforcement: unknown variant `Maybe`, expected one of `Deny`, `Warn`, `Audit`",
+                "spec.enforcement: unknown value `Maybe`, expected one of `Deny`, `Warn`, `Audit`",
             ),
             (
                 json!({"limits": {"maxPod": 3}}),
-                "spec.limits.maxPod: unknown field `maxPod`, expected one of",
+                "spec.limits.maxPod: unknown field `maxPod`; did you mean `maxPods`?",
             ),
             (
                 json!({"protects": {"pods": {"matchExpressions": [{"key": "a", "operator": "In"}]}}}),
@@ -484,6 +424,9 @@ mod tests {
             json!({"limits": {"database": {"maxUnits": 0}}}),
             json!({"limits": {"optIn": {"label": "", "value": "x"}}}),
             json!({"limits": {"optIn": {"label": "chaos", "value": "yes, please"}}}),
+            json!({"protects": {"namespaces": []}}),
+            json!({"protects": {"namespaces": "shop"}}),
+            json!({"protects": {"pods": ["web"]}}),
             json!({"protects": {"databases": []}}),
             json!({"protects": {"databases": ["Cluster.cnpg.io"]}}),
             json!({"protects": {"databases": ["clusters.postgresql.cnpg.io"]}}),
@@ -538,13 +481,5 @@ mod tests {
         };
         assert_eq!(edition(1), edition(1));
         assert_ne!(edition(1), edition(2));
-    }
-
-    #[test]
-    fn policy_name_is_required() {
-        let mut nameless = policy(&json!({})).value().clone();
-        nameless["metadata"] = json!({"generateName": "production-"});
-        let problem = read::<Value>(&Object::new(nameless).unwrap()).unwrap_err();
-        assert_eq!(problem.field, "metadata.name");
     }
 }

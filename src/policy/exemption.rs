@@ -5,16 +5,15 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::account::{matches_glob, matches_user};
-use super::compile::read;
 use super::context::starts_later;
 use super::spec::exemption::ExemptionSpec;
-use super::{PolicyCase, Reason, Requester, Violation};
+use super::{PolicyCase, Reason, Requester, Violation, permit};
 use crate::fault::{Experiment, Lifetime};
 use crate::object::{Object, ObjectRef, Unreadable};
 use crate::request::User;
 
 /// Maximum validity period of an exemption.
-const MAX_VALIDITY: Duration = Duration::from_hours(30 * 24);
+pub(crate) const MAX_VALIDITY: Duration = Duration::from_hours(30 * 24);
 
 /// Explanation and remedy for an experiment that keeps injecting faults on its own.
 const KEEPS_INJECTING: &str = "the experiment would keep injecting faults after it expires; use a Schedule or a \
@@ -24,7 +23,8 @@ const KEEPS_INJECTING: &str = "the experiment would keep injecting faults after 
 const ENDLESS: &str = "the fault never ends; set a duration, or also permit DurationMissing";
 
 /// Explanation and remedy for a fault that ends after the exemption does.
-const OUTLASTS: &str = "the fault would still be active when it expires; shorten the duration";
+const OUTLASTS: &str =
+    "the fault would still be active when it expires; extend the Exemption or shorten the duration";
 
 /// A compiled Exemption.
 #[derive(Debug, Clone, PartialEq)]
@@ -35,13 +35,19 @@ pub struct Exemption {
 }
 
 impl Exemption {
-    pub(super) fn compile(object: &Object) -> Result<Self, Unreadable> {
-        let spec: ExemptionSpec = read(object)?;
-        validate(object, &spec)?;
+    pub(super) fn compile(object: &Object, spec: ExemptionSpec) -> Result<Self, Vec<Unreadable>> {
+        let errors = validate(object, &spec);
+        if !errors.is_empty() {
+            return Err(errors);
+        }
         Ok(Self {
             name: object.reference().name.clone(),
             spec,
         })
+    }
+
+    pub(super) fn spec(&self) -> &ExemptionSpec {
+        &self.spec
     }
 
     /// Returns a copy that applies regardless of the user and, once it has started, also to chaos
@@ -70,12 +76,10 @@ impl Exemption {
         case: &PolicyCase<'_>,
         parent: Option<&ObjectRef>,
     ) -> bool {
-        let permits = |object: &ObjectRef| {
-            let user = &case.request.user;
-            let (policy, reason) = (violation.policy.as_str(), violation.reason_name());
-            self.permits(policy, reason, Requester { object, user }, case.now)
-        };
-        permits(&case.experiment.object) || ancestors(case, parent).any(permits)
+        let matches = |object: &ObjectRef| self.matches_object(object);
+        self.covers_violation(violation, case.now)
+            && self.matches_user(&case.request.user)
+            && (matches(&named(case)) || ancestors(case, parent).any(matches))
     }
 
     /// Returns true if the exemption admits a requester although a window of `policy` is closed
@@ -88,30 +92,27 @@ impl Exemption {
         requester: Requester<'_>,
         now: Timestamp,
     ) -> bool {
-        self.permits(policy, reason.name(), requester, now)
-    }
-
-    fn permits(
-        &self,
-        policy: &str,
-        reason: &str,
-        requester: Requester<'_>,
-        now: Timestamp,
-    ) -> bool {
-        self.covers_reason(policy, reason, now)
+        let limit = if reason == Reason::Blackout {
+            "windows.blackouts"
+        } else {
+            "windows.allow"
+        };
+        self.covers(policy, reason.name(), limit, now)
             && self.matches_object(requester.object)
             && self.matches_user(requester.user)
     }
 
-    /// Returns true if the exemption is active and permits this reason under this policy.
-    fn covers_reason(&self, policy: &str, reason_name: &str, now: Timestamp) -> bool {
+    fn covers_violation(&self, violation: &Violation, now: Timestamp) -> bool {
+        let Violation { policy, limit, .. } = violation;
+        self.covers(policy, violation.reason_name(), limit, now)
+    }
+
+    /// Returns true if the exemption is active and permits this reason or limit under this policy.
+    fn covers(&self, policy: &str, reason: &str, limit: &str, now: Timestamp) -> bool {
+        let mut permits = self.spec.permits.iter();
         self.is_active(now)
             && self.spec.policies.iter().any(|it| it == policy)
-            && self
-                .spec
-                .permits
-                .iter()
-                .any(|permit| permit.0 == reason_name)
+            && permits.any(|it| permit::covers(&it.0, reason, limit))
     }
 
     /// Returns an explanation if the experiment would outlast the exemption, unless
@@ -188,6 +189,18 @@ pub(super) fn lift(
     }
 }
 
+/// Returns the object of a case. In a file, `generateName` has not been resolved, so it serves as
+/// the name.
+fn named(case: &PolicyCase<'_>) -> ObjectRef {
+    let mut object = case.experiment.object.clone();
+    let written = case.request.object.as_ref();
+    let prefix = written.and_then(|it| it.at(&["metadata", "generateName"])?.as_str());
+    if object.name.is_empty() {
+        object.name += prefix.unwrap_or_default();
+    }
+    object
+}
+
 /// Returns the ancestors of an object: its schedule or workflow, and the workflow that the schedule
 /// is a step of.
 fn ancestors<'a>(
@@ -208,9 +221,8 @@ fn missing_account_hint(
     parent: &ObjectRef,
 ) -> Option<String> {
     let user = &case.request.user;
-    let (policy, reason) = (violation.policy.as_str(), violation.reason_name());
     let matching =
-        |it: &&Exemption| it.covers_reason(policy, reason, case.now) && it.matches_object(parent);
+        |it: &&Exemption| it.covers_violation(violation, case.now) && it.matches_object(parent);
     let mut others = exemptions.iter().filter(matching);
     let other = others.find(|it| !user.name.is_empty() && !it.matches_user(user))?;
     Some(format!(
@@ -220,14 +232,10 @@ fn missing_account_hint(
 }
 
 /// Validates the constraints on an exemption that its types do not express.
-fn validate(object: &Object, spec: &ExemptionSpec) -> Result<(), Unreadable> {
-    let field = object.spec();
-    let reject_if = |invalid: bool, name: &str, accepted: &str| {
-        if invalid {
-            Err(field.get(name).unreadable(accepted))
-        } else {
-            Ok(())
-        }
+fn validate(object: &Object, spec: &ExemptionSpec) -> Vec<Unreadable> {
+    let (field, mut errors) = (object.spec(), Vec::new());
+    let mut reject_if = |invalid: bool, name: &'static str, accepted: &str| {
+        errors.extend(invalid.then(|| field.get(name).unreadable(accepted)));
     };
     let length = spec.until.0.duration_since(spec.from.0);
     let bounded = Duration::try_from(length).is_ok_and(|it| !it.is_zero() && it <= MAX_VALIDITY);
@@ -235,46 +243,44 @@ fn validate(object: &Object, spec: &ExemptionSpec) -> Result<(), Unreadable> {
     let lists = [&objects.kinds, &objects.namespaces, &objects.names];
     let mut given = lists.iter().filter_map(|list| list.as_ref());
     let has_objects = given.clone().next().is_some() && given.all(|list| !list.is_empty());
-    let permits_primary = spec
-        .permits
-        .iter()
-        .any(|it| it.0 == Reason::PrimaryAtRisk.name());
+    let permits_primary = spec.permits.iter().any(|it| permit::risks_primary(&it.0));
     reject_if(
         spec.reason.trim().is_empty(),
         "reason",
         "a non-empty justification",
-    )?;
+    );
     reject_if(
         spec.approved_by.trim().is_empty(),
         "approvedBy",
         "the name of the approver",
-    )?;
+    );
     reject_if(
         spec.policies.is_empty(),
         "policies",
         "at least one policy name",
-    )?;
-    reject_if(spec.permits.is_empty(), "permits", "at least one reason")?;
+    );
+    reject_if(spec.permits.is_empty(), "permits", "at least one reason");
     reject_if(
         !bounded,
         "until",
         "a time after spec.from and at most 30 days later",
-    )?;
+    );
     reject_if(
         !has_objects,
         "objects",
         "at least one kind, namespace or name, and no empty lists",
-    )?;
+    );
     reject_if(
         spec.primary.is_some() && !permits_primary,
         "primary",
-        "it to be set only if spec.permits includes PrimaryAtRisk",
-    )?;
+        "it to be set only if spec.permits includes PrimaryAtRisk or database.primary",
+    );
     reject_if(
         spec.primary.is_none() && permits_primary,
         "primary",
-        "\"Allowed\", because spec.permits includes PrimaryAtRisk",
-    )
+        "\"Allowed\", because spec.permits includes PrimaryAtRisk or database.primary",
+    );
+    errors
 }
 
 #[cfg(test)]
@@ -344,6 +350,7 @@ mod tests {
         let others = [
             ("policies", json!(["staging"])),
             ("permits", json!(["BudgetExceeded"])),
+            ("permits", json!(["minHealthy"])),
             ("objects", json!({"kinds": ["NetworkChaos"]})),
             ("objects", json!({"namespaces": ["shop"]})),
             ("objects", json!({"names": ["kill"]})),
@@ -353,6 +360,7 @@ mod tests {
             assert!(!lifts(with(field, value.clone()), now), "{field}: {value}");
         }
         assert!(lifts(with("accounts", Value::Null), now));
+        assert!(lifts(with("permits", json!(["maxSharePercent"])), now));
         assert!(lifts(with("objects", json!({"names": ["*"]})), now));
     }
 
@@ -528,6 +536,8 @@ mod tests {
             ("permits", json!([])),
             ("permits", json!(["*"])),
             ("permits", json!(["PrimaryAtRisk"])),
+            ("permits", json!(["database.primary"])),
+            ("permits", json!(["database"])),
             ("primary", json!("Allowed")),
             ("objects", json!({})),
             ("objects", json!({"names": []})),

@@ -2,11 +2,16 @@
 
 // The API types and their compiled forms.
 pub mod spec;
+mod spelling;
+pub(crate) mod permit;
+mod structure;
+mod read;
 mod compile;
 mod protects;
 mod account;
 mod windows;
 mod exemption;
+mod lint;
 
 // Evaluation of a `PolicyCase` against limits and rules.
 mod context;
@@ -23,12 +28,17 @@ mod closed_windows;
 mod fixture;
 
 pub use closed_windows::{ClosedWindow, Requester, closed_windows, possibly_closed_windows};
-pub use compile::{Policy, PolicyError, PolicySet, read};
+pub use compile::{Policy, PolicyError, PolicySet};
 pub use exemption::Exemption;
+pub(crate) use exemption::MAX_VALIDITY;
 pub(crate) use limits::age_of;
 pub use limits::limit_names;
+pub(crate) use lint::{BUILT_IN_POLICIES, lint};
 pub use protects::ProtectedSelector;
+pub use read::read;
+pub(crate) use read::{compile_spec, schema_errors};
 pub use spec::crds::{crds, tidied};
+pub(crate) use spelling::{did_you_mean, nearest};
 pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
 pub(crate) use violation::COMPILATION;
 pub use violation::{EVERY_LIMIT, Enforcement, Reason, Violation};

@@ -1,10 +1,15 @@
 //! Selects the pods that a policy protects. Matching uses the affected pods, never the namespace of
 //! the chaos object.
 
-use crate::inventory::{EmptyWorkload, FamilyKind, Group, Inventory, Namespace, PodId, families};
+use std::collections::BTreeSet;
+
+use super::spelling::{did_you_mean, nearest};
+use crate::inventory::{
+    EmptyWorkload, FamilyKind, Group, Inventory, Namespace, Pod, PodId, families,
+};
 use crate::object::{Field, Unreadable};
 use crate::selector::LabelSelector;
-use crate::selector_text::read_valid;
+use crate::selector_text::{read_namespaces, read_valid};
 
 /// The compiled `spec.protects` of a policy.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -18,19 +23,86 @@ impl ProtectedSelector {
     pub(super) fn compile(
         field: &Field<'_>,
         databases: Option<Vec<String>>,
-    ) -> Result<Self, Unreadable> {
+    ) -> Result<Self, Vec<Unreadable>> {
+        let kinds = field.get("databases").items().unwrap_or_default();
+        let mut errors: Vec<_> = kinds
+            .iter()
+            .filter_map(|it| validate_kind(it).err())
+            .collect();
         if databases.as_ref().is_some_and(Vec::is_empty) {
             let accepted = "at least one kind, or `*` for every database";
-            return Err(field.get("databases").unreadable(accepted));
+            errors.push(field.get("databases").unreadable(accepted));
         }
-        for kind in field.get("databases").items()? {
-            validate_kind(&kind)?;
+        let namespaces = read_namespaces(&field.get("namespaces"));
+        match (namespaces, read_valid(&field.get("pods"))) {
+            (Ok(namespaces), Ok(pods)) if errors.is_empty() => Ok(Self {
+                namespaces,
+                pods,
+                databases,
+            }),
+            (namespaces, pods) => {
+                errors.extend(namespaces.err().into_iter().flatten().chain(pods.err()));
+                Err(errors)
+            }
         }
-        Ok(Self {
-            namespaces: read_valid(&field.get("namespaces"))?,
-            pods: read_valid(&field.get("pods"))?,
-            databases,
-        })
+    }
+
+    /// If nothing in the inventory is protected, returns the field that is responsible and a phrase
+    /// that follows "selects". Returns `None` without namespaces or pods to judge by.
+    pub(super) fn unmatched(&self, inventory: &Inventory) -> Option<(&'static str, String)> {
+        let Self {
+            namespaces, pods, ..
+        } = self;
+        inventory
+            .namespaces()
+            .next()
+            .filter(|_| inventory.unavailable().is_none())?;
+        let all = || inventory.namespaces().map(|(_, it)| it);
+        if !all().any(|it| self.covers_namespace(Some(it))) {
+            let labels = all().flat_map(|it| &it.labels);
+            let labels = labels.map(|(key, value)| (key.as_str(), value.as_str()));
+            let hint = misspelling(namespaces, &labels.collect());
+            let problem = format!("no namespace: none matches {namespaces}{hint}");
+            return Some(("namespaces", problem));
+        }
+        let groups = || inventory.groups().map(|(_, group)| group);
+        let mut empty = inventory.empty_workloads().iter();
+        // A proxy is not a member of its database, but its labels select the database too.
+        let has_labels = |it: &&Pod| pods.matches(&it.labels);
+        let is_selected = |name: &str| self.covers_namespace(inventory.namespace(name));
+        let candidates = || {
+            inventory
+                .pods()
+                .map(|(_, it)| it)
+                .filter(|it| is_selected(&it.namespace))
+        };
+        let matching: BTreeSet<&str> = candidates()
+            .filter(has_labels)
+            .map(|it| it.namespace.as_str())
+            .collect();
+        let is_covered = |it: &Group| {
+            self.covers(it, &[], inventory)
+                || self.covers_kind(it) && matching.contains(it.namespace.as_str())
+        };
+        if inventory.pods().len() == 0
+            || groups().any(is_covered)
+            || empty.any(|it| self.covers_empty(it, inventory))
+        {
+            return None;
+        }
+        if candidates().next().is_none() {
+            let problem =
+                format!("no pods: there are none in the namespaces that match {namespaces}");
+            return Some(("namespaces", problem));
+        }
+        if matching.is_empty() {
+            let labels = candidates().flat_map(|it| it.labels.iter());
+            let hint = misspelling(pods, &labels.collect());
+            return Some(("pods", format!("no pods: none matches {pods}{hint}")));
+        }
+        let kinds = self.databases.as_ref()?.join(", ");
+        let problem = format!("no database: no selected pod belongs to one of the kinds [{kinds}]");
+        Some(("databases", problem))
     }
 
     /// Returns true if the policy protects this database or workload. `others` are its pods that
@@ -99,6 +171,23 @@ impl ProtectedSelector {
     }
 }
 
+/// Suggests the key or value among `labels` that a selector was probably meant to have.
+fn misspelling(selector: &LabelSelector, labels: &BTreeSet<(&str, &str)>) -> String {
+    let meant = selector.requirements.iter().find_map(|wanted| {
+        let with_key = labels.iter().filter(|(key, _)| *key == wanted.key);
+        let values: Vec<&str> = with_key.map(|(_, value)| *value).collect();
+        if values.is_empty() {
+            return nearest(&wanted.key, labels.iter().map(|(key, _)| *key));
+        }
+        let mut absent = wanted
+            .values
+            .iter()
+            .filter(|it| !values.contains(&it.as_str()));
+        absent.find_map(|it| nearest(it, values.iter().copied()))
+    });
+    did_you_mean(meant)
+}
+
 /// Workload kinds that identify databases which are not managed by an operator.
 const WORKLOAD_KINDS: [&str; 5] = [
     "DaemonSet",
@@ -128,8 +217,9 @@ fn validate_kind(field: &Field<'_>) -> Result<(), Unreadable> {
     }
     let kinds: Vec<&str> = families().map(|it| it.kind).chain(WORKLOAD_KINDS).collect();
     Err(field.unreadable(format!(
-        "\"*\", one of {}, or another kind qualified with its API group",
-        kinds.join(", ")
+        "\"*\", one of {}, or another kind qualified with its API group{}",
+        kinds.join(", "),
+        did_you_mean(nearest(text, kinds.iter().copied()))
     )))
 }
 
@@ -173,6 +263,8 @@ mod tests {
             (json!({"pods": {"matchLabels": {"role": "primary"}}}), true),
             (json!({"pods": {"matchLabels": {"role": "arbiter"}}}), false),
             (json!({"namespaces": {}, "pods": {}}), true),
+            (json!({"namespaces": ["other", "shop"]}), true),
+            (json!({"namespaces": ["other"]}), false),
             (
                 json!({"namespaces": {"matchLabels": {"environment": "production"}},
                 "pods": {"matchLabels": {"role": "arbiter"}}}),

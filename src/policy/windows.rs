@@ -36,12 +36,13 @@ pub(super) struct BackupBlackout {
 }
 
 impl PolicyWindows {
-    pub(super) fn compile(field: &Field<'_>, spec: WindowsSpec) -> Result<Self, Unreadable> {
-        let zone = match &spec.time_zone {
-            None => TimeZone::UTC,
-            Some(zone_name) => zone(zone_name)
-                .map_err(|error| field.get("timeZone").unreadable(error.to_string()))?,
-        };
+    pub(super) fn compile(field: &Field<'_>, spec: WindowsSpec) -> Result<Self, Vec<Unreadable>> {
+        let mut errors = Vec::new();
+        let zone = spec.time_zone.as_deref().map_or(Ok(TimeZone::UTC), zone);
+        let zone = zone.unwrap_or_else(|error| {
+            errors.push(field.get("timeZone").unreadable(error.to_string()));
+            TimeZone::UTC
+        });
         let empty = Windows {
             zone,
             allow: Vec::new(),
@@ -53,18 +54,28 @@ impl PolicyWindows {
             backups: Vec::new(),
         };
         let hours = spec.allow.unwrap_or_default();
-        for (hours, at) in hours.iter().zip(field.get("allow").items()?) {
-            compiled.hours.allow.push(opening(hours, &at)?);
+        for (hours, at) in hours
+            .iter()
+            .zip(field.get("allow").items().unwrap_or_default())
+        {
+            match opening(hours, &at) {
+                Ok(hours) => compiled.hours.allow.push(hours),
+                Err(error) => errors.push(error),
+            }
         }
         if field.get("allow").is_set() && hours.is_empty() {
             let accepted = "at least one entry; omit the field to allow all hours";
-            return Err(field.get("allow").unreadable(accepted));
+            errors.push(field.get("allow").unreadable(accepted));
         }
-        let blackouts = field.get("blackouts").items()?;
+        let blackouts = field.get("blackouts").items().unwrap_or_default();
         for (blackout, at) in spec.blackouts.into_iter().zip(blackouts) {
-            compiled.add(blackout, &at)?;
+            errors.extend(compiled.add(blackout, &at).err());
         }
-        Ok(compiled)
+        if errors.is_empty() {
+            Ok(compiled)
+        } else {
+            Err(errors)
+        }
     }
 
     fn add(&mut self, spec: BlackoutSpec, field: &Field<'_>) -> Result<(), Unreadable> {

@@ -19,7 +19,7 @@ examples, see [policies](policies.md), [backup defaults](backups.md) and \
 [sanctioned experiments](sanctioned-experiments.md).
 
 Fields are optional unless marked `required`, and unknown fields are rejected. Timestamps use \
-RFC 3339, and durations are written like `90s`, `10m` or `1h30m`. `[]` stands for each item of a \
+RFC 3339, and durations are written like `90s`, `1h30m`, `1d` or `1w`. `[]` stands for each item of a \
 list, and `*` for each value of a map.
 
 firebreak writes `status`. Its fields are listed by name, with the values of enums in parentheses. \
@@ -46,6 +46,7 @@ fn type_name(schema: &Value) -> String {
         "object" if schema["additionalProperties"].is_object() => {
             format!("map of {}", type_name(&schema["additionalProperties"]))
         }
+        "any" if schema["items"].is_object() => "list of string, or object".to_owned(),
         other => other.to_owned(),
     }
 }
@@ -62,7 +63,7 @@ fn description(schema: &Value) -> String {
 
 /// Descends through lists and maps, and returns the path and schema of their elements.
 fn element(path: String, schema: &Value) -> (String, &Value) {
-    if schema["items"].is_object() {
+    if schema["type"] == "array" {
         element(format!("{path}[]"), &schema["items"])
     } else if schema["additionalProperties"].is_object() {
         element(format!("{path}.*"), &schema["additionalProperties"])

@@ -18,6 +18,13 @@ const FREE_FORM_FIELDS: [&str; 5] = [
     "ExperimentRun.status.chaosObject.object",
 ];
 
+/// Fields that take a list or a map. Only a field that preserves unknown fields may omit its type.
+const NAMESPACE_FIELDS: [&str; 3] = [
+    "BackupDefaults.spec.appliesTo.namespaces",
+    "BlastRadiusPolicy.spec.protects.namespaces",
+    "EmergencyStop.spec.scope.namespaces",
+];
+
 fn schemas() -> Vec<(String, Value)> {
     let all = crds().into_iter().flat_map(|crd| {
         let name = crd.spec.names.kind.clone();
@@ -92,8 +99,9 @@ fn every_crd_field_has_a_type_and_description() {
         walk(&kind, &schema, &mut |path, schema| {
             let typed = schema["type"].is_string()
                 || schema["x-kubernetes-int-or-string"] == Value::Bool(true);
-            assert!(typed, "{path} has no type");
-            let free_form = FREE_FORM_FIELDS.contains(&path);
+            let list_or_map = NAMESPACE_FIELDS.contains(&path);
+            assert_eq!(typed, !list_or_map, "type of {path}");
+            let free_form = FREE_FORM_FIELDS.contains(&path) || list_or_map;
             assert!(
                 schema["x-kubernetes-preserve-unknown-fields"].is_null() || free_form,
                 "{path} preserves unknown fields"

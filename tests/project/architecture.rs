@@ -50,7 +50,7 @@ const SERDE_USERS: &[&str] = &[
     "src/backup/spec.rs",
     "src/ledger/spec.rs",
     "src/run/spec/",
-    "src/policy/compile.rs",
+    "src/policy/read.rs",
     "src/yaml/json.rs",
     "src/k8s/",
     "src/webhook/",
@@ -199,13 +199,18 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("serde_json", &["src/"]),
     (
         "serde_path_to_error",
-        &["src/cli/test/yaml.rs", "src/policy/compile.rs"],
+        &["src/cli/test/yaml.rs", "src/policy/read.rs"],
     ),
     ("similar", &["src/cli/backups.rs"]),
     ("siphasher", &["src/pseudonymize/digest.rs"]),
     (
         "strsim",
-        &["src/cel/error.rs", "src/cli/lookup.rs", "src/config/"],
+        &[
+            "src/cel/error.rs",
+            "src/cli/lookup.rs",
+            "src/config/",
+            "src/policy/spelling.rs",
+        ],
     ),
     ("thiserror", &["src/"]),
     (

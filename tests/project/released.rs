@@ -16,12 +16,30 @@ const RECORD: &str = "tests/data/released/install.yaml";
 /// recorded.
 const BREAKING: &[(&str, &str)] = &[];
 
+/// Patterns and validation rules that have changed since the last release. The second of each pair
+/// accepts everything that the first did. Cleared when the next release is recorded.
+const WIDENED: &[(&str, &str)] = &[
+    (
+        r"^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$",
+        r"^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$",
+    ),
+    (
+        "^[A-Z][A-Za-z0-9]*$",
+        "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$",
+    ),
+    // The released pattern of `permits` rejects `database.primary`.
+    (
+        "has(self.primary) == self.permits.exists(reason, reason == 'PrimaryAtRisk')",
+        "has(self.primary) == self.permits.exists(it, it == 'PrimaryAtRisk' || it == 'database.primary')",
+    ),
+];
+
 /// Whether the new value of a schema keyword accepts everything that the old value did. Null means
 /// that the keyword is absent.
 type IsCompatible = fn(&Value, &Value) -> bool;
 
 const KEYWORDS: &[(&str, IsCompatible)] = &[
-    ("type", same),
+    ("type", same_or_removed),
     // A different default would change the meaning of an omitted field.
     ("default", same),
     ("x-kubernetes-int-or-string", same),
@@ -29,7 +47,9 @@ const KEYWORDS: &[(&str, IsCompatible)] = &[
     ("x-kubernetes-list-map-keys", same),
     ("x-kubernetes-preserve-unknown-fields", same_or_added),
     ("format", same_or_removed),
-    ("pattern", same_or_removed),
+    ("pattern", |old, new| {
+        new.is_null() || same_or_widened(old, new)
+    }),
     ("maximum", not_less),
     ("maxLength", not_less),
     ("maxItems", not_less),
@@ -64,6 +84,10 @@ fn same_or_removed(old: &Value, new: &Value) -> bool {
     new.is_null() || old == new
 }
 
+fn same_or_widened(old: &Value, new: &Value) -> bool {
+    old == new || WIDENED.iter().any(|it| old == it.0 && new == it.1)
+}
+
 fn not_less(old: &Value, new: &Value) -> bool {
     new.is_null() || old.as_f64().is_some_and(|old| new.as_f64() >= Some(old))
 }
@@ -89,7 +113,8 @@ fn is_subset(some: &Value, all: &Value) -> bool {
         items.collect::<Vec<Value>>()
     };
     let all = items(all);
-    items(some).iter().all(|it| all.contains(it))
+    let is_in_all = |it: &Value| all.iter().any(|other| same_or_widened(other, it));
+    items(some).iter().all(is_in_all)
 }
 
 /// Adds the path of each place where the new schema accepts less than the old one.

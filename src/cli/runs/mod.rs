@@ -22,7 +22,7 @@ use super::lookup::{
     NamespacedName, explain_not_installed, has_status, is_outcome_unknown, list_visible,
     with_timeout,
 };
-use crate::calendar::parse_duration;
+use crate::calendar::parse_own_duration;
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::status::RunPhase;
 use crate::run::spec::{ExperimentRun, SanctionedExperiment};
@@ -48,7 +48,7 @@ pub struct RunArgs {
     #[arg(long)]
     wait: bool,
     /// Maximum time to wait, such as 30m. The run continues after the timeout
-    #[arg(long, value_name = "DURATION", requires = "wait", value_parser = parse_duration)]
+    #[arg(long, value_name = "DURATION", requires = "wait", value_parser = parse_own_duration)]
     timeout: Option<Duration>,
     /// Run all checks and choose the targets, but inject no faults
     #[arg(long)]
@@ -71,7 +71,7 @@ pub struct StopArgs {
     #[arg(long, conflicts_with_all = ["run", "namespace"])]
     all: bool,
     /// Maximum time to wait with --all. With 0s, asks for all chaos to stop and does not wait
-    #[arg(long, value_name = "DURATION", default_value = "2m", conflicts_with = "run", value_parser = parse_duration)]
+    #[arg(long, value_name = "DURATION", default_value = "2m", conflicts_with = "run", value_parser = parse_own_duration)]
     timeout: Duration,
     /// Reason for stopping, recorded for other users to see
     #[arg(long, default_value = "")]

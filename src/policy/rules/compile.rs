@@ -4,6 +4,7 @@ use super::names::{IDENTIFIER, NAME, NameFormat, REASON};
 use super::shapes::environment;
 use crate::cel::{Environment, Program, Type};
 use crate::object::Unreadable;
+use crate::policy::permit::RULE;
 use crate::policy::spec::{BlastRadiusPolicySpec, ConditionSpec, RuleSpec, VariableSpec};
 
 /// Maximum number of variables, of rules, and of conditions in a policy.
@@ -47,6 +48,12 @@ pub(super) struct Rule {
 }
 
 impl CompiledRules {
+    /// Returns the names under which an Exemption can permit the rules.
+    pub(in crate::policy) fn permits(&self) -> impl Iterator<Item = String> {
+        let names = self.rules.iter().map(|it| format!("{RULE}{}", it.name));
+        names.chain(self.rules.iter().filter_map(|it| it.reason.clone()))
+    }
+
     /// Compiles the expressions of a policy.
     ///
     /// # Errors

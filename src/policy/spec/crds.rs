@@ -1,12 +1,49 @@
-//! Generates the CRDs of BlastRadiusPolicy and Exemption from their Rust types.
+//! Generates the CRDs of BlastRadiusPolicy and Exemption from their Rust types, and embeds the
+//! generated CRDs of all kinds.
+
+use std::sync::LazyLock;
 
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::{
     CustomResourceDefinition, JSONSchemaProps, JSONSchemaPropsOrArray, JSONSchemaPropsOrBool,
 };
 use kube::CustomResourceExt as _;
+use serde_json::Value;
 
 use super::BlastRadiusPolicy;
 use super::exemption::Exemption;
+use crate::yaml;
+
+/// firebreak's CRDs. A test generates these files and keeps them current. They are embedded because
+/// the generator is several times their size and the binary does not otherwise need it.
+pub(crate) static CRD_FILES: [&str; 7] = [
+    include_str!("../../../manifests/crds/blastradiuspolicies.yaml"),
+    include_str!("../../../manifests/crds/exemptions.yaml"),
+    include_str!("../../../manifests/crds/backupdefaults.yaml"),
+    include_str!("../../../manifests/crds/blastledgers.yaml"),
+    include_str!("../../../manifests/crds/sanctionedexperiments.yaml"),
+    include_str!("../../../manifests/crds/experimentruns.yaml"),
+    include_str!("../../../manifests/crds/emergencystops.yaml"),
+];
+
+/// Returns each of firebreak's kinds with the schema of its objects.
+pub(crate) fn schemas() -> &'static [(String, Value)] {
+    static SCHEMAS: LazyLock<Vec<(String, Value)>> = LazyLock::new(|| {
+        let documents = CRD_FILES.iter().flat_map(|it| yaml::read(it, usize::MAX));
+        let entry = |crd: &Value| {
+            let kind = crd.pointer("/spec/names/kind")?.as_str()?;
+            let schema = crd.pointer("/spec/versions/0/schema/openAPIV3Schema")?;
+            Some((kind.to_owned(), schema.clone()))
+        };
+        documents.filter_map(|it| entry(&it.ok()?.value)).collect()
+    });
+    &SCHEMAS
+}
+
+/// Returns the schema of the `spec` of one of firebreak's kinds.
+pub(crate) fn spec_schema(kind: &str) -> Option<&'static Value> {
+    let (_, schema) = schemas().iter().find(|(name, _)| name == kind)?;
+    schema.pointer("/properties/spec")
+}
 
 /// Returns the CRDs of BlastRadiusPolicy and Exemption.
 #[must_use]

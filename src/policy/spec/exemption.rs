@@ -1,7 +1,7 @@
 //! API types of Exemption. Their serialized form is a stable API.
 
 use kube::CustomResource;
-use schemars::JsonSchema;
+use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 
 use super::limits::Accounts;
@@ -35,8 +35,8 @@ pub use crate::compat::core_paths::policy_spec_exemption::*;
     "message": "until must be after from and at most 30 days later",
     "fieldPath": ".until",
 }, {
-    "rule": "has(self.primary) == self.permits.exists(reason, reason == 'PrimaryAtRisk')",
-    "message": "primary must be Allowed if and only if permits includes PrimaryAtRisk",
+    "rule": "has(self.primary) == self.permits.exists(it, it == 'PrimaryAtRisk' || it == 'database.primary')",
+    "message": "primary must be Allowed if and only if permits includes PrimaryAtRisk or database.primary",
 }]))]
 pub struct ExemptionSpec {
     /// Justification for the exemption, for the audit trail.
@@ -48,12 +48,12 @@ pub struct ExemptionSpec {
     /// Names of the policies whose violations are lifted.
     #[schemars(length(min = 1, max = 64))]
     pub policies: Vec<String>,
-    /// Reasons of the violations to lift: those listed in `docs/checks.md`, or the custom reasons
-    /// of rules.
+    /// Violations to lift, as denials print them: a reason such as `QuorumLost`, a limit such as
+    /// `minHealthy` or `database.quorum`, `rule NAME`, or the custom reason of a rule.
     #[schemars(length(min = 1, max = 64))]
     pub permits: Vec<Permit>,
     /// Confirms that the primary of a database may be hit. Must be set if and only if `permits`
-    /// includes `PrimaryAtRisk`.
+    /// includes `PrimaryAtRisk` or `database.primary`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub primary: Option<PrimaryConfirmation>,
     /// Selects the chaos objects that the exemption applies to. At least one field must be set.
@@ -100,6 +100,7 @@ pub struct ExemptionObjects {
 /// Observed state of an Exemption.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
+#[schemars(transform = add_warnings)]
 pub struct ExemptionStatus {
     /// Lifecycle state: `Pending`, `Active` or `Expired`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -111,6 +112,17 @@ pub struct ExemptionStatus {
     /// Time of the last such request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_used: Option<Rfc3339Time>,
+}
+
+/// Adds `warnings` to the schema of the status. The controller writes it with an untyped patch.
+fn add_warnings(schema: &mut Schema) {
+    if let Some(properties) = schema.get_mut("properties") {
+        properties["warnings"] = serde_json::json!({
+            "description": "The policies and reasons in the spec that do not exist.",
+            "type": "array",
+            "items": {"type": "string"},
+        });
+    }
 }
 
 /// Lifecycle state of an exemption.

@@ -4,6 +4,7 @@ pub mod condition;
 pub mod crds;
 pub mod exemption;
 pub mod limits;
+pub(crate) mod namespaces;
 pub mod values;
 pub mod windows;
 
@@ -136,8 +137,11 @@ impl From<EnforcementAction> for Enforcement {
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Protects {
-    /// Label selector for the namespace of the workload or database. Defaults to all namespaces.
+    /// Namespaces of the workload or database: a list of names, or a label selector. Defaults to all
+    /// namespaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "namespaces::deserialize")]
+    #[schemars(schema_with = "namespaces::schema")]
     pub namespaces: Option<Selector>,
     /// Label selector for pods. A workload or database is protected if any of its pods matches.
     /// Defaults to all pods.
@@ -266,7 +270,8 @@ pub struct BlastRadiusPolicyStatus {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub databases: Option<u32>,
     /// Conditions of the policy. `Ready` reports whether the policy is valid and can be evaluated.
-    /// `Audited` reports the findings of the last audit for this policy.
+    /// `Audited` reports the findings of the last audit for this policy. `SelectsNothing` is present
+    /// while `protects` matches nothing in the cluster.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub conditions: Vec<Condition>,
 }

@@ -8,11 +8,10 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 
-use crate::calendar::{format_duration, parse_duration};
+use crate::calendar::{format_duration, parse_own_duration};
 use crate::fault::{Action, Effect};
 
-use crate::policy::Reason;
-use crate::policy::rules::is_reason;
+use crate::policy::permit;
 
 pub use crate::compat::core_paths::policy_spec_values::*;
 
@@ -74,16 +73,19 @@ macro_rules! schemas {
     )+};
 }
 
+const DURATION_PATTERN: &str = r"^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$";
+const PERMIT_PATTERN: &str = "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$";
+
 schemas! {
     DurationString: json_schema!({
         "type": "string",
         "maxLength": 32,
-        "pattern": "^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$",
+        "pattern": DURATION_PATTERN,
     });
     Rfc3339Time: json_schema!({"type": "string", "format": "date-time", "maxLength": 40});
     ActionName: json_schema!({"type": "string", "enum": names(Action::ALL, Action::name)});
     EffectName: json_schema!({"type": "string", "enum": names(&EffectName::ALL, Effect::name)});
-    Permit: json_schema!({"type": "string", "maxLength": 63, "pattern": "^[A-Z][A-Za-z0-9]*$"});
+    Permit: json_schema!({"type": "string", "maxLength": 322, "pattern": PERMIT_PATTERN});
     Count: json_schema!({
         "x-kubernetes-int-or-string": true,
         "pattern": "^([0-9]|[1-9][0-9]|100)%$",
@@ -91,20 +93,70 @@ schemas! {
     });
 }
 
+/// A type of this module whose schema is not an enum.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ScalarType {
+    Count,
+    Duration,
+    Permit,
+    Time,
+}
+
+impl ScalarType {
+    /// Returns the type that has this schema.
+    pub(crate) fn of(schema: &Value) -> Option<Self> {
+        match schema["pattern"].as_str() {
+            Some(DURATION_PATTERN) => Some(Self::Duration),
+            Some(PERMIT_PATTERN) => Some(Self::Permit),
+            _ if schema["format"] == "date-time" => Some(Self::Time),
+            _ => (schema["x-kubernetes-int-or-string"] == true).then_some(Self::Count),
+        }
+    }
+
+    pub(crate) fn accepts(self, value: &Value) -> bool {
+        match self {
+            Self::Count => Count::deserialize(value).is_ok(),
+            Self::Duration => DurationString::deserialize(value).is_ok(),
+            Self::Permit => Permit::deserialize(value).is_ok(),
+            Self::Time => Rfc3339Time::deserialize(value).is_ok(),
+        }
+    }
+
+    /// Describes the accepted values.
+    pub(crate) fn expected(self) -> &'static str {
+        match self {
+            Self::Count => Count::EXPECTED,
+            Self::Duration => DurationString::EXPECTED,
+            Self::Permit => Permit::EXPECTED,
+            Self::Time => Rfc3339Time::EXPECTED,
+        }
+    }
+
+    /// Returns an accepted value.
+    pub(crate) fn example(self) -> &'static str {
+        match self {
+            Self::Count => "50%",
+            Self::Duration => "1m",
+            Self::Permit => "maxPods",
+            Self::Time => "2000-01-01T00:00:00Z",
+        }
+    }
+}
+
 /// Returns the names of `all`, for an enum in a schema.
 fn names<T: Copy>(all: &[T], name: fn(T) -> &'static str) -> Vec<&'static str> {
     all.iter().copied().map(name).collect()
 }
 
-/// A duration, such as `90s`, `10m` or `1h30m`.
+/// A duration, such as `90s`, `1h30m`, `1d` or `1w`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct DurationString(pub Duration);
 
 impl StringValue for DurationString {
-    const EXPECTED: &'static str = "a duration such as \"90s\", \"10m\" or \"1h30m\"";
+    const EXPECTED: &'static str = "a duration such as \"90s\", \"10m\", \"1h30m\" or \"1d\"";
 
     fn parse(text: &str) -> Option<Self> {
-        parse_duration(text).ok().map(Self)
+        parse_own_duration(text).ok().map(Self)
     }
 
     fn to_text(&self) -> Cow<'static, str> {
@@ -172,19 +224,16 @@ impl StringValue for EffectName {
     }
 }
 
-/// A reason that an exemption can lift: the reason of a built-in limit or of a rule.
+/// The violations that an exemption lifts: a reason, or the name of a limit or rule.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Permit(pub String);
 
 impl StringValue for Permit {
     const EXPECTED: &'static str =
-        "a single violation reason such as \"PrimaryAtRisk\", or the reason of a rule";
+        "a reason or limit that can be lifted, such as \"QuorumLost\" or \"minHealthy\"";
 
     fn parse(text: &str) -> Option<Self> {
-        let mut matching = Reason::ALL.iter();
-        let matching = matching.find(|reason| reason.name() == text);
-        let permitted = matching.is_none_or(|reason| !reason.needs_no_policy());
-        (permitted && is_reason(text)).then(|| Self(text.to_owned()))
+        permit::is_valid(text).then(|| Self(text.to_owned()))
     }
 
     fn to_text(&self) -> Cow<'static, str> {
@@ -285,13 +334,19 @@ mod tests {
         let error = from_value::<DurationString>(json!("10")).unwrap_err();
         assert_eq!(
             error.to_string(),
-            "\"10\", expected a duration such as \"90s\", \"10m\" or \"1h30m\""
+            "\"10\", expected a duration such as \"90s\", \"10m\", \"1h30m\" or \"1d\""
         );
     }
 
     #[test]
     fn unconditional_reasons_cannot_be_permitted() {
-        for valid in ["PrimaryAtRisk", "RuleFailed", "OwnerMissing"] {
+        for valid in [
+            "PrimaryAtRisk",
+            "RuleFailed",
+            "OwnerMissing",
+            "minHealthy",
+            "rule owner",
+        ] {
             let permit: Permit = from_value(json!(valid)).unwrap();
             assert_eq!(to_value(permit).unwrap(), valid);
         }

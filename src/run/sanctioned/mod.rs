@@ -33,7 +33,7 @@ pub const APPROVED_ANNOTATION: &str = "firebreak.dev/approved";
 
 /// Maximum name length. The names of runs, and of the objects they create, are derived from it and
 /// are longer.
-const MAX_NAME_LEN: usize = 44;
+pub(crate) const MAX_NAME_LEN: usize = 44;
 /// Lower bound of the default minimum interval between two runs on one database.
 const DEFAULT_MIN_INTERVAL: Duration = Duration::from_mins(10);
 /// Minimum value of `startingDeadline`.
@@ -67,7 +67,16 @@ impl CompiledExperiment {
         object: &Object,
         referenced: &ReferencedObjects,
     ) -> Result<Self, Vec<Unreadable>> {
-        let spec: SanctionedExperimentSpec = policy::read(object).map_err(|it| vec![it])?;
+        policy::compile_spec(object, |object, spec| {
+            Self::from_spec(object, spec, referenced)
+        })
+    }
+
+    fn from_spec(
+        object: &Object,
+        spec: SanctionedExperimentSpec,
+        referenced: &ReferencedObjects,
+    ) -> Result<Self, Vec<Unreadable>> {
         let field = object.spec();
         let mut errors = Vec::new();
         let (template, experiment) = read_fault(object, &spec, referenced, &mut errors);

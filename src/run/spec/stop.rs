@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use super::sanctioned::SubjectSpec;
 use crate::object::{ObjectRef, group_version};
-use crate::policy::spec::Selector;
 use crate::policy::spec::values::Rfc3339Time;
+use crate::policy::spec::{Selector, namespaces};
 
 /// While an EmergencyStop exists, new chaos in its scope is denied and live chaos is ended, whoever
 /// created it. Delete it to release the stop.
@@ -43,9 +43,11 @@ pub struct EmergencyStopSpec {
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ScopeSpec {
-    /// Selects experiments that hit pods in namespaces with these labels. Defaults to all
-    /// namespaces.
+    /// Selects experiments that hit pods in these namespaces: a list of names, or a label selector.
+    /// If it is unset or invalid, all namespaces are selected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "namespaces::deserialize_or_all")]
+    #[schemars(schema_with = "namespaces::schema")]
     pub namespaces: Option<Selector>,
     /// Selects experiments that hit this database or workload. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]

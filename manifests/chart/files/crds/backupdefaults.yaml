@@ -61,8 +61,13 @@ spec:
                     type: array
                   namespaces:
                     description: |-
-                      Label selector for the namespaces of the databases. Defaults to all namespaces. Databases
-                      and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are skipped.
+                      Namespaces of the databases: a list of names, or a label selector. Defaults to all namespaces.
+                      Databases and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are
+                      skipped.
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
                     properties:
                       matchExpressions:
                         description: Label selector requirements.
@@ -99,7 +104,7 @@ spec:
                           type: string
                         description: Labels and their required values.
                         type: object
-                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
                 required:
                 - databases
                 type: object
@@ -155,7 +160,7 @@ spec:
                   interval:
                     description: Interval between log uploads. Defaults to the operator's own default.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                 required:
                 - enabled

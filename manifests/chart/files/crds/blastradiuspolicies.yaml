@@ -164,7 +164,7 @@ spec:
                           maxAge:
                             description: Maximum age of the latest completed backup.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           onUnknown:
                             default: Deny
@@ -183,7 +183,7 @@ spec:
                       maxReplicationLag:
                         description: Maximum replication lag. Unknown lag exceeds the limit.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       maxUnits:
                         description: |-
@@ -254,7 +254,7 @@ spec:
                       latency:
                         description: Maximum delay added to each packet, call or file operation.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       lossPercent:
                         description: Maximum percentage of packets that are lost or corrupted.
@@ -276,12 +276,12 @@ spec:
                       Maximum duration of a fault. A fault that never ends exceeds any limit, and an instantaneous
                       fault satisfies any limit.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   maxDurations:
                     additionalProperties:
                       maxLength: 32
-                      pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                      pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                       type: string
                     description: |-
                       Maximum duration of a fault, by action. If `maxDuration` is also set, the smaller limit
@@ -329,7 +329,7 @@ spec:
                       Minimum time between two runs of a schedule, and between the start of one experiment and the
                       next on the same workload or database.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   optIn:
                     description: Label that pods or their namespace must have before chaos may reach them.
@@ -418,9 +418,13 @@ spec:
                     minItems: 1
                     type: array
                   namespaces:
-                    description: >-
-                      Label selector for the namespace of the workload or database. Defaults to all
+                    description: |-
+                      Namespaces of the workload or database: a list of names, or a label selector. Defaults to all
                       namespaces.
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
                     properties:
                       matchExpressions:
                         description: Label selector requirements.
@@ -457,7 +461,7 @@ spec:
                           type: string
                         description: Labels and their required values.
                         type: object
-                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   pods:
                     description: |-
                       Label selector for pods. A workload or database is protected if any of its pods matches.
@@ -642,7 +646,7 @@ spec:
                             Duration of a recurring blackout. With `fromDatabaseBackups`, the assumed duration of a
                             backup, which defaults to 1h.
                           maxLength: 32
-                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                          pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                           type: string
                         from:
                           description: Start of a one-time blackout.
@@ -703,7 +707,8 @@ spec:
               conditions:
                 description: |-
                   Conditions of the policy. `Ready` reports whether the policy is valid and can be evaluated.
-                  `Audited` reports the findings of the last audit for this policy.
+                  `Audited` reports the findings of the last audit for this policy. `SelectsNothing` is present
+                  while `protects` matches nothing in the cluster.
                 items:
                   description: One aspect of the current state of a resource.
                   properties:

@@ -83,8 +83,12 @@ spec:
                     type: object
                   namespaces:
                     description: |-
-                      Selects experiments that hit pods in namespaces with these labels. Defaults to all
-                      namespaces.
+                      Selects experiments that hit pods in these namespaces: a list of names, or a label selector.
+                      If it is unset or invalid, all namespaces are selected.
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
                     properties:
                       matchExpressions:
                         description: Label selector requirements.
@@ -121,7 +125,7 @@ spec:
                           type: string
                         description: Labels and their required values.
                         type: object
-                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
                 type: object
             type: object
           status:

@@ -108,11 +108,11 @@ spec:
                   rule: has(self.kinds) || has(self.namespaces) || has(self.names)
               permits:
                 description: |-
-                  Reasons of the violations to lift: those listed in `docs/checks.md`, or the custom reasons
-                  of rules.
+                  Violations to lift, as denials print them: a reason such as `QuorumLost`, a limit such as
+                  `minHealthy` or `database.quorum`, `rule NAME`, or the custom reason of a rule.
                 items:
-                  maxLength: 63
-                  pattern: ^[A-Z][A-Za-z0-9]*$
+                  maxLength: 322
+                  pattern: ^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$
                   type: string
                 maxItems: 64
                 minItems: 1
@@ -155,8 +155,12 @@ spec:
             - fieldPath: .until
               message: until must be after from and at most 30 days later
               rule: self.until > self.from && self.until - self.from <= duration('720h')
-            - message: primary must be Allowed if and only if permits includes PrimaryAtRisk
-              rule: has(self.primary) == self.permits.exists(reason, reason == 'PrimaryAtRisk')
+            - message: >-
+                primary must be Allowed if and only if permits includes PrimaryAtRisk or
+                database.primary
+              rule: >-
+                has(self.primary) == self.permits.exists(it, it == 'PrimaryAtRisk' || it ==
+                'database.primary')
           status:
             description: Observed state of an Exemption.
             properties:
@@ -178,6 +182,11 @@ spec:
                   counted.
                 minimum: 0.0
                 type: integer
+              warnings:
+                description: The policies and reasons in the spec that do not exist.
+                items:
+                  type: string
+                type: array
             type: object
         required:
         - spec

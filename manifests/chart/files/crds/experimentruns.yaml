@@ -106,7 +106,7 @@ spec:
                           default is `24h`. With `Never` it causes the run to be skipped, and by default any age is
                           accepted.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                     type: object
                   concurrency:
@@ -173,7 +173,7 @@ spec:
                       Maximum random delay added to the start of a run. A given tick always gets the same delay.
                       Defaults to no delay.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   minimumInterval:
                     description: |-
@@ -181,7 +181,7 @@ spec:
                       creation if it was started manually. Defaults to twice the recovery deadline, and at least
                       `10m`.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   native:
                     description: A fault that firebreak injects itself, without a chaos tool.
@@ -197,7 +197,7 @@ spec:
                           duration:
                             description: Time for which the nodes stay cordoned.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           evict:
                             default: false
@@ -227,7 +227,7 @@ spec:
                           duration:
                             description: Duration of the partition.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                         required:
                         - duration
@@ -245,7 +245,7 @@ spec:
                               Termination grace period. Defaults to the pod's own. `0s` kills the pod
                               immediately.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           how:
                             default: Delete
@@ -266,7 +266,7 @@ spec:
                           duration:
                             description: Time for which the workload stays scaled down.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                         required:
                         - by
@@ -290,7 +290,7 @@ spec:
                           duration:
                             description: Duration of the stress.
                             maxLength: 32
-                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           image:
                             description: Container image of the Job.
@@ -324,7 +324,7 @@ spec:
                           explicitly, a run is skipped when lag is not reported. Lag is known if the experiment has an
                           `sql` probe, and for a MariaDB with replication.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       probes:
                         description: Probes that must succeed before injection.
@@ -515,7 +515,7 @@ spec:
                             interval:
                               description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             maxFailedPercent:
                               description: |-
@@ -534,7 +534,7 @@ spec:
                                 Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
                                 to `60s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             prometheus:
                               description: Checks that the result of a PromQL query is within bounds.
@@ -593,7 +593,7 @@ spec:
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
                                     consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
-                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                                   type: string
                                 headers:
                                   description: Additional request headers.
@@ -773,7 +773,7 @@ spec:
                                 Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
                                 shorter.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                           required:
                           - name
@@ -788,7 +788,7 @@ spec:
                           Time for which the database must be observed as continuously healthy. Defaults
                           to `45s`.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                     type: object
                   recovery:
@@ -800,7 +800,7 @@ spec:
                           Time allowed for recovery, measured from the point set by `from`. Defaults to
                           `120s`.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       from:
                         description: Point from which recovery time is measured.
@@ -813,7 +813,7 @@ spec:
                           Interval between recovery checks. Defaults to `15s`, or to half the deadline if that is
                           shorter.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       probes:
                         description: Probes that must succeed, in addition to the health checks of the database.
@@ -1004,7 +1004,7 @@ spec:
                             interval:
                               description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             maxFailedPercent:
                               description: |-
@@ -1023,7 +1023,7 @@ spec:
                                 Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
                                 to `60s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             prometheus:
                               description: Checks that the result of a PromQL query is within bounds.
@@ -1082,7 +1082,7 @@ spec:
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
                                     consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
-                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                                   type: string
                                 headers:
                                   description: Additional request headers.
@@ -1262,7 +1262,7 @@ spec:
                                 Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
                                 shorter.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                           required:
                           - name
@@ -1275,7 +1275,7 @@ spec:
                       stableFor:
                         description: Time for which all checks must pass to count as recovered. Defaults to `30s`.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                     type: object
                   safety:
@@ -1349,7 +1349,7 @@ spec:
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
                                     consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
-                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                                   type: string
                                 headers:
                                   description: Additional request headers.
@@ -1417,7 +1417,7 @@ spec:
                       maxNoPrimary:
                         description: Maximum time without a writable member. Defaults to `60s`.
                         maxLength: 32
-                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       minHealthy:
                         description: |-
@@ -1615,7 +1615,7 @@ spec:
                             interval:
                               description: Interval between attempts, at least `100ms`. Defaults to `5s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             maxFailedPercent:
                               description: |-
@@ -1634,7 +1634,7 @@ spec:
                                 Sliding window over which `maxFailedPercent` is evaluated, from `interval` to `1h`. Defaults
                                 to `60s`.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                             prometheus:
                               description: Checks that the result of a PromQL query is within bounds.
@@ -1693,7 +1693,7 @@ spec:
                                     Time for which the value must be out of bounds to count as a breach. Defaults to three
                                     consecutive results. Missing results always count after three in a row.
                                   maxLength: 32
-                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                                  pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                                   type: string
                                 headers:
                                   description: Additional request headers.
@@ -1873,7 +1873,7 @@ spec:
                                 Timeout of one attempt, at most `interval`. Defaults to `2s`, or to `interval` if that is
                                 shorter.
                               maxLength: 32
-                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                              pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                               type: string
                           required:
                           - name
@@ -1909,7 +1909,7 @@ spec:
                   startingDeadline:
                     description: Maximum delay before a run starts, at least `10s`. Defaults to `5m`.
                     maxLength: 32
-                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   stopAfterFailures:
                     description: |-

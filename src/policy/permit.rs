@@ -1,0 +1,131 @@
+//! The names that an Exemption can list in `permits`: reasons, and limits as denials print them.
+
+use super::rules::is_reason;
+use super::{Reason, Violation};
+use crate::fault::Action;
+
+/// Prefix of the name of a rule, as in `rule owner`.
+pub(super) const RULE: &str = "rule ";
+
+/// The limit that protects the primary of a database.
+const PRIMARY_LIMIT: &str = "database.primary";
+
+/// Names of limits, other than `maxDurations.ACTION`. A name also covers the limits below it.
+/// `database` is not one, because it would cover the primary without saying so.
+const LIMITS: &[&str] = &[
+    "accounts",
+    "actions",
+    "database.backup",
+    "database.backup.maxAge",
+    "database.backup.onUnknown",
+    "database.backup.requirePointInTime",
+    "database.maxReplicationLag",
+    "database.maxUnits",
+    "database.minStandbys",
+    PRIMARY_LIMIT,
+    "database.quorum",
+    "database.state",
+    "effects",
+    "intensity",
+    "intensity.cpuPercent",
+    "intensity.diskFillPercent",
+    "intensity.latency",
+    "intensity.lossPercent",
+    "intensity.memoryPercent",
+    "maxConcurrent",
+    "maxDuration",
+    "maxDurations",
+    "maxNamespaces",
+    "maxNodes",
+    "maxPods",
+    "maxSharePercent",
+    "minHealthy",
+    "minInterval",
+    "optIn",
+    "protected",
+    "protects",
+    "respectBudgets",
+    "suspectedChaos",
+    "windows",
+    "windows.allow",
+    "windows.blackouts",
+];
+
+/// Returns the built-in reasons and limits that can be permitted.
+pub(super) fn built_in() -> impl Iterator<Item = &'static str> {
+    let reasons = Reason::ALL.iter().filter(|it| !it.needs_no_policy());
+    reasons.map(|it| it.name()).chain(LIMITS.iter().copied())
+}
+
+/// Returns true if `name` does not depend on the rules of a policy.
+pub(super) fn is_built_in(name: &str) -> bool {
+    let action = name.strip_prefix("maxDurations.");
+    built_in().any(|it| it == name) || Action::ALL.iter().any(|it| Some(it.name()) == action)
+}
+
+/// Returns true if `name` is built in, or could be a rule or the custom reason of one.
+pub(super) fn is_valid(name: &str) -> bool {
+    let is_custom = is_reason(name) && Reason::ALL.iter().all(|it| it.name() != name);
+    let is_name = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
+    let rule = name.strip_prefix(RULE);
+    let is_rule = rule.is_some_and(|it| !it.is_empty() && it.chars().all(is_name));
+    is_built_in(name) || is_custom || is_rule
+}
+
+/// Returns true if `permit` lifts a violation with this reason and limit.
+pub(super) fn covers(permit: &str, reason: &str, limit: &str) -> bool {
+    let is_below = |rest: &str| rest.starts_with('.') && !permit.starts_with(RULE);
+    let rest = limit.strip_prefix(permit);
+    permit == reason || rest.is_some_and(|rest| rest.is_empty() || is_below(rest))
+}
+
+/// Returns true if `permit` allows hitting the primary of a database.
+pub(crate) fn risks_primary(permit: &str) -> bool {
+    covers(permit, Reason::PrimaryAtRisk.name(), PRIMARY_LIMIT)
+}
+
+/// Returns the permit that lifts this violation and the fewest others.
+pub(crate) fn narrowest(violation: &Violation) -> &str {
+    let has_several_limits = [
+        Reason::BackupStale,
+        Reason::IntensityExceeded,
+        Reason::RuleNotKept,
+    ];
+    if has_several_limits.contains(&violation.reason) && is_valid(&violation.limit) {
+        &violation.limit
+    } else {
+        violation.reason_name()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{EVERY_LIMIT, limit_names};
+    use super::*;
+
+    #[test]
+    fn every_limit_can_be_permitted_by_its_name() {
+        for name in limit_names().filter(|it| *it != EVERY_LIMIT) {
+            assert!(is_valid(name), "{name}");
+        }
+        for invalid in ["database", "maxDurations.Sleep", "rule ", EVERY_LIMIT] {
+            assert!(!is_valid(invalid), "{invalid}");
+        }
+    }
+
+    #[test]
+    fn permit_covers_its_reason_its_limit_and_the_limits_below() {
+        let cases = [
+            ("Reason", "minHealthy", true),
+            ("minHealthy", "minHealthy", true),
+            ("intensity", "intensity.latency", true),
+            ("intensity.cpuPercent", "intensity.latency", false),
+            ("maxDuration", "maxDurations.PodFailure", false),
+            ("rule owner", "rule owner", true),
+            ("rule owner", "rule owner.label", false),
+        ];
+        for (permit, limit, expected) in cases {
+            assert_eq!(covers(permit, "Reason", limit), expected, "{permit}");
+        }
+    }
+}
