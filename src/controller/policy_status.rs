@@ -18,13 +18,13 @@ use super::audit::{AuditStatus, Auditor};
 use super::leader::LeaderTask;
 use super::queue::{Requeue, WorkQueue, hash_of};
 use crate::inventory::Inventory;
-use crate::k8s::view::ViewSource;
+use crate::k8s::view::{View, ViewSource};
 use crate::object::Object;
-use crate::policy::PolicySet;
 use crate::policy::spec::condition::Condition;
 use crate::policy::spec::exemption::{Exemption, ExemptionState};
 use crate::policy::spec::{BlastRadiusPolicy, BlastRadiusPolicyStatus};
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
+use crate::policy::{PolicySet, lint};
 
 /// Interval between passes while no policy or exemption changes. A pass only reads the cache.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(15);
@@ -35,6 +35,9 @@ const COUNTS_WRITE_INTERVAL: Duration = Duration::from_mins(5);
 
 /// Type of the condition that reports the last audit.
 const AUDITED: &str = "Audited";
+
+/// Type of the condition that is present while a policy protects nothing.
+const SELECTS_NOTHING: &str = "SelectsNothing";
 
 /// Returns the leader task that maintains the status of policies and exemptions.
 #[must_use]
@@ -109,17 +112,17 @@ impl UntypedApi {
 impl StatusReconciler {
     async fn reconcile(&mut self, objects: &[Arc<Object>], views: &dyn ViewSource) {
         let now = Timestamp::now();
-        let inventory = views.view(now).inventory;
+        let view = views.view(now);
         let (policies, exemptions): (Vec<_>, Vec<_>) =
             objects.iter().partition(|it| it.is(GROUP, POLICY));
         self.counts_written_at
             .retain(|name, _| policies.iter().any(|it| it.reference().name == *name));
         for policy in &policies {
-            let result = self.write_policy(policy, &inventory, now).await;
+            let result = self.write_policy(policy, &view.inventory, now).await;
             log_write_error(&policy.reference().name, result);
         }
         for exemption in exemptions {
-            let result = self.write_exemption(exemption, now).await;
+            let result = self.write_exemption(exemption, &view, now).await;
             log_write_error(&exemption.reference().name, result);
         }
     }
@@ -151,15 +154,22 @@ impl StatusReconciler {
         Ok(())
     }
 
-    async fn write_exemption(&self, object: &Object, now: Timestamp) -> Result<(), kube::Error> {
+    async fn write_exemption(
+        &self,
+        object: &Object,
+        view: &View,
+        now: Timestamp,
+    ) -> Result<(), kube::Error> {
         let exemption = serde_json::from_value::<Exemption>(object.value().clone());
         let exemption = exemption.map_err(kube::Error::SerdeError)?;
         let before = exemption.status.as_ref().and_then(|it| it.state);
         let state = exemption_state(&exemption, now);
-        if before == Some(state) {
+        let warnings = exemption_warnings(object, view);
+        if before == Some(state) && warnings == stored_warnings(object) {
             return Ok(());
         }
-        let (name, status) = (&object.reference().name, json!({"state": state}));
+        let status = json!({"state": state, "warnings": warnings});
+        let name = &object.reference().name;
         self.exemptions.patch_status(name, &status).await
     }
 }
@@ -195,7 +205,10 @@ fn policy_status(
     };
     let ready = ready_condition(&compiled, policy.generation(), now);
     let audited = audited_condition(audit, &before.conditions, now);
-    let conditions = [Some(ready), audited].into_iter().flatten();
+    let selects_nothing = selects_nothing_condition(policy, inventory, &before.conditions, now);
+    let conditions = [Some(ready), audited, selects_nothing]
+        .into_iter()
+        .flatten();
     let conditions = conditions.map(|it| it.preserve_transition_time(&before.conditions));
     BlastRadiusPolicyStatus {
         observed_generation: policy.generation(),
@@ -255,6 +268,48 @@ fn audited_condition(
     Some(Condition::with_status(
         AUDITED, reported, reason, &message, None, now,
     ))
+}
+
+/// Returns the `SelectsNothing` condition, if it holds. It is kept as it is while the inventory is
+/// unavailable.
+fn selects_nothing_condition(
+    policy: &Object,
+    inventory: &Inventory,
+    before: &[Condition],
+    now: Timestamp,
+) -> Option<Condition> {
+    if inventory.unavailable().is_some() {
+        return before
+            .iter()
+            .find(|it| it.type_ == SELECTS_NOTHING)
+            .cloned();
+    }
+    let message = lint(policy, &[], inventory).pop()?.message;
+    Some(Condition::with_status(
+        SELECTS_NOTHING,
+        true,
+        "NoMatch",
+        &message,
+        policy.generation(),
+        now,
+    ))
+}
+
+fn stored_warnings(exemption: &Object) -> Value {
+    exemption
+        .at(&["status", "warnings"])
+        .cloned()
+        .unwrap_or_default()
+}
+
+/// Returns `status.warnings` of an exemption. It is null if there are none, which removes the field.
+fn exemption_warnings(exemption: &Object, view: &View) -> Value {
+    if view.policies.is_outdated() {
+        return stored_warnings(exemption);
+    }
+    let lints = lint(exemption, &[&view.policies], &view.inventory);
+    let messages: Vec<String> = lints.into_iter().map(|it| it.message).collect();
+    json!(Some(messages).filter(|it| !it.is_empty()))
 }
 
 fn exemption_state(exemption: &Exemption, now: Timestamp) -> ExemptionState {
@@ -328,6 +383,24 @@ mod tests {
         );
         let without = policy_status(&policy, &cluster(), AuditStatus::Nothing, later);
         assert_eq!(without.conditions.len(), 1);
+    }
+
+    #[test]
+    fn condition_is_present_while_the_policy_selects_nothing() {
+        let conditions = |namespace: &str, before: &Value, inventory: &Inventory| {
+            let policy = policy(&json!({"protects": {"namespaces": [namespace]}}), before);
+            policy_status(&policy, inventory, AuditStatus::Nothing, now()).conditions
+        };
+        let first = conditions("shpo", &Value::Null, &cluster());
+        assert_eq!(
+            (&*first[1].type_, &*first[1].status),
+            ("SelectsNothing", "True")
+        );
+        assert!(first[1].message.contains("name=shpo"), "{first:?}");
+        let before = json!({"conditions": first});
+        let unlisted = Inventory::new_unavailable("not listed yet");
+        assert_eq!(conditions("shpo", &before, &unlisted), first);
+        assert_eq!(conditions("shop", &before, &cluster()).len(), 1);
     }
 
     #[test]

@@ -118,6 +118,12 @@ impl ValidatingWebhook {
                 "the request was validated against experiments and their runs",
             ));
         }
+        if let Some(verdict) = super::policy_warnings::verdict(request, &*self.outlook, &self.now) {
+            return Some((
+                verdict,
+                "the request was compared with all namespaces, pods and policies",
+            ));
+        }
         let fenced = self.fence.as_ref()?.verdict(request).await?;
         Some((fenced, "the object claims to belong to a run"))
     }

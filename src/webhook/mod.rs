@@ -17,5 +17,6 @@ mod connection_limit;
 pub mod listener;
 pub mod middleware;
 pub(crate) mod ping;
+mod policy_warnings;
 pub(crate) mod stops;
 pub mod handlers;

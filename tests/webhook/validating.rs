@@ -121,6 +121,24 @@ async fn denial_carries_uid_code_causes_and_fields() {
 }
 
 #[tokio::test]
+async fn policy_that_selects_nothing_is_admitted_with_a_warning() {
+    let warnings = async |namespace: &str| {
+        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+            "metadata": {"name": "prod"}, "spec": {"protects": {"namespaces": [namespace]}}});
+        let mut body = review("BlastRadiusPolicy", &policy);
+        body["request"]["kind"]["group"] = json!("firebreak.dev");
+        let (_, body) = send(guard(DEFAULT_POLICIES), body.to_string()).await;
+        let reply: Value = serde_json::from_str(&body).unwrap();
+        assert_eq!(reply["response"]["allowed"], true);
+        reply["response"]["warnings"].clone()
+    };
+    assert_eq!(warnings("percona").await, Value::Null);
+    let expected = "policy prod selects no namespace: none matches \
+                    kubernetes.io/metadata.name=perconna; did you mean `percona`?";
+    assert_eq!(warnings("perconna").await, json!([expected]));
+}
+
+#[tokio::test]
 async fn without_a_policy_everything_is_allowed_with_a_warning() {
     let body = review("PodChaos", &kill_all_of_pxc()).to_string();
     let (_, body) = send(guard(""), body).await;
