@@ -17,7 +17,7 @@ use super::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
 use super::report::{self, CheckReport, SourceLocation, Summary, VERSION};
 use super::sanitize::write_sanitized;
 use super::style::Paint;
-use super::{Format, Outcome, footer};
+use super::{Format, Outcome, footer, own_kinds};
 use crate::judge::{NO_MATCHING_PODS, Verdict, judge_again};
 use crate::policy::PolicySet;
 use crate::request::User;
@@ -137,15 +137,18 @@ impl CheckArgs {
     /// # Errors
     /// Fails if the world or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let overrides = PolicyOverride::read(&self.verdict_args.policy)?;
+        let mut overrides = PolicyOverride::read(&self.verdict_args.policy)?;
         let (user, with_policies) = (self.verdict_args.user(), !overrides.has_policies());
+        let inputs = &self.verdict_args.inputs;
+        let (loaded, files) = inputs.load_with_policy_files(&self.paths, &user, with_policies)?;
+        if inputs.meant.is_absent()? && !with_policies {
+            files.validate_each()?;
+        }
+        overrides.files.merge(files);
         let input = JudgeInput {
             command: "firebreak check",
             overrides,
-            loaded: self
-                .verdict_args
-                .inputs
-                .load(&self.paths, &user, with_policies)?,
+            loaded,
             extra_subjects: Vec::new(),
         };
         self.verdict_args
@@ -190,7 +193,10 @@ impl VerdictArgs {
             // `--policy` overrides them.
             loaded.permitted.validate()?;
         }
-        let rules = ActivePolicies::choose(overrides, std::mem::take(&mut loaded.permitted))?;
+        let (rules, checks) = own_kinds::choose_policies(overrides, &mut loaded)?;
+        let judge = |subject: &_, loaded: &_, policies: &_| {
+            checks.complete(judge(subject, loaded, policies), subject, loaded, policies)
+        };
         let previews = loaded.inspect_databases(&rules, backups::preview)?;
         loaded.subjects.extend(extra_subjects);
         let judged = judge_all(&mut loaded, |it, loaded| {

@@ -20,12 +20,17 @@ pub mod footer;
 mod columns;
 pub mod sanitize;
 pub mod style;
+mod yaml_text;
+mod own_kinds;
 // ── subcommands ──────────────────────────────────────────────────────────────────────────────
 pub mod check;
 pub mod audit;
 pub mod plan;
 pub mod review;
 pub mod test;
+mod init;
+mod exempt;
+mod schema;
 pub mod replay;
 pub mod demo;
 pub mod serve;
@@ -51,7 +56,9 @@ use check::CheckArgs;
 use demo::DemoArgs;
 use doctor::DoctorArgs;
 use dr::DrArgs;
+use exempt::ExemptArgs;
 use hash_names::HashNamesArgs;
+use init::InitArgs;
 use invocation::{CompletionsArgs, ManArgs};
 use kinds::KindsArgs;
 use manifests::ManifestsArgs;
@@ -61,6 +68,7 @@ use review::ReviewArgs;
 use rules::RulesArgs;
 use runs::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
 use schedule::ScheduleArgs;
+use schema::SchemaArgs;
 use serve::ServeArgs;
 use snapshot::SnapshotArgs;
 use status::StatusArgs;
@@ -97,6 +105,14 @@ enum Command {
     ///
     /// Exits with 1 if any test fails.
     Test(TestArgs),
+    /// Print a first policy, or first experiments, for a cluster
+    Init(InitArgs),
+    /// Print the narrowest Exemption that admits a denied object
+    ///
+    /// Judges the object again with the Exemption. Exits with 1 if no Exemption can admit it.
+    Exempt(ExemptArgs),
+    /// Write JSON Schemas for editors and kubeconform
+    Schema(SchemaArgs),
     /// Run the bundled examples against a local webhook
     ///
     /// Starts the webhook on loopback with the example cluster, and sends it every example.
@@ -152,7 +168,10 @@ const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
         "Check chaos objects",
         &["check", "plan", "audit", "kinds", "demo"],
     ),
-    ("Develop policies", &["test", "review", "rules"]),
+    (
+        "Develop policies",
+        &["init", "exempt", "test", "review", "rules", "schema"],
+    ),
     (
         "Run and stop experiments",
         &[
@@ -243,6 +262,9 @@ pub fn run() -> ExitCode {
         Command::Plan(plan) => plan.run(&mut out),
         Command::Review(review) => review.run(&mut out),
         Command::Test(test) => test.run(&mut out),
+        Command::Init(init) => init.run(&mut out),
+        Command::Exempt(exempt) => exempt.run(&mut out),
+        Command::Schema(schema) => schema.run(&mut out),
         Command::Demo(demo) => demo.run(&mut out),
         Command::Serve(serve) => serve.run(&mut out),
         Command::Doctor(doctor) => doctor.run(&mut out),

@@ -190,7 +190,7 @@ fn invalid_backup_defaults_exit_2_and_name_the_field() {
     dir.add("policies/a.yaml", &broken.replace("0 2 * * *", "@every 6h"));
     let ended = dir.run(&DIFF_ARGS);
     assert_eq!(ended.code, Some(2), "{}", ended.describe());
-    let expected = "invalid BackupDefaults:\n  BackupDefaults default: spec.schedules[0].schedule: \"@every 6h\"";
+    let expected = "invalid BackupDefaults:\n  policies/a.yaml:20:28: BackupDefaults default: spec.schedules[0].schedule: \"@every 6h\"";
     assert!(ended.err.contains(expected), "{}", ended.describe());
 }
 

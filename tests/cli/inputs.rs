@@ -343,7 +343,7 @@ fn policy_of_unknown_kind_is_rejected() {
     shop.add("policies/a.yaml", &policy);
     shop.add("policies/b.yaml", &POLICY.replace("25", "100"));
     let expected =
-        "production: unknown kind, expected BackupDefaults, BlastRadiusPolicy, Exemption";
+        "production: kind: unknown kind, expected BackupDefaults, BlastRadiusPolicy, Exemption";
     let given = ["check", "half.yaml", "world", "--policy", "policies"];
     assert_output(&shop.run(&given), 2, &[expected]);
     assert_output(

@@ -1,5 +1,6 @@
 //! Tests of the command line.
 
+pub(crate) mod authoring;
 pub(crate) mod backups;
 pub(crate) mod commands;
 pub(crate) mod formats;
@@ -8,6 +9,7 @@ pub(crate) mod live_cluster;
 pub(crate) mod manifest_files;
 pub(crate) mod pipelines;
 pub(crate) mod plugin;
+pub(crate) mod policy_mistakes;
 pub(crate) mod policy_review;
 pub(crate) mod policy_tests;
 pub(crate) mod pseudonyms;

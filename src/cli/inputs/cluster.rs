@@ -8,6 +8,7 @@ use super::files;
 use super::live::{LiveClusterArgs, LiveClusterState};
 use super::manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure};
 use super::policies::{WorldPolicies, is_policy_kind};
+use super::policy_files::PolicyFiles;
 use crate::inventory::{ClusterCache, Inventory, Origin};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
@@ -76,9 +77,11 @@ impl ClusterArgs {
             return Ok((cluster.inventory(), world_policies));
         }
         if self.world.is_empty() {
+            PolicyFiles::collect(manifests, None, with_policies)?;
             return Ok(split_policies(manifests, Origin::Manifests));
         }
         let mut world = read_world(&ManifestReader::default(), &self.world)?;
+        PolicyFiles::collect(&world, None, with_policies)?;
         Ok(split_policies(&mut world, Origin::Recorded))
     }
 }

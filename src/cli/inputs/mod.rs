@@ -7,6 +7,7 @@ pub mod files;
 pub mod live;
 pub mod manifest;
 pub mod policies;
+pub(crate) mod policy_files;
 pub mod scope;
 pub mod manifest_lookup;
 
@@ -27,11 +28,12 @@ use live::LiveClusterState;
 use manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure, SkippedDocument};
 use manifest_lookup::{ManifestLookup, database_kind};
 use policies::{ActivePolicies, WorldPolicies};
+use policy_files::PolicyFiles;
 
 pub use crate::compat::cli_paths::cli_inputs::*;
 
 /// The built-in policies, used when no others are given.
-pub const DEFAULT_POLICIES: &str = include_str!("../../../policies/default.yaml");
+pub const DEFAULT_POLICIES: &str = crate::policy::BUILT_IN_POLICIES;
 
 /// Arguments that select the cluster, the default namespace and the time.
 #[derive(Debug, Clone, clap::Args)]
@@ -127,6 +129,16 @@ impl InputArgs {
         user: &User,
         with_policies: bool,
     ) -> anyhow::Result<LoadedInputs> {
+        Ok(self.load_with_policy_files(paths, user, with_policies)?.0)
+    }
+
+    /// Like [`Self::load`], and also returns the manifests of the policies that were read.
+    pub(crate) fn load_with_policy_files(
+        &self,
+        paths: &[String],
+        user: &User,
+        with_policies: bool,
+    ) -> anyhow::Result<(LoadedInputs, PolicyFiles)> {
         let ClusterArgs {
             world,
             live: access,
@@ -145,6 +157,8 @@ impl InputArgs {
             let databases = databases.filter(|it| database_kind(&it.object).is_some());
             inputs.manifests.extend(databases.cloned());
         }
+        let cluster = (!self.meant.is_absent()?).then_some(&world);
+        let policy_files = PolicyFiles::collect(&inputs, cluster, with_policies)?;
         let mut lookup = ManifestLookup::default();
         for manifest in inputs.manifests.iter().chain(&world.manifests) {
             lookup.put(&manifest.object);
@@ -173,7 +187,7 @@ impl InputArgs {
         if paths.is_empty() {
             subjects.extend(backup_source.databases());
         }
-        Ok(LoadedInputs {
+        let loaded = LoadedInputs {
             subjects,
             inventory,
             permitted: world_policies,
@@ -182,7 +196,8 @@ impl InputArgs {
             skipped,
             failures,
             places: positions,
-        })
+        };
+        Ok((loaded, policy_files))
     }
 }
 

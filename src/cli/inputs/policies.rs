@@ -5,6 +5,7 @@ use anyhow::{Context as _, anyhow, bail};
 
 use super::DEFAULT_POLICIES;
 use super::manifest::{ManifestReader, ManifestSet};
+use super::policy_files::PolicyFiles;
 use crate::backup::{self, Defaults};
 use crate::cli::report::PolicyOrigin;
 use crate::object::Object;
@@ -14,7 +15,7 @@ use crate::policy::spec::GROUP;
 pub use crate::compat::cli_paths::cli_inputs_policies::*;
 
 /// The firebreak kinds that other objects are judged by.
-const POLICY_KINDS: [&str; 3] = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
+pub(super) const POLICY_KINDS: [&str; 3] = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
 /// All other firebreak kinds.
 const OTHER_KINDS: [&str; 4] = [
     "BlastLedger",
@@ -54,6 +55,8 @@ pub struct PolicyOverride {
     set: PolicySet,
     /// BackupDefaults, or `None` if no paths were given.
     defaults: Option<Vec<Object>>,
+    /// The manifests of these and of other policies to warn about.
+    pub(crate) files: PolicyFiles,
 }
 
 impl PolicyOverride {
@@ -66,8 +69,10 @@ impl PolicyOverride {
         if paths.is_empty() {
             return Ok(Self::default());
         }
-        let objects =
-            into_objects(ManifestReader::default().read(paths, &mut std::io::stdin().lock()))?;
+        let manifests = ManifestReader::default().read(paths, &mut std::io::stdin().lock());
+        let files = PolicyFiles::of(&manifests);
+        let objects = into_objects(manifests)?;
+        files.validate()?;
         let (set, defaults) = (compile(&objects)?, backup_defaults(&objects));
         if set.is_empty() && defaults.is_empty() {
             bail!(
@@ -78,6 +83,7 @@ impl PolicyOverride {
         Ok(Self {
             set,
             defaults: Some(defaults),
+            files,
         })
     }
 

@@ -1,0 +1,300 @@
+//! `firebreak exempt`: prints the narrowest Exemption that admits an object.
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+use std::io::Write;
+use std::time::Duration;
+
+use anyhow::{Context as _, anyhow, bail};
+use clap::Args;
+use jiff::Timestamp;
+
+use super::Outcome;
+use super::inputs::policies::{ActivePolicies, PolicyOverride};
+use super::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
+use super::sanitize::print_diagnostic;
+use super::yaml_text::{UniqueNames, comment, list, scalar};
+use crate::calendar::parse_own_duration;
+use crate::fault::{Experiment, Lifetime};
+use crate::judge::judge_again;
+use crate::k8s::account;
+use crate::manifests::NAMESPACE;
+use crate::object::{Object, ObjectRef};
+use crate::policy::spec::{GROUP, VERSION};
+use crate::policy::{
+    Enforcement, MAX_VALIDITY, PolicySet, Reason, Violation, permit, schema_errors,
+};
+use crate::run::sanctioned::{self, CompiledExperiment};
+use crate::webhook::run::preview_policies;
+use crate::yaml;
+
+/// Value of `approvedBy` without `--approved-by`.
+const NOT_APPROVED: &str = "not yet approved";
+
+/// Maximum length of the name of an Exemption that is generated.
+const MAX_NAME_LEN: usize = 63;
+
+/// Arguments of `exempt`.
+#[derive(Debug, Clone, Args)]
+pub(super) struct ExemptArgs {
+    /// Files or directories with the objects to admit, or `-` for standard input
+    #[arg(required = true)]
+    paths: Vec<String>,
+    /// How long the Exemption is valid, such as 2h or 1d; at most 30d. It starts at --now
+    #[arg(long = "for", value_name = "DURATION", value_parser = parse_validity)]
+    validity: Duration,
+    /// Justification, for the audit trail
+    #[arg(long, value_name = "TEXT", value_parser = parse_text)]
+    reason: String,
+    /// Name of the approver
+    #[arg(long, value_name = "NAME", value_parser = parse_text, default_value = NOT_APPROVED)]
+    approved_by: String,
+    #[command(flatten)]
+    inputs: InputArgs,
+    /// Files or directories with policies and exemptions to use instead of those in the world or
+    /// live cluster
+    #[arg(long)]
+    policy: Vec<String>,
+    #[command(flatten)]
+    submitter: SubmitterArgs,
+}
+
+fn parse_validity(text: &str) -> Result<Duration, String> {
+    let validity = parse_own_duration(text).ok();
+    let validity = validity.filter(|it| (Duration::from_secs(1)..=MAX_VALIDITY).contains(it));
+    validity.ok_or_else(|| "expected a duration from 1s to 30d, such as 90m, 2h or 1w".to_owned())
+}
+
+fn parse_text(text: &str) -> Result<String, &'static str> {
+    let is_blank = text.trim().is_empty();
+    (!is_blank)
+        .then(|| text.to_owned())
+        .ok_or("must not be empty")
+}
+
+/// The violations that deny an object, and how an Exemption selects it.
+struct Denial {
+    violations: Vec<Violation>,
+    /// The object as policies see it.
+    object: ObjectRef,
+    /// Patterns for `objects.names`.
+    names: Vec<String>,
+    /// The faults, unless the object cannot be read or is a SanctionedExperiment.
+    experiment: Option<Experiment>,
+}
+
+impl ExemptArgs {
+    /// Prints an Exemption for each denied object, after judging the object again with it.
+    pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let overrides = PolicyOverride::read(&self.policy)?;
+        let user = self.submitter.user();
+        let mut loaded = self
+            .inputs
+            .load(&self.paths, &user, !overrides.has_policies())?;
+        if !loaded.failures.is_empty() {
+            let failures: Vec<String> = loaded.failures.iter().map(ToString::to_string).collect();
+            bail!("{}", failures.join("\n"));
+        }
+        let policies =
+            ActivePolicies::choose(overrides, std::mem::take(&mut loaded.permitted))?.set;
+        loaded.now = Timestamp::from_second(loaded.now.as_second())?;
+        let (mut names, mut denied, mut refused) = (UniqueNames::default(), 0, 0);
+        for subject in &loaded.subjects {
+            let denial = judge(subject, &loaded, &policies);
+            if denial.as_ref().is_ok_and(|it| it.violations.is_empty()) {
+                continue;
+            }
+            denied += 1;
+            let remaining = match denial {
+                Ok(denial) => {
+                    let text = self.exemption(&denial, &mut names, loaded.now)?;
+                    let remaining = verify(&text, &denial, subject, &loaded, &policies)?;
+                    if remaining.is_empty() {
+                        write!(out, "---\n{text}")?;
+                        continue;
+                    }
+                    remaining
+                }
+                Err(problems) => problems,
+            };
+            refused += 1;
+            let (prefix, object) = (subject.source.prefix(), &subject.request.target);
+            let remaining = remaining.join("\n  ");
+            print_diagnostic(&format!(
+                "{prefix}no Exemption can admit {object}:\n  {remaining}"
+            ));
+        }
+        if denied == 0 {
+            print_diagnostic("no object is denied, so no Exemption is needed");
+        }
+        if self.inputs.meant.is_absent()? {
+            print_diagnostic(
+                "warning: no cluster was given, so the cluster may deny more: specify --world or --context",
+            );
+        }
+        Ok(Outcome::from_counts(refused, 0))
+    }
+
+    /// Returns the Exemption that lifts these violations, as YAML.
+    fn exemption(
+        &self,
+        denial: &Denial,
+        names: &mut UniqueNames,
+        from: Timestamp,
+    ) -> anyhow::Result<String> {
+        let Denial {
+            violations,
+            object,
+            experiment,
+            ..
+        } = denial;
+        let until = from
+            .checked_add(self.validity)
+            .context("--now is too late")?;
+        let name = names.next(
+            &object.name,
+            &from.strftime("%Y%m%d-%H%M%S").to_string(),
+            MAX_NAME_LEN,
+        );
+        let policies: BTreeSet<&str> = violations.iter().map(|it| it.policy.as_str()).collect();
+        let mut permits: BTreeSet<&str> = violations.iter().map(permit::narrowest).collect();
+        let mut text = comment(&format!("Admits {object}, although:"));
+        let messages: BTreeSet<String> = violations.iter().map(describe).collect();
+        text.extend(messages.iter().map(|it| comment(&format!("  {it}"))));
+        let mut faults = experiment.iter().flat_map(|it| &it.faults);
+        if faults.any(|it| it.lifetime == Lifetime::Forever)
+            && permits.insert(Reason::DurationMissing.name())
+        {
+            text += "#   DurationMissing: the fault never ends, so it outlasts the Exemption\n";
+        }
+        writeln!(
+            text,
+            "apiVersion: {GROUP}/{VERSION}\nkind: Exemption\nmetadata:\n  name: {}",
+            scalar(&name)
+        )?;
+        writeln!(text, "spec:\n  reason: {}", scalar(&self.reason))?;
+        if self.approved_by == NOT_APPROVED {
+            text += "  # Replace this with the name of the approver.\n";
+        }
+        writeln!(text, "  approvedBy: {}", scalar(&self.approved_by))?;
+        writeln!(
+            text,
+            "  policies: {}\n  permits: {}",
+            list(policies),
+            list(&permits)
+        )?;
+        if permits.iter().any(|it| permit::risks_primary(it)) {
+            text += "  # Confirms that the primary of a database may be hit.\n  primary: Allowed\n";
+        }
+        writeln!(text, "  objects:\n    kinds: {}", list([&object.kind]))?;
+        if !object.namespace.is_empty() {
+            writeln!(text, "    namespaces: {}", list([&object.namespace]))?;
+        }
+        writeln!(text, "    names: {}", list(&denial.names))?;
+        // The runs of a schedule and the steps of a workflow are created by a controller.
+        let has_children =
+            |it: &Experiment| it.schedule.is_some() || object.kind.contains("Workflow");
+        let user = self.submitter.user().name;
+        if !user.is_empty() && experiment.as_ref().is_some_and(|it| !has_children(it)) {
+            writeln!(text, "  accounts:\n    allow: {}", list([user]))?;
+        }
+        writeln!(text, "  from: \"{from}\"\n  until: \"{until}\"")?;
+        Ok(text)
+    }
+}
+
+fn describe(violation: &Violation) -> String {
+    format!("{}: {}", violation.reason_name(), violation.message)
+}
+
+/// Judges an object as `check` does, or a SanctionedExperiment by its possible runs.
+///
+/// # Errors
+/// Returns the problems of an object that no Exemption can select.
+fn judge(
+    subject: &InputRequest,
+    loaded: &LoadedInputs,
+    policies: &PolicySet,
+) -> Result<Denial, Vec<String>> {
+    let (request, inventory) = (&subject.request, &loaded.inventory);
+    let written = request.object.as_ref();
+    let mut denial = if let Some(object) = written.filter(|it| it.is(GROUP, sanctioned::KIND)) {
+        let compiled = CompiledExperiment::compile(object, inventory.referenced_objects());
+        let compiled =
+            compiled.map_err(|all| all.iter().map(ToString::to_string).collect::<Vec<_>>())?;
+        let preview = preview_policies(
+            &compiled,
+            &account(NAMESPACE),
+            inventory,
+            policies,
+            loaded.now,
+        );
+        let CompiledExperiment {
+            namespace, name, ..
+        } = &compiled;
+        Denial {
+            violations: preview.map_err(|problem| vec![problem])?.violations,
+            object: compiled.judged_object(namespace, name),
+            names: vec![name.clone(), format!("{name}-*")],
+            experiment: None,
+        }
+    } else {
+        let verdict = judge_again(inventory, policies, request, loaded.now);
+        let experiment = verdict.assessment.map(|it| it.experiment);
+        let mut object = experiment
+            .as_ref()
+            .map_or(verdict.subject, |it| it.object.clone());
+        let prefix = written.and_then(|it| it.at(&["metadata", "generateName"])?.as_str());
+        let prefix = prefix.filter(|_| object.name.is_empty());
+        object.name += prefix.unwrap_or_default();
+        Denial {
+            violations: verdict.violations,
+            names: vec![format!("{}{}", object.name, prefix.map_or("", |_| "*"))],
+            object,
+            experiment,
+        }
+    };
+    let is_denial =
+        |it: &Violation| it.enforcement == Enforcement::Deny && it.exempted_by.is_none();
+    denial.violations.retain(is_denial);
+    let name = &denial.object.name;
+    if !denial.violations.is_empty() && (name.is_empty() || name.contains('*')) {
+        return Err(vec![format!("{name:?} is not a valid name")]);
+    }
+    Ok(denial)
+}
+
+/// Judges the subject with the Exemption in `text`, and describes the violations that remain.
+fn verify(
+    text: &str,
+    denial: &Denial,
+    subject: &InputRequest,
+    loaded: &LoadedInputs,
+    policies: &PolicySet,
+) -> anyhow::Result<Vec<String>> {
+    let with_remedy = |it: &Violation| match it.remedy.as_str() {
+        "" => describe(it),
+        remedy => format!("{}\n    {remedy}", describe(it)),
+    };
+    let unconditional = denial
+        .violations
+        .iter()
+        .filter(|it| it.reason.needs_no_policy());
+    let unconditional: Vec<String> = unconditional.map(with_remedy).collect();
+    if !unconditional.is_empty() {
+        return Ok(unconditional);
+    }
+    let document = yaml::read(text, usize::MAX).pop().and_then(Result::ok);
+    let exemption = Object::new(document.context("failed to parse the Exemption")?.value)?;
+    let mut policies = policies.clone();
+    let mut errors = schema_errors(&exemption);
+    errors.extend(policies.add_exemption(&exemption).err().unwrap_or_default());
+    if let Some(error) = errors.first() {
+        return Err(anyhow!("the Exemption would be invalid: {error}"));
+    }
+    let remaining = judge(subject, loaded, &policies);
+    Ok(remaining.map_or_else(
+        |it| it,
+        |it| it.violations.iter().map(with_remedy).collect(),
+    ))
+}

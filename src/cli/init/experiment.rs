@@ -1,0 +1,198 @@
+//! `firebreak init experiment`: prints SanctionedExperiments whose runs the policies allow.
+
+use std::collections::BTreeSet;
+use std::io::Write;
+
+use anyhow::bail;
+use clap::Args;
+use jiff::Timestamp;
+
+use super::{ScopeArgs, comment_list};
+use crate::cli::Outcome;
+use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::cli::sanitize::print_diagnostic;
+use crate::cli::yaml_text::{UniqueNames, scalar};
+use crate::inventory::{Group, Inventory};
+use crate::k8s::account;
+use crate::manifests::NAMESPACE;
+use crate::object::Object;
+use crate::policy::{PolicySet, did_you_mean, nearest};
+use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
+use crate::webhook::run::preview_policies;
+use crate::yaml;
+
+const INTRODUCTION: &str = "\
+# No run of these experiments violates a policy, even one in Audit mode. Windows and intervals are
+# checked when a run starts. They need no chaos tool, and nothing runs until you start it:
+#   firebreak run NAMESPACE/NAME --dry-run
+#   firebreak run NAMESPACE/NAME --wait
+";
+
+const CHECKS: &str = "  # The run fails unless the target is healthy again in time.
+  recovery: {deadline: 5m}
+  # To abort the run as soon as users would notice:
+  # safety:
+  #   probes:
+  #     - {name: health, http: {url: \"https://example.com/health\"}}
+  # To run every Tuesday:
+  # schedules: [{schedule: \"0 10 * * 2\", timeZone: UTC}]
+";
+
+/// A fault to propose.
+struct Proposal {
+    /// End of the name of the experiment.
+    suffix: &'static str,
+    /// Value of `spec.native`.
+    native: &'static str,
+    /// What happens to one pod, for the hypothesis.
+    event: &'static str,
+    only_databases: bool,
+}
+
+const PROPOSALS: [Proposal; 2] = [
+    Proposal {
+        suffix: "pod-delete",
+        native: "{podDelete: {count: 1}}",
+        event: "is deleted",
+        only_databases: false,
+    },
+    Proposal {
+        suffix: "partition",
+        native: "{partition: {count: 1, duration: 1m}}",
+        event: "is cut off from the network",
+        only_databases: true,
+    },
+];
+
+/// Arguments of `init experiment`.
+#[derive(Debug, Clone, Args)]
+pub(super) struct ExperimentArgs {
+    /// Name of the database or workload to target. Defaults to all
+    target: Option<String>,
+    #[command(flatten)]
+    scope: ScopeArgs,
+    /// Files or directories with policies to use instead of those in the world or live cluster
+    #[arg(long)]
+    policy: Vec<String>,
+    /// Time at which to judge, in RFC 3339 format. Defaults to the current time
+    #[arg(long)]
+    now: Option<Timestamp>,
+}
+
+impl ExperimentArgs {
+    pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let overrides = PolicyOverride::read(&self.policy)?;
+        let (inventory, found) = self.scope.read(!overrides.has_policies())?;
+        let policies = ActivePolicies::choose(overrides, found)?.set;
+        if let Some(broken) = policies.broken().first() {
+            bail!("failed to load policies, specify them with --policy: {broken}");
+        }
+        let now = self.now.unwrap_or_else(Timestamp::now);
+        let (mut names, mut allowed, mut omitted) =
+            (UniqueNames::default(), Vec::new(), Vec::new());
+        for group in self.targets(&inventory)? {
+            let suits = |it: &&Proposal| group.database.is_some() || !it.only_databases;
+            for proposal in PROPOSALS.iter().filter(suits) {
+                let text = experiment(group, proposal, &mut names);
+                match verify(&text, &inventory, &policies, now) {
+                    Ok(()) => allowed.push(text),
+                    Err(cause) => omitted.push(format!("{} of {group}: {cause}", proposal.suffix)),
+                }
+            }
+        }
+        if allowed.is_empty() {
+            let causes = omitted.join("\n  ");
+            print_diagnostic(&format!(
+                "the policies allow none of the experiments:\n  {causes}"
+            ));
+            return Ok(Outcome::Denied);
+        }
+        write!(out, "{INTRODUCTION}")?;
+        if !omitted.is_empty() {
+            write!(out, "#\n# Left out:\n{}", comment_list(omitted.into_iter()))?;
+        }
+        for text in allowed {
+            write!(out, "---\n{text}")?;
+        }
+        Ok(Outcome::Fine)
+    }
+
+    /// Returns the databases and workloads to target, of which there is at least one.
+    fn targets<'i>(&self, inventory: &'i Inventory) -> anyhow::Result<Vec<&'i Group>> {
+        let all = self.scope.groups(inventory);
+        let is_wanted = |group: &&Group| self.target.as_ref().is_none_or(|it| *it == group.name);
+        let targets: Vec<&Group> = all.iter().copied().filter(is_wanted).collect();
+        match &self.target {
+            _ if !targets.is_empty() => Ok(targets),
+            None => bail!("found no database, Deployment or StatefulSet to target"),
+            Some(name) => {
+                let hint = did_you_mean(nearest(name, all.iter().map(|it| it.name.as_str())));
+                bail!("found no database, Deployment or StatefulSet named {name:?}{hint}")
+            }
+        }
+    }
+}
+
+/// Returns a SanctionedExperiment as YAML.
+fn experiment(group: &Group, proposal: &Proposal, names: &mut UniqueNames) -> String {
+    let Proposal { native, event, .. } = proposal;
+    let base = [group.name.as_str(), &group.unit].join("-");
+    let name = scalar(&names.next(&base, proposal.suffix, MAX_NAME_LEN));
+    let (field, pod, kind, targets) = match group.database {
+        Some(_) => (
+            "database",
+            "replica",
+            [&*group.kind, &group.api_group].join("."),
+            "  # Each run chooses a member that is not the primary.\n  targets: Replicas\n",
+        ),
+        None => ("workload", "pod", group.kind.to_string(), ""),
+    };
+    let unit = match group.unit.as_str() {
+        "" => String::new(),
+        unit => format!(", unit: {}", scalar(unit)),
+    };
+    let hypothesis = scalar(&format!(
+        "{} stays available when one {pod} {event}",
+        group.name
+    ));
+    format!(
+        "apiVersion: firebreak.dev/v1alpha1\nkind: SanctionedExperiment\n\
+         metadata:\n  name: {name}\n  namespace: {}\n\
+         spec:\n  hypothesis: {hypothesis}\n  {field}: {{kind: {}, name: {}{unit}}}\n\
+         {targets}  native: {native}\n{CHECKS}",
+        scalar(&group.namespace),
+        scalar(kind.trim_end_matches('.')),
+        scalar(&group.name),
+    )
+}
+
+/// Judges every possible run of the experiment in `text`. A violation that is only audited or is
+/// exempted counts too, because the experiment outlives both.
+///
+/// # Errors
+/// Returns the reasons of the violations, or why the experiment cannot run.
+fn verify(
+    text: &str,
+    inventory: &Inventory,
+    policies: &PolicySet,
+    now: Timestamp,
+) -> Result<(), String> {
+    let document = yaml::read(text, usize::MAX).pop().and_then(Result::ok);
+    let object = document.and_then(|it| Object::new(it.value).ok());
+    let object = object.ok_or("failed to parse the experiment")?;
+    let compiled = CompiledExperiment::compile(&object, inventory.referenced_objects());
+    let compiled = compiled.map_err(|errors| {
+        let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
+        errors.join("; ")
+    })?;
+    let preview = preview_policies(&compiled, &account(NAMESPACE), inventory, policies, now)?;
+    let reasons: BTreeSet<&str> = preview
+        .violations
+        .iter()
+        .map(|it| it.reason_name())
+        .collect();
+    if reasons.is_empty() {
+        return Ok(());
+    }
+    Err(Vec::from_iter(reasons).join(", "))
+}

@@ -1,0 +1,112 @@
+//! `firebreak init`: prints a first policy, or first experiments, for a cluster.
+
+mod experiment;
+mod policy;
+
+use std::io::Write;
+
+use anyhow::bail;
+use clap::{Args, Subcommand};
+
+use super::Outcome;
+use super::inputs::cluster::ClusterArgs;
+use super::inputs::manifest::ManifestSet;
+use super::inputs::policies::WorldPolicies;
+use crate::inventory::{Group, Inventory};
+use crate::policy::{did_you_mean, nearest};
+
+/// Namespaces of Kubernetes, firebreak, the chaos tools and the infrastructure that databases depend
+/// on, as in the built-in policies. Those that start with `kube-` or `openshift-` count too.
+const SYSTEM_NAMESPACES: [&str; 5] = [
+    "cert-manager",
+    "chaos-mesh",
+    "firebreak",
+    "litmus",
+    "rook-ceph",
+];
+
+/// Arguments of `init`.
+#[derive(Debug, Clone, Args)]
+pub(super) struct InitArgs {
+    #[command(subcommand)]
+    command: InitCommand,
+}
+
+#[derive(Debug, Clone, Subcommand)]
+enum InitCommand {
+    /// Print policies in Audit mode for the namespaces and databases of a cluster
+    Policy(policy::PolicyArgs),
+    /// Print SanctionedExperiments that the policies of a cluster allow
+    ///
+    /// Exits with 1 if they allow none.
+    Experiment(experiment::ExperimentArgs),
+}
+
+impl InitArgs {
+    pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        match &self.command {
+            InitCommand::Policy(policy) => policy.run(out),
+            InitCommand::Experiment(experiment) => experiment.run(out),
+        }
+    }
+}
+
+/// Arguments that select a cluster and some of its namespaces.
+#[derive(Debug, Clone, Args)]
+struct ScopeArgs {
+    #[command(flatten)]
+    cluster: ClusterArgs,
+    /// Namespace to cover. Can be repeated. Defaults to all except the system namespaces
+    #[arg(long = "namespace", short, value_name = "NAMESPACE")]
+    namespaces: Vec<String>,
+}
+
+impl ScopeArgs {
+    /// Reads the cluster, and the policies of a live one if `with_policies` is set.
+    fn read(&self, with_policies: bool) -> anyhow::Result<(Inventory, WorldPolicies)> {
+        if self.cluster.is_absent()? {
+            bail!("no cluster was given: specify --world, or --context for a live cluster");
+        }
+        let (inventory, policies) = self
+            .cluster
+            .read(&mut ManifestSet::default(), with_policies)?;
+        if let Some(cause) = inventory.unavailable() {
+            bail!("failed to read the cluster: {cause}");
+        }
+        let mut wanted = self.namespaces.iter();
+        if let Some(name) = wanted.find(|it| inventory.namespace(it).is_none()) {
+            let hint = did_you_mean(nearest(name, inventory.namespaces().map(|(name, _)| name)));
+            bail!("namespace {name:?} not found{hint}");
+        }
+        Ok((inventory, policies))
+    }
+
+    /// Returns the databases and long-running workloads in the selected namespaces.
+    fn groups<'i>(&self, inventory: &'i Inventory) -> Vec<&'i Group> {
+        let is_selected = |group: &&Group| match self.namespaces.as_slice() {
+            [] => !is_system(&group.namespace),
+            names => names.iter().any(|it| *it == group.namespace),
+        };
+        let is_lasting = |group: &&Group| {
+            group.database.is_some() || ["Deployment", "StatefulSet"].contains(&&*group.kind)
+        };
+        let groups = inventory.groups().map(|(_, group)| group);
+        groups.filter(is_selected).filter(is_lasting).collect()
+    }
+}
+
+fn is_system(namespace: &str) -> bool {
+    let mut prefixes = ["kube-", "openshift-"].iter();
+    SYSTEM_NAMESPACES.contains(&namespace) || prefixes.any(|it| namespace.starts_with(it))
+}
+
+/// Returns a comment line for each of the first items, and one that counts the rest.
+fn comment_list(items: impl ExactSizeIterator<Item = String>) -> String {
+    const MAX_LINES: usize = 20;
+    let omitted = items.len().saturating_sub(MAX_LINES);
+    let rest = (omitted > 0).then(|| format!("and {omitted} more"));
+    let lines = items.take(MAX_LINES).chain(rest);
+    lines
+        .map(|it| super::yaml_text::comment(&format!("  {it}")))
+        .collect()
+}

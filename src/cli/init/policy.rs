@@ -1,0 +1,172 @@
+//! `firebreak init policy`: prints commented policies in Audit mode.
+
+use std::collections::BTreeSet;
+use std::io::Write;
+
+use clap::Args;
+
+use super::{ScopeArgs, comment_list, is_system};
+use crate::cli::Outcome;
+use crate::cli::yaml_text::{list, scalar};
+use crate::inventory::{Database, Group, Inventory, LastBackup, Writer};
+use crate::selector_text::is_dns_label;
+
+const INTRODUCTION: &str = "\
+# These policies are in Audit mode: they record violations and deny nothing. To roll them out:
+#   1. Try them on your chaos objects: firebreak check FILES --policy THIS_FILE --context
+#   2. Apply them, and read what they would deny: firebreak audit --context
+#   3. Change each `enforcement` to Deny.
+# `kubectl explain blastradiuspolicy.spec.limits` describes all limits.
+";
+
+const WORKLOAD_LIMITS: &str = "  limits:
+    # Healthy pods that must remain in each workload, in the worst case.
+    minHealthy: 1
+    # Percentage of a workload that one experiment may hit at once.
+    maxSharePercent: 50
+    # Chaos tools themselves ignore PodDisruptionBudgets.
+    respectBudgets: true
+    # A fault without a duration exceeds this too.
+    maxDuration: 1h
+    maxDurations: {NetworkPartition: 10m}
+    intensity: {cpuPercent: 95}
+  # To allow chaos only during working hours:
+  # windows:
+  #   timeZone: UTC
+  #   allow: [{days: [Mon, Tue, Wed, Thu], from: \"09:00\", to: \"16:00\"}]
+";
+
+const DATABASE_LIMITS: &str =
+    "  # With `enforcement: Deny`, live chaos is stopped if it comes to violate this policy.
+  onBreach: Abort
+  limits:
+    # Experiments on one database at a time.
+    maxConcurrent: 1
+    database:
+      # WithHealthyStandby allows failover drills.
+      primary: Never
+      quorum: Keep
+      # Shards of one database that an experiment may hit at once.
+      maxUnits: 1
+      # No chaos during an upgrade, a restore or a backup, or while a member is down.
+      state: Healthy
+";
+
+/// Arguments of `init policy`.
+#[derive(Debug, Clone, Args)]
+pub(super) struct PolicyArgs {
+    #[command(flatten)]
+    scope: ScopeArgs,
+    /// Name of the policy for workloads, and prefix of the other names
+    #[arg(long, default_value = "baseline", value_parser = parse_name)]
+    name: String,
+}
+
+fn parse_name(text: &str) -> Result<String, &'static str> {
+    let name = is_dns_label(text).then(|| text.to_owned());
+    name.ok_or("expected at most 63 lower-case letters, digits and '-'")
+}
+
+impl PolicyArgs {
+    pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let (inventory, _) = self.scope.read(false)?;
+        let groups = self.scope.groups(&inventory);
+        let policies = [
+            self.system(&inventory),
+            Some(self.workloads(&groups)),
+            self.databases(&groups),
+        ];
+        write!(out, "{INTRODUCTION}")?;
+        for policy in policies.into_iter().flatten() {
+            write!(out, "---\n{policy}")?;
+        }
+        Ok(Outcome::Fine)
+    }
+
+    fn header(&self, suffix: &str) -> String {
+        let name = scalar(&format!("{}{suffix}", self.name));
+        format!(
+            "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata:\n  name: {name}\n\
+             spec:\n  enforcement: Audit\n"
+        )
+    }
+
+    /// Returns the policy for the system namespaces, if any of them has pods.
+    fn system(&self, inventory: &Inventory) -> Option<String> {
+        let is_protected =
+            |name: &&str| is_system(name) && self.scope.namespaces.iter().all(|it| it != name);
+        let names = inventory.namespaces().map(|(name, _)| name);
+        let names: Vec<&str> = names.filter(is_protected).collect();
+        names.iter().find_map(|it| inventory.groups_in(it).next())?;
+        Some(format!(
+            "# No chaos may reach Kubernetes, firebreak, the chaos tools or shared infrastructure.\n\
+             {}  protects:\n    namespaces: {}\n  limits:\n    protected: true\n",
+            self.header("-system"),
+            list(names)
+        ))
+    }
+
+    fn workloads(&self, groups: &[&Group]) -> String {
+        let mut text = "# Limits for every workload and database.\n".to_owned();
+        let single: Vec<String> = groups
+            .iter()
+            .filter(|it| it.size == 1)
+            .map(ToString::to_string)
+            .collect();
+        if !single.is_empty() {
+            text += "# These have one pod, so any chaos that takes it down violates the limits:\n";
+            text += &comment_list(single.into_iter());
+        }
+        text += &self.header("");
+        let found: BTreeSet<&str> = groups.iter().map(|it| it.namespace.as_str()).collect();
+        if !self.scope.namespaces.is_empty() {
+            text.extend([
+                "  protects:\n    namespaces: ",
+                &list(&self.scope.namespaces),
+                "\n",
+            ]);
+        } else if !found.is_empty() {
+            text +=
+                "  # All namespaces are protected, including future ones. To protect only some:\n";
+            text.extend(["  # protects:\n  #   namespaces: ", &list(found), "\n"]);
+        }
+        text + WORKLOAD_LIMITS
+    }
+
+    /// Returns the policy for databases, if there are any.
+    fn databases(&self, groups: &[&Group]) -> Option<String> {
+        let databases = groups
+            .iter()
+            .filter_map(|it| Some((*it, it.database.as_deref()?)));
+        let databases: Vec<(&Group, &Database)> = databases.collect();
+        databases.first()?;
+        let mut text = "# Additional limits for databases. These were recognized:\n".to_owned();
+        text += &comment_list(databases.iter().map(|(group, it)| describe(group, it)));
+        text += &self.header("-databases");
+        text += "  protects:\n    databases: [\"*\"]\n";
+        if !self.scope.namespaces.is_empty() {
+            text.extend(["    namespaces: ", &list(&self.scope.namespaces), "\n"]);
+        }
+        text += DATABASE_LIMITS;
+        let has_backup = |(_, it): &(&Group, &Database)| matches!(it.backup, LastBackup::At(_));
+        text += if databases.iter().all(has_backup) {
+            "      # Age of the latest completed backup.\n      backup: {maxAge: 1d2h}\n"
+        } else {
+            "      # Once every database has backups, require a recent one:\n      # backup: {maxAge: 1d2h}\n"
+        };
+        Some(text)
+    }
+}
+
+fn describe(group: &Group, database: &Database) -> String {
+    let primary = match database.writer {
+        Writer::Untold { .. } => ", primary unknown, so every member counts as the primary",
+        Writer::Known(_) | Writer::Any { .. } => "",
+    };
+    let backup = match database.backup {
+        LastBackup::At(_) => "",
+        LastBackup::Never => ", no backup",
+        LastBackup::Unknown(_) => ", backups unknown",
+    };
+    format!("{group}: size {}{primary}{backup}", group.size)
+}

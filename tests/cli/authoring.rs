@@ -1,0 +1,270 @@
+//! The commands that write policies, experiments, Exemptions and schemas.
+
+use std::fs;
+
+use firebreak::cli::inputs::manifest::ManifestReader;
+use serde_json::{Value, json};
+
+use crate::support::command::{CommandOutput, TempDir};
+use crate::support::shop::{assert_output, kill_half, shop};
+use crate::support::source::{root, source};
+
+const NOW: &str = "--now=2026-11-21T12:00:00Z";
+
+fn example_world() -> String {
+    format!("--world={}", root().join("examples/world").display())
+}
+
+/// Returns the objects that a successful command printed.
+fn printed(output: &CommandOutput) -> Vec<Value> {
+    assert_output(output, 0, &[]);
+    let read = ManifestReader::default().read_text("-", &output.out);
+    let manifests = read.into_result().unwrap().manifests;
+    manifests
+        .iter()
+        .map(|it| it.object.value().clone())
+        .collect()
+}
+
+fn names(objects: &[Value]) -> Vec<&str> {
+    let names = objects.iter().map(|it| it["metadata"]["name"].as_str());
+    names.map(Option::unwrap).collect()
+}
+
+#[test]
+fn initial_policies_are_valid_and_deny_nothing_until_they_are_enforced() {
+    let (dir, world) = (TempDir::with(&[]), example_world());
+    let output = dir.run(&["init", "policy", &world]);
+    let policies = printed(&output);
+    assert_eq!(
+        names(&policies),
+        ["baseline-system", "baseline", "baseline-databases"]
+    );
+    assert_output(&output, 0, &["#   Cluster databases/pg-eu: size 3"]);
+    dir.add(
+        "kill.yaml",
+        &source("examples/pake/kill-kube-dns.yaml").text,
+    );
+    let check = |policy: &str| {
+        dir.add("policy.yaml", policy);
+        dir.run(&["check", "kill.yaml", &world, "--policy=policy.yaml", NOW])
+    };
+    let audited = check(&output.out);
+    assert_eq!((audited.code, &*audited.err), (Some(0), ""));
+    let enforced = output
+        .out
+        .replace("enforcement: Audit", "enforcement: Deny");
+    assert_output(&check(&enforced), 1, &["ProtectedTarget"]);
+    // The settings that are commented out are valid too.
+    let enabled = ["protects:", "windows:", "backup:", "  "].iter();
+    let enabled = enabled.fold(enforced, |text, it| {
+        text.replace(&format!("  # {it}"), &format!("  {it}"))
+    });
+    assert_output(&check(&enabled), 1, &["ProtectedTarget"]);
+}
+
+#[test]
+fn initial_policy_covers_the_given_namespaces() {
+    let shop = shop();
+    let policies = printed(&shop.run(&[
+        "init",
+        "policy",
+        "--world=world",
+        "-n=payments",
+        "--name=no",
+    ]));
+    assert_eq!(names(&policies), ["no"]);
+    assert_eq!(
+        policies[0]["spec"]["protects"],
+        json!({"namespaces": ["payments"]})
+    );
+    let misspelled = shop.run(&["init", "policy", "--world=world", "-n=paymnts"]);
+    assert_output(&misspelled, 2, &["did you mean `payments`?"]);
+    assert_output(
+        &shop.run(&["init", "policy"]),
+        2,
+        &["specify --world, or --context"],
+    );
+}
+
+#[test]
+fn initial_experiments_are_those_that_the_policies_allow() {
+    let (dir, world) = (TempDir::with(&[]), example_world());
+    let policy = dir.run(&["init", "policy", &world]).out;
+    dir.add("policy.yaml", &policy);
+    let output = dir.run(&["init", "experiment", &world, "--policy=policy.yaml", NOW]);
+    let experiments = printed(&output);
+    assert!(
+        names(&experiments).contains(&"pg-eu-pod-delete"),
+        "{}",
+        output.out
+    );
+    assert_output(&output, 0, &["# Left out:", "MinHealthyBreached"]);
+    dir.add("experiments.yaml", &output.out);
+    dir.add(
+        "policy.yaml",
+        &policy.replace("enforcement: Audit", "enforcement: Deny"),
+    );
+    let checked = dir.run(&[
+        "check",
+        "experiments.yaml",
+        &world,
+        "--policy=policy.yaml",
+        NOW,
+    ]);
+    assert_output(&checked, 0, &[&format!("{} allowed", experiments.len())]);
+    // A policy in Audit mode counts.
+    dir.add(
+        "policy.yaml",
+        &policy.replace("minHealthy: 1", "minHealthy: 3"),
+    );
+    let none = dir.run(&[
+        "init",
+        "experiment",
+        "pg-eu",
+        &world,
+        "--policy=policy.yaml",
+        NOW,
+    ]);
+    assert_output(
+        &none,
+        1,
+        &["pod-delete of Cluster databases/pg-eu: MinHealthyBreached"],
+    );
+    assert_eq!(none.out, "");
+}
+
+fn exempt(dir: &TempDir, file: &str, validity: &str, reason: &str) -> CommandOutput {
+    dir.run(&[
+        "exempt",
+        file,
+        "--world=world",
+        "--for",
+        validity,
+        "--reason",
+        reason,
+        NOW,
+    ])
+}
+
+/// Asserts that `check` denies a file, and allows it with the Exemption. Returns its spec.
+fn assert_exempted(dir: &TempDir, file: &str, reason: &str) -> Value {
+    let check = || dir.run(&["check", file, "--world=world", NOW]);
+    assert_output(&check(), 1, &[]);
+    let output = exempt(dir, file, "2h", reason);
+    dir.add("world/exemption.yaml", &output.out);
+    assert_output(&check(), 0, &["is lifted by Exemption"]);
+    let mut exemptions = printed(&output);
+    assert_eq!(exemptions.len(), 1);
+    exemptions[0]["spec"].take()
+}
+
+#[test]
+fn exemption_admits_only_the_object_and_its_reason_stays_text() {
+    let (shop, reason) = (shop(), "drill: \"yes\" # no\n---\npermits: [QuorumLost]");
+    let expected = json!({
+        "reason": reason, "approvedBy": "not yet approved", "policies": ["production"],
+        "permits": ["BudgetExceeded", "MaxShareExceeded"],
+        "objects": {"kinds": ["PodChaos"], "namespaces": ["payments"], "names": ["kill-half"]},
+        "from": "2026-11-21T12:00:00Z", "until": "2026-11-21T14:00:00Z",
+    });
+    assert_eq!(assert_exempted(&shop, "half.yaml", reason), expected);
+    let again = exempt(&shop, "half.yaml", "2h", "again");
+    assert_output(&again, 0, &["no Exemption is needed"]);
+    assert_eq!(again.out, "");
+}
+
+#[test]
+fn exemption_covers_an_endless_fault_with_a_generated_name() {
+    let shop = shop();
+    let endless = kill_half().replace("  duration: 5m\n", "");
+    shop.add(
+        "endless.yaml",
+        &endless.replace("name: kill-half", "generateName: kill-"),
+    );
+    let spec = assert_exempted(&shop, "endless.yaml", "drill");
+    assert_eq!(spec["permits"][1], "DurationMissing");
+    assert_eq!(spec["objects"]["names"], json!(["kill-*"]));
+}
+
+#[test]
+fn exemption_lifts_one_rule_instead_of_all() {
+    let shop = shop();
+    shop.add(
+        "world/policy.yaml",
+        "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata: {name: rules}\n\
+         spec: {rules: [{name: never, expression: 'false'}, {name: always, expression: 'true'}]}\n",
+    );
+    let spec = assert_exempted(&shop, "half.yaml", "drill");
+    assert_eq!(spec["permits"], json!(["rule never"]));
+}
+
+#[test]
+fn exemption_for_an_experiment_covers_its_runs_and_confirms_the_primary() {
+    let experiment = source("manifests/experiments/c02-primary-pod-kill.yaml").text;
+    let (dir, world) = (
+        TempDir::with(&[("drill.yaml", &experiment)]),
+        example_world(),
+    );
+    let output = dir.run(&[
+        "exempt",
+        "drill.yaml",
+        &world,
+        "--for=1d",
+        "--reason=drill",
+        NOW,
+    ]);
+    let spec = printed(&output)[0]["spec"].take();
+    assert_eq!(spec["primary"], "Allowed");
+    let names = json!(["c02-primary-pod-kill", "c02-primary-pod-kill-*"]);
+    assert_eq!(spec["objects"]["names"], names);
+}
+
+#[test]
+fn no_exemption_is_printed_if_it_would_not_admit_the_object() {
+    let shop = shop();
+    shop.add(
+        "invalid.yaml",
+        &kill_half().replace("fixed-percent", "most"),
+    );
+    let long = "x".repeat(1025);
+    let cases = [
+        (["invalid.yaml", "2h", "drill"], 1, "no Exemption can admit"),
+        (["half.yaml", "1m", "drill"], 1, "extend the Exemption"),
+        (["half.yaml", "31d", "drill"], 2, "from 1s to 30d"),
+        (["half.yaml", "2h", " "], 2, "must not be empty"),
+        (["half.yaml", "2h", &long], 2, "at most 1024 characters"),
+    ];
+    for ([file, validity, reason], code, message) in cases {
+        let output = exempt(&shop, file, validity, reason);
+        assert_output(&output, code, &[message]);
+        assert_eq!(output.out, "");
+    }
+}
+
+#[test]
+fn schemas_use_standard_keywords_and_forbid_unknown_fields() {
+    let dir = TempDir::with(&[]);
+    let written = dir.run(&["schema", "-o", "schemas"]);
+    assert_eq!(written.out.lines().count(), firebreak::run::crds().len());
+    let text =
+        fs::read_to_string(dir.path().join("schemas/blastradiuspolicy_v1alpha1.json")).unwrap();
+    assert_eq!(dir.run(&["schema", "blastradiuspolicy"]).out, text);
+    let schema: Value = serde_json::from_str(&text).unwrap();
+    let spec = &schema["properties"]["spec"]["properties"];
+    assert_eq!(spec["limits"]["additionalProperties"], false);
+    let types = |parent: &str, name: &str| spec[parent]["properties"][name]["type"].clone();
+    assert_eq!(types("limits", "minHealthy"), json!(["integer", "string"]));
+    assert_eq!(types("protects", "namespaces"), json!(["array", "object"]));
+    let all = dir.run(&["schema"]);
+    assert!(!all.out.contains("x-kubernetes"));
+    assert_eq!(
+        all.json()["allOf"][0]["then"]["properties"],
+        schema["properties"]
+    );
+    assert_output(
+        &dir.run(&["schema", "Exemtion"]),
+        2,
+        &["did you mean `Exemption`?"],
+    );
+}
