@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk
 # source: 001.5
 # Partitions the primary from both replicas for a minute. No commit is acknowledged during that time, and the
-# primary counts as a target like the replicas.
+# primary is on the side without a majority.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

@@ -1,4 +1,5 @@
-# Commits block during the partition because a standby has to acknowledge them. This is why quorum counts as lost.
+# The standbys keep quorum, but the primary still reaches the API server and may not fail over. Commits then block
+# during the partition, because a standby has to acknowledge them.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -8,7 +9,7 @@ metadata:
     firebreak.dev/library: C09
     firebreak.dev/engine: CloudNativePG
   annotations:
-    firebreak.dev/expects: Exempt PrimaryAtRisk, QuorumLost, MinHealthyBreached
+    firebreak.dev/expects: Exempt PrimaryAtRisk
     firebreak.dev/exemption: drill-partition
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:

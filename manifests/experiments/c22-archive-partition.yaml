@@ -1,4 +1,4 @@
-# Set the host of your own bucket. An object store inside this cluster would count as hit too, and is protected.
+# Set the host of your own bucket.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:

@@ -35,7 +35,7 @@ spec:
   reason: partition a writer from its peers to test that there is no split brain
   approvedBy: dba-lead
   policies: [experiments-pxc, experiments-cnpg]
-  permits: [WriterAtRisk, PrimaryAtRisk, QuorumLost, MinHealthyBreached]
+  permits: [WriterAtRisk, PrimaryAtRisk]
   primary: Allowed
   objects: {namespaces: [percona, databases], names: ["p09-writer-partition*", "c09-primary-partition*"]}
   from: 2026-11-21T00:00:00Z
@@ -63,19 +63,6 @@ spec:
   policies: [experiments-serving]
   permits: [MinHealthyBreached]
   objects: {namespaces: [percona], names: ["p13-all-proxies-kill*"]}
-  from: 2026-11-21T00:00:00Z
-  until: 2026-12-19T00:00:00Z
----
-apiVersion: firebreak.dev/v1alpha1
-kind: Exemption
-metadata: {name: drill-clients}
-spec:
-  reason: partition an application from its database to test that it reconnects
-  approvedBy: dba-lead
-  policies: [experiments, experiments-cnpg, experiments-mysql]
-  permits: [PrimaryAtRisk, MaxNamespacesExceeded]
-  primary: Allowed
-  objects: {namespaces: [pake-api], names: ["c13-client-partition*", "m11-client-partition*"]}
   from: 2026-11-21T00:00:00Z
   until: 2026-12-19T00:00:00Z
 ---

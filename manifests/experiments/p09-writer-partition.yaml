@@ -1,5 +1,4 @@
-# firebreak cannot know which side of a partition survives, so it counts the larger side (two of three) as down. In
-# practice Galera keeps the larger side, and the isolated writer must stop.
+# The other two members keep quorum, and the isolated writer must stop.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -9,7 +8,7 @@ metadata:
     firebreak.dev/library: P09
     firebreak.dev/engine: PerconaXtraDB
   annotations:
-    firebreak.dev/expects: Exempt QuorumLost, MinHealthyBreached, WriterAtRisk
+    firebreak.dev/expects: Exempt WriterAtRisk
     firebreak.dev/exemption: drill-partition
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:

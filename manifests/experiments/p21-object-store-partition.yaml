@@ -1,6 +1,5 @@
-# Isolates the uploader from everything, including its bucket. A partition from MinIO alone would be denied, because the
-# other side of a partition counts as hit and the backup storage is protected. Run it while no backup is in progress,
-# and check the next night that the full backup succeeds.
+# Isolates the uploader from everything, including its bucket. Run it while no backup is in progress, and check the next
+# night that the full backup succeeds.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:

@@ -1,8 +1,6 @@
 //! Computes the impact of draws on one database, workload or PodDisruptionBudget.
 
-use std::cmp::Reverse;
-
-use super::draw::{Draw, Victims, sorted};
+use super::draw::{Draw, sorted};
 use super::flow::count_u32;
 use super::problem::Problem;
 use super::radius::{BudgetImpact, Impact};
@@ -36,7 +34,7 @@ impl<'a> FaultSet<'a> {
             live,
             losses: losses.collect(),
             hits: distinct(own.iter())
-                .flat_map(ResolvedFault::sides)
+                .flat_map(|reach| reach.draws.iter().cloned())
                 .collect(),
         }
     }
@@ -80,7 +78,7 @@ impl<'a> FaultSet<'a> {
             lost: loss.lost,
             remaining,
             primary,
-            standbys_left: affected_database.and_then(|it| self.standbys_left(it, members, losses)),
+            standbys_left: affected_database.and_then(|it| self.standbys_left(it, losses)),
             quorum_kept: if takes_down {
                 keeps_quorum(group, remaining)
             } else {
@@ -118,12 +116,7 @@ impl<'a> FaultSet<'a> {
 
     /// Returns the number of healthy standbys left in the worst draw that takes down or degrades a
     /// primary. If any member may be the primary, none is known to be able to take over.
-    fn standbys_left(
-        &self,
-        database: &Database,
-        members: &[PodId],
-        losses: &Problem,
-    ) -> Option<u32> {
+    fn standbys_left(&self, database: &Database, losses: &Problem) -> Option<u32> {
         let primaries = match (&database.writer, database.quorum) {
             (Writer::Known(primaries), _) => primaries,
             (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => return None,
@@ -131,7 +124,7 @@ impl<'a> FaultSet<'a> {
         };
         let mut standbys = sorted(ids(&database.standbys));
         standbys.retain(|pod| self.healthy(*pod));
-        if !self.degrades_primary(members, primaries) {
+        if !self.degrades_primary(primaries) {
             return losses.standbys_left(&ids(primaries), &standbys);
         }
         // Degrading the primary takes no pod down, so it can coincide with any draw.
@@ -142,16 +135,14 @@ impl<'a> FaultSet<'a> {
 
     /// Whether any fault, of this experiment or a live one, can hit a primary without taking it
     /// down.
-    fn degrades_primary(&self, members: &[PodId], primaries: &[PodId]) -> bool {
+    fn degrades_primary(&self, primaries: &[PodId]) -> bool {
         let live = self.live.iter().map(Vec::as_slice);
         let mut sets = [self.own].into_iter().chain(live);
         sets.any(|set| {
-            let degrades = |one: &&ResolvedFault| one.effect_on(members) == Some(Effect::Degraded);
-            let mut degrading = set
-                .iter()
-                .filter(degrades)
-                .filter(|one| !shares_draw_with_outage(one, set));
-            degrading.any(|one| one.effect_on(primaries).is_some())
+            let degrades =
+                |one: &&ResolvedFault| one.effect_on(primaries) == Some(Effect::Degraded);
+            let mut degrading = set.iter().filter(degrades);
+            degrading.any(|one| !shares_draw_with_outage(one, set, primaries))
         })
     }
 
@@ -190,24 +181,21 @@ impl<'a> FaultSet<'a> {
     }
 }
 
-/// Returns the draws by which one experiment takes pods down. Of faults that share a draw, the
-/// worst counts.
-fn losses(reaches: &[ResolvedFault]) -> Vec<Draw> {
+/// Returns the draws by which one experiment takes pods down.
+fn losses(reaches: &[ResolvedFault]) -> impl Iterator<Item = Draw> {
     let disruptive = reaches.iter().filter(|reach| reach.takes_down());
-    let mut disruptive: Vec<&ResolvedFault> = disruptive.collect();
-    disruptive.sort_by_key(|reach| Reverse(reach.effect));
-    distinct(disruptive.into_iter())
+    distinct(disruptive)
         .flat_map(ResolvedFault::losses)
-        .collect()
+        .cloned()
 }
 
-/// Whether a fault that shares this one's draw takes down every pod it hits. False for a partition,
-/// which takes down only one side.
-fn shares_draw_with_outage(reach: &ResolvedFault, all: &[ResolvedFault]) -> bool {
-    let sharing = |other: &&ResolvedFault| other.same_draw == reach.same_draw;
-    let mut sharing = all.iter().filter(sharing);
-    let cut = |draw: &Draw| matches!(draw.victims, Victims::Cut { .. });
-    !reach.draws.iter().any(cut) && sharing.any(ResolvedFault::takes_down)
+/// Whether a fault that shares this one's draw, and reaches as far, takes these pods down.
+fn shares_draw_with_outage(reach: &ResolvedFault, all: &[ResolvedFault], pods: &[PodId]) -> bool {
+    all.iter().any(|other| {
+        other.same_draw == reach.same_draw
+            && other.summary.nodes.len() >= reach.summary.nodes.len()
+            && other.effect_on(pods).is_some_and(Effect::takes_down)
+    })
 }
 
 /// Whether a member that may be the primary can be hit. If any member may be the primary and a

@@ -6,10 +6,12 @@
 //! policy of the same name.
 
 use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeSet;
 
 use super::dependencies::{DNS_LABELS, operator_pods, pods_with_labels};
 use super::draw::sorted;
 use super::peer_ports::peer_ports;
+use super::sides::SideRanking;
 use crate::fault::{DependencyClass, Isolation, NetworkPolicy, Peer, Port, PortNumber, Rule};
 use crate::inventory::{ContainerPort, Group, Inventory, PodId, Traffic, TrafficDirection};
 use crate::object::namespace_or_default;
@@ -17,11 +19,9 @@ use crate::object::namespace_or_default;
 /// The members that a policy cuts off.
 #[derive(Debug, Default)]
 pub(super) struct IsolatedMembers {
-    /// Members that the policy selects, or selected before it was changed.
-    pub(super) from: Vec<PodId>,
-    /// Members that the database loses with them or instead of them: the peers at the other end if
-    /// the selected members keep serving, otherwise those members themselves.
-    pub(super) to: Vec<PodId>,
+    /// Members that stop serving, ascending: the selected ones, or the minority at the other end of
+    /// the blocked connections.
+    pub(super) lost: Vec<PodId>,
     /// Descriptions of the lost connections, for the first of each kind.
     pub(super) cuts: Vec<String>,
 }
@@ -51,7 +51,7 @@ pub(super) fn isolated_members(isolation: &Isolation, inventory: &Inventory) -> 
 /// Returns true if a policy cuts a member off even if it admits clients that have no pod right now, such as those of a
 /// CronJob.
 pub(crate) fn certainly_isolates(isolation: &Isolation, inventory: &Inventory) -> bool {
-    !find_isolated(isolation, inventory, true).from.is_empty()
+    !find_isolated(isolation, inventory, true).lost.is_empty()
 }
 
 fn find_isolated(
@@ -82,8 +82,7 @@ fn find_isolated(
             change.collect_isolated(&members, isolation.ties, &mut isolated);
         }
     }
-    isolated.from = sorted(std::mem::take(&mut isolated.from));
-    isolated.to = sorted(std::mem::take(&mut isolated.to));
+    isolated.lost.sort_unstable();
     isolated
 }
 
@@ -155,15 +154,22 @@ impl<'c> TrafficChange<'c> {
         isolated: &mut IsolatedMembers,
     ) {
         let mut reported: Vec<Dependency> = Vec::new();
+        let (mut selected, mut stranded, mut links) =
+            (BTreeSet::new(), BTreeSet::new(), Vec::new());
         for pod in members {
             let cut = match class {
-                DependencyClass::Vital => self.lost_for_serving(*pod, isolated),
+                DependencyClass::Vital => self.lost_for_serving(*pod, &mut links),
                 DependencyClass::Helpful => self.lost_for_recovery(*pod),
             };
             if cut.is_empty() {
                 continue;
             }
-            isolated.from.push(*pod);
+            selected.insert(*pod);
+            if cut.iter().any(|(it, _)| *it != Dependency::Member)
+                || !self.is_reachable(&self.after[1], *pod)
+            {
+                stranded.insert(*pod);
+            }
             for (dependency, message) in cut {
                 if !reported.contains(&dependency) {
                     reported.push(dependency);
@@ -171,23 +177,30 @@ impl<'c> TrafficChange<'c> {
                 }
             }
         }
+        let ranking = SideRanking {
+            inventory: self.inventory,
+            group: self.group,
+            copies: 1,
+        };
+        let lost = ranking.lost_members(&selected, &stranded, &sorted(links));
+        isolated.lost.extend(lost);
     }
 
-    /// Returns the lost connections without which a member cannot serve.
+    /// Returns the lost connections without which a member cannot serve, and adds those with other
+    /// members to `links`.
     fn lost_for_serving(
         &self,
         pod: PodId,
-        isolated: &mut IsolatedMembers,
+        links: &mut Vec<[PodId; 2]>,
     ) -> Vec<(Dependency, String)> {
         let name = &self.inventory.pod(pod).name;
         let mut cut = Vec::new();
-        let mut ends = Vec::new();
         for other in self.group.members.iter().filter(|other| **other != pod) {
             if let Some(message) = self
                 .blocked_peer_port(pod, *other)
                 .or_else(|| self.blocked_peer_port(*other, pod))
             {
-                ends.push(*other);
+                links.push([pod.min(*other), pod.max(*other)]);
                 cut.push((Dependency::Member, message));
             }
         }
@@ -198,10 +211,6 @@ impl<'c> TrafficChange<'c> {
         let needs_api_server = API_SERVER_ELECTION_GROUPS.contains(&self.group.api_group.as_str());
         if needs_api_server && self.is_newly_blocked(|traffic| reaches_api_server(traffic, pod)) {
             cut.push((Dependency::ApiServer, api_server_lost_message(name)));
-        }
-        if !cut.is_empty() {
-            let alone = ends.is_empty() || !self.is_reachable(&self.after[1], pod);
-            isolated.to.extend(if alone { vec![pod] } else { ends });
         }
         cut
     }

@@ -2,7 +2,7 @@
 //!
 //! - `reach` resolves each fault into a `draw`: the pods it targets now or later
 //!   (`future_matches`), the pods that share their nodes (`spillover`), and the pods that a
-//!   `partition` or a NetworkPolicy (`isolation`) cuts off.
+//!   `partition` or a NetworkPolicy (`isolation`) cuts off, which depends on their `sides`.
 //! - `impact` computes how much each database, workload and PodDisruptionBudget can lose to all
 //!   draws together.
 //! - Each such computation is a `problem`. Its `worst_case` is found by a maximum `flow` or by
@@ -14,6 +14,7 @@ mod draw;
 mod spillover;
 mod future_matches;
 mod partition;
+mod sides;
 mod dependencies;
 mod isolation;
 mod peer_ports;

@@ -3,14 +3,14 @@
 
 use super::draw::{Choice, Draw, Victims, sorted};
 use super::future_matches::{arm, record_empty_workloads};
-use super::isolation::isolated_members;
-use super::partition::partition_victims;
+use super::isolation::{IsolatedMembers, isolated_members};
+use super::partition::Partition;
 use super::radius::FaultReach;
 use super::spillover::SpilloverExpander;
 use super::worst_case::max_pods_hit;
 use crate::fault::{
-    DependencyClass, Effect, Experiment, Fault, FaultTarget, Isolation, Lifetime, NodeQuery,
-    NodeTarget, Overlap, Spillover, Target,
+    Effect, Experiment, Fault, FaultTarget, Isolation, Lifetime, NodeQuery, NodeTarget, Overlap,
+    Spillover, Target,
 };
 use crate::inventory::{ActiveExperiment, Candidates, Inventory, NodeId, PodId, SelectionTime};
 
@@ -21,6 +21,9 @@ pub(super) struct ResolvedFault {
     /// Draws over pod and node ids. There are several if the fault affects the entire node of some
     /// pods but not of others.
     pub(super) draws: Vec<Draw>,
+    /// Draws of the pods that get the effect, if only some of the pods that it hits do. The others
+    /// are degraded: a partition cuts them off from some pods, but not from their own group.
+    cut_off: Option<Vec<Draw>>,
     /// Summary that is reported in the blast radius.
     pub(super) summary: FaultReach,
     /// Index of the first fault of the experiment that hits the same victims by the same draw.
@@ -28,66 +31,53 @@ pub(super) struct ResolvedFault {
 }
 
 impl ResolvedFault {
-    /// Whether a pod that it hits no longer counts as healthy.
+    /// Whether a pod that gets its effect no longer counts as healthy.
     pub(super) fn takes_down(&self) -> bool {
         self.effect.takes_down()
     }
 
-    /// Returns the draws by which pods are lost. A partition leaves a group one of its sides, but a
-    /// fault that stops or corrupts pods does so on both.
-    pub(super) fn losses(&self) -> Vec<Draw> {
-        if self.effect == Effect::Isolated {
-            self.draws.clone()
-        } else {
-            self.sides()
-        }
+    /// Returns the draws of the pods that get its effect.
+    pub(super) fn losses(&self) -> &[Draw] {
+        self.cut_off.as_deref().unwrap_or(&self.draws)
     }
 
-    /// Returns the draws by which pods are hit, counting both sides of a partition.
-    pub(super) fn sides(&self) -> Vec<Draw> {
-        self.draws.iter().flat_map(Draw::sides).collect()
-    }
-
-    /// Returns the worst effect on these pods, or `None` if it cannot hit any. A partition that has
-    /// them on one side only cuts off their clients, which counts as degraded.
+    /// Returns the worst effect on these pods, or `None` if it cannot hit any.
     pub(super) fn effect_on(&self, pods: &[PodId]) -> Option<Effect> {
-        let effects = self.draws.iter().map(|draw| self.effect_by(draw, pods));
-        effects.max().flatten()
+        let touch = |draws: &[Draw]| draws.iter().any(|draw| self.touches(draw, pods));
+        touch(&self.draws).then(|| match self.cut_off.as_deref() {
+            Some(draws) if !touch(draws) => Effect::Degraded,
+            Some(_) | None => self.effect,
+        })
     }
 
-    fn effect_by(&self, draw: &Draw, pods: &[PodId]) -> Option<Effect> {
+    fn touches(&self, draw: &Draw, pods: &[PodId]) -> bool {
         let touches = |choice: &Choice| !choice.is_empty() && intersects(pods, &choice.candidates);
-        let touched = match &draw.victims {
-            Victims::Pods(choice) => (touches(choice), true),
-            Victims::Each { sets, most } => (*most > 0 && sets.iter().any(touches), true),
+        match &draw.victims {
+            Victims::Pods(choice) => touches(choice),
+            Victims::Each { sets, most } => *most > 0 && sets.iter().any(touches),
             Victims::Nodes(choice) => {
                 let hosted = |pod: &PodId| self.summary.candidates.binary_search(pod).is_ok();
-                (!choice.is_empty() && pods.iter().any(hosted), true)
+                !choice.is_empty() && pods.iter().any(hosted)
             }
-            Victims::Cut { from, to } if self.effect == Effect::Isolated => {
-                let sides = (touches(from), touches(to));
-                (sides.0 || sides.1, sides.0 && sides.1)
-            }
-            Victims::Cut { from, to } => (touches(from) || touches(to), true),
-        };
-        match touched {
-            (false, _) => None,
-            (true, true) => Some(self.effect),
-            (true, false) => Some(Effect::Degraded),
+            Victims::Cut { from, to } => touches(from) || touches(to),
         }
     }
 }
 
-/// Yields one fault per draw. Two faults of one chaos object may share a draw.
+/// Yields one fault per draw. Of faults that share a draw, the one that reaches furthest counts.
 pub(super) fn distinct<'a>(
     reaches: impl Iterator<Item = &'a ResolvedFault>,
 ) -> impl Iterator<Item = &'a ResolvedFault> {
-    let mut seen = Vec::new();
-    reaches.filter(move |reach| {
-        let new = !seen.contains(&reach.same_draw);
-        seen.push(reach.same_draw);
-        new
-    })
+    let extent = |reach: &ResolvedFault| (reach.summary.nodes.len(), reach.effect);
+    let mut widest: Vec<&ResolvedFault> = Vec::new();
+    for reach in reaches {
+        match widest.iter_mut().find(|it| it.same_draw == reach.same_draw) {
+            Some(other) if extent(reach) > extent(other) => *other = reach,
+            Some(_) => {}
+            None => widest.push(reach),
+        }
+    }
+    widest.into_iter()
 }
 
 /// Whether any of the pods is in `ids`, which must be sorted.
@@ -101,26 +91,24 @@ pub(super) fn resolve_experiment(
     inventory: &Inventory,
 ) -> Vec<ResolvedFault> {
     let faults = &experiment.faults;
-    let spillover = |fault: &Fault| Spillover::of(fault, experiment.tool);
-    let same_draw = |fault: &Fault| {
-        let same =
-            |other: &Fault| shares_draw(fault, other) && spillover(fault) == spillover(other);
-        faults.iter().position(same).unwrap_or_default()
-    };
     let repeats = experiment.repeats_unchecked();
-    let reach = |fault: &Fault| {
+    let reach = |(index, fault): (usize, &Fault)| {
         let expander = SpilloverExpander {
             inventory,
-            spillover: spillover(fault),
+            spillover: Spillover::of(fault, experiment.tool),
             later: fault.later,
         };
-        let mut reach = resolve_fault(fault, same_draw(fault), &expander);
+        let same_draw = faults.iter().position(|other| shares_draw(fault, other));
+        let mut reach = resolve_fault(fault, same_draw.unwrap_or(index), &expander);
+        if reach.same_draw != index {
+            reach.summary.cuts.clear();
+        }
         if repeats && fault.lifetime == Lifetime::Instant {
             record_empty_workloads(&fault.aim, inventory, &mut reach.summary);
         }
         reach
     };
-    faults.iter().map(reach).collect()
+    faults.iter().enumerate().map(reach).collect()
 }
 
 /// Whether two faults of one experiment hit the same victims. They do not if they select at
@@ -135,9 +123,12 @@ fn shares_draw(one: &Fault, other: &Fault) -> bool {
 }
 
 /// Resolves a live experiment from the targets that its tool recorded, or else from what it may
-/// draw. The records of a partition do not distinguish its sides, so both count.
+/// draw. The faults of a partition already name the recorded pods of each side.
 pub(super) fn resolve_live(active: &ActiveExperiment, inventory: &Inventory) -> Vec<ResolvedFault> {
-    let Some(records) = &active.records else {
+    let is_partition =
+        |fault: &Fault| matches!(&fault.aim, FaultTarget::Cut { from, .. } if from.is_recorded());
+    let has_sides = active.experiment.faults.iter().any(is_partition);
+    let Some(records) = active.records.as_ref().filter(|_| !has_sides) else {
         return resolve_experiment(&active.experiment, inventory);
     };
     let records = sorted(records.clone());
@@ -167,6 +158,7 @@ pub(super) fn resolve_live(active: &ActiveExperiment, inventory: &Inventory) -> 
     vec![ResolvedFault {
         effect: effect.unwrap_or(Effect::Down),
         draws: expander.widen(draw, &mut summary),
+        cut_off: None,
         summary,
         same_draw: 0,
     }]
@@ -184,22 +176,86 @@ fn resolve_fault(
     } else {
         SelectionTime::Now
     };
+    let copies = copies(fault.overlap);
     let victims = if fault.lifetime == Lifetime::Never {
-        vec![Victims::Pods(Choice::default())]
+        Victims::Pods(Choice::default())
     } else {
         victims(&fault.aim, inventory, view, &mut summary)
     };
-    let copies = copies(fault.overlap);
-    let draws = victims.into_iter().map(|victims| Draw { victims, copies });
-    let draws = draws.flat_map(|draw| expander.widen(draw, &mut summary));
-    let mut reach = ResolvedFault {
+    let (draws, cut_off) = match (&fault.aim, victims) {
+        (FaultTarget::Cut { to: far_end, .. }, Victims::Cut { from, to })
+            if fault.effect <= Effect::Isolated =>
+        {
+            let partition = Partition {
+                inventory,
+                from,
+                to,
+                far_end: &far_end.selection,
+                copies,
+            };
+            partition_draws(partition, expander, &mut summary)
+        }
+        (_, victims) => {
+            let draws = expander.widen(Draw { victims, copies }, &mut summary);
+            (draws.into_iter().flat_map(split_sides).collect(), None)
+        }
+    };
+    summary.hits = max_pods_hit(&draws, |node| pods_on(inventory, node)).lost;
+    ResolvedFault {
         effect: fault.effect,
-        draws: draws.collect(),
+        draws,
+        cut_off,
         summary,
         same_draw,
+    }
+}
+
+/// Splits a draw with two sides, which a fault that stops or corrupts pods hits alike.
+fn split_sides(draw: Draw) -> Vec<Draw> {
+    if matches!(draw.victims, Victims::Cut { .. }) {
+        draw.sides()
+    } else {
+        vec![draw]
+    }
+}
+
+/// Returns the draws of the pods that a partition hits, and of those that it cuts off. A source on
+/// the host network counts as if all traffic of its node were affected.
+fn partition_draws(
+    mut partition: Partition<'_>,
+    expander: &SpilloverExpander<'_>,
+    summary: &mut FaultReach,
+) -> (Vec<Draw>, Option<Vec<Draw>>) {
+    let copies = partition.copies;
+    let draw = |victims| Draw { victims, copies };
+    let pods = |choice: &Choice| choice.candidates.iter().copied().map(PodId).collect();
+    let (from, to) = (partition.from.clone(), partition.to.clone());
+    let mut far_end = FaultReach {
+        candidates: pods(&to),
+        ..FaultReach::default()
     };
-    reach.summary.hits = max_pods_hit(&reach.sides(), |node| pods_on(inventory, node)).lost;
-    reach
+    let ends = Victims::Cut {
+        from: Choice::default(),
+        to,
+    };
+    if let Some(Victims::Cut { to, .. }) = (expander.widen(draw(ends), &mut far_end))
+        .pop()
+        .map(|it| it.victims)
+    {
+        partition.to = to;
+    }
+    summary.candidates = pods(&from);
+    let mut sources = expander.widen(draw(Victims::Pods(from)), summary);
+    if summary.nodes.is_empty() {
+        let victims = partition.victims(summary);
+        let lost = victims.lost.into_iter().map(Victims::Pods).map(draw);
+        return (vec![draw(victims.hit)], Some(lost.collect()));
+    }
+    for lost in partition.leaderless_far_end(&mut summary.cuts) {
+        summary.candidates = sorted([pods(&lost), summary.candidates.clone()].concat());
+        sources.push(draw(Victims::Pods(lost)));
+    }
+    (sources, None)
 }
 
 fn copies(overlap: Overlap) -> u32 {
@@ -214,13 +270,13 @@ fn victims(
     inventory: &Inventory,
     view: SelectionTime,
     summary: &mut FaultReach,
-) -> Vec<Victims> {
+) -> Victims {
     match fault_target {
         FaultTarget::Pods(target) => {
             let choice = choice(target, inventory, view, summary);
             let empty = choice.candidates.is_empty() && !selects_by_pvc(target);
             arm(&[target], inventory, summary, empty);
-            vec![Victims::Pods(choice)]
+            Victims::Pods(choice)
         }
         FaultTarget::Each { target, sets, most } => {
             let found = inventory.select(&target.selection, view);
@@ -229,20 +285,23 @@ fn victims(
             summary.fails = found.fails;
             arm(&[target], inventory, summary, found.pods.is_empty());
             summary.candidates = found.pods;
-            vec![Victims::Each { sets, most: *most }]
+            Victims::Each { sets, most: *most }
         }
         FaultTarget::Cut { from, to } => {
             let from_side = choice(from, inventory, view, summary);
             let to_side = choice(to, inventory, view, summary);
             let empty = from_side.candidates.is_empty()
                 || (to_side.candidates.is_empty() && !selects_by_address(to));
-            arm(&[from, to], inventory, summary, empty);
+            arm(&[from], inventory, summary, empty);
             summary.candidates = sorted(std::mem::take(&mut summary.candidates));
-            partition_victims(from_side, to_side, &to.selection, inventory, summary)
+            Victims::Cut {
+                from: from_side,
+                to: to_side,
+            }
         }
-        FaultTarget::Nodes(target) => vec![node_victims(target, inventory, view, summary)],
-        FaultTarget::Isolation(isolation) => vec![isolation_victims(isolation, inventory, summary)],
-        FaultTarget::Unknown(_) => vec![Victims::Pods(Choice::default())],
+        FaultTarget::Nodes(target) => node_victims(target, inventory, view, summary),
+        FaultTarget::Isolation(isolation) => isolation_victims(isolation, inventory, summary),
+        FaultTarget::Unknown(_) => Victims::Pods(Choice::default()),
     }
 }
 
@@ -252,18 +311,13 @@ fn isolation_victims(
     inventory: &Inventory,
     summary: &mut FaultReach,
 ) -> Victims {
-    let cut_off = isolated_members(isolation, inventory);
-    let all = |pods: &[PodId]| Choice {
-        candidates: ids(pods),
+    let IsolatedMembers { lost, cuts } = isolated_members(isolation, inventory);
+    let candidates = ids(&lost);
+    (summary.candidates, summary.cuts) = (lost, cuts);
+    Victims::Pods(Choice {
+        candidates,
         most: u32::MAX,
-    };
-    let (from, to) = (all(&cut_off.from), all(&cut_off.to));
-    summary.cuts = cut_off.cuts;
-    summary.candidates = sorted(cut_off.from.into_iter().chain(cut_off.to).collect());
-    match isolation.ties {
-        DependencyClass::Vital => Victims::Cut { from, to },
-        DependencyClass::Helpful => Victims::Pods(from),
-    }
+    })
 }
 
 /// Whether the target selects pods by the PVCs they mount. A PVC that no pod mounts belongs to no

@@ -26,7 +26,8 @@
 //! **Partitions.** An inner partition, with members of the group on both sides, costs the group
 //! whichever side is worse. A partition with members on one side only costs nothing. Sides are
 //! drawn independently, so a partition is inner whenever each side can draw a member; a pod on both
-//! sides counts. Every combination of lost sides is tried.
+//! sides counts. Every combination of lost sides is tried. (`measure` knows which side a group
+//! keeps, and passes the other as a draw of pods.)
 //!
 //! # When it is an upper bound
 //!

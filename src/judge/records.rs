@@ -11,7 +11,8 @@ use serde_json::Value;
 
 use super::JudgeContext;
 use crate::blast;
-use crate::fault::{self, Lifetime};
+use crate::fault::{self, Experiment, FaultTarget, Lifetime, Target};
+use crate::inventory::SelectionTime;
 use crate::object::Object;
 
 impl JudgeContext<'_> {
@@ -30,6 +31,9 @@ impl JudgeContext<'_> {
         let (before, after) = (fault::records(old), fault::records(new));
         let is_pending = |record: &Value| record["phase"] != "Injected";
         if before.is_empty() {
+            if let Some(ends) = traffic_ends(&admitted) {
+                return !after.iter().any(is_pending) || self.could_draw_ends(ends, new);
+            }
             let pods = after.iter().zip(fault::recorded_pods(new));
             let pending = pods.filter(|(record, _)| is_pending(record));
             let pending = pending.map(|(_, pod)| {
@@ -56,6 +60,49 @@ impl JudgeContext<'_> {
         };
         before.len() == after.len() && before.iter().zip(after).all(is_safe)
     }
+
+    /// Returns true if the records of each end of a network fault are a draw of its own selector.
+    /// Injected records count too, because the rules at the other end are built from them.
+    fn could_draw_ends(self, ends: [Option<Target>; 2], object: &Object) -> bool {
+        let could_draw = |(end, is_target): (Option<Target>, bool)| {
+            let all = fault::records(object)
+                .iter()
+                .zip(fault::recorded_pods(object));
+            let own = all.filter(|(record, _)| (record["selectorKey"] == ".Target") == is_target);
+            let find = |(namespace, name)| self.inventory.find_pod(namespace, name);
+            let pods: BTreeSet<_> = own.map(|(_, pod)| pod.and_then(find)).collect();
+            end.map_or(pods.is_empty(), |end| {
+                let found = self.inventory.select(&end.selection, SelectionTime::Now);
+                let is_candidate = |pod: &Option<_>| pod.is_some_and(|it| found.pods.contains(&it));
+                (1..=end.mode.max_draws(found.listed)).contains(&pods.len())
+                    && pods.iter().all(is_candidate)
+            })
+        };
+        ends.into_iter().zip([false, true]).all(could_draw)
+    }
+}
+
+/// Returns the selectors of the sources and of the targets, if the fault is on traffic between two
+/// ends. Addresses have no records.
+fn traffic_ends(experiment: &Experiment) -> Option<[Option<Target>; 2]> {
+    let ends = experiment.faults.iter().filter_map(|it| match &it.aim {
+        FaultTarget::Cut { from, to } => Some([from, to]),
+        FaultTarget::Pods(_)
+        | FaultTarget::Each { .. }
+        | FaultTarget::Nodes(_)
+        | FaultTarget::Isolation(_)
+        | FaultTarget::Unknown(_) => None,
+    });
+    let mut ends = ends.flatten();
+    let sources = ends.next()?.clone();
+    let pods_only = |end: &Target| {
+        let mut end = end.clone();
+        end.selection.queries.retain(|it| it.addresses.is_none());
+        (end != sources && !end.selection.queries.is_empty()).then_some(end)
+    };
+    // If the targets are also the sources of a fault, only that one has their mode.
+    let targets = ends.rev().find_map(pods_only);
+    Some([Some(sources), targets])
 }
 
 fn created(object: &Object) -> Option<Timestamp> {

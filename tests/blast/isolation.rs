@@ -233,35 +233,38 @@ fn is_reachable(policies: &[Policy], member: &Pod) -> bool {
     outside.any(|pod| allows_ingress(policies, member, pod))
 }
 
-/// Returns the members that `policy` isolates, and the members that are lost with them.
-fn isolated_members(before: &[Policy], policy: &Policy) -> BTreeSet<String> {
+/// Returns the sets of members that may count as lost: the selected members that lose a connection
+/// or, if one member is at an end of every newly blocked link and only it lacks clients, that one.
+fn isolated_members(before: &[Policy], policy: &Policy) -> Vec<BTreeSet<String>> {
     let mut after = before.to_vec();
     after.push(policy.clone());
     let is_newly_blocked = |passes: &dyn Fn(&[Policy]) -> bool| passes(before) && !passes(&after);
-    let mut lost = BTreeSet::new();
-    let members = PODS.iter().take(MEMBERS);
-    for own in members.clone().filter(|pod| policy.selects(pod)) {
-        let is_partitioned = |other: &&Pod| {
-            other.index != own.index
-                && (is_newly_blocked(&|all| allows_traffic(all, own, other))
-                    || is_newly_blocked(&|all| allows_traffic(all, other, own)))
-        };
-        let ends: Vec<usize> = members
-            .clone()
-            .filter(is_partitioned)
-            .map(|pod| pod.index)
-            .collect();
-        if ends.is_empty() && !is_newly_blocked(&|all| is_reachable(all, own)) {
-            continue;
-        }
-        lost.insert(own.index);
-        if is_reachable(&after, own) {
-            lost.extend(ends);
-        }
+    let members = || PODS.iter().take(MEMBERS);
+    let is_cut = |one: &Pod, other: &Pod| {
+        one.index != other.index
+            && (is_newly_blocked(&|all| allows_traffic(all, one, other))
+                || is_newly_blocked(&|all| allows_traffic(all, other, one)))
+    };
+    let is_affected = |own: &&Pod| {
+        let loses_clients = is_newly_blocked(&|all| is_reachable(all, own));
+        policy.selects(own) && (loses_clients || members().any(|other| is_cut(own, other)))
+    };
+    let affected: Vec<&Pod> = members().filter(is_affected).collect();
+    let spares_the_rest = |lost: &&Pod| {
+        let rest = || members().filter(|it| it.index != lost.index);
+        let serves = |own: &&Pod| own.index == lost.index || is_reachable(&after, own);
+        affected.len() > 1
+            && affected.iter().all(serves)
+            && rest().all(|one| rest().all(|other| !is_cut(one, other)))
+    };
+    let name = |pod: &Pod| format!("mongo-{}", pod.index);
+    let single = members().filter(spares_the_rest);
+    let single: Vec<BTreeSet<String>> = single.map(|it| BTreeSet::from([name(it)])).collect();
+    if single.is_empty() {
+        vec![affected.into_iter().map(name).collect()]
+    } else {
+        single
     }
-    lost.into_iter()
-        .map(|index| format!("mongo-{index}"))
-        .collect()
 }
 
 fn world(policies: &[Policy]) -> Inventory {
@@ -315,11 +318,11 @@ fn network_policy_isolation_matches_brute_force() {
             pods.map(|id| inventory.pod(*id).name.to_string()).collect()
         });
         let expected = isolated_members(&before, &policy);
-        assert_eq!(
-            found, expected,
-            "{policy:#?}\nexisting policies: {before:#?}"
+        assert!(
+            expected.contains(&found),
+            "found {found:?}, expected one of {expected:?}\n{policy:#?}\nexisting policies: {before:#?}"
         );
-        isolating += u64::from(!expected.is_empty());
+        isolating += u64::from(!found.is_empty());
     }
     assert!(
         (cases / 10..cases - cases / 10).contains(&isolating),

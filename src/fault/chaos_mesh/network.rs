@@ -4,7 +4,7 @@ use super::chaos_spec::{ChaosSpec, Impact, SpecFindings, delay_at, round_up_perc
 use super::selector::target;
 use crate::fault::bandwidth::cuts_off;
 use crate::fault::experiment::{EXTREME_DELAY, EXTREME_LOSS};
-use crate::fault::{Action, Effect, Fault, FaultTarget, Intensity, PodQuery, Target, Unreadable};
+use crate::fault::{Action, Effect, FaultTarget, Intensity, Mode, PodQuery, Target, Unreadable};
 use crate::object::Field;
 
 /// Size of a full packet. A packet that is larger than a queue is dropped.
@@ -17,6 +17,23 @@ struct Endpoints {
     sources: Target,
     targets: Option<Target>,
     externals: Option<Target>,
+}
+
+impl Endpoints {
+    /// Returns the other end of the sources' traffic. If there are both targets and external
+    /// addresses, every target counts as drawn.
+    fn far_end(&self) -> Option<Target> {
+        let (Some(targets), Some(externals)) = (&self.targets, &self.externals) else {
+            return self.targets.as_ref().or(self.externals.as_ref()).cloned();
+        };
+        let mut both = Target {
+            mode: Mode::All,
+            ..targets.clone()
+        };
+        let addresses = externals.selection.queries.iter().cloned();
+        both.selection.queries.extend(addresses);
+        Some(both)
+    }
 }
 
 /// Reads a NetworkChaos.
@@ -33,7 +50,7 @@ pub(super) fn read(chaos: &ChaosSpec<'_>, findings: &mut SpecFindings) -> Result
     if endpoints.externals.is_some() {
         findings.note(
             spec.get("externalTargets").path(),
-            "the controller resolves these names once; the pods behind the addresses are also affected",
+            "the controller resolves these names once, when it injects the fault",
         );
     }
     note_short_queue(spec, findings);
@@ -52,43 +69,25 @@ fn note_short_queue(spec: &Field<'_>, findings: &mut SpecFindings) {
     }
 }
 
-/// Adds the faults for one impact. Without a remote endpoint, all traffic of the sources is
-/// affected. A cut applies between two endpoints, while a slowdown affects both.
+/// Adds the faults for one impact. Without a far end, all traffic of the sources is affected.
+/// Chaos Mesh draws each side once, so the faults of all impacts share their draws.
 fn add_faults(
     chaos: &ChaosSpec<'_>,
     findings: &mut SpecFindings,
     impact: Impact,
     endpoints: &Endpoints,
 ) {
-    let cuts = impact.effect.takes_down();
-    let cut = |from: &Target, to: &Target| FaultTarget::Cut {
-        from: from.clone(),
-        to: to.clone(),
+    let from = endpoints.sources.clone();
+    let Some(to) = endpoints.far_end() else {
+        return findings.add_fault(chaos, impact, FaultTarget::Pods(from));
     };
-    let remote_target = |remote: &Target| {
-        if cuts {
-            cut(&endpoints.sources, remote)
-        } else {
-            FaultTarget::Pods(remote.clone())
-        }
-    };
-    let remote = [&endpoints.targets, &endpoints.externals].map(Option::as_ref);
-    if !cuts || remote == [None, None] {
-        findings.add_fault(chaos, impact, FaultTarget::Pods(endpoints.sources.clone()));
-    }
-    let mut remote_targets: Vec<(&str, FaultTarget)> = Vec::new();
-    for (field, remote) in ["target", "externalTargets"].into_iter().zip(remote) {
-        remote_targets.extend(remote.map(|remote| (field, remote_target(remote))));
-    }
-    // In a partition, the targets also drop traffic from the external addresses.
-    if let (true, [Some(targets), Some(externals)]) = (cuts, remote) {
-        remote_targets.push(("externalTargets", cut(targets, externals)));
-    }
-    for (field, target) in remote_targets {
-        findings.faults.push(Fault {
-            field: chaos.spec.get(field).path().to_owned(),
-            ..chaos.fault(impact, target)
-        });
+    findings.add_fault(chaos, impact, FaultTarget::Cut { from, to });
+    // In a partition, the targets also drop their traffic with the external addresses.
+    if let (Action::NetworkPartition, Some(from), Some(to)) =
+        (impact.action, &endpoints.targets, &endpoints.externals)
+    {
+        let (from, to) = (from.clone(), to.clone());
+        findings.add_fault(chaos, impact, FaultTarget::Cut { from, to });
     }
 }
 

@@ -30,7 +30,11 @@ pub(super) fn retarget(faults: &mut [Fault], object: &Object) {
         .iter()
         .partition(|record| text(record, "selectorKey") == TARGET_SELECTOR_KEY);
     let ids = |records: &[&Value]| records.iter().map(|it| text(it, "id")).collect::<Vec<_>>();
-    let (sources, targets) = (ids(&sources), ids(&targets));
+    let (mut sources, mut targets) = (ids(&sources), ids(&targets));
+    // If one side has no records, Chaos Mesh disrupts all traffic of the other.
+    if sources.is_empty() {
+        std::mem::swap(&mut sources, &mut targets);
+    }
     let sides = [sources.as_slice(), targets.as_slice()];
     for fault in faults {
         match &mut fault.aim {
@@ -38,6 +42,9 @@ pub(super) fn retarget(faults: &mut [Fault], object: &Object) {
             FaultTarget::Cut { from, to } => {
                 select_recorded_pods(from, sides);
                 select_recorded_pods(to, sides);
+                if targets.is_empty() && !to.selection.queries.iter().any(has_addresses) {
+                    fault.aim = FaultTarget::Pods(from.clone());
+                }
             }
             FaultTarget::Each { .. }
             | FaultTarget::Nodes(_)
@@ -47,13 +54,26 @@ pub(super) fn retarget(faults: &mut [Fault], object: &Object) {
     }
 }
 
+fn has_addresses(query: &PodQuery) -> bool {
+    query.addresses.is_some()
+}
+
 /// Replaces the selection with the pods recorded for its side, as `namespace/pod` or
 /// `namespace/pod/container`. Pods behind external addresses have no records.
 fn select_recorded_pods(target: &mut Target, [sources, targets]: [&[String]; 2]) {
     let is_target_side = target.selector_field == TARGET_SELECTOR_PATH;
-    let ids = if is_target_side { targets } else { sources };
-    let mut queries = target.selection.queries.iter();
-    if ids.is_empty() || queries.any(|query| query.addresses.is_some()) {
+    let queries = &target.selection.queries;
+    let addresses: Vec<PodQuery> = queries
+        .iter()
+        .filter(|it| has_addresses(it))
+        .cloned()
+        .collect();
+    let ids = if is_target_side || !addresses.is_empty() {
+        targets
+    } else {
+        sources
+    };
+    if ids.is_empty() {
         return;
     }
     let mut names: BTreeMap<&str, Vec<String>> = BTreeMap::new();
@@ -77,7 +97,7 @@ fn select_recorded_pods(target: &mut Target, [sources, targets]: [&[String]; 2])
     }
     target.mode = Mode::All;
     target.selection = Selection {
-        queries: names.into_iter().map(query).collect(),
+        queries: names.into_iter().map(query).chain(addresses).collect(),
         ..Selection::default()
     };
 }

@@ -7,12 +7,13 @@ use firebreak::blast::{BlastRadius, BudgetImpact, Impact};
 use firebreak::fault::{Effect, Experiment, Fault, FaultTarget, Lifetime, Target};
 use firebreak::inventory::{Database, Inventory, PodId, Quorum, Writer};
 
+use super::links::LinkModel;
 use super::oracle::{
     Draw, PRIMARY_DEGRADED, Pods, State, States, draws, hits, live, max_nodes, set, states,
 };
 
 /// Result of a comparison, which stops at the first difference.
-type CheckResult = Result<(), String>;
+pub(super) type CheckResult = Result<(), String>;
 
 fn check_eq<T: PartialEq + Debug>(label: &str, found: &T, expected: &T) -> CheckResult {
     if found == expected {
@@ -23,7 +24,11 @@ fn check_eq<T: PartialEq + Debug>(label: &str, found: &T, expected: &T) -> Check
     ))
 }
 
-fn check_at_least<T: PartialOrd + Debug + Copy>(label: &str, found: T, min: T) -> CheckResult {
+pub(super) fn check_at_least<T: PartialOrd + Debug + Copy>(
+    label: &str,
+    found: T,
+    min: T,
+) -> CheckResult {
     if found >= min {
         return Ok(());
     }
@@ -71,7 +76,20 @@ impl<'a> BruteForce<'a> {
 
     /// Checks that the blast radius matches brute force.
     pub(super) fn check(&self, found: &BlastRadius) -> CheckResult {
-        if self.all.iter().any(Draw::is_node_wide) {
+        let is_node_wide = self.all.iter().any(Draw::is_node_wide);
+        if self.all.iter().any(Draw::is_partition) {
+            if !is_node_wide {
+                self.check_armed(found)?;
+            }
+            let model = LinkModel {
+                inventory: self.inventory,
+                own: &self.own,
+                all: &self.all,
+                healthy: self.healthy,
+            };
+            return model.check(found);
+        }
+        if is_node_wide {
             return self.check_upper_bound(found);
         }
         let candidates = selected_pods(&self.own);
@@ -80,16 +98,11 @@ impl<'a> BruteForce<'a> {
         check_eq("pods", &found.pods, &max_count(&all, Pods::MAX))?;
         check_witness("pods", &found.witness, found.pods, &all)?;
         check_eq("nodes", &found.nodes, &max_nodes(&self.own))?;
-        for (at, fault) in self.experiment.faults.iter().enumerate() {
-            let alone = hits(&self.alone[at], Pods::MAX);
-            let reach = &found.faults[at];
+        for (reach, alone) in found.faults.iter().zip(&self.alone) {
+            let alone = hits(alone, Pods::MAX);
             check_eq("hits per fault", &reach.hits, &max_count(&alone, Pods::MAX))?;
-            check_eq(
-                "armed",
-                &reach.armed,
-                &is_armed(fault, &self.alone[at], reach.nodes.len()),
-            )?;
         }
+        self.check_armed(found)?;
         let groups = self.groups(candidates);
         let impacts = found.impacts.iter().map(|it| it.group.0).collect();
         check_eq("groups", &impacts, &groups)?;
@@ -108,6 +121,22 @@ impl<'a> BruteForce<'a> {
             &concurrent.collect::<Vec<_>>(),
             &expected.collect(),
         )
+    }
+
+    fn check_armed(&self, found: &BlastRadius) -> CheckResult {
+        let mut faults = self
+            .experiment
+            .faults
+            .iter()
+            .zip(&self.alone)
+            .zip(&found.faults);
+        faults.try_for_each(|((fault, alone), reach)| {
+            check_eq(
+                "armed",
+                &reach.armed,
+                &is_armed(fault, alone, reach.nodes.len()),
+            )
+        })
     }
 
     /// Checks that the measurement is an upper bound, which is all it claims for node-wide faults.
@@ -224,11 +253,6 @@ impl<'a> BruteForce<'a> {
             Writer::Known(_) => None,
             Writer::Any { .. } | Writer::Untold { .. } => primary.then_some(0),
         };
-        let bound = self.all.iter().any(Draw::is_mixed_cut);
-        let above = |found: u32| left.is_none_or(|left| found <= left);
-        if bound && found.standbys_left.is_some_and(above) {
-            return Ok(());
-        }
         check_eq("standbys left", &found.standbys_left, &left)
     }
 

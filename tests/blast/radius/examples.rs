@@ -253,7 +253,7 @@ fn members_partitioned_from_api_server_pods_are_lost() {
         ),
         // A pod that does not use the API server for leader election is only degraded.
         (&["pg-0", "pg-1", "dns"], &["api"], (Effect::Isolated, 2, 2)),
-        // With a member on the far side too, the partition between members decides the result.
+        // A member on the far side does not bring the API server back.
         (members, &["api", "pg-1"], (Effect::Isolated, 2, 2)),
         (members, &["dns"], (Effect::Degraded, 0, 2)),
     ];
@@ -278,7 +278,7 @@ fn members_partitioned_from_api_server_pods_are_lost() {
         from.mode = Mode::One;
     }
     let found = measure(&experiment(vec![drawn]), &inventory);
-    assert_eq!(found.pods, 2, "one pod on each side");
+    assert_eq!(found.pods, 1, "the API server is not hit");
     let found = cluster_impact(&found, &inventory);
     assert_eq!((found.lost, found.hits), (1, 1));
 }
@@ -290,7 +290,7 @@ fn pod_without_leader_election_does_not_need_the_api_server() {
     let server = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata});
     let partitioned = experiment(vec![cut(&["load-0"], named(&["api"]))]);
     let found = measure(&partitioned, &inventory_with([server]));
-    assert_eq!((found.pods, found.faults[0].cuts.len()), (2, 0));
+    assert_eq!((found.pods, found.faults[0].cuts.len()), (1, 0));
 }
 
 #[test]
@@ -569,11 +569,12 @@ fn partition_of_host_network_pod_applies_to_all_pods_on_its_node() {
             ..cut(&["proxy"], named(&["pg-1", "pg-2"]))
         };
         let inventory = with_a_neighbour(host_network);
-        let found = cluster_impact(&measure(&experiment(vec![cut]), &inventory), &inventory);
-        (found.effect, found.hits, found.lost)
+        let found = measure(&experiment(vec![cut]), &inventory).impacts;
+        let cluster = found.iter().find(|it| it.size == 3)?;
+        Some((cluster.effect, cluster.primary, cluster.lost))
     };
-    assert_eq!(partitioned(false), (Effect::Degraded, 2, 0));
-    assert_eq!(partitioned(true), (Effect::Isolated, 3, 2));
+    assert_eq!(partitioned(false), None);
+    assert_eq!(partitioned(true), Some((Effect::Isolated, true, 1)));
 }
 
 #[test]
@@ -589,6 +590,21 @@ fn block_device_and_node_disk_faults_affect_all_pods_on_the_node() {
         Some((Effect::Down, 1, 1))
     );
     assert_eq!(neighbour_impact(false, full(false)), None);
+}
+
+#[test]
+fn faults_share_a_draw_even_if_only_one_affects_the_node() {
+    let mut all_pods = target(PodQuery::default());
+    all_pods.mode = Mode::One;
+    let kill = fault(Effect::Down, FaultTarget::Pods(all_pods));
+    let fill = Fault {
+        aim: kill.aim.clone(),
+        ..neighbour_fault(Action::DiskFill, Effect::Down, true)
+    };
+    let inventory = with_a_neighbour(false);
+    let found = measure(&experiment(vec![kill, fill]), &inventory);
+    let cluster = cluster_impact(&found, &inventory);
+    assert_eq!((found.nodes, cluster.hits, cluster.lost), (1, 1, 1));
 }
 
 #[test]

@@ -9,13 +9,14 @@ mod case;
 mod compare;
 mod faults;
 mod generated;
+mod links;
 mod oracle;
 mod victims;
 mod world;
 
 use fastrand::Rng;
 use firebreak::blast::{BlastRadius, measure};
-use firebreak::fault::{Experiment, FaultTarget, Mode, Overlap};
+use firebreak::fault::{Effect, Experiment, Fault, FaultTarget, Mode, Overlap};
 use firebreak::inventory::Inventory;
 
 use case::{Case, Scenario};
@@ -169,6 +170,15 @@ fn larger_draw_never_shrinks_the_blast_radius() {
             for experiment in experiments {
                 let larger = enlarge(rng, &experiment);
                 let (less, more) = (measure(&experiment, inventory), measure(&larger, inventory));
+                // A larger partition may cost a group another side. `network::monotonic`
+                // compares the verdicts on those.
+                let is_partition = |it: &Fault| {
+                    matches!(it.aim, FaultTarget::Cut { .. }) && it.effect <= Effect::Isolated
+                };
+                let mut faults = experiment.faults.iter().zip(&larger.faults);
+                if faults.any(|(less, more)| less != more && is_partition(less)) {
+                    continue;
+                }
                 assert!(
                     includes(&more, &less),
                     "seed {seed}: {experiment:?}\n{less:?}\n{more:?}"

@@ -1,12 +1,15 @@
 //! Computes the worst case from its definition, by enumerating every draw of every fault and every
 //! joint draw.
 
+use std::collections::BTreeSet;
+
 use firebreak::fault::{
     Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Overlap, SetGrouping, Spillover,
     Target, Tool,
 };
 use firebreak::inventory::{ActiveExperiment, Inventory, PodId, SelectionTime};
 
+use super::links::Network;
 use super::victims::{Choice, DrawVictims, pods_on, spread_to_nodes};
 
 /// Maximum number of pods in an inventory that is measured by brute force.
@@ -108,62 +111,66 @@ impl Draw {
         )
     }
 
-    /// Returns the possible states of a group, for every outcome of every effect of every draw.
+    /// Returns the possible states of a group. The draw must not be a partition.
     fn states(&self, group: Pods, writers: Pods) -> States {
-        let mut states = Vec::new();
-        for (one, other) in self.victims.drawn(group) {
-            let each = self.effects.iter();
-            let outcomes = each.map(|effect| self.outcomes(*effect, one, other, writers));
-            states.extend(outcomes.fold(vec![0], |all, outcomes| {
-                let pairs = all
-                    .iter()
-                    .flat_map(|state| outcomes.iter().map(move |outcome| state | outcome));
-                pairs.collect()
-            }));
-        }
-        self.join_copies(states)
-    }
-
-    /// Returns the possible states of a group after one effect hits it with these two sides.
-    fn outcomes(&self, effect: Effect, one: Pods, other: Pods, writers: Pods) -> Vec<State> {
-        let hit = one | other;
-        let slow = if hit & writers == 0 {
-            0
-        } else {
-            PRIMARY_DEGRADED
+        let state = |(one, other): (Pods, Pods)| {
+            let hit = one | other;
+            let outcome = |effect: &Effect| match effect {
+                Effect::Degraded if hit & writers == 0 => 0,
+                Effect::Degraded => PRIMARY_DEGRADED,
+                Effect::Isolated | Effect::Down | Effect::Corrupting => hit,
+            };
+            self.effects.iter().fold(0, |all, it| all | outcome(it))
         };
-        let cut = self.victims.is_cut();
-        match effect {
-            Effect::Degraded => vec![slow],
-            Effect::Isolated if cut && (one == 0 || other == 0) => vec![slow],
-            Effect::Isolated if cut => vec![one, other],
-            Effect::Isolated | Effect::Down | Effect::Corrupting => vec![hit],
-        }
+        self.join_copies(self.victims.drawn(group).into_iter().map(state).collect())
     }
 
-    /// Returns, for each fault that shares the draw, its worst possible effect on these pods.
+    /// Whether it affects the traffic between two sides, not the pods on them.
+    pub(super) fn is_partition(&self) -> bool {
+        self.victims.is_cut() && self.effects.iter().any(|it| *it <= Effect::Isolated)
+    }
+
+    /// Returns the possible states of the network in a group after one draw, and the number of
+    /// draws.
+    pub(super) fn networks(&self, group: Pods) -> (BTreeSet<Network>, u32) {
+        let network = |(one, other): (Pods, Pods)| match self.effects.iter().max() {
+            Some(Effect::Degraded) | None => Network::default(),
+            Some(Effect::Isolated) if self.victims.is_cut() => Network::with_cut(one, other),
+            Some(_) => Network::with_down(one | other),
+        };
+        let all = self.victims.drawn(group).into_iter().map(network);
+        (all.collect(), self.copies)
+    }
+
+    /// Returns the most members of a group that one draw must be counted as hitting. If a partition
+    /// ends within the group, that is its smaller side, and otherwise its sources.
+    pub(super) fn certain_hits(&self, group: Pods) -> u32 {
+        let ends_within = self.sides().1 & !group == 0;
+        let hits = |(one, other): (Pods, Pods)| match self.is_partition() {
+            true if ends_within && other != 0 => one.count_ones().min(other.count_ones()),
+            true if ends_within && self.sides().1 != 0 => one.count_ones().min(1),
+            true => one.count_ones(),
+            false => (one | other).count_ones(),
+        };
+        self.victims
+            .drawn(group)
+            .into_iter()
+            .map(hits)
+            .max()
+            .unwrap_or(0)
+    }
+
+    /// Returns the effects of the faults that share the draw, if it can hit one of these pods.
     pub(super) fn effects_on(&self, pods: Pods) -> Vec<Effect> {
         let drawn = self.victims.drawn(pods);
         let hit = drawn.iter().any(|(one, other)| one | other != 0);
-        let inner = drawn.iter().any(|(one, other)| *one != 0 && *other != 0);
-        let cut = self.victims.is_cut();
-        let worst = |effect: &Effect| match effect {
-            Effect::Isolated if cut && !inner => Effect::Degraded,
-            Effect::Degraded | Effect::Isolated | Effect::Down | Effect::Corrupting => *effect,
-        };
-        self.effects.iter().filter(|_| hit).map(worst).collect()
+        self.effects.iter().copied().filter(|_| hit).collect()
     }
 
     pub(super) fn takes_down(&self, pods: Pods) -> bool {
         self.effects_on(pods)
             .iter()
             .any(|effect| effect.takes_down())
-    }
-
-    /// Whether this is a partition shared by faults with different effects. If so, the measurement
-    /// is an upper bound.
-    pub(super) fn is_mixed_cut(&self) -> bool {
-        self.victims.is_cut() && self.effects.iter().any(|it| *it != self.effects[0])
     }
 
     fn nodes(&self) -> (u32, u32) {
