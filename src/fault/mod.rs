@@ -8,6 +8,7 @@ mod spillover;
 mod referenced;
 mod recurrence;
 mod bandwidth;
+mod destination;
 mod network_policy;
 mod labels;
 mod operators;

@@ -26,6 +26,13 @@ const NETWORK_ACTIONS: &[Action] = &[
 /// Tools that partition with NetworkPolicies, which do not apply to the host network.
 const NETWORK_POLICY_TOOLS: &[Tool] = &[Tool::Kubernetes, Tool::Litmus];
 
+impl Action {
+    /// Whether it acts on the packets of a pod.
+    pub(super) fn affects_traffic(self) -> bool {
+        NETWORK_ACTIONS.contains(&self)
+    }
+}
+
 impl Spillover {
     /// Returns the spillover of a fault injected by `tool`.
     #[must_use]

@@ -6,8 +6,8 @@ use std::time::Duration;
 use super::BladeAction;
 use crate::calendar::parse_duration;
 use crate::fault::{
-    FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces, NodeQuery, NodeTarget, PodQuery,
-    Selection, SetGrouping, Target, Unreadable,
+    Action, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces, NodeQuery, NodeTarget,
+    PodQuery, Selection, SetGrouping, Target, Unreadable,
 };
 use crate::object::Field;
 use crate::selector::{LabelSelector, Operator, Requirement};
@@ -189,6 +189,22 @@ impl Matchers {
             sets: SetGrouping::Labels(keys),
             most: u32::MAX,
         })
+    }
+
+    /// Narrows a network fault to the traffic with some addresses. Other matchers only narrow it
+    /// further.
+    pub(super) fn limit_traffic(&self, aim: FaultTarget, action: Action) -> FaultTarget {
+        let by_source = action == Action::NetworkPartition && self.text("destination-ip").is_none();
+        let name = if by_source {
+            "source-ip"
+        } else {
+            "destination-ip"
+        };
+        if action.affects_traffic() {
+            aim.towards(self.parts(name), &self.path(name))
+        } else {
+            aim
+        }
     }
 
     /// Builds the pod queries. All labels must match, unless pods are named, in which case any one

@@ -232,7 +232,7 @@ fn read_experiment(experiment: &Field<'_>) -> Result<Fault, Unreadable> {
         } else {
             entry.effect
         },
-        aim,
+        aim: matchers.limit_traffic(aim, entry.action),
         lifetime: if entry.one_shot {
             Lifetime::Instant
         } else {

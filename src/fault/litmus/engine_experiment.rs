@@ -219,6 +219,19 @@ impl EngineExperiment {
         Ok(Duration::from_secs(u64::from(seconds)))
     }
 
+    /// Narrows traffic shaping to `DESTINATION_IPS`, unless ports or hosts add other traffic.
+    fn limit_traffic(&self, aim: FaultTarget) -> FaultTarget {
+        const NAME: &str = "DESTINATION_IPS";
+        let mut others = ["DESTINATION_HOSTS", "DESTINATION_PORTS", "SOURCE_PORTS"].iter();
+        let is_only_filter = others.all(|it| self.env.text(it).is_ok_and(str::is_empty));
+        match self.env.list(NAME) {
+            Ok(ips) if is_only_filter && self.hub.action.affects_traffic() => {
+                aim.towards(ips, &self.env.path(NAME))
+            }
+            Ok(_) | Err(_) => aim,
+        }
+    }
+
     /// Returns the targets with their effects, and the number of targets. The number is `None` if
     /// it depends on the cluster state.
     fn targets(
@@ -237,7 +250,7 @@ impl EngineExperiment {
                     choice.target.mode = Mode::One;
                 }
                 (
-                    vec![(FaultTarget::Pods(choice.target), effect)],
+                    vec![(self.limit_traffic(FaultTarget::Pods(choice.target)), effect)],
                     choice.count,
                 )
             }
