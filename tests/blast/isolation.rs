@@ -253,7 +253,7 @@ fn isolated_members(before: &[Policy], policy: &Policy) -> Vec<BTreeSet<String>>
     let spares_the_rest = |lost: &&Pod| {
         let rest = || members().filter(|it| it.index != lost.index);
         let serves = |own: &&Pod| own.index == lost.index || is_reachable(&after, own);
-        affected.len() > 1
+        !affected.is_empty()
             && affected.iter().all(serves)
             && rest().all(|one| rest().all(|other| !is_cut(one, other)))
     };

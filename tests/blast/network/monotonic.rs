@@ -12,11 +12,15 @@ use super::drill::{Drill, Harm, Syntax, TOOLS};
 use super::{GROUPS, default_policies, inventory, members, policy, reasons, verdict, world};
 use crate::blast::worst_case::{cases, seeds};
 
+/// Policies that protect the primary also protect a majority. Without that, isolating most standbys
+/// is allowed, but cutting them off from the primary puts the primary at risk.
 fn policy_sets() -> [PolicySet; 4] {
     [
         default_policies(),
         policy(&json!({"maxPods": 2, "minHealthy": 2, "maxSharePercent": 40, "database": {}})),
-        policy(&json!({"database": {"primary": "WithHealthyStandby"}, "maxDuration": "5m"})),
+        policy(
+            &json!({"database": {"primary": "WithHealthyStandby"}, "maxSharePercent": 50, "maxDuration": "5m"}),
+        ),
         policy(&json!({"effects": ["Degraded"], "intensity": {"cpuPercent": 50}})),
     ]
 }
