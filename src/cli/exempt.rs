@@ -81,6 +81,8 @@ struct Denial {
     names: Vec<String>,
     /// The faults, unless the object cannot be read or is a SanctionedExperiment.
     experiment: Option<Experiment>,
+    /// Name of the user who submits the object; empty if unknown.
+    user: String,
 }
 
 impl ExemptArgs {
@@ -194,7 +196,7 @@ impl ExemptArgs {
         // The runs of a schedule and the steps of a workflow are created by a controller.
         let has_children =
             |it: &Experiment| it.schedule.is_some() || object.kind.contains("Workflow");
-        let user = self.submitter.user().name;
+        let user = &denial.user;
         if !user.is_empty() && experiment.as_ref().is_some_and(|it| !has_children(it)) {
             writeln!(text, "  accounts:\n    allow: {}", list([user]))?;
         }
@@ -237,6 +239,7 @@ fn judge(
             object: compiled.judged_object(namespace, name),
             names: vec![name.clone(), format!("{name}-*")],
             experiment: None,
+            user: String::new(),
         }
     } else {
         let verdict = judge_again(inventory, policies, request, loaded.now);
@@ -252,6 +255,7 @@ fn judge(
             names: vec![format!("{}{}", object.name, prefix.map_or("", |_| "*"))],
             object,
             experiment,
+            user: request.user.name.clone(),
         }
     };
     let is_denial =

@@ -169,6 +169,24 @@ mod tests {
     }
 
     #[test]
+    fn selector_is_judged_by_the_namespaces_whose_labels_are_known() {
+        let protects = json!({"namespaces": {"matchLabels": {"team": "shop"}}});
+        let objects = [
+            json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "namespace": "b"}}),
+            json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "c"}}),
+        ];
+        let objects = objects.map(object);
+        let of = |objects| {
+            of_protects(
+                &protects,
+                &Inventory::from_objects(objects, Origin::Recorded),
+            )
+        };
+        assert_eq!(of(&objects[..1]), [""; 0]);
+        assert!(of(&objects)[0].contains("no namespace whose labels are known"));
+    }
+
+    #[test]
     fn built_in_policies_are_not_reported() {
         let documents = yaml::read(BUILT_IN_POLICIES, usize::MAX);
         assert_eq!(documents.len(), 3);

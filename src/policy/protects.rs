@@ -58,11 +58,20 @@ impl ProtectedSelector {
             .next()
             .filter(|_| inventory.unavailable().is_none())?;
         let all = || inventory.namespaces().map(|(_, it)| it);
-        if !all().any(|it| self.covers_namespace(Some(it))) {
+        let may_match = all().any(|it| self.covers_namespace(Some(it)));
+        // Files often declare only some of their namespaces. The others may have any labels, and
+        // must not hide a selector that matches none of those that are declared.
+        let has_known = all().any(|it| it.known);
+        if !may_match || has_known && !all().any(|it| namespaces.matches(&it.labels)) {
             let labels = all().flat_map(|it| &it.labels);
             let labels = labels.map(|(key, value)| (key.as_str(), value.as_str()));
             let hint = misspelling(namespaces, &labels.collect());
-            let problem = format!("no namespace: none matches {namespaces}{hint}");
+            let which = if may_match {
+                " whose labels are known"
+            } else {
+                ""
+            };
+            let problem = format!("no namespace{which}: none matches {namespaces}{hint}");
             return Some(("namespaces", problem));
         }
         let groups = || inventory.groups().map(|(_, group)| group);

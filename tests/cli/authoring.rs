@@ -221,6 +221,23 @@ fn exemption_for_an_experiment_covers_its_runs_and_confirms_the_primary() {
 }
 
 #[test]
+fn exemption_for_a_recorded_request_names_its_user() {
+    let review = source("examples/one-drill/kubectl-delete.review.yaml").text;
+    let (dir, world) = (TempDir::with(&[("review.yaml", &review)]), example_world());
+    let output = dir.run(&[
+        "exempt",
+        "review.yaml",
+        &world,
+        "--for=1h",
+        "--reason=drill",
+        NOW,
+    ]);
+    let spec = printed(&output)[0]["spec"].take();
+    let user = spec["accounts"]["allow"][0].as_str().unwrap();
+    assert!(review.contains(&format!("username: {user}")), "{user}");
+}
+
+#[test]
 fn no_exemption_is_printed_if_it_would_not_admit_the_object() {
     let shop = shop();
     shop.add(

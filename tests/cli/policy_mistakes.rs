@@ -144,6 +144,10 @@ fn policy_that_selects_nothing_gets_a_warning() {
         0,
         &["no policy protects StatefulSet payments/ledger"],
     );
+    // A namespace that is not declared may have any labels.
+    dir.add("other.yaml", &LEDGER.replace("payments", "other"));
+    let partial = dir.run(&["check", "world", "other.yaml", "--policy", "p.yaml"]);
+    assert_output(&partial, 0, &["enviroment=production"]);
     let pending = dir.run(&["check", "p.yaml", "--world", "world"]);
     assert_eq!(pending.err, output.err);
     // There is nothing to judge by in the first, and only the built-in policies in the second.
