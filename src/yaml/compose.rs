@@ -1,4 +1,4 @@
-//! Builds values from parser events. This is the only module that uses the YAML parser.
+//! Builds values from parser events.
 //!
 //! There is no recursion, and the cost of a document is bounded: nesting by [`MAX_DEPTH`], and
 //! alias expansion by [`MAX_ALIAS_EXPANSION`].
@@ -6,15 +6,14 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use granit_parser::{
-    Event, Marker, Parser, ScalarStyle, ScanError, Scanner, Span, StrInput, Tag, TokenType,
-};
+use granit_parser::{Event, Marker, Options, Parser, ScalarStyle, ScanError, Span, StrInput, Tag};
 use serde_json::Value;
 
 use super::node::{Node, OpenCollection, Size};
 use super::position::Position;
+use super::repair;
 use super::scalar::{self, ScalarType};
-use super::{MAX_DEPTH, SyntaxError, explain};
+use super::{DuplicateKey, MAX_DEPTH, ParsedDocument, SyntaxError, explain};
 
 /// Maximum amount of data that anchors and aliases may copy in one document.
 const MAX_ALIAS_EXPANSION: Size = Size {
@@ -22,50 +21,49 @@ const MAX_ALIAS_EXPANSION: Size = Size {
     bytes: 8 << 20,
 };
 
-/// Start of the error that the parser returns for a long run of comments that could belong to more
-/// than one node. [`compose`] then parses the text again without its comments.
-const TOO_MANY_COMMENTS: &str = "too many consecutive comments";
-
 const YAML_TAGS: &str = "tag:yaml.org,2002:";
 
 /// Parses the documents in `text`, which starts at line `first_line` of its file.
-pub(super) fn compose(text: &str, first_line: usize) -> Result<Vec<Node>, SyntaxError> {
-    match Composer::new(first_line).run(text) {
-        Err(error) if error.message.starts_with(TOO_MANY_COMMENTS) => {
-            Composer::new(first_line).run(&without_comments(text))
-        }
-        outcome => outcome,
+pub(super) fn compose(
+    text: &str,
+    first_line: usize,
+    repair_budget: usize,
+) -> Result<Vec<ParsedDocument>, SyntaxError> {
+    // The parser reads a byte order mark as content in some places and skips it in others.
+    let outcome = (!text.contains('\u{feff}')).then(|| Composer::new(first_line, false).run(text));
+    if let Some(Ok(documents)) = outcome {
+        return Ok(documents);
+    }
+    match repair::repair(text, repair_budget) {
+        Some(repaired) => Composer::new(first_line, true).run(&repaired),
+        None => outcome.unwrap_or_else(|| Composer::new(first_line, false).run(text)),
     }
 }
 
-/// Replaces comments with spaces, preserving lines and columns.
-fn without_comments(text: &str) -> String {
-    let mut blank = text.to_owned();
-    let mut scanner = Scanner::new(StrInput::new(text));
-    while let Ok(Some(token)) = scanner.next_token() {
-        if let TokenType::Comment(_) = token.1
-            && let Some(range) = token.0.byte_range()
-            && let Some(comment) = text.get(range.clone())
-        {
-            // Columns after a comment are never used, so one space per byte is fine.
-            blank.replace_range(range, &" ".repeat(comment.len()));
-        }
-    }
-    blank
+/// Creates a parser that skips comments.
+pub(super) fn parser(text: &str) -> Parser<'_, StrInput<'_>> {
+    let mut options = Options::default();
+    options.set_emit_comments(false);
+    Parser::new_from_str_with_options(text, options)
 }
 
 struct Composer {
     first_line: usize,
+    /// Whether the text contains the stand-ins of a repair.
+    is_repaired: bool,
+    duplicates: Vec<DuplicateKey>,
     open: Vec<OpenCollection>,
     anchors: BTreeMap<usize, Node>,
     copy_budget: Size,
-    documents: Vec<Node>,
+    documents: Vec<ParsedDocument>,
 }
 
 impl Composer {
-    fn new(first_line: usize) -> Self {
+    fn new(first_line: usize, is_repaired: bool) -> Self {
         Self {
             first_line,
+            is_repaired,
+            duplicates: Vec::new(),
             open: Vec::new(),
             anchors: BTreeMap::new(),
             copy_budget: MAX_ALIAS_EXPANSION,
@@ -73,9 +71,8 @@ impl Composer {
         }
     }
 
-    fn run(mut self, text: &str) -> Result<Vec<Node>, SyntaxError> {
-        let mut parser = Parser::new_from_str(text);
-        while let Some(next) = parser.next_event() {
+    fn run(mut self, text: &str) -> Result<Vec<ParsedDocument>, SyntaxError> {
+        for next in parser(text) {
             let (event, span) = next.map_err(|error| self.syntax_error(&error))?;
             self.on_event(event, span)?;
         }
@@ -83,7 +80,7 @@ impl Composer {
     }
 
     fn syntax_error(&self, error: &ScanError) -> SyntaxError {
-        self.position(*error.marker()).error(explain(error.info()))
+        self.position(*error.marker()).error(explain(&error.info()))
     }
 
     fn position(&self, marker: Marker) -> Position {
@@ -96,11 +93,18 @@ impl Composer {
         }
     }
 
+    #[allow(
+        clippy::wildcard_enum_match_arm,
+        reason = "the other events carry no content"
+    )]
     fn on_event(&mut self, event: Event<'_>, span: Span) -> Result<(), SyntaxError> {
         let position = self.position(span.start);
         match event {
             Event::Scalar(text, style, anchor, tag) => {
                 let notation = Notation { style, anchor, tag };
+                if self.is_repaired {
+                    return self.scalar(&repair::restore(&text), &notation, position);
+                }
                 self.scalar(&text, &notation, position)
             }
             Event::SequenceStart(_, anchor, _) => {
@@ -119,11 +123,7 @@ impl Composer {
                 self.copy_budget = MAX_ALIAS_EXPANSION;
                 Ok(())
             }
-            Event::Nothing
-            | Event::StreamStart
-            | Event::StreamEnd
-            | Event::DocumentEnd
-            | Event::Comment(..) => Ok(()),
+            _ => Ok(()),
         }
     }
 
@@ -196,9 +196,12 @@ impl Composer {
             self.anchors.insert(anchor, node.clone());
         }
         if let Some(open) = self.open.last_mut() {
-            return open.push(node);
+            return open.push(node, &mut self.duplicates);
         }
-        self.documents.push(node);
+        self.documents.push(ParsedDocument {
+            document: node.into(),
+            duplicates: std::mem::take(&mut self.duplicates),
+        });
         Ok(())
     }
 }
@@ -216,7 +219,7 @@ impl Notation<'_> {
     /// tag `!!merge` or the non-specific tag `!`.
     fn is_merge(&self, text: &str) -> bool {
         let tagged = |tag: &Tag| {
-            let non_specific = tag.original_handle.is_empty() && tag.suffix == "!";
+            let non_specific = tag.original_handle().is_empty() && tag.suffix() == "!";
             non_specific || tag.suffix_in_namespace(YAML_TAGS).as_deref() == Some("merge")
         };
         let plain = self.style == ScalarStyle::Plain;
@@ -234,9 +237,7 @@ impl Notation<'_> {
             };
         };
         match tag.suffix_in_namespace(YAML_TAGS).as_deref() {
-            Some("binary") => Err(scalar::ScalarError(
-                "unsupported tag !!binary, expected a plain string".to_owned(),
-            )),
+            Some("binary") => scalar::binary(text),
             Some(name) => scalar::tagged(ScalarType::of_tag(name), text),
             None => Ok(Value::from(text)),
         }

@@ -4,32 +4,34 @@
 //! character of the value that it is about to deserialize, so a reader that tracks its own position
 //! can supply it.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::fmt;
 use std::io;
 
 use serde::de::{DeserializeSeed, Deserializer, Error as _, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 
-use super::node::{Node, Size};
 use super::position::{Position, Positions};
 use super::scalar;
-use super::{SyntaxError, explain};
+use super::{Document, DuplicateKey, ParsedDocument, SyntaxError, explain};
 
 /// Parses consecutive JSON values in `text`, which starts at line `first_line` of its file.
-pub(super) fn read(text: &str, first_line: usize) -> Result<Vec<Node>, JsonError> {
+pub(super) fn read(text: &str, first_line: usize) -> Result<Vec<ParsedDocument>, JsonError> {
     let input = TrackingReader::new(text, first_line);
     let mut json = serde_json::Deserializer::from_reader(&input);
     let mut values = Vec::new();
     while json.end().is_err() {
         let (value, positions) = ValueSeed(&input)
             .deserialize(&mut json)
-            .map_err(|error| JsonError::new(&error, first_line, input.error_position.get()))?;
-        values.push(Node {
-            value,
-            positions,
-            size: Size::default(),
-            height: 0,
+            .map_err(|error| JsonError::new(&error, first_line))?;
+        let line = positions.start().line;
+        values.push(ParsedDocument {
+            document: Document {
+                value,
+                line,
+                positions,
+            },
+            duplicates: input.duplicates.take(),
         });
     }
     Ok(values)
@@ -43,7 +45,7 @@ pub(super) struct JsonError {
 }
 
 impl JsonError {
-    fn new(error: &serde_json::Error, first_line: usize, error_position: Option<Position>) -> Self {
+    fn new(error: &serde_json::Error, first_line: usize) -> Self {
         let stopped = Position {
             line: first_line.saturating_add(error.line()).saturating_sub(1),
             column: error.column().max(1),
@@ -56,7 +58,7 @@ impl JsonError {
             .map_or(full.as_str(), |(message, _)| message);
         Self {
             is_not_json: !error.is_data(),
-            error: error_position.unwrap_or(stopped).error(explain(message)),
+            error: stopped.error(explain(message)),
         }
     }
 }
@@ -67,8 +69,8 @@ struct TrackingReader<'t> {
     /// Position of the last byte read.
     position: Cell<Position>,
     after_newline: Cell<bool>,
-    /// Position of the error, if it is not that of the last byte read.
-    error_position: Cell<Option<Position>>,
+    /// Duplicate keys of the current document.
+    duplicates: RefCell<Vec<DuplicateKey>>,
 }
 
 impl<'t> TrackingReader<'t> {
@@ -81,7 +83,7 @@ impl<'t> TrackingReader<'t> {
             rest: Cell::new(text.as_bytes()),
             position: Cell::new(position),
             after_newline: Cell::new(false),
-            error_position: Cell::new(None),
+            duplicates: RefCell::default(),
         }
     }
 
@@ -193,9 +195,10 @@ impl<'de> Visitor<'de> for ValueVisitor<'_> {
                 return Err(A::Error::custom("invalid key, expected a string"));
             };
             if entries.contains_key(&key) {
-                self.input.error_position.set(Some(key_position.start()));
-                let message = format!("duplicate key {key:?}");
-                return Err(A::Error::custom(message));
+                self.input.duplicates.borrow_mut().push(DuplicateKey {
+                    key: key.clone(),
+                    position: key_position.start(),
+                });
             }
             let (value, value_positions) = map.next_value_seed(ValueSeed(self.input))?;
             positions.push((
@@ -220,7 +223,7 @@ mod tests {
         let text =
             "{\"spec\": {\n  \"mode\" : \"all\",\n\t\"ü\": 1, \"list\": [1,\n {\"x\": 2}]}}\n[1]";
         let values = read(text, 10).ok().unwrap();
-        let positions = &values[0].positions;
+        let positions = &values[0].document.positions;
         let at = |path: &str| positions.locate(path).to_string();
         assert_eq!(at(""), "10:1");
         assert_eq!(at("spec"), "10:2");
@@ -229,6 +232,6 @@ mod tests {
         assert_eq!(at("spec.list"), "12:10");
         assert_eq!(at("spec.list[0]"), "12:19");
         assert_eq!(at("spec.list[1].x"), "13:3");
-        assert_eq!(values[1].positions.start().to_string(), "14:1");
+        assert_eq!(values[1].document.positions.start().to_string(), "14:1");
     }
 }

@@ -1,13 +1,14 @@
 //! Parses YAML and JSON as kubectl does, and records the source position of every field.
 //!
 //! Where the two could differ, this module reads more than kubectl, never less. Content after
-//! `--- ` on the same line or after `...` is also a document, and a duplicate key is an error
-//! instead of one value winning.
+//! `--- ` on the same line or after `...` is also a document, and [`read`] rejects a duplicate
+//! key instead of using the last value.
 
 mod compose;
 mod json;
 mod node;
 mod position;
+mod repair;
 mod scalar;
 mod split;
 
@@ -25,6 +26,10 @@ pub const MAX_DEPTH: usize = 128;
 /// Maximum size of a document in bytes. The API server rejects larger requests.
 pub const MAX_DOCUMENT_BYTES: usize = 3 << 20;
 
+/// Bytes that may be parsed again to repair one document: in a request, and in a user's file.
+const REPAIR_BUDGET: usize = 1 << 20;
+const FILE_REPAIR_BUDGET: usize = 64 << 20;
+
 /// One document of a file.
 #[derive(Debug, Clone)]
 pub struct Document {
@@ -34,6 +39,25 @@ pub struct Document {
     pub line: usize,
     /// Source positions of its fields.
     pub positions: Positions,
+}
+
+/// A document in which the last of several equal keys applies, as in kubectl.
+pub(crate) struct ParsedDocument {
+    pub(crate) document: Document,
+    pub(crate) duplicates: Vec<DuplicateKey>,
+}
+
+/// A key that occurs earlier in the same map.
+pub(crate) struct DuplicateKey {
+    pub(crate) key: String,
+    pub(crate) position: Position,
+}
+
+impl DuplicateKey {
+    /// Returns the error that rejects the key.
+    pub(crate) fn error(&self) -> SyntaxError {
+        self.position.error(format!("duplicate key {:?}", self.key))
+    }
 }
 
 impl From<Node> for Document {
@@ -150,12 +174,33 @@ fn explain(message: &str) -> String {
 /// cluster.
 #[must_use]
 pub fn read(text: &str, max_bytes: usize) -> Vec<Result<Document, SyntaxError>> {
+    let strict = |parsed: ParsedDocument| match parsed.duplicates.first() {
+        Some(duplicate) => Err(duplicate.error()),
+        None => Ok(parsed.document),
+    };
+    let documents = parse(text, max_bytes, REPAIR_BUDGET).into_iter();
+    documents.map(|it| it.and_then(strict)).collect()
+}
+
+/// Parses like [`read`], but returns duplicate keys instead of rejecting them.
+pub(crate) fn read_with_duplicates(
+    text: &str,
+    max_bytes: usize,
+) -> Vec<Result<ParsedDocument, SyntaxError>> {
+    parse(text, max_bytes, FILE_REPAIR_BUDGET)
+}
+
+fn parse(
+    text: &str,
+    max_bytes: usize,
+    repair_budget: usize,
+) -> Vec<Result<ParsedDocument, SyntaxError>> {
     let mut documents = Vec::new();
     for chunk in split::chunks(text) {
-        match read_chunk(&chunk, max_bytes) {
-            Ok(nodes) => {
-                let present = nodes.into_iter().filter(|node| !node.value.is_null());
-                documents.extend(present.map(|node| Ok(Document::from(node))));
+        match read_chunk(&chunk, max_bytes, repair_budget) {
+            Ok(parsed) => {
+                let present = parsed.into_iter().filter(|it| !it.document.value.is_null());
+                documents.extend(present.map(Ok));
             }
             Err(error) => documents.push(Err(chunk.placeholder_error().unwrap_or(error))),
         }
@@ -163,7 +208,11 @@ pub fn read(text: &str, max_bytes: usize) -> Vec<Result<Document, SyntaxError>> 
     documents
 }
 
-fn read_chunk(chunk: &Chunk<'_>, max_bytes: usize) -> Result<Vec<Node>, SyntaxError> {
+fn read_chunk(
+    chunk: &Chunk<'_>,
+    max_bytes: usize,
+    repair_budget: usize,
+) -> Result<Vec<ParsedDocument>, SyntaxError> {
     if chunk.text.len() > max_bytes {
         let message = format!(
             "document is {} bytes, expected at most {max_bytes}",
@@ -173,7 +222,7 @@ fn read_chunk(chunk: &Chunk<'_>, max_bytes: usize) -> Result<Vec<Node>, SyntaxEr
     }
     let yaml = || {
         chunk.reject_control_characters()?;
-        compose::compose(chunk.text, chunk.first_line)
+        compose::compose(chunk.text, chunk.first_line, repair_budget)
     };
     if !chunk.text.trim_start().starts_with(['{', '[']) {
         return yaml();

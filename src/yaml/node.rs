@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
-use super::SyntaxError;
 use super::position::{Position, Positions};
-use super::scalar;
+use super::{DuplicateKey, SyntaxError, scalar};
 
 /// Size of a value, which is the cost of copying it.
 #[derive(Debug, Clone, Copy, Default)]
@@ -133,8 +132,12 @@ impl OpenCollection {
         }
     }
 
-    /// Adds the next item, key or value.
-    pub(super) fn push(&mut self, node: Node) -> Result<(), SyntaxError> {
+    /// Adds the next item, key or value. A key that the map already has is added to `duplicates`.
+    pub(super) fn push(
+        &mut self,
+        node: Node,
+        duplicates: &mut Vec<DuplicateKey>,
+    ) -> Result<(), SyntaxError> {
         self.size.add(node.size);
         self.height = self.height.max(node.height.saturating_add(1));
         match &mut self.shape {
@@ -150,13 +153,16 @@ impl OpenCollection {
                     *key = Some(Key::Named(name, position));
                     Ok(())
                 }
-                Some(Key::Named(name, position)) => self.insert(name, position, node),
+                Some(Key::Named(name, position)) => {
+                    duplicates.extend(self.insert(name, position, node));
+                    Ok(())
+                }
                 Some(Key::Merge) => self.merge(node),
             },
         }
     }
 
-    fn insert(&mut self, name: String, position: Position, node: Node) -> Result<(), SyntaxError> {
+    fn insert(&mut self, name: String, position: Position, node: Node) -> Option<DuplicateKey> {
         let CollectionContent::Map {
             entries,
             positions,
@@ -164,14 +170,16 @@ impl OpenCollection {
             ..
         } = &mut self.shape
         else {
-            return Ok(());
+            return None;
         };
-        if entries.contains_key(&name) && !merged.remove(&name) {
-            return Err(position.error(format!("duplicate key {name:?}")));
-        }
+        let is_duplicate = entries.contains_key(&name) && !merged.remove(&name);
+        let duplicate = is_duplicate.then(|| DuplicateKey {
+            key: name.clone(),
+            position,
+        });
         positions.push((name.as_str().into(), node.positions.moved_to(position)));
         entries.insert(name, node.value);
-        Ok(())
+        duplicate
     }
 
     /// Merges a map, or a list of maps in which earlier ones take precedence.

@@ -36,7 +36,8 @@ enum Children {
 }
 
 impl Positions {
-    pub(super) fn of_scalar(start: Position) -> Self {
+    /// Returns positions that locate a value and all of its fields at `start`.
+    pub(crate) fn of_scalar(start: Position) -> Self {
         let children = Children::Leaf;
         Self { start, children }
     }

@@ -3,6 +3,8 @@
 //! kubectl converts YAML to JSON before anything else, so `mode: no` is the boolean false, `017` is
 //! fifteen, and `5.0` is the integer 5. A manifest has to be checked with the same values.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::{Number, Value};
 
 const TRUE: [&str; 11] = [
@@ -68,6 +70,16 @@ pub(super) fn tagged(scalar_type: ScalarType, text: &str) -> Result<Value, Scala
     Err(ScalarError(format!(
         "{text:?} does not match its tag, expected {expected}"
     )))
+}
+
+/// Resolves a scalar with the tag `!!binary` to the text that it encodes.
+pub(super) fn binary(text: &str) -> Result<Value, ScalarError> {
+    match STANDARD.decode(text.replace(['\r', '\n'], "")) {
+        Ok(bytes) => Ok(Value::from(String::from_utf8_lossy(&bytes))),
+        Err(_) => Err(ScalarError(
+            "invalid !!binary value, expected base64".to_owned(),
+        )),
+    }
 }
 
 /// Converts a float as kubectl does: integral values lose their fraction and exponent.

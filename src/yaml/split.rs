@@ -147,11 +147,21 @@ impl Chunk<'_> {
     /// Rejects characters that YAML forbids, and those that are line breaks for kubectl but not for
     /// this parser, which would make the two read different manifests.
     pub(super) fn reject_control_characters(&self) -> Result<(), SyntaxError> {
-        let is_forbidden = |char: char| {
-            matches!(char, '\u{85}' | '\u{2028}' | '\u{2029}' | '\u{feff}')
-                || char.is_control() && !matches!(char, '\t' | '\n' | '\r')
+        let is_printable_ascii = |byte: u8| matches!(byte, b' '..=b'~' | b'\t' | b'\n' | b'\r');
+        if self
+            .text
+            .bytes()
+            .fold(true, |all, it| all & is_printable_ascii(it))
+        {
+            return Ok(());
+        }
+        let is_forbidden = |&(at, char): &(usize, char)| match char {
+            // At the start of a line, it usually comes from concatenating files.
+            '\u{feff}' => self.text.split_at(at).0.ends_with(['\n', '\r']),
+            '\u{2028}' | '\u{2029}' => true,
+            _ => char.is_control() && !matches!(char, '\t' | '\n' | '\r'),
         };
-        let Some(at) = self.text.find(is_forbidden) else {
+        let Some((at, _)) = self.text.char_indices().find(is_forbidden) else {
             return Ok(());
         };
         let (before, after) = self.text.split_at(at);

@@ -101,6 +101,48 @@ fn scalars_resolve_as_in_kubectl() {
     assert_eq!(values(text), [expected]);
 }
 
+/// The expected values are those of `kubectl label --local --output json`, version 1.34.
+#[test]
+fn syntax_that_only_kubectl_accepts_is_read() {
+    let cases = [
+        ("x:\n  a: \"one\ntwo\"\n", json!({"a": "one two"})),
+        ("x:\n  a: \"one\n\ttwo\"\n", json!({"a": "one two"})),
+        ("x:\n- 'one\ntwo'\n", json!(["one two"])),
+        ("x:\n  a: [\nb,\n c]\n", json!({"a": ["b", "c"]})),
+        ("x:\n  a: [\n\tb,\n\tc]\n", json!({"a": ["b", "c"]})),
+        ("x:\n  a: {\n\t\"b\": 1\n}\n", json!({"a": {"b": 1}})),
+        ("x: \"a\"#c\n", json!("a")),
+        ("x: [a,#c\n b]\n", json!(["a", "b"])),
+        ("x: |#c\n  a\n", json!("a\n")),
+        ("x:\tb\n", json!("b")),
+        ("x: !!binary eA==\n", json!("x")),
+        ("x: a\u{feff}b\n", json!("a\u{feff}b")),
+        ("x: [-, a]\n", json!(["-", "a"])),
+        ("x: [a, -]\n", json!(["a", "-"])),
+        ("x: \"\\'\"\n", json!("'")),
+    ];
+    for (text, expected) in cases {
+        let document = documents(&format!("{text}last: 1\n"))
+            .remove(0)
+            .expect(text);
+        assert_eq!(
+            document.value,
+            json!({"x": expected, "last": 1}),
+            "{text:?}"
+        );
+        assert_eq!(
+            document.positions.locate("last").line,
+            text.lines().count() + 1
+        );
+    }
+}
+
+#[test]
+fn repairs_are_bounded() {
+    let text = format!("x: [{}]\n", "-,".repeat(500_000));
+    assert!(error(&text).contains("plain scalar cannot start with '-'"));
+}
+
 #[test]
 fn block_scalars_are_strings() {
     let text = "a: |\n  yes\nb: >-\n  one\n  two\nc: |+\n  1\n\nd: \"x\\ty\"\n";
@@ -210,8 +252,8 @@ fn syntax_errors_report_position_and_expectation() {
             "1:10: \"x\" does not match its tag, expected an integer",
         ),
         (
-            "a: !!binary eA==\n",
-            "1:13: unsupported tag !!binary, expected a plain string",
+            "a: !!binary e?\n",
+            "1:13: invalid !!binary value, expected base64",
         ),
         ("a: b: c\n", "1:5: second ': ' on one line"),
         ("a:\n\t- b\n", "2:2: tab used for indentation"),
