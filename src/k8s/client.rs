@@ -1,4 +1,4 @@
-//! Builds the Kubernetes client: API server address, credentials and impersonation.
+//! Builds the Kubernetes client: API server address, proxy, credentials and impersonation.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -7,8 +7,11 @@ use std::time::Duration;
 use anyhow::Context as _;
 use http::HeaderValue;
 use http::header::USER_AGENT;
-use kube::config::{KubeConfigOptions, Kubeconfig};
+use kube::config::Kubeconfig;
 use kube::{Client, Config};
+
+use super::oidc::OidcProvider;
+use super::{kubeconfig, proxy};
 
 /// Timeout for establishing a connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -60,16 +63,30 @@ pub async fn connect(access: &ClientOptions) -> anyhow::Result<Client> {
 /// Fails if the credentials cannot be read.
 pub fn client(config: Config, access: &ClientOptions) -> anyhow::Result<Client> {
     let server = config.cluster_url.clone();
-    Client::try_from(configure(config, access))
-        .with_context(|| format!("failed to create a client for the API server at {server}"))
+    let mut config = configure(config, access);
+    let oidc = config
+        .auth_info
+        .auth_provider
+        .take_if(|it| it.name == "oidc");
+    let client = Client::try_from(config)
+        .with_context(|| format!("failed to create a client for the API server at {server}"))?;
+    let Some(oidc) = oidc else {
+        return Ok(client);
+    };
+    let provider = OidcProvider {
+        settings: oidc.config,
+        files: access.place.files(),
+    };
+    Ok(provider.authenticate(client))
 }
 
 /// Loads the client configuration, including the default namespace, without sending any request.
 ///
 /// # Errors
 /// Fails if the configuration cannot be loaded. The error names the source that was tried.
+#[allow(clippy::unused_async, reason = "the signature is public API")]
 pub async fn config(source: &ConfigSource) -> anyhow::Result<Config> {
-    let loaded = load_config(source).await;
+    let loaded = load_config(source);
     let mut config = loaded.with_context(|| {
         format!("failed to load the Kubernetes client configuration from {source}")
     })?;
@@ -80,20 +97,38 @@ pub async fn config(source: &ConfigSource) -> anyhow::Result<Config> {
     Ok(config)
 }
 
-async fn load_config(source: &ConfigSource) -> anyhow::Result<Config> {
+fn load_config(source: &ConfigSource) -> anyhow::Result<Config> {
     let ConfigSource::Kubeconfig { path, context } = source else {
-        return Ok(Config::incluster()?);
+        let mut config = Config::incluster()?;
+        config.proxy_url = proxy::from_env(&config.cluster_url)?;
+        return Ok(config);
     };
-    let options = KubeConfigOptions {
-        context: context.clone(),
-        ..KubeConfigOptions::default()
+    let file = match path {
+        Some(path) => Kubeconfig::read_from(path)?,
+        None => Kubeconfig::read()?,
     };
-    Ok(match path {
-        Some(path) => {
-            Config::from_custom_kubeconfig(Kubeconfig::read_from(path)?, &options).await?
+    kubeconfig::resolve(file, context.as_deref())
+}
+
+impl ConfigSource {
+    /// Returns the kubeconfig files that the configuration is read from.
+    fn files(&self) -> Vec<PathBuf> {
+        let listed = std::env::var_os("KUBECONFIG").filter(|it| !it.is_empty());
+        match (self, listed) {
+            (Self::InCluster, _) => Vec::new(),
+            (
+                Self::Kubeconfig {
+                    path: Some(path), ..
+                },
+                _,
+            ) => vec![path.clone()],
+            (_, Some(listed)) => std::env::split_paths(&listed).collect(),
+            (_, None) => std::env::home_dir()
+                .iter()
+                .map(|it| it.join(".kube/config"))
+                .collect(),
         }
-        None => Config::from_kubeconfig(&options).await?,
-    })
+    }
 }
 
 /// Sets the user agent, timeouts and impersonation. Retries are left to the caller.

@@ -5,6 +5,9 @@
     reason = "the shell does I/O and reads the clock"
 )]
 
+mod proxy;
+mod kubeconfig;
+mod oidc;
 pub mod client;
 pub(crate) mod strip_managed_fields;
 mod unguarded;
