@@ -17,7 +17,9 @@ const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 const FINGERPRINT: &str = "firebreak/v1";
 
 pub(super) fn render(findings: &Findings) -> String {
-    let keyed = findings.keyed();
+    // GitHub ignores `suppressions`, and opens an alert for every result, even for a note.
+    let mut keyed = findings.keyed();
+    keyed.retain(|it| it.finding.lifted_by.is_none());
     let reasons = keyed.iter().map(|it| it.finding);
     let reasons: BTreeMap<&str, &str> = reasons.map(|it| (&*it.reason, it.explained)).collect();
     let docs = findings.docs.as_deref();
@@ -72,8 +74,7 @@ fn result(keyed: &KeyedFinding<'_>, rule: Option<usize>) -> Value {
         "message": {"text": message(entry, finding)},
         "locations": [{"physicalLocation": location(&finding.place)}],
         "partialFingerprints": {FINGERPRINT: keyed.fingerprint},
-        // If any result has `suppressions`, all results must.
-        "suppressions": suppressions(finding),
+        "suppressions": [],
     });
     if !entry.name.is_empty() {
         let object = json!({"fullyQualifiedName": entry.name, "kind": "object"});
@@ -126,18 +127,6 @@ fn file_uri(file: &str) -> String {
         }
     }
     uri
-}
-
-fn suppressions(finding: &Finding) -> Value {
-    let lifted = finding.lifted_by.iter();
-    let lifted = lifted.map(|exemption| {
-        json!({
-            "kind": "external",
-            "status": "accepted",
-            "justification": format!("lifted by Exemption {exemption}"),
-        })
-    });
-    lifted.collect()
 }
 
 #[cfg(test)]

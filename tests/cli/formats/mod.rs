@@ -177,7 +177,11 @@ fn sarif_is_valid_and_points_at_the_offending_field() {
     // The lines of `value`, `mode`, the unclosed bracket and the start of the database object.
     has("MaxShareExceeded", "error", ("chaos/half.yaml", 7), 0);
     has("MaxPodsExceeded", "warning", ("chaos/two.yaml", 7), 0);
-    has("MaxShareExceeded", "error", ("chaos/drill.yaml", 6), 1);
+    // GitHub would open an alert for an exempted finding, even with `suppressions`.
+    let is_exempted = |it: &(String, String, String, u64, usize)| {
+        it.0 == "MaxShareExceeded" && it.2 == "chaos/drill.yaml"
+    };
+    assert!(!found.iter().any(is_exempted), "{found:#?}");
     has("InputUnreadable", "error", ("chaos/broken.yaml", 2), 0);
     has("NoBackups", "warning", ("shop/orders.yaml", 2), 0);
     assert_eq!(run["invocations"][0]["executionSuccessful"], false);
@@ -401,13 +405,12 @@ fn gitlab(ended: &CommandOutput) -> Vec<Value> {
 }
 
 #[test]
-fn gitlab_reports_every_unsuppressed_finding() {
+fn gitlab_reports_the_same_findings_as_sarif() {
     let dir = examples();
     let issues = gitlab(&check(&dir, "gitlab", &[]));
     let all = results(&sarif(&dir, &[]));
-    let unsuppressed = all.iter().filter(|it| it.4 == 0).count();
-    assert!(unsuppressed < all.len());
-    assert_eq!(issues.len(), unsuppressed);
+    assert!(!all.is_empty());
+    assert_eq!(issues.len(), all.len());
 }
 
 #[test]
