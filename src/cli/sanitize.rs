@@ -31,6 +31,9 @@ pub fn write_sanitized<T, E: From<io::Error>>(
 /// Escapes invisible characters and CI commands, keeping only firebreak's own colour sequences.
 #[must_use]
 pub fn sanitize_text(text: &str) -> String {
+    if !text.contains('\u{1b}') {
+        return escape_ci_commands(&escape_invisible(text));
+    }
     let (mut output, mut rest) = (String::with_capacity(text.len()), text);
     while let Some((before, coloured, after)) = split_colored(rest) {
         let (before, coloured) = (escape_invisible(before), escape_invisible(coloured));
@@ -58,6 +61,9 @@ fn split_colored(text: &str) -> Option<(&str, &str, &str)> {
 /// Inserts a space into every sequence that a CI runner would treat as the start of a command.
 #[must_use]
 pub fn escape_ci_commands(text: &str) -> String {
+    if !text.contains("::") && !text.contains("##") {
+        return text.to_owned();
+    }
     let mut escaped = String::with_capacity(text.len());
     for line in text.split_inclusive('\n') {
         let command = strip_leading_color(line).strip_prefix("::");

@@ -31,6 +31,11 @@ fn is_invisible(c: char) -> bool {
 }
 
 fn escape_matching(text: &str, needs_escape: impl Fn(char) -> bool) -> String {
+    // Most strings need no escapes. Without an early exit, this loop is vectorized.
+    let is_plain = |byte: u8| matches!(byte, b' '..=b'~') || (byte == b'\n' && !needs_escape('\n'));
+    if text.bytes().fold(true, |all, it| all & is_plain(it)) {
+        return text.to_owned();
+    }
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
         if needs_escape(c) {
