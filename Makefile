@@ -129,7 +129,7 @@ soak: ## run the property, restart, endurance and schedule tests at length (see 
 # The seeds of a fuzz target are recordings and examples, or its own corpus. No sanitizer is used, because there is no
 # unsafe code: the targets look for panics, inconsistent results and timeouts.
 seeds_review := tests/data/reviews
-seeds_manifests := examples policies
+seeds_manifests := examples policies fuzz/corpus/manifests
 seeds_readers := examples policies docs/quick-start
 
 fuzz: ## fuzz each parser for SECONDS (60); TARGET selects one (needs a nightly compiler)
@@ -156,6 +156,10 @@ coverage: ## measure line coverage; fail on an uncovered core line that tests/co
 
 bench: ## benchmark readers, verdicts and rules
 	cargo bench --locked --bench judge --bench readers --bench rules
+
+bench-check: ## compare the CPU time of check with conftest's on 10,000 objects (needs conftest)
+	cargo build --locked --release
+	benches/conftest/run "$${CARGO_TARGET_DIR:-target}/release/firebreak"
 
 bench-scale: ## measure how verdict time scales, redraw docs/performance, and measure memory at 150,000 pods
 	cargo bench --locked --bench scale -- docs/performance
