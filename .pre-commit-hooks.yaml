@@ -6,5 +6,6 @@
   language: rust
   # Check all files, because a change to the world or a policy can change the verdict on an unchanged file.
   pass_filenames: false
-  args: [.]
+  # The paths of .firebreak.yaml, or else the whole repository.
+  args: [--project=.]
   types_or: [yaml, json]

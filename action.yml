@@ -3,8 +3,8 @@ name: firebreak check
 description: Judges chaos objects against policies, as the admission webhook would
 inputs:
   paths:
-    description: Files or directories to check, one per line
-    required: true
+    description: Files or directories to check, one per line; defaults to those of .firebreak.yaml, or else the whole repository
+    default: ''
   policy:
     description: Files or directories with policies and exemptions to use instead of those in the world, one per line
     default: ''
@@ -46,6 +46,7 @@ runs:
         arguments=(check "--format=$FORMAT")
         while read -r path; do arguments+=(${path:+"--policy=$path"}); done <<<"$POLICY"
         while read -r path; do arguments+=(${path:+"--world=$path"}); done <<<"$WORLD"
+        if [ -z "$PATHS" ]; then arguments+=(--project=.); fi
         while read -r path; do arguments+=(${path:+"$path"}); done <<<"$PATHS"
         if [ -n "$REPOSITORY" ]; then
           arguments+=("--docs=$GITHUB_SERVER_URL/$REPOSITORY/blob/$REF/docs")

@@ -14,6 +14,7 @@ use super::inputs::databases::BackupContextSource;
 use super::inputs::live::{LiveClusterArgs, LiveClusterState, list_failures};
 use super::inputs::manifest::{Manifest, ManifestReader};
 use super::inputs::manifest_lookup::ManifestLookup;
+use super::inputs::overlays::OverlayInventories;
 use super::inputs::policies::PolicyOverride;
 use super::inputs::{FieldPositions, InputRequest, LoadedInputs};
 use super::report::{InputFailure, SourceLocation};
@@ -51,7 +52,7 @@ impl AuditArgs {
     /// Fails if the cluster or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let overrides = PolicyOverride::read(&self.verdict_args.policy)?;
-        let (loaded, extra_subjects) = self.read(!overrides.has_policies())?;
+        let ((loaded, extra_subjects), overlays) = self.read(!overrides.has_policies())?;
         let (user, account) = (self.verdict_args.user(), account(NAMESPACE));
         let rejudge = |subject: &InputRequest, loaded: &LoadedInputs, policies: &PolicySet| {
             let Some(object) = &subject.request.object else {
@@ -69,18 +70,32 @@ impl AuditArgs {
             command: "firebreak audit",
             overrides,
             loaded,
+            overlays,
             extra_subjects,
         };
         self.verdict_args.judge_and_write(input, rejudge, out)
     }
 
     /// Loads the objects to audit. With `with_policies`, also loads the policies of a live cluster.
-    fn read(&self, with_policies: bool) -> anyhow::Result<AuditInput> {
-        let inputs = &self.verdict_args.inputs;
-        if !self.paths.is_empty() {
-            let loaded = inputs.load(&self.paths, &self.verdict_args.user(), with_policies)?;
-            return Ok((loaded, Vec::new()));
+    fn read(&self, with_policies: bool) -> anyhow::Result<(AuditInput, OverlayInventories)> {
+        let args = &self.verdict_args;
+        if self.paths.is_empty() {
+            return Ok((
+                self.read_cluster(with_policies)?,
+                OverlayInventories::default(),
+            ));
         }
+        let (loaded, overlays, _) = args.inputs.load_repository(
+            &args.repository,
+            &self.paths,
+            &args.user(),
+            with_policies,
+        )?;
+        Ok(((loaded, Vec::new()), overlays))
+    }
+
+    fn read_cluster(&self, with_policies: bool) -> anyhow::Result<AuditInput> {
+        let inputs = &self.verdict_args.inputs;
         let now = inputs.now;
         if inputs.meant.is_live()? {
             return load_live(&inputs.meant.live, with_policies, now);

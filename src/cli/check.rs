@@ -2,17 +2,20 @@
 
 use std::collections::BTreeMap;
 use std::io::Write;
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 use std::time::Duration;
 
-use clap::builder::PossibleValue;
-use clap::{Args, ValueEnum};
+use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 
 use super::backups::{self, BackupPreview};
+use super::formats::arguments::{VerdictFormat, parse_base_url};
 use super::formats::location::RepoRoot;
 use super::formats::{Findings, ReportEntry, ReportFormat};
+use super::inputs::overlays::OverlayInventories;
 use super::inputs::policies::{ActivePolicies, PolicyOverride};
+use super::inputs::project::ProjectArgs;
+use super::inputs::repository::RepositoryArgs;
 use super::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
 use super::report::{self, CheckReport, SourceLocation, Summary, VERSION};
 use super::sanitize::write_sanitized;
@@ -27,10 +30,11 @@ pub use crate::compat::cli_paths::cli_check::*;
 /// Arguments of `check`.
 #[derive(Debug, Clone, Args)]
 pub struct CheckArgs {
-    /// Files or directories to check, or `-` for standard input. Accepts YAML, JSON, Lists and Helm
-    /// output
-    #[arg(required = true)]
+    /// Files or directories to check, or `-` for standard input. Accepts YAML, JSON, Lists,
+    /// kustomizations and Helm charts. Defaults to the paths of the project file
     paths: Vec<String>,
+    #[command(flatten)]
+    project: ProjectArgs,
     #[command(flatten)]
     verdict_args: VerdictArgs,
 }
@@ -40,6 +44,8 @@ pub struct CheckArgs {
 pub(super) struct VerdictArgs {
     #[command(flatten)]
     pub(super) inputs: InputArgs,
+    #[command(flatten)]
+    pub(super) repository: RepositoryArgs,
     /// Files or directories with policies and exemptions to use instead of those in the world or
     /// live cluster. If omitted, the cluster's policies apply, or the built-in default if it has
     /// none
@@ -61,58 +67,6 @@ pub(super) struct VerdictArgs {
     docs: Option<String>,
 }
 
-/// Output format of verdicts: the common formats, plus `diff`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum VerdictFormat {
-    /// A format that other commands also support.
-    Common(ReportFormat),
-    /// Text, with a diff of the backups added to each database.
-    Diff,
-}
-
-impl Default for VerdictFormat {
-    fn default() -> Self {
-        Self::Common(ReportFormat::default())
-    }
-}
-
-impl ValueEnum for VerdictFormat {
-    fn value_variants<'a>() -> &'a [Self] {
-        static ALL: LazyLock<Vec<VerdictFormat>> = LazyLock::new(|| {
-            let common = ReportFormat::value_variants().iter();
-            common
-                .map(|it| VerdictFormat::Common(*it))
-                .chain([VerdictFormat::Diff])
-                .collect()
-        });
-        &ALL
-    }
-
-    fn to_possible_value(&self) -> Option<PossibleValue> {
-        match self {
-            Self::Common(format) => format.to_possible_value(),
-            Self::Diff => {
-                let help = "Text, with a diff of the backups added to each database";
-                Some(PossibleValue::new("diff").help(help))
-            }
-        }
-    }
-}
-
-/// Parses a base URL that paths can be appended to.
-fn parse_base_url(text: &str) -> Result<String, String> {
-    let has_scheme = ["https://", "http://"]
-        .iter()
-        .any(|it| text.starts_with(it));
-    let plain = |c: char| c.is_ascii_alphanumeric() || "-._~:/%@+=,".contains(c);
-    if !has_scheme || !text.chars().all(plain) {
-        return Err(
-            "must be an http:// or https:// URL without characters that need escaping".to_owned(),
-        );
-    }
-    Ok(text.trim_end_matches('/').to_owned())
-}
-
 /// The objects to judge and the policies to judge them with.
 pub(super) struct JudgeInput {
     /// Name of the calling command.
@@ -121,6 +75,8 @@ pub(super) struct JudgeInput {
     pub(super) overrides: PolicyOverride,
     /// The loaded inputs.
     pub(super) loaded: LoadedInputs,
+    /// Inventories that replace that of `loaded` for some files.
+    pub(super) overlays: OverlayInventories,
     /// Additional subjects to judge. None of them is a database.
     pub(super) extra_subjects: Vec<InputRequest>,
 }
@@ -137,10 +93,19 @@ impl CheckArgs {
     /// # Errors
     /// Fails if the world or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let mut overrides = PolicyOverride::read(&self.verdict_args.policy)?;
-        let (user, with_policies) = (self.verdict_args.user(), !overrides.has_policies());
-        let inputs = &self.verdict_args.inputs;
-        let (loaded, files) = inputs.load_with_policy_files(&self.paths, &user, with_policies)?;
+        let (mut paths, mut args) = (self.paths.clone(), self.verdict_args.clone());
+        let project = self.project.load()?;
+        project.fill(
+            &mut paths,
+            &mut args.policy,
+            &mut args.inputs,
+            &mut args.repository,
+        )?;
+        let mut overrides = PolicyOverride::read(&args.policy)?;
+        let (user, with_policies) = (args.user(), !overrides.has_policies());
+        let inputs = &args.inputs;
+        let (loaded, overlays, files) =
+            inputs.load_repository(&args.repository, &paths, &user, with_policies)?;
         if inputs.meant.is_absent()? && !with_policies {
             files.validate_each()?;
         }
@@ -149,10 +114,10 @@ impl CheckArgs {
             command: "firebreak check",
             overrides,
             loaded,
+            overlays,
             extra_subjects: Vec::new(),
         };
-        self.verdict_args
-            .judge_and_write(input, webhook_verdict, out)
+        args.judge_and_write(input, webhook_verdict, out)
     }
 }
 
@@ -185,6 +150,7 @@ impl VerdictArgs {
             command,
             overrides,
             mut loaded,
+            overlays,
             extra_subjects,
         } = input;
         let no_cluster = self.inputs.meant.is_absent()?;
@@ -199,7 +165,7 @@ impl VerdictArgs {
         };
         let previews = loaded.inspect_databases(&rules, backups::preview)?;
         loaded.subjects.extend(extra_subjects);
-        let judged = judge_all(&mut loaded, |it, loaded| {
+        let judged = judge_all(&mut loaded, &overlays, |it, loaded| {
             let verdict = judge(it, loaded, &rules.set);
             if no_cluster {
                 warn_if_no_pods_match(verdict)
@@ -234,13 +200,21 @@ impl VerdictArgs {
 
 fn judge_all(
     loaded: &mut LoadedInputs,
+    overlays: &OverlayInventories,
     judge: impl Fn(&InputRequest, &LoadedInputs) -> Verdict,
 ) -> Vec<LocatedVerdict> {
     let bar = progress_bar(loaded.subjects.len());
     let subjects = std::mem::take(&mut loaded.subjects).into_iter();
     let judged = subjects.map(|subject| {
         bar.inc(1);
-        let verdict = judge(&subject, loaded);
+        let own = overlays.get(&subject.source.file).cloned();
+        let common = own.map(|it| std::mem::replace(&mut loaded.inventory, it));
+        let mut verdict = judge(&subject, loaded);
+        // The assessment is large, and no report needs it.
+        verdict.assessment = None;
+        if let Some(common) = common {
+            loaded.inventory = common;
+        }
         let source = subject.source;
         LocatedVerdict { source, verdict }
     });

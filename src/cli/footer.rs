@@ -5,7 +5,10 @@ use std::io::{self, Write};
 use super::report::{InputFailure, NotJudged, PolicyOrigin, SourceLocation};
 use super::style::Paint;
 
-/// Lists every skipped or unreadable input with the reason.
+/// Number of skipped files that the summary names.
+const MAX_SKIPPED_NAMES: usize = 3;
+
+/// Summarizes the skipped inputs on one line, and lists every unreadable input with the reason.
 ///
 /// # Errors
 /// Fails if the output cannot be written.
@@ -14,9 +17,16 @@ pub fn write_skipped(
     skipped: &[SourceLocation],
     failures: &[InputFailure],
 ) -> io::Result<()> {
-    for source in skipped {
-        let text = format!("{source}: skipped, not a Kubernetes object");
-        writeln!(out, "{}", Paint::warning(&text))?;
+    if !skipped.is_empty() {
+        let named = skipped.iter().take(MAX_SKIPPED_NAMES);
+        let mut names = named
+            .map(ToString::to_string)
+            .collect::<Vec<_>>()
+            .join(", ");
+        if skipped.len() > MAX_SKIPPED_NAMES {
+            names = format!("{names} and {} more", skipped.len() - MAX_SKIPPED_NAMES);
+        }
+        writeln!(out, "skipped, not Kubernetes objects: {names}")?;
     }
     for failure in failures {
         writeln!(out, "{}", Paint::failure(&failure.to_string()))?;

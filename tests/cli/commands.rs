@@ -131,7 +131,7 @@ fn usage_error_exits_2() {
     let cases: [(&[&str], &str); 9] = [
         (&[], "Usage: firebreak <COMMAND>"),
         (&["judge"], "unrecognized subcommand 'judge'"),
-        (&["check"], "<PATHS>..."),
+        (&["check"], "expected PATHS or a project file"),
         (&["plan"], "<PATHS>..."),
         (
             &["check", "--bogus", "one.yaml"],

@@ -104,7 +104,7 @@ fn skipped_inputs_are_reported() {
         "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n",
     );
     let expected = [
-        "chart/values.yaml:1: skipped, not a Kubernetes object",
+        "skipped, not Kubernetes objects: chart/values.yaml:1\n",
         "1 skipped",
         "no chaos object: PodDisruptionBudget 1, Secret 1, StatefulSet 1",
     ];

@@ -146,9 +146,10 @@ fn directory_is_read_recursively_in_order() {
     fs::write(root.join("empty.yaml"), "# nothing\n").unwrap();
     fs::write(root.join("values.yaml"), "\nreplicas: 3\n").unwrap();
     fs::write(root.join("broken.yaml"), "a: [\n").unwrap();
-    fs::write(root.join("latin.yaml"), b"a: 1\nb: \xff\n").unwrap();
+    let latin = [b"# caf\xe9\n", config_map("latin").as_bytes()].concat();
+    fs::write(root.join("latin.yaml"), latin).unwrap();
     let reading = read(&[&root], "");
-    assert_eq!(names(&reading), ["one", "other", "two", ""]);
+    assert_eq!(names(&reading), ["one", "other", "two", "", "latin"]);
     assert_eq!(reading.manifests[1].line, 5);
     assert_eq!(
         reading.manifests[2].file,
@@ -164,9 +165,8 @@ fn directory_is_read_recursively_in_order() {
         [(root.join("values.yaml").display().to_string(), 2)]
     );
     let failures = failures(&reading);
-    assert_eq!(failures.len(), 2, "{failures:?}");
+    assert_eq!(failures.len(), 1, "{failures:?}");
     assert!(failures[0].contains("broken.yaml:1:4: "), "{failures:?}");
-    assert!(failures[1].ends_with("latin.yaml: line 2 is not valid UTF-8"));
 }
 
 #[test]
@@ -240,7 +240,7 @@ fn explicitly_named_files_must_contain_only_objects() {
 #[ignore = "needs upstream"]
 fn upstream_samples_parse_or_fail_for_known_reasons() {
     let upstream = upstream::require();
-    let known = ["duplicate key", "expected deeper indentation than its key"];
+    let known = ["duplicate key"];
     for dir in ["chaos-mesh", "litmus", "argo", "cloudnative-pg"] {
         let reading = read(&[&upstream.join(dir)], "");
         assert!(!reading.manifests.is_empty(), "{dir}");

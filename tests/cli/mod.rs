@@ -3,6 +3,7 @@
 pub(crate) mod authoring;
 pub(crate) mod backups;
 pub(crate) mod commands;
+pub(crate) mod connections;
 pub(crate) mod formats;
 pub(crate) mod inputs;
 pub(crate) mod live_cluster;
@@ -13,6 +14,7 @@ pub(crate) mod policy_mistakes;
 pub(crate) mod policy_review;
 pub(crate) mod policy_tests;
 pub(crate) mod pseudonyms;
+pub(crate) mod repository;
 pub(crate) mod runs;
 pub(crate) mod schedule;
 pub(crate) mod vocabulary;

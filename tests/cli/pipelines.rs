@@ -205,6 +205,18 @@ fn run_action(dir: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
 }
 
 #[test]
+fn action_without_inputs_follows_the_project_file() {
+    let dir = ci_workspace();
+    dir.add(".firebreak.yaml", "paths: chaos\nworld: cluster\n");
+    let ended = run_action(&dir, &[("binary", FIREBREAK)]);
+    assert_output(
+        &ended,
+        1,
+        &["::error file=chaos/half.yaml,line=", "2 read: 1 denied"],
+    );
+}
+
+#[test]
 fn action_annotates_denied_objects() {
     let dir = ci_workspace();
     let paths = ("paths", "chaos/half.yaml\nchaos/one.yaml\n");

@@ -3,6 +3,7 @@
 //! A command converts its results to [`Findings`], and every format is rendered from that alone, so
 //! all formats report the same things. Findings contain names and messages, never whole objects.
 
+pub(crate) mod arguments;
 pub mod entry;
 pub mod explanations;
 mod github;

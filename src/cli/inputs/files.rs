@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 pub use crate::compat::cli_paths::cli_inputs_files::*;
 
 /// Maximum size of a file in bytes.
-const MAX_FILE_BYTES: u64 = 256 << 20;
+pub(super) const MAX_FILE_BYTES: u64 = 256 << 20;
 
 /// File extensions of manifests.
 pub const MANIFEST_EXTENSIONS: &[&str] = &["yaml", "yml", "json"];
@@ -111,34 +111,51 @@ pub fn has_extension(path: &Path, extensions: &[&str]) -> bool {
     extension.is_some_and(|extension| extensions.contains(&extension))
 }
 
-/// Reads a file as text.
+/// Reads a file as text, like [`read_stream`].
 ///
 /// # Errors
-/// Fails if the file cannot be read, is too large or is not valid UTF-8.
+/// Fails if the file cannot be read or is too large.
 pub fn read_file(path: &Path) -> Result<String, String> {
     let file = fs::File::open(path).map_err(|error| error.to_string())?;
-    read_stream(file)
+    let size = file.metadata().map_or(0, |it| it.len());
+    if size > MAX_FILE_BYTES {
+        return Err(too_large());
+    }
+    read_bounded(file, usize::try_from(size).unwrap_or_default())
 }
 
-/// Reads a stream as text.
+/// Reads a stream as text. As in kubectl, a byte order mark selects UTF-16, and invalid UTF-8
+/// becomes U+FFFD.
 ///
 /// # Errors
-/// Fails if the stream cannot be read, is too large or is not valid UTF-8.
+/// Fails if the stream cannot be read or is too large.
 pub fn read_stream(stream: impl Read) -> Result<String, String> {
-    let mut bytes = Vec::new();
+    read_bounded(stream, 0)
+}
+
+fn read_bounded(stream: impl Read, expected_size: usize) -> Result<String, String> {
+    let mut bytes = Vec::with_capacity(expected_size + 1);
     let mut bounded = stream.take(MAX_FILE_BYTES + 1);
-    let length = bounded.read_to_end(&mut bytes);
-    let length = length.map_err(|error| error.to_string())?;
-    if u64::try_from(length).map_or(true, |length| length > MAX_FILE_BYTES) {
-        let max_mib = MAX_FILE_BYTES >> 20;
-        return Err(format!("input exceeds the size limit of {max_mib} MiB"));
+    let result = bounded.read_to_end(&mut bytes);
+    result.map_err(|error| error.to_string())?;
+    if bounded.limit() == 0 {
+        return Err(too_large());
     }
-    String::from_utf8(bytes).map_err(|error| {
-        let valid = error
-            .as_bytes()
-            .iter()
-            .take(error.utf8_error().valid_up_to());
-        let line = valid.filter(|byte| **byte == b'\n').count() + 1;
-        format!("line {line} is not valid UTF-8")
+    let utf16 = |body: &[u8], unit: fn([u8; 2]) -> u16| {
+        let units: Vec<u16> = body.as_chunks().0.iter().copied().map(unit).collect();
+        String::from_utf16_lossy(&units)
+    };
+    Ok(match bytes.as_slice() {
+        [0xff, 0xfe, body @ ..] => utf16(body, u16::from_le_bytes),
+        [0xfe, 0xff, body @ ..] => utf16(body, u16::from_be_bytes),
+        _ => String::from_utf8(bytes)
+            .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned()),
     })
+}
+
+fn too_large() -> String {
+    format!(
+        "input exceeds the size limit of {} MiB",
+        MAX_FILE_BYTES >> 20
+    )
 }

@@ -12,11 +12,12 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::files;
+use super::list::{ListShape, classify_list};
 use super::scope::is_cluster_scoped;
+use super::{files, recognize};
+use crate::cli::sanitize::print_diagnostic;
 use crate::object::Object;
-use crate::policy::spec::GROUP;
-use crate::yaml::{self, Document, Position, Positions, SyntaxError};
+use crate::yaml::{self, Document, DuplicateKey, ParsedDocument, Position, Positions, SyntaxError};
 
 pub use crate::compat::cli_paths::cli_inputs_manifest::*;
 
@@ -79,6 +80,14 @@ pub struct ManifestSet {
 }
 
 impl ManifestSet {
+    /// Appends the contents of `other`.
+    pub(super) fn append(&mut self, other: Self) {
+        self.manifests.extend(other.manifests);
+        self.none.extend(other.none);
+        self.skipped.extend(other.skipped);
+        self.failures.extend(other.failures);
+    }
+
     /// Returns `self` if every input could be read.
     ///
     /// # Errors
@@ -110,7 +119,8 @@ impl Default for ManifestReader<'_> {
 }
 
 /// Error for a directory without manifests.
-const NO_FILES: &str = "directory contains no manifests, expected a .yaml, .yml or .json file";
+pub(super) const NO_FILES: &str =
+    "directory contains no manifests, expected a .yaml, .yml or .json file";
 
 /// Whether a file was named explicitly or found in a directory.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -147,12 +157,15 @@ impl<'a> ManifestReader<'a> {
             let path = Path::new(input);
             if input == "-" {
                 let text = files::read_stream(&mut *stdin);
-                self.parser(input, &mut output).read_named(text);
+                self.parser(input, &mut output)
+                    .with_warnings()
+                    .read_named(text.as_deref());
             } else if path.is_dir() {
                 self.directory(path, &mut output);
             } else {
                 self.parser(input, &mut output)
-                    .read_named(files::read_file(path));
+                    .with_warnings()
+                    .read_named(files::read_file(path).as_deref());
             }
         }
         output
@@ -162,8 +175,7 @@ impl<'a> ManifestReader<'a> {
     #[must_use]
     pub fn read_text(&self, file: &str, text: &str) -> ManifestSet {
         let mut output = ManifestSet::default();
-        self.parser(file, &mut output)
-            .read_named(Ok(text.to_owned()));
+        self.parser(file, &mut output).read_named(Ok(text));
         output
     }
 
@@ -172,8 +184,16 @@ impl<'a> ManifestReader<'a> {
     #[must_use]
     pub fn read_discovered(&self, file: &str, text: &str) -> ManifestSet {
         let mut output = ManifestSet::default();
+        self.parser(file, &mut output).read_discovered(Ok(text));
+        output
+    }
+
+    /// Parses like [`Self::read_discovered`], and prints warnings on standard error.
+    pub(super) fn read_with_warnings(&self, file: &str, text: &str) -> ManifestSet {
+        let mut output = ManifestSet::default();
         self.parser(file, &mut output)
-            .read_discovered(Ok(text.to_owned()));
+            .with_warnings()
+            .read_discovered(Ok(text));
         output
     }
 
@@ -200,7 +220,8 @@ impl<'a> ManifestReader<'a> {
         for path in listing.files {
             let file = path.display().to_string();
             self.parser(&file, output)
-                .read_discovered(files::read_file(&path));
+                .with_warnings()
+                .read_discovered(files::read_file(&path).as_deref());
         }
         for (path, error) in listing.failures {
             let file = path.display().to_string();
@@ -212,6 +233,7 @@ impl<'a> ManifestReader<'a> {
         FileParser {
             file,
             reader: self,
+            prints_warnings: false,
             output,
         }
     }
@@ -221,24 +243,30 @@ impl<'a> ManifestReader<'a> {
 struct FileParser<'a> {
     file: &'a str,
     reader: &'a ManifestReader<'a>,
+    prints_warnings: bool,
     output: &'a mut ManifestSet,
 }
 
 impl FileParser<'_> {
+    fn with_warnings(mut self) -> Self {
+        self.prints_warnings = true;
+        self
+    }
+
     /// Reads an explicitly named file, which must contain at least one object and nothing else.
-    fn read_named(&mut self, text: Result<String, String>) {
+    fn read_named(&mut self, text: Result<&str, &String>) {
         if self.documents(text, Origin::Named) == 0 {
             self.fail(None, "no objects found, expected at least one");
         }
     }
 
     /// Reads a file that was found in a directory.
-    fn read_discovered(&mut self, text: Result<String, String>) {
+    fn read_discovered(&mut self, text: Result<&str, &String>) {
         self.documents(text, Origin::Directory);
     }
 
     /// Reads all documents of a file. Returns their number, including those that failed.
-    fn documents(&mut self, text: Result<String, String>, origin: Origin) -> usize {
+    fn documents(&mut self, text: Result<&str, &String>, origin: Origin) -> usize {
         let text = match text {
             Ok(text) => text,
             Err(message) => {
@@ -246,15 +274,50 @@ impl FileParser<'_> {
                 return 1;
             }
         };
-        let documents = yaml::read(&text, self.reader.largest);
+        let documents = yaml::read_with_duplicates(text, self.reader.largest);
         let count = documents.len();
         for document in documents {
             match document {
-                Ok(document) => self.document(document, origin),
+                Ok(ParsedDocument {
+                    document,
+                    duplicates,
+                }) => {
+                    let first = self.output.manifests.len();
+                    self.document(document, origin);
+                    self.report_duplicates(&duplicates, first, text);
+                }
                 Err(SyntaxError { position, message }) => self.fail(Some(position), message),
             }
         }
         count
+    }
+
+    /// Rejects a document with duplicate keys if it has a chaos object or a policy, and warns about
+    /// any other. Its objects start at index `first`.
+    fn report_duplicates(&mut self, duplicates: &[DuplicateKey], first: usize, text: &str) {
+        let Some(SyntaxError { position, message }) = duplicates.first().map(DuplicateKey::error)
+        else {
+            return;
+        };
+        let objects = self.output.manifests.get(first..).unwrap_or_default();
+        // Without `---` between two objects, the second replaces the first.
+        let may_hide_chaos = duplicates
+            .iter()
+            .any(|it| it.key == "kind" && it.position.column == 1)
+            && recognize::looks_like_chaos(text);
+        if may_hide_chaos
+            || objects
+                .iter()
+                .any(|it| recognize::is_chaos_or_policy(&it.object))
+        {
+            self.output.manifests.truncate(first);
+            self.fail(Some(position), format!("{message}, expected each key once"));
+        } else if self.prints_warnings && !objects.is_empty() {
+            let file = self.file;
+            print_diagnostic(&format!(
+                "warning: {file}:{position}: {message}; the last value applies"
+            ));
+        }
     }
 
     fn fail(&mut self, position: Option<Position>, message: impl Into<String>) {
@@ -298,10 +361,7 @@ impl FileParser<'_> {
 
     fn object(&mut self, value: Value, positions: Positions, origin: Origin) {
         let start = positions.start();
-        if origin == Origin::Directory
-            && value.get("kind").is_none()
-            && !is_firebreak_object(&value)
-        {
+        if origin == Origin::Directory && value.get("kind").is_none() && !has_chaos_group(&value) {
             self.output.skipped.push(SkippedDocument {
                 file: self.file.to_owned(),
                 line: start.line,
@@ -328,12 +388,11 @@ impl FileParser<'_> {
     }
 }
 
-/// Whether a document is in firebreak's API group. Such a document is never skipped, because a
-/// skipped policy would allow what it forbids.
-fn is_firebreak_object(value: &Value) -> bool {
+/// Whether a document is in the API group of firebreak or a chaos tool. Such a document is never
+/// skipped, because it was meant to be judged or to forbid something.
+fn has_chaos_group(value: &Value) -> bool {
     let version = value.get("apiVersion").and_then(Value::as_str);
-    let group = version.and_then(|it| it.split_once('/'));
-    group.is_some_and(|(group, _)| group == GROUP)
+    version.is_some_and(recognize::is_chaos_group)
 }
 
 /// Converts a value to an object, or returns the offending field and a message. A name that is not
@@ -350,54 +409,4 @@ fn parse_object(value: Value) -> Result<Object, (String, String)> {
         text.map_err(|error| (error.field.clone(), error.to_string()))?;
     }
     Ok(object)
-}
-
-/// A value, classified by whether it is a list of objects.
-enum ListShape {
-    Items(Vec<Value>),
-    /// An empty typed list, with its API version and item kind.
-    Empty(String, String),
-    NotAList(Value),
-    Malformed,
-}
-
-/// Extracts the items of `List`, `PodChaosList` and so on, and of any other kind with `items`,
-/// because kubectl applies those regardless of the kind. Items without a kind get the kind that the
-/// list is named after.
-fn classify_list(mut value: Value) -> ListShape {
-    let text = |key: &str| value.get(key).and_then(Value::as_str).map(str::to_owned);
-    let kind = text("kind").unwrap_or_default();
-    let item_kind = match kind.strip_suffix("List") {
-        None if kind.is_empty() || value.get("items").is_none() => {
-            return ListShape::NotAList(value);
-        }
-        item_kind => item_kind.unwrap_or_default(),
-    };
-    let api_version = text("apiVersion");
-    match value.get_mut("items").map(Value::take) {
-        Some(Value::Array(mut items)) if !items.is_empty() => {
-            for item in &mut items {
-                set_missing_kind(item, item_kind, api_version.as_deref());
-            }
-            ListShape::Items(items)
-        }
-        Some(Value::Null | Value::Array(_)) => match api_version {
-            Some(api_version) if !item_kind.is_empty() => {
-                ListShape::Empty(api_version, item_kind.to_owned())
-            }
-            Some(_) | None => ListShape::Items(Vec::new()),
-        },
-        None if !item_kind.is_empty() => ListShape::NotAList(value),
-        Some(_) | None => ListShape::Malformed,
-    }
-}
-
-fn set_missing_kind(item: &mut Value, kind: &str, api_version: Option<&str>) {
-    let (Value::Object(item), Some(api_version)) = (item, api_version) else {
-        return;
-    };
-    if !kind.is_empty() && !item.contains_key("kind") {
-        item.insert("kind".to_owned(), Value::from(kind));
-        item.insert("apiVersion".to_owned(), Value::from(api_version));
-    }
 }

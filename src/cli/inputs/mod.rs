@@ -10,6 +10,16 @@ pub mod policies;
 pub(crate) mod policy_files;
 pub mod scope;
 pub mod manifest_lookup;
+pub(crate) mod project;
+pub(crate) mod repository;
+pub(crate) mod overlays;
+mod chart;
+mod kustomization;
+mod list;
+mod recognize;
+mod rendering;
+mod tools;
+mod walk;
 
 use std::collections::BTreeMap;
 
@@ -22,13 +32,15 @@ use crate::object::Object;
 use crate::request::{Request, User};
 use crate::webhook::review;
 use crate::yaml::Positions;
-use cluster::{ClusterArgs, exclude_world, read_world, split_policies};
+use cluster::{ClusterArgs, read_world, split_policies};
 use databases::{BackupContextSource, InspectFn};
 use live::LiveClusterState;
 use manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure, SkippedDocument};
 use manifest_lookup::{ManifestLookup, database_kind};
+use overlays::{OverlayInventories, remove_repeated_policies};
 use policies::{ActivePolicies, WorldPolicies};
 use policy_files::PolicyFiles;
+use repository::RepositoryArgs;
 
 pub use crate::compat::cli_paths::cli_inputs::*;
 
@@ -129,28 +141,35 @@ impl InputArgs {
         user: &User,
         with_policies: bool,
     ) -> anyhow::Result<LoadedInputs> {
-        Ok(self.load_with_policy_files(paths, user, with_policies)?.0)
+        let repository = RepositoryArgs::default();
+        Ok(self
+            .load_repository(&repository, paths, user, with_policies)?
+            .0)
     }
 
-    /// Like [`Self::load`], and also returns the manifests of the policies that were read.
-    pub(crate) fn load_with_policy_files(
+    /// Like [`Self::load`], with options for directories. Also returns the inventories that replace
+    /// the common one for some files, and the manifests of the policies that were read.
+    pub(crate) fn load_repository(
         &self,
+        repository: &RepositoryArgs,
         paths: &[String],
         user: &User,
         with_policies: bool,
-    ) -> anyhow::Result<(LoadedInputs, PolicyFiles)> {
-        let ClusterArgs {
-            world,
-            live: access,
-        } = &self.meant;
+    ) -> anyhow::Result<(LoadedInputs, OverlayInventories, PolicyFiles)> {
+        let (world, access) = (&self.meant.world, &self.meant.live);
         let live = self.meant.is_live()?;
         if paths.is_empty() && !live && world.is_empty() {
             bail!("no input given, expected PATHS, --world or --context");
         }
         let namespace = self.default_namespace()?;
         let reader = ManifestReader::with_namespace(&namespace);
-        let mut inputs = reader.read(paths, &mut std::io::stdin().lock());
-        exclude_world(&mut inputs, paths, world);
+        let mut objects = repository.read(&reader, paths, world)?;
+        remove_repeated_policies(&mut objects);
+        let overlays = self
+            .meant
+            .is_absent()?
+            .then(|| OverlayInventories::of(&objects));
+        let mut inputs = objects.set;
         let mut world = read_world(&reader, world)?;
         if paths.is_empty() {
             let databases = world.manifests.iter();
@@ -159,11 +178,7 @@ impl InputArgs {
         }
         let cluster = (!self.meant.is_absent()?).then_some(&world);
         let policy_files = PolicyFiles::collect(&inputs, cluster, with_policies)?;
-        let mut lookup = ManifestLookup::default();
-        for manifest in inputs.manifests.iter().chain(&world.manifests) {
-            lookup.put(&manifest.object);
-        }
-        let mut backup_source = BackupContextSource::Files(Box::new(lookup));
+        let mut backup_source = backup_context(&inputs, &world);
         let (inventory, world_policies) = if live {
             let LiveClusterState {
                 cluster,
@@ -197,7 +212,7 @@ impl InputArgs {
             failures,
             places: positions,
         };
-        Ok((loaded, policy_files))
+        Ok((loaded, overlays.unwrap_or_default(), policy_files))
     }
 }
 
@@ -227,6 +242,14 @@ impl LoadedInputs {
             Ok(Vec::new())
         }
     }
+}
+
+fn backup_context(inputs: &ManifestSet, world: &ManifestSet) -> BackupContextSource {
+    let mut lookup = ManifestLookup::default();
+    for manifest in inputs.manifests.iter().chain(&world.manifests) {
+        lookup.put(&manifest.object);
+    }
+    BackupContextSource::Files(Box::new(lookup))
 }
 
 fn field_positions(inputs: &ManifestSet) -> FieldPositions {

@@ -10,6 +10,7 @@ use clap::Args;
 use jiff::Timestamp;
 
 use super::inputs::policies::{ActivePolicies, PolicyOverride};
+use super::inputs::repository::RepositoryArgs;
 use super::inputs::{InputArgs, LoadedInputs};
 use super::report::{SourceLocation, VERSION};
 use super::sanitize::write_sanitized;
@@ -25,12 +26,14 @@ pub use crate::compat::cli_paths::cli_plan::*;
 /// Arguments of `plan`.
 #[derive(Debug, Clone, Args)]
 pub struct PlanArgs {
-    /// Files, directories, or `-` for standard input. Accepts YAML, JSON, Lists and Helm output.
-    /// Optional with --backup if a cluster is given, in which case its databases are used
+    /// Files, directories, or `-` for standard input. Accepts YAML, JSON, Lists, kustomizations and
+    /// Helm charts. Optional with --backup if a cluster is given, in which case its databases are used
     #[arg(required_unless_present = "backup")]
     paths: Vec<String>,
     #[command(flatten)]
     inputs: InputArgs,
+    #[command(flatten)]
+    repository: RepositoryArgs,
     /// Show the backup configuration that could be added to existing databases, as a patch and as
     /// kubectl commands. Nothing is changed
     #[arg(long)]
@@ -62,9 +65,12 @@ impl PlanArgs {
     /// Fails if the world cannot be read or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let with_policies = self.backup && self.backup_defaults.is_empty();
-        let loaded = self
-            .inputs
-            .load(&self.paths, &User::default(), with_policies)?;
+        let (loaded, overlays, _) = self.inputs.load_repository(
+            &self.repository,
+            &self.paths,
+            &User::default(),
+            with_policies,
+        )?;
         if self.backup {
             return self.run_backup(loaded, out);
         }
@@ -76,7 +82,10 @@ impl PlanArgs {
         let mut results = Vec::new();
         for subject in loaded.subjects {
             summary.read += 1;
-            let verdict = assess(&subject.request, &loaded.inventory, loaded.now);
+            let inventory = overlays
+                .get(&subject.source.file)
+                .unwrap_or(&loaded.inventory);
+            let verdict = assess(&subject.request, inventory, loaded.now);
             // A verdict without an assessment is for a policy, which causes no chaos either.
             let unmeasured = verdict.assessment.is_none() && verdict.warnings.is_empty();
             if verdict.passed.is_some() || unmeasured {
@@ -87,7 +96,7 @@ impl PlanArgs {
                     &verdict.subject.kind,
                 );
             } else {
-                let plan = plan(subject.source, &verdict, &loaded.inventory);
+                let plan = plan(subject.source, &verdict, inventory);
                 summary.count(&plan);
                 results.push(plan);
             }

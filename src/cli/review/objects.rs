@@ -1,15 +1,14 @@
 //! Loads the chaos objects on which two versions of the policies are compared, and the cluster
 //! state.
 
-use std::io;
-
 use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
 
-use crate::cli::inputs::cluster::{exclude_world, inventory, read_world};
+use crate::cli::inputs::cluster::{inventory, read_world};
 use crate::cli::inputs::live::list_failures;
 use crate::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
+use crate::cli::inputs::repository::RepositoryArgs;
 use crate::cli::inputs::{InputArgs, InputRequest, SubmitterArgs};
 use crate::cli::report::{self, InputFailure, NotJudged, SourceLocation};
 use crate::fault::{self, ReferencedObjects};
@@ -29,6 +28,8 @@ pub struct ReviewInputArgs {
     paths: Vec<String>,
     #[command(flatten)]
     inputs: InputArgs,
+    #[command(flatten)]
+    repository: RepositoryArgs,
     #[command(flatten)]
     submitter: SubmitterArgs,
 }
@@ -60,8 +61,10 @@ impl ReviewInputArgs {
     pub fn read(&self) -> anyhow::Result<ReviewInputs> {
         let namespace = self.inputs.default_namespace()?;
         let reader = ManifestReader::with_namespace(&namespace);
-        let mut inputs = reader.read(&self.paths, &mut io::stdin().lock());
-        exclude_world(&mut inputs, &self.paths, &self.inputs.meant.world);
+        let mut inputs = self
+            .repository
+            .read(&reader, &self.paths, &self.inputs.meant.world)?
+            .set;
         remove_firebreak_objects(&mut inputs);
         let state = self.read_cluster(&reader, &inputs)?;
         let mut failures: Vec<InputFailure> =
