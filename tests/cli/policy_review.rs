@@ -413,7 +413,7 @@ fn review_report_fields_are_documented() {
     let after = policy("maxPods: 0, maxNodes: 3, maxDuration: 2m");
     let dir = versions(&policy("maxPods: 1"), &format!("{after}{exemption}"));
     dir.add("chaos/values.yaml", "replicas: 3\n");
-    dir.add("chaos/wrong.yaml", "a: [\n");
+    dir.add("chaos/wrong.yaml", "kind: PodChaos\nspec: [\n");
     let report = review(&dir, &["--format", "json"]).json();
     assert_eq!(report["version"], "firebreak.dev/report/v1");
     let foreign = [
