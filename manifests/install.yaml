@@ -6419,9 +6419,33 @@ rules:
   - list
   - watch
 - apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - chaosblade.io
   resources:
   - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
   verbs:
   - list
   - watch
@@ -6452,6 +6476,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - k8s.mariadb.com
   resources:
   - backups
@@ -6460,6 +6491,13 @@ rules:
   - physicalbackups
   - pointintimerecoveries
   - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
   verbs:
   - list
   - watch
@@ -7099,9 +7137,33 @@ rules:
   - get
   - list
 - apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - get
+  - list
+- apiGroups:
   - chaosblade.io
   resources:
   - "*"
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
   verbs:
   - get
   - list
@@ -7132,6 +7194,13 @@ rules:
   - get
   - list
 - apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - get
+  - list
+- apiGroups:
   - k8s.mariadb.com
   resources:
   - backups
@@ -7140,6 +7209,13 @@ rules:
   - physicalbackups
   - pointintimerecoveries
   - restores
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
   verbs:
   - get
   - list
@@ -7803,6 +7879,17 @@ webhooks:
     - "*"
     scope: "*"
   - apiGroups:
+    - chaos.datadoghq.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - disruptioncrons
+    - disruptionrollouts
+    - disruptions
+    scope: Namespaced
+  - apiGroups:
     - chaosblade.io
     apiVersions:
     - "*"
@@ -7811,6 +7898,43 @@ webhooks:
     resources:
     - "*"
     scope: "*"
+  - apiGroups:
+    - chaosmeta.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - experiments
+    - loadtests
+    scope: Namespaced
+  - apiGroups:
+    - chaostoolkit.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - chaosexperiments
+    scope: Namespaced
+  - apiGroups:
+    - inject.chaosmeta.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - experiments
+    scope: Namespaced
+  - apiGroups:
+    - khaos.stackzoo.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - "*"
+    scope: Namespaced
   - apiGroups:
     - krkn-chaos.krkn-chaos.dev
     apiVersions:
@@ -7881,6 +8005,17 @@ webhooks:
     - "*"
     scope: "*"
   - apiGroups:
+    - chaos.datadoghq.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - disruptioncrons
+    - disruptionrollouts
+    - disruptions
+    scope: Namespaced
+  - apiGroups:
     - chaosblade.io
     apiVersions:
     - "*"
@@ -7889,6 +8024,43 @@ webhooks:
     resources:
     - "*"
     scope: "*"
+  - apiGroups:
+    - chaosmeta.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - experiments
+    - loadtests
+    scope: Namespaced
+  - apiGroups:
+    - chaostoolkit.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - chaosexperiments
+    scope: Namespaced
+  - apiGroups:
+    - inject.chaosmeta.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - experiments
+    scope: Namespaced
+  - apiGroups:
+    - khaos.stackzoo.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - "*"
+    scope: Namespaced
   - apiGroups:
     - krkn-chaos.krkn-chaos.dev
     apiVersions:

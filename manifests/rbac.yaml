@@ -83,9 +83,33 @@ rules:
   - list
   - watch
 - apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - chaosblade.io
   resources:
   - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
   verbs:
   - list
   - watch
@@ -116,6 +140,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - k8s.mariadb.com
   resources:
   - backups
@@ -124,6 +155,13 @@ rules:
   - physicalbackups
   - pointintimerecoveries
   - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
   verbs:
   - list
   - watch
@@ -763,9 +801,33 @@ rules:
   - get
   - list
 - apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - get
+  - list
+- apiGroups:
   - chaosblade.io
   resources:
   - "*"
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
   verbs:
   - get
   - list
@@ -796,6 +858,13 @@ rules:
   - get
   - list
 - apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - get
+  - list
+- apiGroups:
   - k8s.mariadb.com
   resources:
   - backups
@@ -804,6 +873,13 @@ rules:
   - physicalbackups
   - pointintimerecoveries
   - restores
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
   verbs:
   - get
   - list

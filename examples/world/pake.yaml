@@ -16,7 +16,7 @@ spec:
         app: pake-api
     spec:
       containers:
-        - {name: api, image: "pake/api:2.4.0", ports: [{containerPort: 8080}]}
+        - {name: api, image: "pake/api:2.4.0", ports: [{containerPort: 8080}], resources: {limits: {memory: 1Gi}}}
 status: {replicas: 3, readyReplicas: 3, availableReplicas: 3}
 ---
 apiVersion: apps/v1
@@ -46,7 +46,7 @@ spec:
   nodeName: worker-1a
   serviceAccountName: default
   containers:
-    - {name: api, image: "pake/api:2.4.0", ports: [{containerPort: 8080}]}
+    - {name: api, image: "pake/api:2.4.0", ports: [{containerPort: 8080}], resources: {limits: {memory: 1Gi}}}
 status:
   phase: Running
   podIP: 10.0.1.19
@@ -65,7 +65,7 @@ spec:
   nodeName: worker-1c
   serviceAccountName: default
   containers:
-    - {name: api, image: "pake/api:2.4.0", ports: [{containerPort: 8080}]}
+    - {name: api, image: "pake/api:2.4.0", ports: [{containerPort: 8080}], resources: {limits: {memory: 1Gi}}}
 status:
   phase: Running
   podIP: 10.0.3.19
@@ -84,7 +84,7 @@ spec:
   nodeName: worker-1d
   serviceAccountName: default
   containers:
-    - {name: api, image: "pake/api:2.4.0", ports: [{containerPort: 8080}]}
+    - {name: api, image: "pake/api:2.4.0", ports: [{containerPort: 8080}], resources: {limits: {memory: 1Gi}}}
 status:
   phase: Running
   podIP: 10.0.4.20

@@ -103,7 +103,7 @@ spec:
         app.kubernetes.io/part-of: percona-xtradb-cluster
     spec:
       containers:
-        - {name: pxc, image: "percona/percona-xtradb-cluster:8.0.42", ports: [{containerPort: 3306}]}
+        - {name: pxc, image: "percona/percona-xtradb-cluster:8.0.42", ports: [{containerPort: 3306}], resources: {limits: {memory: 4Gi}}}
   volumeClaimTemplates:
     - metadata: {name: datadir}
       spec: {accessModes: [ReadWriteOnce], storageClassName: gp3, resources: {requests: {storage: 50Gi}}}
@@ -126,7 +126,7 @@ spec:
   nodeName: worker-1a
   serviceAccountName: default
   containers:
-    - {name: pxc, image: "percona/percona-xtradb-cluster:8.0.42", ports: [{containerPort: 3306}]}
+    - {name: pxc, image: "percona/percona-xtradb-cluster:8.0.42", ports: [{containerPort: 3306}], resources: {limits: {memory: 4Gi}}}
 status:
   phase: Running
   podIP: 10.0.1.14
@@ -149,7 +149,7 @@ spec:
   nodeName: worker-1c
   serviceAccountName: default
   containers:
-    - {name: pxc, image: "percona/percona-xtradb-cluster:8.0.42", ports: [{containerPort: 3306}]}
+    - {name: pxc, image: "percona/percona-xtradb-cluster:8.0.42", ports: [{containerPort: 3306}], resources: {limits: {memory: 4Gi}}}
 status:
   phase: Running
   podIP: 10.0.3.14
@@ -172,7 +172,7 @@ spec:
   nodeName: worker-1d
   serviceAccountName: default
   containers:
-    - {name: pxc, image: "percona/percona-xtradb-cluster:8.0.42", ports: [{containerPort: 3306}]}
+    - {name: pxc, image: "percona/percona-xtradb-cluster:8.0.42", ports: [{containerPort: 3306}], resources: {limits: {memory: 4Gi}}}
 status:
   phase: Running
   podIP: 10.0.4.14

@@ -1,6 +1,8 @@
 //! Resolves faults into draws: what each fault can reach in the inventory, and how much of it at
 //! once.
 
+use std::borrow::Cow;
+
 use super::draw::{Choice, Draw, Victims, sorted};
 use super::future_matches::{arm, record_empty_workloads};
 use super::isolation::{IsolatedMembers, isolated_members};
@@ -9,8 +11,8 @@ use super::radius::FaultReach;
 use super::spillover::SpilloverExpander;
 use super::worst_case::max_pods_hit;
 use crate::fault::{
-    Effect, Experiment, Fault, FaultTarget, Isolation, Lifetime, NodeQuery, NodeTarget, Overlap,
-    Spillover, Target,
+    self, Action, Effect, Experiment, Fault, FaultTarget, Isolation, Lifetime, NodeQuery,
+    NodeTarget, Overlap, Spillover, Target,
 };
 use crate::inventory::{ActiveExperiment, Candidates, Inventory, NodeId, PodId, SelectionTime};
 
@@ -96,9 +98,11 @@ pub(super) fn resolve_experiment(
         let expander = SpilloverExpander {
             inventory,
             spillover: Spillover::of(fault, experiment.tool),
+            stresses_memory: fault.action == Action::MemoryStress,
             later: fault.later,
         };
         let same_draw = faults.iter().position(|other| shares_draw(fault, other));
+        let fault = &*without_awaited_rounds(experiment, fault, inventory);
         let mut reach = resolve_fault(fault, same_draw.unwrap_or(index), &expander);
         if reach.same_draw != index {
             reach.summary.cuts.clear();
@@ -109,6 +113,29 @@ pub(super) fn resolve_experiment(
         reach
     };
     faults.iter().enumerate().map(reach).collect()
+}
+
+/// Returns a fault without overlap if its tool waits for every candidate to be replaced. A reader
+/// knows that only where the selection names the kind of the owners.
+fn without_awaited_rounds<'f>(
+    experiment: &Experiment,
+    fault: &'f Fault,
+    inventory: &Inventory,
+) -> Cow<'f, Fault> {
+    let owner_kinds = |target: &Target| {
+        let pods = inventory
+            .select(&target.selection, SelectionTime::Later)
+            .pods;
+        pods.into_iter()
+            .map(|id| inventory.pod(id).owner.as_ref().map(|it| it.kind.as_str()))
+    };
+    if !fault::waits_for_recovery(experiment, fault, owner_kinds) {
+        return Cow::Borrowed(fault);
+    }
+    Cow::Owned(Fault {
+        overlap: Overlap::AtMost(1),
+        ..fault.clone()
+    })
 }
 
 /// Whether two faults of one experiment hit the same victims. They do not if they select at
@@ -153,6 +180,7 @@ pub(super) fn resolve_live(active: &ActiveExperiment, inventory: &Inventory) -> 
     let expander = SpilloverExpander {
         inventory,
         spillover: active.experiment.spillover(),
+        stresses_memory: active.experiment.stresses_memory(),
         later: false,
     };
     vec![ResolvedFault {

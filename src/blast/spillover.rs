@@ -13,6 +13,8 @@ use crate::inventory::{Inventory, NodeId, PodId};
 pub(super) struct SpilloverExpander<'i> {
     pub(super) inventory: &'i Inventory,
     pub(super) spillover: Spillover,
+    /// Whether the draw consumes memory in its pods. Without a limit, that is the node's memory.
+    pub(super) stresses_memory: bool,
     /// Whether selection happens later, when the pods may be on any node.
     pub(super) later: bool,
 }
@@ -21,13 +23,11 @@ impl SpilloverExpander<'_> {
     /// Expands a draw to every pod that it affects. On entry, `summary` must hold the selected pods
     /// as its candidates.
     pub(super) fn widen(&self, draw: Draw, summary: &mut FaultReach) -> Vec<Draw> {
-        if self.spillover == Spillover::Nobody || matches!(draw.victims, Victims::Nodes(_)) {
+        let is_contained = self.spillover == Spillover::Nobody && !self.stresses_memory;
+        if is_contained || matches!(draw.victims, Victims::Nodes(_)) {
             return vec![draw];
         }
-        let covers = |pod: &PodId| {
-            self.spillover
-                .affects_node(self.inventory.pod(*pod).host_network)
-        };
+        let covers = |pod: &PodId| self.affects_node(*pod);
         let Some(first) = summary.candidates.iter().copied().find(covers) else {
             return vec![draw];
         };
@@ -47,6 +47,13 @@ impl SpilloverExpander<'_> {
         let copies = draw.copies;
         let victims = self.victims(draw).into_iter();
         victims.map(|victims| Draw { victims, copies }).collect()
+    }
+
+    /// Whether hitting a pod affects every pod on its node.
+    fn affects_node(&self, pod: PodId) -> bool {
+        let pod = self.inventory.pod(pod);
+        self.spillover.affects_node(pod.host_network)
+            || self.stresses_memory && pod.unlimited_memory.is_some()
     }
 
     fn victims(&self, draw: Draw) -> Vec<Victims> {
@@ -122,10 +129,7 @@ impl SpilloverExpander<'_> {
     /// is.
     fn hosts(&self, pod: u32) -> Range<u32> {
         let pod = PodId(pod);
-        if !self
-            .spillover
-            .affects_node(self.inventory.pod(pod).host_network)
-        {
+        if !self.affects_node(pod) {
             0..0
         } else if self.later {
             0..u32::try_from(self.inventory.nodes().len()).unwrap_or(u32::MAX)
@@ -167,6 +171,7 @@ mod tests {
             let expander = SpilloverExpander {
                 inventory: &inventory,
                 spillover: Spillover::Node,
+                stresses_memory: false,
                 later,
             };
             expander.widen_side(one_of(ids)).most
@@ -182,6 +187,7 @@ mod tests {
             let expander = SpilloverExpander {
                 inventory: &inventory,
                 spillover: Spillover::Node,
+                stresses_memory: false,
                 later,
             };
             let sets = vec![one_of(&[0]), one_of(&[2])];

@@ -20,6 +20,7 @@ mod litmus;
 mod argo;
 mod chaosblade;
 mod krkn;
+mod unsupported;
 mod workload;
 mod chaoskube;
 mod kube_monkey;
@@ -45,7 +46,7 @@ pub use experiment::{
 pub use krkn::RUNS as RUNS_OF_KRKN;
 pub(crate) use labels::NEGATIVE_VALUES;
 pub use labels::{POLICY_LABELS, PROGRAM_LABELS};
-pub(crate) use litmus::is_account_of_engine;
+pub(crate) use litmus::{is_account_of_engine, is_litmus_fault, waits_for_recovery};
 pub use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
 pub(crate) use operators::{DATABASE_RESOURCES, DatabaseResource};
 pub use parent::{child_creator_account, parent_of};
@@ -58,6 +59,7 @@ pub use target::{
     Listing, Mode, NO_EXECUTE, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodField,
     PodQuery, Scaling, Selection, SetGrouping, Taint, Target,
 };
+pub(crate) use unsupported::{UNSUPPORTED_KINDS, is_unsupported, saves_state_of_unsupported};
 pub use workload::{is_active_fault, is_workload, may_be_live, runs_once};
 pub(crate) use workload::{mounts_for_audit, runs_for_audit};
 pub(crate) use writes::STOP_LABEL;
@@ -84,6 +86,7 @@ const KRKN_LEGACY: &str = "krkn-chaos.krkn-chaos.dev";
 type ReadResult = Result<Option<Experiment>, Unreadable>;
 
 /// Reads the objects of one kind.
+#[derive(Clone, Copy)]
 struct Reader {
     group: &'static str,
     kind: &'static str,
@@ -91,6 +94,7 @@ struct Reader {
 }
 
 /// The function of a reader, by the inputs that it needs.
+#[derive(Clone, Copy)]
 enum ReadFn {
     /// Needs only the object.
     Standalone(fn(&Object) -> ReadResult),
@@ -200,6 +204,13 @@ const READERS: &[Reader] = &[
     reader_with_refs("batch", "Job", workload::read),
 ];
 
+/// Returns the rows of [`READERS`], then one for each kind of an unsupported tool.
+fn readers() -> impl Iterator<Item = Reader> {
+    let unsupported = UNSUPPORTED_KINDS.iter();
+    let unsupported = unsupported.map(|it| reader(it.group, it.kind, unsupported::read));
+    READERS.iter().copied().chain(unsupported)
+}
+
 /// Reads the effect of an update on the cluster from the old and new object.
 type ReadChange = fn(&Object, &Object) -> ReadResult;
 
@@ -237,10 +248,10 @@ const fn reader_with_refs(
 /// limit.
 pub fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
     let reference = object.reference();
-    let applies = |reader: &&Reader| {
+    let applies = |reader: &Reader| {
         reader.group == reference.group && [ANY_KIND, &reference.kind].contains(&reader.kind)
     };
-    let Some(reader) = READERS.iter().find(applies) else {
+    let Some(reader) = readers().find(applies) else {
         return Ok(None);
     };
     match reader.read {
@@ -288,7 +299,7 @@ pub fn read_change(old: &Object, new: &Object) -> ReadResult {
 /// Returns the API group and kind of every reader, in table order. The kind `*` matches every kind
 /// of a group that has no earlier row; such objects are denied.
 pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let readers = READERS.iter().map(|reader| (reader.group, reader.kind));
+    let readers = readers().map(|reader| (reader.group, reader.kind));
     readers.chain(
         CHANGE_READERS
             .iter()
@@ -297,7 +308,18 @@ pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// API groups of chaos tools, whose objects serve only for chaos.
-const TOOL_GROUPS: &[&str] = &[CHAOS_MESH, LITMUS, CHAOSBLADE, KRKN, KRKN_LEGACY];
+const TOOL_GROUPS: &[&str] = &[
+    CHAOS_MESH,
+    LITMUS,
+    CHAOSBLADE,
+    KRKN,
+    KRKN_LEGACY,
+    unsupported::DATADOG,
+    unsupported::CHAOS_TOOLKIT,
+    unsupported::CHAOSMETA,
+    unsupported::CHAOSMETA_LEGACY,
+    unsupported::KHAOS,
+];
 
 /// Whether the object belongs to a chaos tool, as opposed to a Kubernetes object that may be chaos.
 #[must_use]
@@ -308,13 +330,12 @@ pub fn is_tool_object(object: &Object) -> bool {
 /// Whether there is a reader for this API group and kind.
 #[must_use]
 pub fn has_reader(group: &str, kind: &str) -> bool {
-    let mut readers = READERS.iter();
-    readers.any(|reader| reader.group == group && [ANY_KIND, kind].contains(&reader.kind))
+    readers().any(|reader| reader.group == group && [ANY_KIND, kind].contains(&reader.kind))
 }
 
 /// Returns the API group and kind of every object that may be live, in table order.
 pub fn live_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let readers = READERS.iter().map(|reader| (reader.group, reader.kind));
+    let readers = readers().map(|reader| (reader.group, reader.kind));
     readers.filter(|kind| *kind != argo::WORKFLOW)
 }
 

@@ -60,6 +60,12 @@ impl Spillover {
 }
 
 impl Experiment {
+    /// Whether a fault consumes memory in a pod, which affects the node if the pod has no limit.
+    pub(crate) fn stresses_memory(&self) -> bool {
+        let mut faults = self.faults.iter();
+        faults.any(|it| it.action == Action::MemoryStress)
+    }
+
     /// Returns the widest spillover among the faults.
     #[must_use]
     pub fn spillover(&self) -> Spillover {

@@ -6,7 +6,9 @@
 
 use serde_json::Value;
 
-use super::{CHAOS_MESH, Experiment, LITMUS, ReferencedObjects, Unreadable, argo, kube_monkey};
+use super::{
+    CHAOS_MESH, Experiment, LITMUS, ReferencedObjects, Unreadable, argo, kube_monkey, unsupported,
+};
 use crate::object::Object;
 
 /// The annotation that pauses an experiment or a Schedule of Chaos Mesh.
@@ -36,6 +38,7 @@ const SUSPEND_FIELDS: &[(&str, &str)] = &[
     ("apps", "replicas"),
     ("batch", "parallelism"),
     ("batch", "suspend"),
+    (unsupported::DATADOG, "paused"),
 ];
 
 /// Kinds that Chaos Mesh writes for its own use. Written manually, they inject without a selector.
@@ -145,6 +148,9 @@ pub fn stops(old: &Object, new: &Object) -> bool {
     new.is(LITMUS, "ChaosEngine") && has_value(ENGINE_STATE, "stop") && status_unchanged
         || new.is(LITMUS, "ChaosSchedule") && has_value(SCHEDULE_STATE, "halt")
         || is_internal(new) && only_removes_rules(old, new)
+        || [unsupported::CHAOSMETA, unsupported::CHAOSMETA_LEGACY]
+            .contains(&new.reference().group.as_str())
+            && has_value(&["spec", "targetPhase"], "recover")
 }
 
 /// Whether an update only removes rules.

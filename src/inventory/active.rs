@@ -134,7 +134,7 @@ impl ActiveExperiment {
     ) -> Option<BTreeSet<&'a str>> {
         let namespaces = self.target_namespaces(pods)?;
         let spreads = match self.experiment.spillover() {
-            Spillover::Nobody => false,
+            Spillover::Nobody => self.experiment.stresses_memory(),
             Spillover::SharedNetwork => namespaces
                 .iter()
                 .any(|namespace| host_network_namespaces.contains(*namespace)),

@@ -257,6 +257,14 @@ impl Pod {
         self
     }
 
+    /// Sets whether its containers have memory limits.
+    pub(super) fn with_memory_limits(mut self, is_limited: bool) -> Self {
+        let template = Arc::make_mut(&mut Arc::make_mut(&mut self.facts).template);
+        let first = template.containers.first().cloned().unwrap_or_default();
+        template.unlimited_memory = (!is_limited).then_some(first);
+        self
+    }
+
     /// Sets the node name.
     pub(super) fn with_node(mut self, node: &str) -> Self {
         Arc::make_mut(&mut self.facts).node_name = node.into();

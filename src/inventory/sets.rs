@@ -32,15 +32,17 @@ impl Inventory {
     }
 }
 
-/// Returns the keys of the sets that a pod is in. The pods of a Deployment may belong to several
-/// ReplicaSets, each of which is a separate owner.
+/// Returns the keys of the sets that a pod is in. The pods of a Deployment or Rollout may belong to
+/// several ReplicaSets, each of which is a separate owner.
 fn keys(pod: &Pod, sets: &SetGrouping) -> Vec<String> {
     match (sets, &pod.owner) {
         (SetGrouping::Labels(labels), _) => {
             let value = |label: &String| pod.label(label).to_owned();
             labels.iter().map(value).collect()
         }
-        (SetGrouping::Owners, Some(owner)) if owner.kind != "Deployment" => {
+        (SetGrouping::Owners, Some(owner))
+            if !["Deployment", "Rollout"].contains(&owner.kind.as_str()) =>
+        {
             let (group, kind) = owner.resource();
             vec![format!("{}/{group}/{kind}/{}", pod.namespace, owner.name)]
         }

@@ -22,6 +22,8 @@ pub struct SharedPodSpec {
     pub containers: Vec<SharedStr>,
     /// Declared container ports, except those of metrics exporters.
     pub ports: Vec<ContainerPort>,
+    /// Name of the first container whose memory neither its own limit nor the pod's bounds.
+    pub(crate) unlimited_memory: Option<SharedStr>,
     /// The program that each container runs, used to recognize databases.
     pub(super) programs: Vec<ContainerSummary>,
 }
@@ -49,6 +51,9 @@ impl SharedPodSpec {
         let served = served.flat_map(|it| ports(it).iter().filter(|port| !is_exporter(port)));
         let ports = served.filter_map(|port| ContainerPort::read(port, interner));
         let ports = ports.collect();
+        let is_unlimited = |it: &&Value| !limits_memory(it) && !limits_memory(&value["spec"]);
+        let unlimited = containers.iter().find(is_unlimited);
+        let unlimited_memory = unlimited.map(|it| interner.string(text(it, "/name")));
         let mut or = |pointer: &str, default: &str| match text(value, pointer) {
             "" => interner.string(default),
             found => interner.string(found),
@@ -63,9 +68,17 @@ impl SharedPodSpec {
                 .map(|it| ContainerSummary::read(it, interner))
                 .collect(),
             containers: names,
+            unlimited_memory,
             ports,
         }
     }
+}
+
+/// Whether a container or a pod spec has a memory limit. Kubernetes reads 0 as none.
+fn limits_memory(value: &Value) -> bool {
+    let limit = &value["resources"]["limits"]["memory"];
+    let is_positive = |text: &str| text.contains(|it| ('1'..='9').contains(&it));
+    limit.as_str().is_some_and(is_positive) || limit.as_f64().is_some_and(|it| it > 0.0)
 }
 
 /// Name fragments of exporter containers and ports, which only monitoring connects to.

@@ -102,6 +102,7 @@ const TEMPLATE: Paths = &[
     "spec/restartPolicy",
     "spec/hostNetwork",
     "spec/tolerations",
+    "spec/resources/limits/memory",
     "spec/containers",
 ];
 

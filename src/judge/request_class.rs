@@ -143,6 +143,7 @@ fn is_controller_write(
     trust.is_tool(user) && fault::executes_fault(old, new)
         || trust.is_named_controller(user, group) && fault::is_bookkeeping(old, new)
         || trust.is_controller(user, group) && fault::is_controller_update(old, new)
+        || user.as_service_account().is_some() && fault::saves_state_of_unsupported(old, new)
 }
 
 /// Returns true if the object is a BlastRadiusPolicy or an Exemption.

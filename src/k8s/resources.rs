@@ -5,6 +5,7 @@ use AdmissionClass::{Chaos, Foreign, Network, Node, Program, Rule, Sanction, Wor
 use Scope::{Any, Cluster, Namespaced};
 
 use super::unguarded::UNGUARDED;
+use crate::fault::UNSUPPORTED_KINDS;
 use crate::policy::spec::GROUP;
 
 /// Wildcard for every kind or resource of a group.
@@ -271,7 +272,15 @@ pub fn resources() -> impl Iterator<Item = Resource> {
     let others = UNGUARDED
         .iter()
         .map(|&(group, rows)| (group, AdmissionClass::Unguarded, rows));
-    TABLE.iter().copied().chain(others).flat_map(rows)
+    let unsupported = UNSUPPORTED_KINDS.iter().map(|it| Resource {
+        group: it.group,
+        kind: it.kind,
+        plural: it.plural,
+        scope: Namespaced,
+        guard: Chaos,
+    });
+    let known = TABLE.iter().copied().chain(others).flat_map(rows);
+    known.chain(unsupported)
 }
 
 /// Returns the resources for a kind: its own entry, or else the wildcard entry of its group. For

@@ -19,6 +19,7 @@ mod limits;
 pub mod rules;
 mod violation;
 mod remedy;
+mod tool_remedy;
 mod undeclared;
 
 // Checks of windows and blackouts that need no admission request or blast radius.
@@ -142,7 +143,8 @@ fn evaluate_policy(
     };
     violations.extend(failed);
     for limit in &context.policy.active_limits {
-        violations.append(&mut (limit.check)(context));
+        let found = (limit.check)(context).into_iter();
+        violations.extend(found.map(|it| tool_remedy::adapt(context, it)));
     }
     violations.extend(trial.rules(context));
 }

@@ -1,6 +1,7 @@
 //! Remedies: the field to change so that a limit is satisfied, and how to change it.
 
 use super::context::LimitContext;
+use super::tool_remedy;
 use crate::calendar::format_duration;
 use crate::fault::{Fault, FaultTarget, Mode, Overlap, Target, Tool};
 
@@ -52,6 +53,9 @@ impl<'a> LargestFault<'a> {
         permitted: u32,
         size: u32,
     ) -> Remedy {
+        if let Some(remedy) = tool_remedy::fewer_pods(context, self.index, permitted, size) {
+            return remedy;
+        }
         let pods = format!("at most {permitted} of {size} pods");
         match &self.fault.aim {
             _ if self.is_node_wide(context) => Remedy {
@@ -147,7 +151,7 @@ impl<'a> LargestFault<'a> {
 }
 
 /// Returns the advice for making a node-wide fault hit at most `permitted` of `size` pods.
-fn node_wide_advice(permitted: u32, size: u32) -> String {
+pub(super) fn node_wide_advice(permitted: u32, size: u32) -> String {
     let amount = if permitted == 0 {
         "none of these pods".to_owned()
     } else {

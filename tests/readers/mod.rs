@@ -5,5 +5,6 @@ pub(crate) mod argo;
 pub(crate) mod chaos_mesh_selection;
 pub(crate) mod litmus_selection;
 pub(crate) mod mangled;
+pub(crate) mod tool_behaviour;
 pub(crate) mod upstream;
 pub(crate) mod yaml;

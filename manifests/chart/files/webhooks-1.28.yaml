@@ -32,6 +32,17 @@ webhooks:
     - "*"
     scope: "*"
   - apiGroups:
+    - chaos.datadoghq.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - disruptioncrons
+    - disruptionrollouts
+    - disruptions
+    scope: Namespaced
+  - apiGroups:
     - chaosblade.io
     apiVersions:
     - "*"
@@ -40,6 +51,43 @@ webhooks:
     resources:
     - "*"
     scope: "*"
+  - apiGroups:
+    - chaosmeta.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - experiments
+    - loadtests
+    scope: Namespaced
+  - apiGroups:
+    - chaostoolkit.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - chaosexperiments
+    scope: Namespaced
+  - apiGroups:
+    - inject.chaosmeta.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - experiments
+    scope: Namespaced
+  - apiGroups:
+    - khaos.stackzoo.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - "*"
+    scope: Namespaced
   - apiGroups:
     - krkn-chaos.krkn-chaos.dev
     apiVersions:
@@ -105,6 +153,17 @@ webhooks:
     - "*"
     scope: "*"
   - apiGroups:
+    - chaos.datadoghq.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - disruptioncrons
+    - disruptionrollouts
+    - disruptions
+    scope: Namespaced
+  - apiGroups:
     - chaosblade.io
     apiVersions:
     - "*"
@@ -113,6 +172,43 @@ webhooks:
     resources:
     - "*"
     scope: "*"
+  - apiGroups:
+    - chaosmeta.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - experiments
+    - loadtests
+    scope: Namespaced
+  - apiGroups:
+    - chaostoolkit.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - chaosexperiments
+    scope: Namespaced
+  - apiGroups:
+    - inject.chaosmeta.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - experiments
+    scope: Namespaced
+  - apiGroups:
+    - khaos.stackzoo.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - "*"
+    scope: Namespaced
   - apiGroups:
     - krkn-chaos.krkn-chaos.dev
     apiVersions:

@@ -11,6 +11,7 @@ use crate::fault::{
 };
 use crate::object::Field;
 use crate::selector::{LabelSelector, Operator, Requirement};
+use crate::selector_text;
 
 /// Namespace searched if the experiment specifies none.
 const DEFAULT_NAMESPACE: &str = "default";
@@ -45,7 +46,7 @@ impl Matchers {
     }
 
     /// Returns the value of a matcher. An empty value counts as unset.
-    fn text(&self, name: &str) -> Option<&str> {
+    pub(super) fn text(&self, name: &str) -> Option<&str> {
         let value = self.by_name.get(name).map(|(text, _)| text.as_str());
         value.filter(|text| !text.is_empty())
     }
@@ -101,8 +102,8 @@ impl Matchers {
         Ok((intensity, isolates))
     }
 
-    /// Parses `timeout` as seconds or as a duration. Without it, the fault lasts until the object
-    /// is deleted.
+    /// Parses `timeout` as seconds or as a duration, rounded down to seconds. Without it, or at 0,
+    /// the fault lasts until the object is deleted.
     pub(super) fn lifetime(&self) -> Result<Lifetime, Unreadable> {
         let Some(text) = self.text("timeout") else {
             return Ok(Lifetime::Forever);
@@ -111,7 +112,7 @@ impl Matchers {
         let as_duration = || parse_duration(text).ok();
         let accepted = "an integer number of seconds, or a duration such as 10m";
         match seconds.or_else(as_duration) {
-            Some(Duration::ZERO) => Ok(Lifetime::Forever),
+            Some(duration) if duration.as_secs() == 0 => Ok(Lifetime::Forever),
             Some(duration) => Ok(Lifetime::For(duration)),
             None => Err(self.unreadable("timeout", accepted)),
         }
@@ -138,8 +139,32 @@ impl Matchers {
         }
     }
 
-    /// Returns one requirement per label key, with all of that key's values.
+    /// Returns the requirements that ChaosBlade applies. It drops invalid ones, and fails only if
+    /// nothing is left to select by.
     fn labels(&self) -> Result<Vec<Requirement>, Unreadable> {
+        let mut valid = self.written_labels()?;
+        valid.retain(|it| selector_text::validate(it).is_ok());
+        match self.dropped_label()? {
+            Some(error) if valid.is_empty() && self.text("names").is_none() => Err(error),
+            Some(_) | None => Ok(valid),
+        }
+    }
+
+    /// Returns an error for the first label that ChaosBlade would drop.
+    pub(super) fn dropped_label(&self) -> Result<Option<Unreadable>, Unreadable> {
+        let mut labels = self.written_labels()?.into_iter();
+        let invalid = labels.find(|it| selector_text::validate(it).is_err());
+        Ok(invalid.map(|Requirement { key, values, .. }| {
+            let accepted = format!(
+                "key=value pairs without spaces, != or ==: ChaosBlade drops \"{key}={}\" and selects pods without it",
+                values.join(",")
+            );
+            self.unreadable("labels", &accepted)
+        }))
+    }
+
+    /// Returns one requirement per label key, with all of that key's values.
+    fn written_labels(&self) -> Result<Vec<Requirement>, Unreadable> {
         let mut values = BTreeMap::<String, Vec<String>>::new();
         for part in self.parts("labels") {
             let Some((key, value)) = part.split_once('=') else {

@@ -11,7 +11,8 @@ use std::time::Duration;
 use super::experiment::{EVICTION_DISK_PERCENT, EXTREME_DELAY, EXTREME_LOSS};
 use super::workload::experiment;
 use super::{
-    Action, Effect, Fault, FaultTarget, Intensity, Lifetime, Overlap, ReadResult, Tool, Unreadable,
+    Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Note, Overlap, ReadResult,
+    Tool, Unreadable,
 };
 use crate::object::{Field, Object};
 use matchers::Matchers;
@@ -26,8 +27,8 @@ struct BladeAction {
     actions: &'static [&'static str],
     action: Action,
     effect: Effect,
-    /// Whether the action is instantaneous, regardless of its timeout.
-    one_shot: bool,
+    /// Lifetime of an action that does not depend on `timeout`.
+    lifetime: Option<Lifetime>,
     /// The matcher that sets the intensity, its default value, and the function that stores the
     /// value.
     intensity_matcher: Option<(&'static str, Option<u32>, SetIntensity)>,
@@ -38,8 +39,9 @@ type SetIntensity = fn(&mut Intensity, u32) -> bool;
 
 const ACTIONS: &[BladeAction] = &[
     blade_action("pod", &["delete"], Action::PodKill, Effect::Down).one_shot(),
-    blade_action("pod", &["fail"], Action::PodFailure, Effect::Down),
-    blade_action("pod", &["IO"], Action::IoFault, Effect::Down),
+    // The operator injects these two itself, and only the blade binary reads `timeout`.
+    blade_action("pod", &["fail"], Action::PodFailure, Effect::Down).endless(),
+    blade_action("pod", &["IO"], Action::IoFault, Effect::Down).endless(),
     blade_action(
         "container",
         &["remove"],
@@ -141,7 +143,7 @@ const fn blade_action(
         actions,
         action,
         effect,
-        one_shot: false,
+        lifetime: None,
         intensity_matcher: None,
     }
 }
@@ -149,7 +151,14 @@ const fn blade_action(
 impl BladeAction {
     const fn one_shot(self) -> Self {
         Self {
-            one_shot: true,
+            lifetime: Some(Lifetime::Instant),
+            ..self
+        }
+    }
+
+    const fn endless(self) -> Self {
+        Self {
+            lifetime: Some(Lifetime::Forever),
             ..self
         }
     }
@@ -192,17 +201,19 @@ pub(super) fn read(object: &Object) -> ReadResult {
         return Err(kind.unreadable(KIND));
     }
     let experiments = object.spec().get("experiments");
-    let faults: Result<Vec<Fault>, Unreadable> =
-        experiments.items()?.iter().map(read_experiment).collect();
-    let faults = faults?;
-    if faults.is_empty() {
+    let mut read = experiment(object, Tool::ChaosBlade, Vec::new());
+    for item in experiments.items()? {
+        let fault = read_experiment(&item, &mut read)?;
+        read.faults.push(fault);
+    }
+    if read.faults.is_empty() {
         return Err(experiments.unreadable("at least one experiment"));
     }
-    Ok(Some(experiment(object, Tool::ChaosBlade, faults)))
+    Ok(Some(read))
 }
 
-/// Reads one experiment.
-fn read_experiment(experiment: &Field<'_>) -> Result<Fault, Unreadable> {
+/// Reads one experiment, and adds its notes and errors to `read`.
+fn read_experiment(experiment: &Field<'_>, read: &mut Experiment) -> Result<Fault, Unreadable> {
     let (scope, target) = (experiment.get("scope"), experiment.get("target"));
     let action = experiment.get("action").required_string()?;
     let matchers = Matchers::read(experiment)?;
@@ -211,6 +222,12 @@ fn read_experiment(experiment: &Field<'_>) -> Result<Fault, Unreadable> {
         "pod" | "container" => matchers.pods()?,
         _ => return Err(scope.unreadable(SCOPES)),
     };
+    read.refusals.extend(matchers.dropped_label()?);
+    if matchers.text("channel") == Some("ssh") {
+        let cause =
+            "the fault is injected over SSH, into a machine that may not be the selected node";
+        return Ok(Fault::unresolved(matchers.path("channel"), cause));
+    }
     let on_node = matches!(aim, FaultTarget::Nodes(_));
     let (scope, target) = (scope.required_string()?, target.required_string()?);
     let Some(entry) = BladeAction::lookup(scope, target, action) else {
@@ -221,6 +238,15 @@ fn read_experiment(experiment: &Field<'_>) -> Result<Fault, Unreadable> {
     };
     let (intensity, isolates) = matchers.intensity(entry)?;
     let timeout = matchers.lifetime()?;
+    let is_endless = entry.lifetime == Some(Lifetime::Forever);
+    if is_endless && timeout.ends() {
+        read.notes.push(Note {
+            field: matchers.path("timeout"),
+            message: format!(
+                "\"{target} {action}\" ignores the timeout, and lasts until the object is deleted"
+            ),
+        });
+    }
     Ok(Fault {
         action: if on_node {
             node_action(entry.action)
@@ -233,15 +259,15 @@ fn read_experiment(experiment: &Field<'_>) -> Result<Fault, Unreadable> {
             entry.effect
         },
         aim: matchers.limit_traffic(aim, entry.action),
-        lifetime: if entry.one_shot {
-            Lifetime::Instant
-        } else {
-            timeout
-        },
+        lifetime: entry.lifetime.unwrap_or(timeout),
         overlap: Overlap::AtMost(1),
         intensity,
         field: experiment.path().to_owned(),
-        duration_field: matchers.path("timeout"),
+        duration_field: if is_endless {
+            experiment.get("action").path().to_owned()
+        } else {
+            matchers.path("timeout")
+        },
         later: false,
     })
 }

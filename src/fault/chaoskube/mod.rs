@@ -201,11 +201,11 @@ fn queries(flags: &Flags) -> Result<Vec<PodQuery>, Unreadable> {
 }
 
 /// Returns the owner kinds that a controller kind selects. Pods of a ReplicaSet are attributed to
-/// its Deployment, if it has one.
+/// its Deployment or Argo Rollout, if it has one.
 fn included_owners(kind: &str) -> Vec<String> {
     let kind = kind.to_lowercase();
     if kind == "replicaset" {
-        vec![kind, "deployment".to_owned()]
+        vec![kind, "deployment".to_owned(), "rollout".to_owned()]
     } else {
         vec![kind]
     }
@@ -288,7 +288,10 @@ mod tests {
 
     #[test]
     fn including_replica_sets_selects_deployment_pods() {
-        assert_eq!(included_owners("ReplicaSet"), ["replicaset", "deployment"]);
+        assert_eq!(
+            included_owners("ReplicaSet"),
+            ["replicaset", "deployment", "rollout"]
+        );
         assert_eq!(included_owners("StatefulSet"), ["statefulset"]);
     }
 

@@ -4,7 +4,7 @@
 //! An experiment's name does not identify the fault. It names a ChaosExperiment in the engine's
 //! namespace, whose arguments name the fault and whose image determines what runs at all.
 
-use super::shell_safety::{image_parts, is_fault_image};
+use super::shell_safety::is_fault_image;
 use crate::fault::{ReferencedObjects, Unreadable};
 use crate::object::{Field, Object};
 
@@ -124,24 +124,6 @@ pub(super) fn referenced_spec(object: &Object) -> Field<'_> {
     Field::at(format!("{}: spec", object.reference()), spec)
 }
 
-/// Whether an image may contain faults from before 3.0, which did not check the kind of a target.
-/// Floating tags have pointed to version 3 for years. A tag without a version could be anything.
-pub(super) fn may_predate_v3(image: &str) -> bool {
-    const FLOATING_TAGS: [&str; 2] = ["latest", "ci"];
-    const MIN_MAJOR_VERSION: u32 = 3;
-    let Some(tag) = image_parts(image)
-        .1
-        .filter(|tag| !FLOATING_TAGS.contains(tag))
-    else {
-        return false;
-    };
-    let major = tag
-        .split('.')
-        .next()
-        .and_then(|major| major.parse::<u32>().ok());
-    major.is_none_or(|major| major < MIN_MAJOR_VERSION)
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::{Value, json};
@@ -184,25 +166,5 @@ mod tests {
         assert_eq!(named("./experiments -namespace=db"), None);
         let bare = fault_name(&json!([]), &json!(["./experiments", "-name", "pod-delete"]));
         assert_eq!(bare.as_deref(), Some("pod-delete"));
-    }
-
-    #[test]
-    fn image_tag_determines_the_version() {
-        for old in [
-            "go-runner:2.14.0",
-            "go-runner:1.13.8",
-            "x/go-runner:mine",
-            "go-runner@sha256:0",
-        ] {
-            assert!(may_predate_v3(old), "{old}");
-        }
-        for new in [
-            "go-runner:3.0.0",
-            "go-runner:3.31.0@sha256:0",
-            "go-runner:latest",
-            "go-runner",
-        ] {
-            assert!(!may_predate_v3(new), "{new}");
-        }
     }
 }

@@ -26,6 +26,8 @@ pub(super) struct EngineFindings {
     pub(super) faults: Vec<Fault>,
     pub(super) notes: Vec<Note>,
     pub(super) errors: Vec<Unreadable>,
+    /// Indexes of the faults whose victims are ready again when the engine ends.
+    pub(super) recovering: Vec<usize>,
     /// Whether the engine is stopped.
     pub(super) stopped: bool,
     /// Total duration of the engine.

@@ -2,25 +2,22 @@
 
 use std::time::Duration;
 
-use super::chaos_experiment::{ExperimentCommand, ExperimentLookup, may_predate_v3};
+use super::chaos_experiment::{ExperimentCommand, ExperimentDefinition, ExperimentLookup};
 use super::engine::EngineFindings;
 use super::env::{Env, NumericVar};
 use super::hub::{HubFault, Sequence, TargetSelection, suggestion};
 use super::intensity::FaultImpact;
-use super::target::TargetResolver;
+use super::release::Release;
+use super::rounds::{NO_WAIT_NOTE, Rounds, StatusCheck, recreates_at_once};
+use super::target::{CountedTarget, TargetResolver};
+use super::variables::ReleasedFault;
 use crate::fault::{
-    Action, Effect, Fault, FaultTarget, Lifetime, Mode, Overlap, ReferencedObjects, Unreadable,
+    Action, Effect, Fault, FaultTarget, Lifetime, Mode, Overlap, ReferencedObjects, Target,
+    Unreadable,
 };
 use crate::object::Field;
 
 const RAMP_TIME: NumericVar = NumericVar::new("RAMP_TIME", 0);
-
-/// Note for a random interval without a lower bound.
-const RANDOM_INTERVAL_NOTE: &str = "with RANDOMNESS, a single number is the maximum wait and the minimum is 0; use a range such as 60-90 to set both";
-
-/// Default number of seconds that an engine waits for targets and helper pods before and after a
-/// fault, if health checks are enabled.
-const DEFAULT_STATUS_CHECK_SECONDS: i64 = 180;
 
 /// Context shared by all experiments of an engine.
 pub(super) struct EngineContext<'a> {
@@ -38,8 +35,8 @@ pub(super) struct EngineExperiment {
     hub: &'static HubFault,
     field: String,
     sequence: Sequence,
-    /// Whether the fault may be from before 3.0, which does not check the kind of a target.
-    may_predate_v3: bool,
+    release: Release,
+    status_check: StatusCheck,
 }
 
 impl EngineExperiment {
@@ -55,24 +52,26 @@ impl EngineExperiment {
         let Some(hub) = resolve_fault(&name, &lookup, findings)? else {
             return Ok(None);
         };
-        let (env, predates_v3) = match &lookup {
-            ExperimentLookup::Found(definition) => {
-                let own = item.get("spec").get("components").get("experimentImage");
-                let image = own.string()?.filter(|own| !own.is_empty());
-                let image = image.or(definition.litmus_image()?);
-                let env = Env::for_experiment(item, Some(&definition.env()))?;
-                (env, image.is_some_and(may_predate_v3))
-            }
-            ExperimentLookup::Unavailable | ExperimentLookup::Missing => {
-                (Env::for_experiment(item, None)?, false)
-            }
+        let definition = match &lookup {
+            ExperimentLookup::Found(definition) => Some(definition),
+            ExperimentLookup::Unavailable | ExperimentLookup::Missing => None,
         };
+        let components = item.get("spec").get("components");
+        let image = match (components.get("experimentImage").string()?, definition) {
+            (None | Some(""), Some(definition)) => definition.litmus_image()?,
+            (own, _) => own.filter(|own| !own.is_empty()),
+        };
+        let release = image.map_or(Release::LATEST, Release::of);
+        let inherited = definition.map(ExperimentDefinition::env);
+        let fault = ReleasedFault { hub, release };
+        let env = Env::for_fault(item, inherited.as_ref(), Some(fault))?;
         Ok(Some(Self {
             sequence: read_sequence(&env, hub)?,
             env,
             hub,
             field: item.path().to_owned(),
-            may_predate_v3: predates_v3,
+            release,
+            status_check: StatusCheck::read(&components)?,
         }))
     }
 
@@ -82,23 +81,24 @@ impl EngineExperiment {
         context: &EngineContext<'_>,
         findings: &mut EngineFindings,
     ) -> Result<Option<Duration>, Unreadable> {
-        let resolver = TargetResolver::new(
-            &self.env,
-            &context.target,
-            context.namespace,
-            self.may_predate_v3,
-        )?;
+        let resolver =
+            TargetResolver::new(&self.env, &context.target, context.namespace, self.release)?;
         self.note_label_union(&resolver, findings)?;
         let impact = self.impact()?;
         self.check_helper_namespace(impact.action, context)?;
         let duration = self.duration()?;
         let (targets, count) = self.targets(&resolver, impact.effect)?;
-        let overlap = self.overlap(duration)?;
+        let rounds = if self.hub.redraws {
+            Rounds::read(&self.env, duration, self.status_check)?
+        } else {
+            Rounds::ONE
+        };
         let factor = self.hub.duration_factor.filter(|_| !impact.permanent);
         let lifetime = factor.map_or(Lifetime::Forever, |factor| {
             self.lifetime(duration.saturating_mul(factor), count, findings)
         });
-        for (aim, effect) in targets {
+        for (mut aim, effect) in targets {
+            let overlap = self.overlap(rounds, &mut aim, findings);
             let fault = Fault {
                 action: impact.action,
                 effect,
@@ -108,7 +108,7 @@ impl EngineExperiment {
                 intensity: impact.intensity,
                 field: self.field.clone(),
                 duration_field: self.env.path(self.hub.duration.name),
-                later: findings.stopped || overlap != Overlap::AtMost(1),
+                later: findings.stopped || rounds.count > 1,
             };
             let secondary = impact.secondary_action.map(|action| Fault {
                 action,
@@ -165,12 +165,7 @@ impl EngineExperiment {
     fn wait_time(&self, context: &EngineContext<'_>) -> Result<Duration, Unreadable> {
         let ramp = u64::from(self.env.number(RAMP_TIME)?.max);
         let check = if self.has_health_check(context)? {
-            let timeouts = context.spec.get("components").get("statusCheckTimeouts");
-            let timeout = timeouts
-                .get("timeout")
-                .integer()?
-                .unwrap_or(DEFAULT_STATUS_CHECK_SECONDS);
-            u64::try_from(timeout).unwrap_or(0)
+            u64::try_from(self.status_check.timeout).unwrap_or(0)
         } else {
             0
         };
@@ -241,19 +236,7 @@ impl EngineExperiment {
     ) -> Result<TargetEffects, Unreadable> {
         let one = |aim: FaultTarget| (vec![(aim, effect)], Some(1));
         Ok(match self.hub.select {
-            TargetSelection::Pods | TargetSelection::PodsPlain => {
-                let mut choice = resolver.pods(self.hub.select == TargetSelection::PodsPlain)?;
-                // In serial order, each target recovers before the next is hit, unless targets stay
-                // down.
-                let recovers = effect < Effect::Down && !self.hub.redraws;
-                if self.sequence == Sequence::Serial && recovers {
-                    choice.target.mode = Mode::One;
-                }
-                (
-                    vec![(self.limit_traffic(FaultTarget::Pods(choice.target)), effect)],
-                    choice.count,
-                )
-            }
+            TargetSelection::Pods | TargetSelection::PodsPlain => self.pods(resolver, effect)?,
             TargetSelection::ManyNodes => {
                 let choice = resolver.many_nodes()?;
                 (
@@ -279,6 +262,34 @@ impl EngineExperiment {
         })
     }
 
+    fn pods(
+        &self,
+        resolver: &TargetResolver<'_>,
+        effect: Effect,
+    ) -> Result<TargetEffects, Unreadable> {
+        let plain = self.hub.select == TargetSelection::PodsPlain;
+        let CountedTarget { target, mut count } = resolver.pods(plain)?;
+        let mut targets = vec![target];
+        if let Some(mut fallback) = resolver.fallback_pods(plain)? {
+            // One draw from both selections covers either case.
+            if (count, fallback.count) == (Some(1), Some(1)) {
+                let named = targets.drain(..).flat_map(|it| it.selection.queries);
+                fallback.target.selection.queries.extend(named);
+            }
+            count = count.zip(fallback.count).map(|(one, other)| one.max(other));
+            targets.push(fallback.target);
+        }
+        // In serial order, each target recovers before the next is hit, unless targets stay down.
+        let recovers = effect < Effect::Down && !self.hub.redraws;
+        let with_effect = |mut target: Target| {
+            if self.sequence == Sequence::Serial && recovers {
+                target.mode = Mode::One;
+            }
+            (self.limit_traffic(FaultTarget::Pods(target)), effect)
+        };
+        Ok((targets.into_iter().map(with_effect).collect(), count))
+    }
+
     /// Returns the total lifetime. In serial order, each target is hit for the full duration.
     fn lifetime(
         &self,
@@ -298,24 +309,29 @@ impl EngineExperiment {
         Lifetime::For(per_target.saturating_mul(repeats.max(1)))
     }
 
-    /// Returns how many rounds may overlap. A fault that selects new targets in each round may hit
-    /// one before the previous one has recovered.
-    fn overlap(&self, duration: Duration) -> Result<Overlap, Unreadable> {
-        let interval = NumericVar::new("CHAOS_INTERVAL", 5).with_binary_default(10);
-        if !self.hub.redraws {
-            return Ok(Overlap::AtMost(1));
+    /// Returns how many rounds may overlap. None do if the fault waits until its victims have been
+    /// replaced. In serial order it then also waits after each victim, so `aim` draws only one.
+    fn overlap(
+        &self,
+        rounds: Rounds,
+        aim: &mut FaultTarget,
+        findings: &mut EngineFindings,
+    ) -> Overlap {
+        let FaultTarget::Pods(target) = aim else {
+            return Overlap::AtMost(rounds.count);
+        };
+        let mut owners = target.selection.queries.iter().map(|it| it.owner.as_ref());
+        if !rounds.waits || !owners.all(|it| it.is_some_and(|it| recreates_at_once(&it.kind))) {
+            if !rounds.waits && rounds.count > 1 {
+                findings.note(self.field.clone(), NO_WAIT_NOTE);
+            }
+            return Overlap::AtMost(rounds.count);
         }
-        let random = self.env.is_on("RANDOMNESS", false)?;
-        let interval = if random { interval.ranged() } else { interval };
-        let mut min_interval = self.env.number(interval)?.min;
-        if random && !self.env.text(interval.name)?.contains('-') {
-            self.env.note(interval.name, RANDOM_INTERVAL_NOTE);
-            min_interval = 0;
+        if self.sequence == Sequence::Serial {
+            target.mode = Mode::One;
         }
-        let rounds = duration.as_secs().div_ceil(u64::from(min_interval).max(1));
-        Ok(Overlap::AtMost(
-            u32::try_from(rounds).unwrap_or(u32::MAX).max(1),
-        ))
+        findings.recovering.push(findings.faults.len());
+        Overlap::AtMost(1)
     }
 }
 
@@ -423,7 +439,7 @@ mod tests {
                 referenced: &referenced,
             };
             let entry = EngineExperiment::read(&item, &context, &mut EngineFindings::default());
-            entry.unwrap().unwrap().may_predate_v3
+            entry.unwrap().unwrap().release < Release::TARGETS
         };
         let (old, new) = ("go-runner:2.14.0", "go-runner:3.1.0");
         assert!(is_old("", old));

@@ -7,7 +7,9 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::number::{self, NumberRange};
+use super::release::Release;
 use super::shell_safety::{grammar, is_harmless, is_number};
+use super::variables::ReleasedFault;
 use crate::fault::{Note, Unreadable};
 use crate::object::Field;
 
@@ -107,9 +109,10 @@ const IDENTITY_VARS: &[&str] = &["CHAOSENGINE", "CHAOS_UID", "EXPERIMENT_NAME"];
 
 impl Env {
     /// Reads the variables of an engine's experiment, layered over those of its `definition`.
-    pub(super) fn for_experiment(
+    pub(super) fn for_fault(
         experiment: &Field<'_>,
         definition: Option<&Field<'_>>,
+        fault: Option<ReleasedFault>,
     ) -> Result<Self, Unreadable> {
         let own = experiment.get("spec").get("components").get("env");
         let mut env = Self::empty(&own, definition.is_some());
@@ -117,14 +120,28 @@ impl Env {
             env.add_variables(definition, true)?;
         }
         env.add_variables(&own, false)?;
+        env.drop_unread(fault);
         env.reject_unsafe_values()?;
         Ok(env)
     }
 
+    /// Reads the variables for a fault that reads all of them.
+    #[cfg(test)]
+    pub(super) fn for_experiment(
+        experiment: &Field<'_>,
+        definition: Option<&Field<'_>>,
+    ) -> Result<Self, Unreadable> {
+        Self::for_fault(experiment, definition, None)
+    }
+
     /// Reads the variables at `field`, with no inherited values.
-    pub(super) fn from_list(field: &Field<'_>) -> Result<Self, Unreadable> {
+    pub(super) fn from_list(
+        field: &Field<'_>,
+        fault: Option<ReleasedFault>,
+    ) -> Result<Self, Unreadable> {
         let mut env = Self::empty(field, true);
         env.add_variables(field, false)?;
+        env.drop_unread(fault);
         env.reject_unsafe_values()?;
         Ok(env)
     }
@@ -147,6 +164,34 @@ impl Env {
             self.settings.insert(name.to_owned(), setting);
         }
         Ok(())
+    }
+
+    /// Removes the variables that the fault never reads, with a note for each that has a value here.
+    fn drop_unread(&mut self, fault: Option<ReleasedFault>) {
+        let Some(fault) = fault else {
+            return;
+        };
+        let unread = self.settings.extract_if(.., |name, _| !fault.reads(name));
+        for (name, setting) in unread.collect::<Vec<_>>() {
+            let is_empty = matches!(&setting.value, EnvValue::Literal(text) if text.is_empty());
+            if setting.inherited || is_empty {
+                continue;
+            }
+            let latest = ReleasedFault {
+                release: Release::LATEST,
+                ..fault
+            };
+            let scope = if latest.reads(&name) {
+                " in the release of this image"
+            } else {
+                ""
+            };
+            let fault = fault.hub.name;
+            self.note(
+                &name,
+                &format!("{fault} does not read this variable{scope}"),
+            );
+        }
     }
 
     fn reject_unsafe_values(&self) -> Result<(), Unreadable> {

@@ -7,8 +7,10 @@ use super::engine::{ENGINE, EngineFindings, SCHEDULE, read_engine_spec};
 use super::env::Env;
 use super::hub::HubFault;
 use super::number;
+use super::release::Release;
 use super::schedule;
 use super::shell_safety::is_number;
+use super::variables::ReleasedFault;
 use crate::fault::{ReadResult, ReferencedObjects, Unreadable};
 use crate::object::{Field, Object};
 
@@ -31,8 +33,11 @@ const DURATION: &str = "TOTAL_CHAOS_DURATION";
 pub(in crate::fault) fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
     let mut findings = EngineFindings::default();
     let definition = ExperimentDefinition::from_object(object);
-    check_command(&definition, &mut findings)?;
-    check_env(&definition.env(), &mut findings);
+    let hub = check_command(&definition, &mut findings)?;
+    let release = definition.litmus_image()?.map(Release::of);
+    let fault = hub.zip(release);
+    let fault = fault.map(|(hub, release)| ReleasedFault { hub, release });
+    check_env(&definition.env(), fault, &mut findings);
     let dependents = Dependents {
         object,
         referenced: &referenced.with([object]),
@@ -52,11 +57,12 @@ pub(in crate::fault) fn read(object: &Object, referenced: &ReferencedObjects) ->
     Ok(Some(findings.into_experiment(object)))
 }
 
-/// Checks that the image is a Litmus fault image and that the arguments name a fault.
+/// Checks that the image is a Litmus fault image and that the arguments name a fault, and returns
+/// that fault.
 fn check_command(
     definition: &ExperimentDefinition<'_>,
     findings: &mut EngineFindings,
-) -> Result<(), Unreadable> {
+) -> Result<Option<&'static HubFault>, Unreadable> {
     if definition.litmus_image()?.is_none() {
         let accepted = "the Litmus go-runner or py-runner image, from any registry: other images can run arbitrary code";
         findings
@@ -64,25 +70,28 @@ fn check_command(
             .push(definition.image().unreadable(accepted));
     }
     let accepted = match definition.command()? {
-        ExperimentCommand::Fault(name) if HubFault::by_argument(name).is_some() => return Ok(()),
-        ExperimentCommand::Fault(_) => "-name followed by a Litmus hub fault, such as pod-delete",
+        ExperimentCommand::Fault(name) => match HubFault::by_argument(name) {
+            Some(fault) => return Ok(Some(fault)),
+            None => "-name followed by a Litmus hub fault, such as pod-delete",
+        },
         ExperimentCommand::Custom => {
             "./experiments -name followed by a Litmus hub fault, and no other command"
         }
     };
     findings.errors.push(definition.args().unreadable(accepted));
-    Ok(())
+    Ok(None)
 }
 
 /// Rejects variables that set targets, and numbers that Litmus would not parse as written.
-fn check_env(list: &Field<'_>, findings: &mut EngineFindings) {
-    let env = match Env::from_list(list) {
+fn check_env(list: &Field<'_>, fault: Option<ReleasedFault>, findings: &mut EngineFindings) {
+    let env = match Env::from_list(list, fault) {
         Ok(env) => env,
         Err(error) => {
             findings.errors.push(error);
             return;
         }
     };
+    findings.notes.extend(env.diagnostics().0);
     for name in env.names() {
         let text = env.text(name).unwrap_or_default();
         let number = NON_SHELL_NUMBERS.contains(&name) || is_number(name);
@@ -179,7 +188,7 @@ mod tests {
         let is_rejected = |name: &str, value: &str| {
             let list = json!([{"name": name, "value": value}]);
             let mut findings = EngineFindings::default();
-            check_env(&Field::at("env", &list), &mut findings);
+            check_env(&Field::at("env", &list), None, &mut findings);
             !findings.errors.is_empty()
         };
         assert!(is_rejected("RAMP_TIME", "50%"));

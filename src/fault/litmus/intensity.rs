@@ -83,7 +83,8 @@ pub(super) fn pod_cpu(env: &Env, impact: &mut FaultImpact) -> Result<(), Unreada
             .with_binary_default(0)
             .ranged(),
     )?;
-    let all = cores.min == 0;
+    // Every published ChaosExperiment sets the variable, so only an empty value selects all cores.
+    let all = cores.min == 0 && !env.may_be_published("CPU_CORES");
     cpu(env, impact, if all { u32::MAX } else { cores.max })
 }
 

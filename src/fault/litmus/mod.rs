@@ -4,10 +4,10 @@
 //! `chaos_experiment`. `hub` is a table of how each fault selects its targets and what it does to
 //! them.
 //!
-//! Environment variables (`env`) determine the rest: the targets, the duration and the `intensity`.
+//! Environment variables (`env`) determine the rest: the targets, the `rounds` and the `intensity`.
 //! `target_string` is what the operator passes to a fault, and `target` and `nodes` are how faults
 //! interpret it. `number` parses numbers as Go does, and `shell_safety` validates values that reach
-//! a shell.
+//! a shell. Which `variables` a fault reads, and how it selects, also depends on its `release`.
 //!
 //! `code` finds what runs in addition to the faults. `schedule` starts an engine repeatedly.
 //! `experiment_write` judges a ChaosExperiment by the engines that refer to it. `partition`
@@ -23,6 +23,8 @@ mod hub;
 mod nodes;
 mod number;
 mod partition;
+mod release;
+mod rounds;
 mod schedule;
 mod shell_safety;
 mod engine_experiment;
@@ -30,6 +32,7 @@ mod standalone;
 mod intensity;
 mod target;
 mod target_string;
+mod variables;
 
 pub(super) use engine::{read, read_result, read_unknown};
 pub(super) use experiment_write::read as read_definition;
@@ -41,4 +44,11 @@ pub(super) use standalone::{read as read_program, strip_unverified_label};
 pub(super) fn is_fault(name: &str) -> bool {
     hub::HubFault::named(name).is_some()
 }
+
+/// Whether a fault was read from a ChaosEngine, which may be embedded in another object.
+pub(crate) fn is_litmus_fault(fault: &super::Fault) -> bool {
+    fault.duration_field.ends_with("env[TOTAL_CHAOS_DURATION]")
+}
+
+pub(crate) use rounds::waits_for_recovery;
 pub(crate) use standalone::is_account_of_engine;

@@ -2,6 +2,7 @@
 
 use super::env::NumericVar;
 use super::hub::InstanceList;
+use super::release::Release;
 use super::target::{CountedTarget, TargetResolver, fixed_count};
 use crate::fault::{
     FaultTarget, Listing, Mode, Namespaces, NodeQuery, NodeTarget, PodQuery, Selection, Unreadable,
@@ -52,6 +53,7 @@ impl TargetResolver<'_> {
 
     /// Selects a percentage of the nodes.
     pub(super) fn many_nodes(&self) -> Result<CountedTarget<NodeTarget>, Unreadable> {
+        self.require_node_selection()?;
         let names = self.env.list("TARGET_NODES")?;
         if !names.is_empty() {
             let count = u32::try_from(names.len()).ok();
@@ -64,13 +66,15 @@ impl TargetResolver<'_> {
             self.env.reject(NODES_PERCENT.name, accepted);
         }
         let label = self.node_label()?;
-        let target = self.node_target(label, Mode::AtLeastOne(percent), NODES_PERCENT.name);
+        // Naming nodes limits both which are hit and how many.
+        let target = self.node_target(label, Mode::AtLeastOne(percent), "TARGET_NODES");
         let count = fixed_count(percent);
         Ok(CountedTarget { target, count })
     }
 
     /// Selects one node.
     pub(super) fn one_node(&self) -> Result<NodeTarget, Unreadable> {
+        self.require_node_selection()?;
         let name = self.env.text("TARGET_NODE")?;
         if !name.is_empty() {
             let node = by_name(vec![name.to_owned()]);
@@ -97,6 +101,17 @@ impl TargetResolver<'_> {
             hosting: Some(hosting),
             ..self.node_target(None, Mode::One, "TARGET_NODE")
         })
+    }
+
+    /// Rejects a selection of nodes that the release may ignore.
+    fn require_node_selection(&self) -> Result<(), Unreadable> {
+        for name in ["NODE_LABEL", "TARGET_NODE", "TARGET_NODES"] {
+            if self.release < Release::NODE_SELECTION && !self.env.text(name)?.is_empty() {
+                let accepted = "an image of Litmus 1.13.6 or later: older ones may ignore this variable and hit another node";
+                return Err(self.env.unreadable(name, accepted));
+            }
+        }
+        Ok(())
     }
 
     fn node_target(&self, nodes: Option<NodeQuery>, mode: Mode, field: &str) -> NodeTarget {

@@ -40,7 +40,11 @@ pub(super) fn read_schedule_spec(
         };
         let single_run: Vec<Overlap> = findings.faults.iter().map(|fault| fault.overlap).collect();
         cadence.multiply_overlap(&mut findings.faults);
-        for (fault, single_run) in findings.faults.iter_mut().zip(single_run) {
+        for (index, (fault, single_run)) in findings.faults.iter_mut().zip(single_run).enumerate() {
+            if findings.recovering.contains(&index) {
+                fault.overlap = single_run;
+                continue;
+            }
             // The first run starts when the schedule is created, and the first tick may follow soon
             // after that run ends.
             if fault.effect >= Effect::Down {

@@ -76,6 +76,7 @@ const GRAMMARS: &[(&Grammar, &[&str])] = &[
     (
         &COMMAND,
         &[
+            "BASH_ENV",
             "CHAOS_INJECT_COMMAND",
             "CHAOS_KILL_COMMAND",
             "REBOOT_COMMAND",

@@ -5,7 +5,7 @@
 //! owner kind.
 
 use super::env::{Env, NumericVar};
-
+use super::release::Release;
 use super::target_string::{ANY_KIND, NamesOrLabels, POD_KIND, TargetEntry, parse_entries};
 use crate::fault::writes::STOP_LABEL;
 use crate::fault::{
@@ -20,6 +20,8 @@ const PODS_PERCENT_PLAIN: NumericVar = NumericVar::percentage("PODS_AFFECTED_PER
 const WORKLOADS_PERCENT: NumericVar = NumericVar::percentage("APP_AFFECT_PERC", 100);
 const REPLICAS: NumericVar = NumericVar::new("REPLICA_COUNT", 5).with_binary_default(0);
 
+const FALLBACK_NOTE: &str = "the image may be older than 2.0, which selects pods by label instead if one of these does not exist";
+
 /// Resolves the targets of one experiment.
 pub(super) struct TargetResolver<'a> {
     pub(super) env: &'a Env,
@@ -28,8 +30,7 @@ pub(super) struct TargetResolver<'a> {
     namespace: String,
     /// Path of the field that holds the target.
     pub(super) field: String,
-    /// Whether the fault may be from before 3.0, which does not check the kind of a target.
-    may_predate_v3: bool,
+    pub(super) release: Release,
 }
 
 /// A target and the maximum number of hits, if that is known without the cluster state.
@@ -44,10 +45,10 @@ impl<'a> TargetResolver<'a> {
         env: &'a Env,
         engine: &(String, String),
         namespace: &str,
-        may_predate_v3: bool,
+        release: Release,
     ) -> Result<Self, Unreadable> {
         let (text, field) = if env.is_set("TARGETS") {
-            if may_predate_v3 {
+            if release < Release::TARGETS {
                 let accepted =
                     "no such variable: the image may be older than 3.0, which does not support it";
                 return Err(env.unreadable("TARGETS", accepted));
@@ -65,7 +66,7 @@ impl<'a> TargetResolver<'a> {
             entries: parse_entries(&text, &field)?,
             namespace: chaos_namespace.to_owned(),
             field,
-            may_predate_v3,
+            release,
         })
     }
 
@@ -84,6 +85,25 @@ impl<'a> TargetResolver<'a> {
         if !named.is_empty() {
             return Ok(self.named_pods(named));
         }
+        self.drawn_pods(plain)
+    }
+
+    /// Returns the pods that Litmus 1.x draws from if a pod in `TARGET_PODS` does not exist. A pod
+    /// may be gone by then, not least because an earlier round deleted it.
+    pub(super) fn fallback_pods(
+        &self,
+        plain: bool,
+    ) -> Result<Option<CountedTarget<Target>>, Unreadable> {
+        const NAME: &str = "TARGET_PODS";
+        if self.release >= Release::STRICT_TARGET_PODS || self.env.list(NAME)?.is_empty() {
+            return Ok(None);
+        }
+        self.env.note(NAME, FALLBACK_NOTE);
+        self.drawn_pods(plain).map(Some)
+    }
+
+    /// Returns the selection by the engine's targets.
+    fn drawn_pods(&self, plain: bool) -> Result<CountedTarget<Target>, Unreadable> {
         let node_label = if plain { None } else { self.node_label()? };
         let var = if plain {
             PODS_PERCENT_PLAIN
@@ -98,7 +118,12 @@ impl<'a> TargetResolver<'a> {
         // All named pods are hit, unless a node label is also set.
         let explicit = self.entries.iter().any(|entry| entry.kind == POD_KIND);
         let all = explicit && node_label.is_none();
-        let mut target = self.target(queries, self.env.path(PODS_PERCENT.name));
+        let amount_field = if all {
+            self.field.clone()
+        } else {
+            self.env.path(PODS_PERCENT.name)
+        };
+        let mut target = self.target(queries, amount_field);
         if !all {
             target.mode = Mode::AtLeastOne(percent);
             target.selection.list = Listing::ByName;
@@ -116,8 +141,7 @@ impl<'a> TargetResolver<'a> {
     /// Selects all of the named pods, in the namespace of the first target. Other settings are
     /// ignored.
     fn named_pods(&self, names: Vec<String>) -> CountedTarget<Target> {
-        let first = self.entries.first();
-        let namespace = first.map_or(&self.namespace, |entry| &entry.namespace);
+        let namespace = self.namespace_of_names();
         let path = self.env.path("TARGET_PODS");
         let count = u32::try_from(names.len()).ok();
         let query = PodQuery {
@@ -130,6 +154,12 @@ impl<'a> TargetResolver<'a> {
             ..self.target(vec![query], path)
         };
         CountedTarget { target, count }
+    }
+
+    /// Returns the namespace in which pods are looked up by name.
+    fn namespace_of_names(&self) -> &str {
+        let first = self.entries.first();
+        first.map_or(&self.namespace, |entry| &entry.namespace)
     }
 
     fn target(&self, queries: Vec<PodQuery>, amount_field: String) -> Target {
@@ -183,7 +213,7 @@ impl<'a> TargetResolver<'a> {
             ..PodQuery::default()
         };
         let owner = |names: Option<Vec<String>>| {
-            (!self.may_predate_v3 || names.is_some()).then(|| OwnerQuery {
+            (self.release >= Release::OWNER_KIND || names.is_some()).then(|| OwnerQuery {
                 kind: entry.kind.clone(),
                 names,
                 ..OwnerQuery::default()
@@ -200,7 +230,7 @@ impl<'a> TargetResolver<'a> {
                     owner: owner(Some(names.clone())),
                     ..query()
                 }];
-                if self.may_predate_v3 {
+                if self.release < Release::TARGETS {
                     let labels = self.labels(&names.join(","))?;
                     queries.push(PodQuery { labels, ..query() });
                 }
@@ -320,12 +350,16 @@ impl<'a> TargetResolver<'a> {
         if !kafka_namespace.is_empty() && !broker.is_empty() {
             queries.push(PodQuery {
                 namespaces: Namespaces::of(kafka_namespace),
-                names: Some(broker),
+                names: Some(broker.clone()),
                 ..PodQuery::default()
             });
         }
         if queries.is_empty() {
             return Err(self.no_target());
+        }
+        // The broker is looked up like `TARGET_PODS`, regardless of `KAFKA_NAMESPACE`.
+        if !broker.is_empty() && kafka_namespace != self.namespace_of_names() {
+            queries.extend(self.named_pods(broker).target.selection.queries);
         }
         Ok(self.target(queries, self.env.path("KAFKA_BROKER")))
     }
@@ -381,7 +415,7 @@ mod tests {
         let env = env(&json!([]));
         let count = |targets: &str| {
             let engine = (targets.to_owned(), String::new());
-            let resolver = TargetResolver::new(&env, &engine, "db", false).unwrap();
+            let resolver = TargetResolver::new(&env, &engine, "db", Release::LATEST).unwrap();
             resolver.named_pod_count()
         };
         assert_eq!(count("pod:db:[a,b];pod:db:[c]"), Some(3));
@@ -393,7 +427,7 @@ mod tests {
         let env = env(&json!([]));
         for text in ["pod:db:[]", "deployment:db:[]"] {
             let engine = (text.to_owned(), String::new());
-            let resolver = TargetResolver::new(&env, &engine, "db", false).unwrap();
+            let resolver = TargetResolver::new(&env, &engine, "db", Release::LATEST).unwrap();
             assert!(resolver.pods(false).is_err(), "{text}");
         }
     }
@@ -403,7 +437,7 @@ mod tests {
         let engine = (String::new(), String::new());
         let broker = |variables: &Value| {
             let env = env(variables);
-            let resolver = TargetResolver::new(&env, &engine, "db", false).unwrap();
+            let resolver = TargetResolver::new(&env, &engine, "db", Release::LATEST).unwrap();
             resolver.broker().map(|target| target.selection.queries)
         };
         let kafka_namespace = json!({"name": "KAFKA_NAMESPACE", "value": "kafka"});
@@ -415,6 +449,11 @@ mod tests {
             names: Some(vec!["kafka-0".to_owned()]),
             ..PodQuery::default()
         };
-        assert_eq!(broker(&json!([kafka_namespace, name])), Ok(vec![query]));
+        let of_engine = PodQuery {
+            namespaces: Namespaces::of("db"),
+            ..query.clone()
+        };
+        let both = vec![query, of_engine];
+        assert_eq!(broker(&json!([kafka_namespace, name])), Ok(both));
     }
 }

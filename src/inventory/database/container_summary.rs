@@ -1,6 +1,6 @@
 //! Container properties that identify a database.
 
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::sentinel;
 use crate::inventory::ContainerPort;
@@ -38,11 +38,15 @@ impl ContainerSummary {
         summary
     }
 
-    /// Returns the container trimmed to the fields that `read` uses.
+    /// Returns the container trimmed to the fields that `read` uses, and its memory limit.
     pub(in crate::inventory) fn trim(container: &Value) -> Value {
         let mut trimmed = Map::new();
         for key in ["name", "image", "ports"] {
             trimmed.extend(container.get(key).map(|it| (key.to_owned(), it.clone())));
+        }
+        if let Some(memory) = container.pointer("/resources/limits/memory") {
+            let resources = json!({"limits": {"memory": memory}});
+            trimmed.insert("resources".to_owned(), resources);
         }
         let env_vars = list(container, "/env").iter();
         let env_vars: Value = env_vars

@@ -79,7 +79,11 @@ impl Family {
             .iter()
             .filter_map(|pod| self.database_of(world, pod));
         let recorded: BTreeSet<(&str, &str)> = recorded.collect();
-        let expanded = self.resources(world).flat_map(self.expand);
+        let expanded = self.resources(world).flat_map(|resource| {
+            let is_limited = resource.at(&["spec"]).is_some_and(has_memory_limit);
+            let pods = (self.expand)(resource).into_iter();
+            pods.map(move |pod| pod.with_memory_limits(is_limited))
+        });
         let missing = |pod: &Pod| {
             let database = self.database_of(world, pod);
             database.is_none_or(|database| !recorded.contains(&database))
@@ -170,4 +174,12 @@ fn mark_unsupported(database: &mut Database, doubt: String) {
         database.writer = Writer::Untold { probable };
     }
     database.doubt = Some(doubt);
+}
+
+/// Whether a part of a custom resource sets a memory limit anywhere. Which containers it applies to
+/// depends on the operator, so it is assumed to apply to all.
+fn has_memory_limit(value: &serde_json::Value) -> bool {
+    let fields = value.as_object().into_iter().flat_map(|it| it.values());
+    let mut children = fields.chain(value.as_array().into_iter().flatten());
+    !value["limits"]["memory"].is_null() || children.any(has_memory_limit)
 }

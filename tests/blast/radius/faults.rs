@@ -51,6 +51,16 @@ pub(super) fn node_wide(rng: &mut Rng) -> Experiment {
     experiment
 }
 
+/// Generates memory stress in pods, of which some have no limit.
+pub(super) fn memory_stress(rng: &mut Rng) -> Experiment {
+    let mut experiment = experiment(rng, 1);
+    for fault in &mut experiment.faults {
+        (fault.action, fault.effect) = (Action::MemoryStress, Effect::Down);
+        fault.aim = FaultTarget::Pods(target(rng));
+    }
+    experiment
+}
+
 /// Generates a fault with the same field and target as `other`. Sometimes its lifetime and overlap
 /// differ, which can prevent a shared draw.
 fn sharing_draw_with(rng: &mut Rng, other: &Fault) -> Fault {

@@ -91,6 +91,14 @@ fn blast_radius_bounds_brute_force_for_node_wide_faults() {
     compare(crate::blast::worst_case::cases() / 10, faults::node_wide);
 }
 
+#[test]
+fn blast_radius_bounds_brute_force_for_memory_stress() {
+    compare(
+        crate::blast::worst_case::cases() / 10,
+        faults::memory_stress,
+    );
+}
+
 /// Returns the experiment with one fault drawing more targets, or overlapping more often. Faults
 /// with the same field change too, so that shared draws stay shared.
 fn enlarge(rng: &mut Rng, experiment: &Experiment) -> Experiment {

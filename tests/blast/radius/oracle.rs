@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 
 use firebreak::fault::{
-    Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Overlap, SetGrouping, Spillover,
-    Target, Tool,
+    Action, Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Overlap, SetGrouping,
+    Spillover, Target, Tool,
 };
 use firebreak::inventory::{ActiveExperiment, Inventory, PodId, SelectionTime};
 
@@ -235,7 +235,13 @@ pub(super) fn draws(faults: &[Fault], tool: Tool, inventory: &Inventory) -> Vec<
         let spread = Spillover::of(fault, tool);
         shared.extend(victims_of(fault, inventory).map(|victims| {
             let effects = vec![fault.effect];
-            let victims = spread_to_nodes(victims, spread, inventory, fault.later);
+            let victims = spread_to_nodes(
+                victims,
+                spread,
+                is_memory_stress(fault),
+                inventory,
+                fault.later,
+            );
             (
                 fault,
                 Draw {
@@ -265,12 +271,17 @@ pub(super) fn live(active: &ActiveExperiment, inventory: &Inventory) -> Vec<Draw
         victims: spread_to_nodes(
             DrawVictims::Pods(choice),
             active.experiment.spillover(),
+            active.experiment.faults.iter().any(is_memory_stress),
             inventory,
             false,
         ),
         copies: 1,
         effects: vec![effects.max().unwrap_or(Effect::Down)],
     }]
+}
+
+fn is_memory_stress(fault: &Fault) -> bool {
+    fault.action == Action::MemoryStress
 }
 
 fn victims_of(fault: &Fault, inventory: &Inventory) -> Option<DrawVictims> {

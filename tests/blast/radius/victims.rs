@@ -139,12 +139,15 @@ fn with_neighbours(pods: Pods, neighbours: &[Pods; MAX_PODS]) -> Pods {
 pub(super) fn spread_to_nodes(
     victims: DrawVictims,
     spread: Spillover,
+    stresses_memory: bool,
     inventory: &Inventory,
     later: bool,
 ) -> DrawVictims {
-    let shared = inventory
-        .pods()
-        .filter(|(_, pod)| spread.affects_node(pod.host_network));
+    // Without a limit on its cgroup, a process can take all memory of the node.
+    let shared = inventory.pods().filter(|(_, pod)| {
+        let has_limit = pod.assumed || pod.label("tier") == super::world::LIMITED_TIER;
+        spread.affects_node(pod.host_network) || stresses_memory && !has_limit
+    });
     let shared: Vec<_> = shared.collect();
     if shared.is_empty() || matches!(victims, DrawVictims::Nodes(..)) {
         return victims;

@@ -15,6 +15,13 @@ pub(super) const NAMES: [&str; 3] = ["x", "y", "z"];
 /// Node names. The last one never has a Node object.
 pub(super) const NODES: [&str; 4] = ["n0", "n1", "n2", "gone"];
 
+/// Value of the label `tier` on the recorded pods that have a memory limit. Assumed pods all do.
+pub(super) const LIMITED_TIER: &str = "one";
+
+fn memory_limit() -> Value {
+    json!({"limits": {"memory": "1Gi"}})
+}
+
 /// Objects of a cluster, and their origin.
 #[derive(Debug, Clone)]
 pub(super) struct World {
@@ -149,6 +156,9 @@ impl<'r> WorldBuilder<'r> {
             "False"
         };
         let mut spec = json!({"containers": [{"name": "main"}]});
+        if labels["tier"] == LIMITED_TIER {
+            spec["containers"][0]["resources"] = memory_limit();
+        }
         if self.rng.u8(..10) != 0 {
             spec["nodeName"] = json!(NODES[self.rng.usize(..NODES.len())]);
         }
@@ -254,7 +264,8 @@ impl<'r> WorldBuilder<'r> {
         let version = "postgresql.cnpg.io/v1";
         let instances = self.members(namespace, name, &owner(version, "Cluster", name), labels);
         let needed = self.rng.u32(..3);
-        let spec = json!({"instances": instances, "minSyncReplicas": needed});
+        let spec =
+            json!({"instances": instances, "minSyncReplicas": needed, "resources": memory_limit()});
         let mut body = json!({"spec": spec});
         if self.rng.u8(..6) == 0 {
             let fenced = json!([format!("{name}-1")]).to_string();
@@ -275,7 +286,7 @@ impl<'r> WorldBuilder<'r> {
             &owner("apps/v1", "StatefulSet", &set),
             labels,
         );
-        let body = json!({"spec": {"pxc": {"size": size}}});
+        let body = json!({"spec": {"pxc": {"size": size, "resources": memory_limit()}}});
         self.add(
             "pxc.percona.com/v1",
             "PerconaXtraDBCluster",

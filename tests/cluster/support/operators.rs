@@ -265,7 +265,8 @@ impl FakeOperator {
             "metadata": {"name": pod, "namespace": GUARDED_NAMESPACE, "labels": self.labels(name),
                 "ownerReferences": [owner(resource)]},
             "spec": {"terminationGracePeriodSeconds": 0,
-                "containers": [{"name": "postgres", "image": "cloudnative-pg/postgresql:17.6"}]}})
+                "containers": [{"name": "postgres", "image": "cloudnative-pg/postgresql:17.6",
+                    "resources": {"limits": {"memory": "64Mi"}}}]}})
     }
 }
 

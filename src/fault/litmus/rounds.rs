@@ -1,0 +1,109 @@
+//! Rounds of the faults that delete pods repeatedly, and whether a round waits for the previous one.
+//!
+//! After each round, the fault sleeps for the interval. It then waits until every pod of the
+//! victims' workloads that is not terminating is ready, and fails if one is not.
+
+use std::time::Duration;
+
+use super::engine::ENGINE;
+use super::env::{Env, NumericVar};
+use crate::fault::{Experiment, Fault, FaultTarget, Overlap, Target, Unreadable};
+use crate::object::Field;
+
+/// Note for a random interval without a lower bound.
+const RANDOM_INTERVAL_NOTE: &str = "with RANDOMNESS, a single number is the maximum wait and the minimum is 0; use a range such as 60-90 to set both";
+
+/// Note for rounds that do not wait. [`waits_for_recovery`] recognizes their fault by it.
+pub(super) const NO_WAIT_NOTE: &str = "rounds do not wait for deleted pods to be replaced if CHAOS_INTERVAL can be 0, or if statusCheckTimeouts has a timeout below its delay";
+
+/// An experiment's `statusCheckTimeouts`, in seconds. They override the `STATUS_CHECK_*` variables.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct StatusCheck {
+    pub(super) timeout: i64,
+    delay: i64,
+}
+
+impl StatusCheck {
+    /// Reads the timeouts from an experiment's `components`. 0 selects the default.
+    pub(super) fn read(components: &Field<'_>) -> Result<Self, Unreadable> {
+        let timeouts = components.get("statusCheckTimeouts");
+        let seconds = |name: &'static str, default: i64| {
+            let value = timeouts.get(name).integer()?;
+            Ok(value.filter(|it| *it != 0).unwrap_or(default))
+        };
+        Ok(Self {
+            timeout: seconds("timeout", 180)?,
+            delay: seconds("delay", 2)?,
+        })
+    }
+
+    /// Whether anything is checked. With `timeout / delay` at 0 attempts, every check passes.
+    fn runs(self) -> bool {
+        self.delay > 0 && self.timeout >= self.delay
+    }
+}
+
+/// The rounds of a fault.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Rounds {
+    /// Maximum number of rounds.
+    pub(super) count: u32,
+    /// Whether each round waits for the pods that have been created to replace its victims.
+    pub(super) waits: bool,
+}
+
+impl Rounds {
+    /// The rounds of a fault that selects once.
+    pub(super) const ONE: Self = Self {
+        count: 1,
+        waits: false,
+    };
+
+    /// Reads the rounds that start within `duration`.
+    pub(super) fn read(
+        env: &Env,
+        duration: Duration,
+        check: StatusCheck,
+    ) -> Result<Self, Unreadable> {
+        let interval = NumericVar::new("CHAOS_INTERVAL", 5).with_binary_default(10);
+        let random = env.is_on("RANDOMNESS", false)?;
+        let interval = if random { interval.ranged() } else { interval };
+        let mut min_interval = env.number(interval)?.min;
+        if random && !env.text(interval.name)?.contains('-') {
+            env.note(interval.name, RANDOM_INTERVAL_NOTE);
+            min_interval = 0;
+        }
+        let count = duration.as_secs().div_ceil(u64::from(min_interval).max(1));
+        Ok(Self {
+            count: u32::try_from(count).unwrap_or(u32::MAX).max(1),
+            // Without an interval, the check may run before the replacement exists.
+            waits: min_interval > 0 && check.runs(),
+        })
+    }
+}
+
+/// Whether a kind of workload replaces a pod as soon as it is terminating. A StatefulSet or a
+/// DaemonSet does so only when the pod is gone, so there may be nothing to wait for.
+pub(super) fn recreates_at_once(kind: &str) -> bool {
+    let mut kinds = ["deployment", "deploymentconfig", "rollout"].into_iter();
+    kinds.any(|it| it.eq_ignore_ascii_case(kind))
+}
+
+/// Whether the overlapping rounds of a ChaosEngine's fault do wait for each other, given the owner
+/// kinds of the pods that a target selects. Releases before 3.0 wait only for pods with a label.
+pub(crate) fn waits_for_recovery<'k, K: Iterator<Item = Option<&'k str>>>(
+    experiment: &Experiment,
+    fault: &Fault,
+    owner_kinds: impl FnOnce(&Target) -> K,
+) -> bool {
+    let FaultTarget::Pods(target) = &fault.aim else {
+        return false;
+    };
+    let object = &experiment.object;
+    let (mut notes, mut queries) = (experiment.notes.iter(), target.selection.queries.iter());
+    fault.overlap != Overlap::AtMost(1)
+        && (object.group.as_str(), object.kind.as_str()) == ENGINE
+        && !notes.any(|it| it.field == fault.field && it.message == NO_WAIT_NOTE)
+        && queries.all(|it| !it.labels.is_empty() || it.names.is_some())
+        && owner_kinds(target).all(|kind| kind.is_some_and(recreates_at_once))
+}
