@@ -17,15 +17,20 @@ use super::inputs::policies::{ActivePolicies, PolicyOverride};
 use super::inputs::project::ProjectArgs;
 use super::inputs::repository::RepositoryArgs;
 use super::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
-use super::report::{self, CheckReport, SourceLocation, Summary, VERSION};
+use super::report::{self, CheckReport, InputFailure, SourceLocation, Summary, VERSION};
 use super::sanitize::write_sanitized;
 use super::style::Paint;
 use super::{Format, Outcome, footer, own_kinds};
-use crate::judge::{NO_MATCHING_PODS, Verdict, judge_again};
+use crate::judge::{PODS_NOT_IN_FILES, Verdict, judge_again};
 use crate::policy::PolicySet;
 use crate::request::User;
+use crate::webhook::run::judge_runs;
 
 pub use crate::compat::cli_paths::cli_check::*;
+
+/// Warning for an object whose pods are not in the files.
+const NOT_EVALUATED: &str = "limits that depend on its pods (primary, quorum, healthy pods, \
+    PodDisruptionBudgets) were not evaluated; specify --world or --context to evaluate them";
 
 /// Arguments of `check`.
 #[derive(Debug, Clone, Args)]
@@ -53,6 +58,9 @@ pub(super) struct VerdictArgs {
     pub(super) policy: Vec<String>,
     #[command(flatten)]
     submitter: SubmitterArgs,
+    /// Fail instead of warning if a chaos object's pods are not in the files and no cluster is given
+    #[arg(long)]
+    require_world: bool,
     /// Output format
     #[arg(
         long,
@@ -95,6 +103,7 @@ impl CheckArgs {
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let (mut paths, mut args) = (self.paths.clone(), self.verdict_args.clone());
         let project = self.project.load()?;
+        args.require_world |= project.require_world;
         project.fill(
             &mut paths,
             &mut args.policy,
@@ -121,12 +130,12 @@ impl CheckArgs {
     }
 }
 
-/// Returns the verdict that the webhook would give. As in the webhook, BackupDefaults and
-/// SanctionedExperiments have their own validation and do not go through `judge`.
+/// Returns the verdict that the webhook would give, which for a SanctionedExperiment is that on its
+/// runs. As in the webhook, BackupDefaults have their own validation.
 fn webhook_verdict(subject: &InputRequest, loaded: &LoadedInputs, policies: &PolicySet) -> Verdict {
     let request = &subject.request;
     let verdict = crate::webhook::backup::verdict(request, Arc::default);
-    let verdict = verdict.or_else(|| crate::webhook::run::offline_verdict(request));
+    let verdict = verdict.or_else(|| judge_runs(request, &loaded.inventory, policies, loaded.now));
     verdict.unwrap_or_else(|| judge_again(&loaded.inventory, policies, request, loaded.now))
 }
 
@@ -165,14 +174,21 @@ impl VerdictArgs {
         };
         let previews = loaded.inspect_databases(&rules, backups::preview)?;
         loaded.subjects.extend(extra_subjects);
-        let judged = judge_all(&mut loaded, &overlays, |it, loaded| {
-            let verdict = judge(it, loaded, &rules.set);
-            if no_cluster {
-                warn_if_no_pods_match(verdict)
-            } else {
-                verdict
-            }
+        let mut judged = judge_all(&mut loaded, &overlays, |it, loaded| {
+            judge(it, loaded, &rules.set)
         });
+        for LocatedVerdict { source, verdict } in
+            judged.iter_mut().filter(|it| lacks_pods(&it.verdict))
+        {
+            if self.require_world {
+                let message = format!("{}: {NOT_EVALUATED}", verdict.subject);
+                loaded
+                    .failures
+                    .push(InputFailure::at(source.clone(), message));
+            } else {
+                verdict.warnings.push(NOT_EVALUATED.to_owned());
+            }
+        }
         let summary = summary(&judged, &loaded);
         let outcome = Outcome::from_counts(summary.denied, summary.failed);
         let output = CheckOutput {
@@ -223,19 +239,10 @@ fn judge_all(
     judged
 }
 
-/// Adds a warning if the verdict says that no pods match, which means little when no cluster was
-/// given.
-fn warn_if_no_pods_match(mut verdict: Verdict) -> Verdict {
-    const NO_CLUSTER_WARNING: &str =
-        "no cluster was given, so the affected pods are unknown: specify --world or --context";
-    if verdict
-        .headline
-        .iter()
-        .any(|it| it.sentence == NO_MATCHING_PODS)
-    {
-        verdict.warnings.push(NO_CLUSTER_WARNING.to_owned());
-    }
-    verdict
+/// Whether limits could not be evaluated, because the files do not define the pods of the object.
+fn lacks_pods(verdict: &Verdict) -> bool {
+    let mut lines = verdict.headline.iter();
+    lines.any(|it| it.sentence == PODS_NOT_IN_FILES)
 }
 
 /// Creates a progress bar on stderr. It is drawn only on a terminal, and only if judging takes
@@ -258,6 +265,7 @@ fn summary(judged: &[LocatedVerdict], loaded: &LoadedInputs) -> Summary {
     };
     for LocatedVerdict { verdict, .. } in judged {
         summary.count(verdict);
+        summary.partly_judged += usize::from(lacks_pods(verdict));
     }
     summary
 }
@@ -395,6 +403,11 @@ fn counts_line(summary: &Summary) -> String {
             (summary.allowed, "allowed"),
         ],
         &[
+            (
+                summary.would_be_denied,
+                "would be denied without Audit mode",
+            ),
+            (summary.partly_judged, "judged without pods"),
             (footer::total(&summary.not_judged), "not judged"),
             (summary.skipped, "skipped"),
             (summary.failed, "unreadable"),

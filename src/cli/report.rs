@@ -216,6 +216,10 @@ pub struct Summary {
     pub warned: usize,
     /// Chaos objects denied.
     pub denied: usize,
+    /// Allowed objects that a policy in Audit mode would deny.
+    pub would_be_denied: usize,
+    /// Objects whose pods are not in the files, so that some limits were not evaluated.
+    pub partly_judged: usize,
     /// Denied objects that could not be understood, in whole or in part.
     pub unreadable: usize,
     /// Inputs that could not be read.
@@ -274,6 +278,7 @@ impl Summary {
             Decision::Warn => self.warned += 1,
             Decision::Deny => self.denied += 1,
         }
+        self.would_be_denied += usize::from(verdict.would_be_denied());
         let mut denials = verdict.enforced(Enforcement::Deny);
         self.unreadable += usize::from(denials.any(|it| it.reason == Reason::Unreadable));
     }

@@ -51,6 +51,10 @@ pub struct BlockingWindow {
 }
 
 impl ClusterPolicyArgs {
+    pub(super) fn cluster(&self) -> &ClusterArgs {
+        &self.target
+    }
+
     /// Whether a cluster was specified.
     ///
     /// # Errors

@@ -29,6 +29,7 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
     let resources = Resources {
         namespaces: namespaces(world, &pods),
         index: PodIndex::new(&pods),
+        from_manifests: world.origin == super::Origin::Manifests,
         assumed: pods.iter().any(|pod| pod.assumed),
         empty: empty::workloads(world, &pods, &groups),
         paused: empty::databases(world, &groups),

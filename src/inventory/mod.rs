@@ -154,6 +154,7 @@ struct Resources {
     referenced_objects: Arc<ReferencedObjects>,
     index: PodIndex,
     assumed: bool,
+    from_manifests: bool,
 }
 
 impl Inventory {
@@ -381,6 +382,11 @@ impl Inventory {
     #[must_use]
     pub fn assumed(&self) -> bool {
         self.resources.assumed
+    }
+
+    /// Whether manifests stand in for the cluster, so that a pod that is absent may still exist.
+    pub(crate) fn is_from_manifests(&self) -> bool {
+        self.resources.from_manifests
     }
 
     fn find_in(&self, span: &PodRange, name: &str) -> Option<PodId> {

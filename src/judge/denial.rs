@@ -162,7 +162,7 @@ fn unconditional_violation(
     }
 }
 
-/// Describes a problem as a sentence. Only `Unreadable` problems need the field, because their `found` may be a bare
+/// Describes a problem as a sentence. Some problems need the field, because their `found` may be a bare
 /// value.
 fn message(reason: Reason, problem: &Unreadable) -> String {
     let Unreadable {
@@ -170,7 +170,9 @@ fn message(reason: Reason, problem: &Unreadable) -> String {
         found: violation,
         ..
     } = problem;
-    if reason != Reason::Unreadable || field.is_empty() {
+    if reason == Reason::ForgedStatus {
+        format!("{field} belongs to the chaos tool's controller, but the request has {violation}")
+    } else if reason != Reason::Unreadable || field.is_empty() {
         violation.clone()
     } else if violation == MISSING {
         format!("{field} is required")

@@ -1,16 +1,17 @@
-//! Renders a verdict as text. `kubectl apply` and the CLI show the same lines.
+//! Describes the worst case of an experiment, and the warnings that go with it.
 
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use super::{Assessment, Decision, ImpactSummary, JudgeContext, Suggestion, Verdict};
+use super::render::MergedViolation;
+use super::{Assessment, Decision, ImpactSummary, JudgeContext, Verdict, merge_violations};
 use crate::blast::{BlastRadius, Impact};
 use crate::calendar::duration::format_duration;
 use crate::fault::{
     self, EXTREME_LOSS, Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Note, Target,
 };
 use crate::inventory::Inventory;
-use crate::policy::{self, Enforcement, Violation};
+use crate::policy::{self, Enforcement};
 use crate::request::User;
 
 /// Warning for a cluster without policies.
@@ -20,6 +21,10 @@ pub(super) const NO_POLICY_WARNING: &str =
 /// Headline for an experiment that currently matches no pods.
 pub(crate) const NO_MATCHING_PODS: &str =
     "it matches no pods now, but can hit pods that appear before it ends";
+
+/// Headline for an experiment whose pods the manifests do not define.
+pub(crate) const PODS_NOT_IN_FILES: &str =
+    "it targets pods that are not in the files, so its worst case is unknown";
 
 /// Maximum length of a warning that the API server does not truncate, in characters.
 const MAX_WARNING_CHARS: usize = 256;
@@ -44,7 +49,10 @@ pub(super) fn headline(
     let unknown = unknown.map(|unknown| ImpactSummary::from(unknown.what.as_str()));
     let cuts = blast.faults.iter().flat_map(|reach| &reach.cuts);
     let cuts = cuts.map(|cut| ImpactSummary::from(cut.as_str()));
-    let lines: Vec<ImpactSummary> = impacts.map(to_line).chain(cuts).chain(unknown).collect();
+    let mut lines: Vec<ImpactSummary> = impacts.map(to_line).chain(cuts).chain(unknown).collect();
+    if policy::has_unlisted_targets(experiment, blast, inventory) {
+        lines.push(PODS_NOT_IN_FILES.into());
+    }
     if experiment.faults.is_empty() {
         return vec!["it injects no faults".into()];
     }
@@ -137,7 +145,8 @@ pub(super) fn warnings(
         warnings.push(NO_POLICY_WARNING.to_owned());
         warnings.extend(experiment.refusals.iter().map(ToString::to_string));
     }
-    warnings.extend(verdict.enforced(Enforcement::Warn).map(violation_summary));
+    let warned = merge_violations(verdict.enforced(Enforcement::Warn));
+    warnings.extend(warned.iter().map(MergedViolation::summary));
     for violation in &verdict.violations {
         if let Some(exemption) = &violation.exempted_by {
             let reason = violation.reason_name();
@@ -280,91 +289,12 @@ fn denied_runs_warning(
     ))
 }
 
-pub(super) fn violation_summary(violation: &Violation) -> String {
-    format!(
-        "{} ({}): {}",
-        violation.reason_name(),
-        violation.label(),
-        violation.message
-    )
-}
-
 fn truncate(text: &str) -> String {
     if text.chars().count() <= MAX_WARNING_CHARS {
         return text.to_owned();
     }
     let cut: String = text.chars().take(MAX_WARNING_CHARS - 1).collect();
     format!("{cut}…")
-}
-
-impl Verdict {
-    /// Renders the verdict as human-readable text: the worst case, followed by the violations.
-    #[must_use]
-    pub fn explain(&self) -> String {
-        let outcome = match self.decision {
-            Decision::Allow => "allowed",
-            Decision::Warn => "allowed, with warnings",
-            Decision::Deny => "denied",
-        };
-        let mut text = format!("{} is {outcome}\n", self.subject);
-        for line in &self.headline {
-            let _ = writeln!(text, "  {}", line.sentence);
-            if !line.witness.is_empty() {
-                let _ = writeln!(text, "    for example {}", line.witness);
-            }
-        }
-        let shown: Vec<&Violation> = self
-            .violations
-            .iter()
-            .filter(|v| v.exempted_by.is_none())
-            .collect();
-        if !shown.is_empty() {
-            text.push('\n');
-        }
-        let width = shown
-            .iter()
-            .map(|v| v.reason_name().len())
-            .max()
-            .unwrap_or(0);
-        for violation in shown {
-            text.push_str(&format_violation(violation, width));
-        }
-        if let Some(suggestion) = &self.suggestion {
-            let _ = writeln!(text, "\n  {}", suggestion.sentence());
-        }
-        text
-    }
-}
-
-fn format_violation(violation: &Violation, width: usize) -> String {
-    let source = if violation.policy.is_empty() {
-        String::new()
-    } else {
-        format!("{}: ", violation.label())
-    };
-    let indent = format!("\n  {:width$}  ", "");
-    let message = violation.message.replace('\n', &indent);
-    let mut text = format!("  {:width$}  {source}{message}\n", violation.reason_name());
-    let location = (!violation.field.is_empty()).then(|| format!("at {}", violation.field));
-    let remedy = (!violation.remedy.is_empty()).then(|| violation.remedy.clone());
-    let advice: Vec<String> = location.into_iter().chain(remedy).collect();
-    if !advice.is_empty() {
-        let _ = writeln!(text, "  {:width$}  {}", "", advice.join(": "));
-    }
-    text
-}
-
-impl Suggestion {
-    /// Renders the suggestion as a sentence.
-    #[must_use]
-    pub fn sentence(&self) -> String {
-        let changes: Vec<String> = self
-            .changes
-            .iter()
-            .map(|change| format!("{}: {}", change.field, change.value))
-            .collect();
-        format!("the request would be allowed with {}", changes.join(", "))
-    }
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ mod parse;
 mod records;
 mod denial;
 mod reevaluate;
+mod render;
 mod stops;
 mod suggest;
 mod undeclared;
@@ -15,11 +16,13 @@ mod verdict;
 
 pub(crate) use denial::policy_independent;
 pub use denial::{compilation_verdict, forbid, refuse};
-pub(crate) use explain::NO_MATCHING_PODS;
+pub(crate) use explain::{NO_MATCHING_PODS, PODS_NOT_IN_FILES};
 pub(crate) use parse::end_with_workflow;
+pub(crate) use reevaluate::judge_without_object;
 pub use reevaluate::{
     applied_policies, evaluate_experiment, judge_again, partition_owned, without_status,
 };
+pub(crate) use render::merge_violations;
 pub use request_class::{RequestClass, classify_request};
 pub(crate) use stops::{Reading, is_chaos, is_in_scope};
 pub use suggest::{Change, Suggestion, apply};

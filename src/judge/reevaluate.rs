@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use super::{Verdict, judge};
+use super::{Assessment, Verdict, explain, judge};
 use crate::blast;
 use crate::fault::Experiment;
 use crate::inventory::Inventory;
@@ -77,6 +77,30 @@ pub fn evaluate_experiment(
     let applied = policy::applicable_policies(policies, &case).into_iter();
     let applied = applied.map(str::to_owned).collect();
     (policy::evaluate(policies, &case), applied)
+}
+
+/// Like [`evaluate_experiment`], but returns a verdict with the worst case.
+pub(crate) fn judge_without_object(
+    experiment: Experiment,
+    request: &Request,
+    inventory: &Inventory,
+    policies: &PolicySet,
+    now: Timestamp,
+) -> Verdict {
+    let blast = blast::measure(&experiment, inventory);
+    let case = PolicyCase {
+        request,
+        experiment: &experiment,
+        blast: &blast,
+        inventory,
+        now,
+    };
+    let verdict = Verdict::of(request, policy::evaluate(policies, &case));
+    Verdict {
+        headline: explain::headline(&experiment, &blast, inventory),
+        assessment: Some(Box::new(Assessment { experiment, blast })),
+        ..verdict
+    }
 }
 
 /// Returns the object without its status, as its author applied it. The status that the chaos tool

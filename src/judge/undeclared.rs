@@ -46,9 +46,9 @@ impl JudgeContext<'_> {
         let warned = findings
             .iter()
             .filter(|it| it.enforcement == Enforcement::Warn);
-        verdict
-            .warnings
-            .extend(warned.map(super::explain::violation_summary));
+        let warned = super::merge_violations(warned);
+        let summaries = warned.iter().map(super::render::MergedViolation::summary);
+        verdict.warnings.extend(summaries);
         let mut violations = std::mem::take(&mut verdict.violations);
         violations.extend(findings);
         verdict.set_violations(violations);

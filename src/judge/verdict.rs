@@ -6,7 +6,7 @@ use super::suggest::Suggestion;
 use crate::blast::BlastRadius;
 use crate::fault::Experiment;
 use crate::object::ObjectRef;
-use crate::policy::{Enforcement, Violation};
+use crate::policy::{Enforcement, Reason, Violation};
 use crate::request::Request;
 
 /// Whether a request is admitted. Variants are ordered by severity.
@@ -128,6 +128,18 @@ impl Verdict {
             violation.enforcement == enforcement && violation.exempted_by.is_none()
         };
         self.violations.iter().filter(is_enforced)
+    }
+
+    /// Returns the violations that would deny the request if their policies were not in Audit mode.
+    /// Suspicion is only an audit finding by default, even under a policy that denies.
+    pub(crate) fn audited_denials(&self) -> impl Iterator<Item = &Violation> {
+        let audited = self.enforced(Enforcement::Audit);
+        audited.filter(|it| it.reason != Reason::SuspectedChaos)
+    }
+
+    /// Whether the request is admitted only because a policy is in Audit mode.
+    pub(crate) fn would_be_denied(&self) -> bool {
+        self.decision != Decision::Deny && self.audited_denials().next().is_some()
     }
 }
 

@@ -36,6 +36,9 @@ pub type Clock = Arc<dyn Fn() -> Timestamp + Send + Sync>;
 /// A background task of the server.
 pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
+/// The namespace that firebreak is installed in by default.
+pub(crate) const DEFAULT_NAMESPACE: &str = "firebreak";
+
 /// Returns the user name of firebreak's own ServiceAccount in `namespace`.
 #[must_use]
 pub fn account(namespace: &str) -> String {

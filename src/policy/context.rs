@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use super::compile::{Policy, PolicySet};
 use super::protects::ProtectedSelector;
+use super::unlisted::{self, UnlistedTarget};
 use super::{PolicyCase, Reason, Violation};
 use crate::blast::{BudgetImpact, FaultReach, Impact};
 use crate::fault::{self, Experiment, Fault, FaultTarget, Lifetime, Target, Tool};
@@ -24,6 +25,7 @@ pub(super) struct SharedContext<'a> {
     /// Whether more may be reached later: a fault is waiting for pods, or its target cannot be
     /// resolved.
     may_reach_more: bool,
+    unlisted: Vec<UnlistedTarget<'a>>,
     /// Maximum size of each fault's selection list. Every violation needs it, so it is computed
     /// once, on first use.
     list_sizes: Vec<OnceCell<usize>>,
@@ -87,6 +89,7 @@ impl<'a> SharedContext<'a> {
             case,
             victims,
             may_reach_more: waits || unknown || !case.blast.unknown.is_empty(),
+            unlisted: unlisted::of(case),
             list_sizes: vec![OnceCell::new(); faults.len()],
             workflow: workflow.map(|it| it.name.clone()),
             parent,
@@ -127,6 +130,8 @@ pub(super) struct LimitContext<'a> {
     /// Protected workloads without pods that a fault could match later, each with the index of the
     /// fault.
     pub(super) empty: Vec<(usize, &'a EmptyWorkload)>,
+    /// Protected targets whose pods are not in the manifests.
+    pub(super) unlisted: Vec<UnlistedTarget<'a>>,
 }
 
 /// A protected database or workload that the experiment can reach.
@@ -149,6 +154,8 @@ impl<'a> LimitContext<'a> {
         let case = shared.case;
         let victims = shared.victims.iter();
         let victims = victims.filter(|it| it.is_covered(&policy.protects, case.inventory));
+        let unlisted = shared.unlisted.iter().copied();
+        let unlisted = unlisted.filter(|it| it.is_protected_by(&policy.protects, case.inventory));
         let mut context = Self {
             policy,
             case,
@@ -157,6 +164,7 @@ impl<'a> LimitContext<'a> {
             faults: Vec::new(),
             addressable: Vec::new(),
             empty: Vec::new(),
+            unlisted: unlisted.collect(),
         };
         if shared.may_reach_more {
             let inventory = case.inventory;
@@ -167,7 +175,7 @@ impl<'a> LimitContext<'a> {
             context.addressable = addressable(case, covers);
             context.empty = empty(case, &policy.protects);
         }
-        if shared.may_reach_more || !context.reached.is_empty() {
+        if shared.may_reach_more || !context.reached.is_empty() || !context.unlisted.is_empty() {
             context.faults = context.applicable_faults();
         }
         context
@@ -198,9 +206,16 @@ impl<'a> LimitContext<'a> {
                 reaches(&applicable.index)
                     || addresses(&applicable.index)
                     || self.has_unknown_target(applicable)
-                    || (applicable.armed && is_endless(applicable.fault))
+                    || self.waits_forever(*applicable)
+                    || self.unlisted.iter().any(|it| it.index == applicable.index)
             })
             .collect()
+    }
+
+    /// Returns true if a fault matches no pod of the cluster and would wait for one indefinitely.
+    /// Manifests cannot show that no pod matches.
+    pub(super) fn waits_forever(&self, applicable: ApplicableFault<'_>) -> bool {
+        applicable.armed && is_endless(applicable.fault) && !self.inventory().is_from_manifests()
     }
 
     /// Returns true if a fault can hit any pod of a protected group, whether or not the pod is a
@@ -227,6 +242,22 @@ impl<'a> LimitContext<'a> {
 
     pub(super) fn inventory(&self) -> &'a Inventory {
         self.case.inventory
+    }
+
+    /// Returns true if the request evicts or deletes a pod, or takes its node out of service. It has no
+    /// selector that its sender could change.
+    pub(super) fn is_removal(&self) -> bool {
+        let PolicyCase {
+            request,
+            experiment,
+            ..
+        } = self.case;
+        let is_removal = match request.target.kind.as_str() {
+            "Eviction" | "Node" => true,
+            "Pod" => request.object.is_none(),
+            _ => false,
+        };
+        is_removal && !experiment.declared
     }
 
     /// Returns what a fault can reach.

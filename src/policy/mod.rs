@@ -21,6 +21,7 @@ mod violation;
 mod remedy;
 mod tool_remedy;
 mod undeclared;
+mod unlisted;
 
 // Checks of windows and blackouts that need no admission request or blast radius.
 mod closed_windows;
@@ -41,6 +42,7 @@ pub(crate) use read::{compile_spec, schema_errors};
 pub use spec::crds::{crds, tidied};
 pub(crate) use spelling::{did_you_mean, nearest};
 pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
+pub(crate) use unlisted::has_unlisted_targets;
 pub(crate) use violation::COMPILATION;
 pub use violation::{EVERY_LIMIT, Enforcement, Reason, Violation};
 

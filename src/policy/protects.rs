@@ -114,6 +114,12 @@ impl ProtectedSelector {
         Some(("databases", problem))
     }
 
+    /// Returns the selectors on namespaces and on pods, unless only databases are protected.
+    pub(super) fn label_selectors(&self) -> Option<(&LabelSelector, &LabelSelector)> {
+        let selectors = (&self.namespaces, &self.pods);
+        self.databases.is_none().then_some(selectors)
+    }
+
     /// Returns true if the policy protects this database or workload. `others` are its pods that
     /// are not members.
     #[must_use]

@@ -18,6 +18,7 @@ pub(super) struct LargestFault<'a> {
     index: usize,
     pub(super) fault: &'a Fault,
     alone: bool,
+    is_removal: bool,
 }
 
 impl<'a> LargestFault<'a> {
@@ -31,11 +32,15 @@ impl<'a> LargestFault<'a> {
             index,
             fault,
             alone: faults.len() == 1,
+            is_removal: context.is_removal(),
         })
     }
 
     /// Returns the path of the field that selects the pods.
     pub(super) fn selector_field(&self) -> String {
+        if self.is_removal {
+            return String::new();
+        }
         let field = match &self.fault.aim {
             FaultTarget::Pods(target)
             | FaultTarget::Each { target, .. }
@@ -58,6 +63,10 @@ impl<'a> LargestFault<'a> {
         }
         let pods = format!("at most {permitted} of {size} pods");
         match &self.fault.aim {
+            _ if self.is_removal => Remedy {
+                field: String::new(),
+                advice: "retry when more pods are healthy, or after a switchover if the primary is affected".to_owned(),
+            },
             _ if self.is_node_wide(context) => Remedy {
                 field: self.selector_field(),
                 advice: node_wide_advice(permitted, size),
@@ -88,12 +97,11 @@ impl<'a> LargestFault<'a> {
         }
     }
 
-    /// Returns true if the fault affects every pod on the nodes of the selected pods, so that
-    /// neither the number nor the labels of the selected pods bound it.
+    /// Returns true if the fault affects every pod on its nodes, so that neither the number nor
+    /// the labels of the selected pods bound it.
     pub(super) fn is_node_wide(&self, context: &LimitContext<'_>) -> bool {
-        let selects_pods = !matches!(self.fault.aim, FaultTarget::Nodes(_));
         let reach = context.reach(self.index);
-        selects_pods && reach.is_some_and(|reach| !reach.nodes.is_empty())
+        reach.is_some_and(|reach| !reach.nodes.is_empty())
     }
 
     /// Returns a remedy that keeps a single draw within `permitted`, in terms of the target's mode.
@@ -104,15 +112,24 @@ impl<'a> LargestFault<'a> {
         permitted: u32,
         size: u32,
     ) -> Remedy {
-        let Some(draws) = self.pods_per_draw(permitted) else {
-            return self.reduce_frequency(context, permitted, size);
-        };
         let listed = context.list_size(self.index, target);
-        let tool = context.case.experiment.tool;
-        Remedy {
+        let fewer = |draws| Remedy {
             field: amount_field(target, &self.fault.field),
-            advice: mode_advice(target.mode, draws, listed, tool)
+            advice: mode_advice(target.mode, draws, listed, context.case.experiment.tool)
                 .unwrap_or_else(|| format!("target at most {draws} of {size} pods")),
+        };
+        if let Some(draws) = self.pods_per_draw(permitted) {
+            return fewer(draws);
+        }
+        let slower = self.reduce_frequency(context, permitted, size);
+        if target.mode.max_draws(listed) <= permitted as usize {
+            return slower;
+        }
+        // Even a single draw takes too many pods, so both changes are needed.
+        let Remedy { field, advice } = fewer(permitted);
+        Remedy {
+            field,
+            advice: format!("{advice}; also, at {}: {}", slower.field, slower.advice),
         }
     }
 
@@ -151,7 +168,7 @@ impl<'a> LargestFault<'a> {
 }
 
 /// Returns the advice for making a node-wide fault hit at most `permitted` of `size` pods.
-pub(super) fn node_wide_advice(permitted: u32, size: u32) -> String {
+fn node_wide_advice(permitted: u32, size: u32) -> String {
     let amount = if permitted == 0 {
         "none of these pods".to_owned()
     } else {
@@ -179,7 +196,7 @@ fn mode_advice(mode: Mode, draws: u32, listed: usize, tool: Tool) -> Option<Stri
 }
 
 /// Returns the path of the field that sets how many pods are drawn.
-fn amount_field(target: &Target, fallback: &str) -> String {
+pub(super) fn amount_field(target: &Target, fallback: &str) -> String {
     let field = match target.mode {
         Mode::One | Mode::All => &target.mode_field,
         Mode::Fixed(_)
@@ -226,6 +243,7 @@ mod tests {
     #[test]
     fn overlapping_draws_remedy_is_a_longer_interval() {
         let mut fixture = Fixture::new(10, 6);
+        fixture.target().mode = Mode::One;
         fixture.fault().overlap = Overlap::Unbounded;
         fixture.fault().lifetime = Lifetime::Instant;
         fixture.experiment.tool = Tool::Litmus;

@@ -74,10 +74,6 @@ pub(super) fn fewer_pods(
     let fault = experiment.faults.get(index)?;
     let pods = quantity(permitted, "pod");
     let target = match &fault.aim {
-        FaultTarget::Nodes(nodes) if experiment.tool != Tool::Kubernetes => {
-            let advice = super::remedy::node_wide_advice(permitted, size);
-            return Some(at(&nodes.field, advice));
-        }
         _ if permitted == 0 || !context.reach(index)?.nodes.is_empty() => return None,
         FaultTarget::Each { .. } if experiment.tool == Tool::Chaoskube => {
             let schedule = experiment.schedule.as_ref()?;
@@ -181,11 +177,6 @@ fn spare_primary(context: &LimitContext<'_>, violation: &Violation) -> Option<Re
     let reached = reached.find(|it| Some(it.impact.group) == violation.group)?;
     let largest = LargestFault::of(context, &reached.impact.faults)?;
     let name = |pod: &PodId| inventory.pod(*pod).name.as_str();
-    if matches!(largest.fault.aim, FaultTarget::Nodes(_)) && tool != Tool::Kubernetes {
-        let names: Vec<&str> = primaries.iter().map(name).collect();
-        let advice = format!("target only nodes that do not run {}", names.join(" or "));
-        return Some(at(&violation.field, advice));
-    }
     let FaultTarget::Pods(target) = &largest.fault.aim else {
         return None;
     };

@@ -206,13 +206,27 @@ impl Violation {
         }
     }
 
-    /// Like [`Self::source`], but names only the policy if no specific limit or rule was violated.
-    pub(crate) fn label(&self) -> String {
-        if [EVERY_LIMIT, COMPILATION].contains(&self.limit.as_str()) {
-            format!("policy {}", self.policy)
-        } else {
-            self.source()
+    /// Names the policies and the limit of this violation for a message. Returns `None` if the
+    /// object itself is at fault, whatever the policies say.
+    pub(crate) fn label_for(&self, policies: &[&str]) -> Option<String> {
+        let limit = self.limit.as_str();
+        if self.policy.is_empty() || limit == EVERY_LIMIT && self.reason.needs_no_policy() {
+            return None;
         }
+        let policies = match policies {
+            [policy] => format!("policy {policy}"),
+            _ => format!("policies {}", policies.join(", ")),
+        };
+        Some(match limit {
+            EVERY_LIMIT | COMPILATION => policies,
+            _ if self.reason.is_from_cel() => format!("{policies}, {limit}"),
+            _ => format!("{policies}, limit {limit}"),
+        })
+    }
+
+    /// Like [`Self::label_for`], for the violation's own policy.
+    pub(crate) fn label(&self) -> Option<String> {
+        self.label_for(&[&self.policy])
     }
 }
 

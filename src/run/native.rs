@@ -147,9 +147,17 @@ fn fault(
     action: Action,
     effect: Effect,
     duration: Option<DurationString>,
-    target: FaultTarget,
+    mut target: FaultTarget,
 ) -> Fault {
     let field = format!("spec.native.{name}");
+    if let FaultTarget::Pods(pods) = &mut target {
+        let amount = if action == Action::Scale {
+            "by"
+        } else {
+            "count"
+        };
+        pods.mode_field = format!("{field}.{amount}");
+    }
     Fault {
         action,
         effect,
@@ -292,7 +300,13 @@ mod tests {
         let built = experiment(&native, &ObjectRef::default(), &[VICTIM]);
         let fault = &built.faults[0];
         assert_eq!((fault.action, fault.effect), (Action::Scale, Effect::Down));
-        assert_eq!(fault.aim, pod_target(&[VICTIM]));
+        let (FaultTarget::Pods(target), FaultTarget::Pods(victim)) =
+            (&fault.aim, pod_target(&[VICTIM]))
+        else {
+            panic!("{:?}", fault.aim);
+        };
+        assert_eq!(target.selection, victim.selection);
+        assert_eq!(target.mode_field, "spec.native.scale.by");
         assert_eq!(fault.lifetime, Lifetime::For(Duration::from_secs(90)));
     }
 }

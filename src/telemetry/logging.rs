@@ -67,6 +67,7 @@ pub fn log_verdict(uid: &str, request: &Request, verdict: &Verdict, took: Durati
                 user = request.user.name,
                 decision = verdict.decision.name(),
                 reasons = reasons(verdict),
+                would_deny = verdict.would_be_denied().then_some(true),
                 passed = verdict.passed,
                 microseconds = u64::try_from(took.as_micros()).unwrap_or(u64::MAX),
                 dry_run = request.dry_run,

@@ -11,7 +11,7 @@ use kube::Client;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout};
 
-use crate::judge::{Decision, Verdict};
+use crate::judge::{Decision, Verdict, merge_violations};
 use crate::k8s::Task;
 use crate::k8s::events::{Event, Series, event_name};
 use crate::object::ObjectRef;
@@ -84,24 +84,39 @@ impl Denials {
         denials
     }
 
-    /// Queues an Event if the verdict is a denial and the request is not a dry run.
+    /// Queues an Event if the verdict is a denial, or would be one without Audit mode, and the
+    /// request is not a dry run.
     pub fn report(&self, request: &Request, verdict: &Verdict, at: Timestamp) {
-        if verdict.decision != Decision::Deny || request.dry_run {
-            return;
-        }
-        let enforced: Vec<&Violation> = verdict.enforced(Enforcement::Deny).collect();
+        let (kind, outcome, violations): (_, _, Vec<&Violation>) = match verdict.decision {
+            _ if request.dry_run => return,
+            Decision::Deny => {
+                let denials = verdict.enforced(Enforcement::Deny).collect();
+                (["ChaosDenied", "Denied"], "denied", denials)
+            }
+            _ if verdict.would_be_denied() => {
+                let denials = verdict.audited_denials().collect();
+                (
+                    ["ChaosWouldBeDenied", "Audited"],
+                    "would be denied",
+                    denials,
+                )
+            }
+            Decision::Allow | Decision::Warn => return,
+        };
         let reason = |it: &&Violation| (it.policy.clone(), it.reason_name().to_owned());
-        let mut reasons: Vec<(String, String)> = enforced.iter().map(reason).collect();
+        let mut reasons: Vec<(String, String)> = violations.iter().map(reason).collect();
         reasons.sort();
         reasons.dedup();
-        let messages: Vec<&str> = enforced.iter().map(|it| it.message.as_str()).collect();
+        let merged = merge_violations(violations.into_iter());
+        let messages = merged.iter().map(|it| it.violation.message.as_str());
+        let messages = messages.collect::<Vec<_>>().join("; ");
         self.send(Denial {
             cause: Cause {
-                kind: ["ChaosDenied", "Denied"],
+                kind,
                 object: regarding(request),
                 reasons,
             },
-            note: format!("denied for {}: {}", request.user.name, messages.join("; ")),
+            note: format!("{outcome} for {}: {messages}", request.user.name),
             at,
         });
     }

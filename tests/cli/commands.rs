@@ -26,6 +26,7 @@ of 2 set by PodDisruptionBudget payments/ledger
                     at spec.value: reduce the value to 20 or less
 
   the request would be allowed with spec.value: \"20\"
+  for an exception, `firebreak exempt FILE --for 2h --reason TEXT` prints an Exemption
 
   warning: pods were inferred from manifests and assumed to be healthy
 

@@ -405,8 +405,11 @@ fn live_object_is_not_concurrent_with_itself() {
 #[test]
 fn empty_selection_warns_if_no_cluster_was_given() {
     let shop = shop();
-    let (no_match, warning) = ("it matches no pods now", "warning: no cluster was given");
-    assert_output(&shop.run(&["check", "one.yaml"]), 0, &[no_match, warning]);
+    let (no_match, warning) = (
+        "it matches no pods now",
+        "warning: limits that depend on its pods",
+    );
+    assert_output(&shop.run(&["check", "one.yaml"]), 0, &[warning]);
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\n";
     shop.add("other/pod.yaml", pod);
     for (call, expected) in [

@@ -16,5 +16,7 @@ pub(crate) mod policy_tests;
 pub(crate) mod pseudonyms;
 pub(crate) mod repository;
 pub(crate) mod runs;
+pub(crate) mod sanctioned;
 pub(crate) mod schedule;
 pub(crate) mod vocabulary;
+pub(crate) mod without_cluster;

@@ -226,7 +226,7 @@ fn files_without_schedules_or_scenarios_are_rejected() {
 }
 
 /// Returns a typical scenario, with the fields in `changes` overridden.
-fn scenario(name: &str, changes: &[(&str, Value)]) -> Value {
+pub(super) fn scenario(name: &str, changes: &[(&str, Value)]) -> Value {
     let mut scenario = json!({
         "scenario": name, "primary_recovery_method": "the operator", "alternate_fallback": "restore",
         "detection_signals": "alerts", "rto_target": "5m", "rpo_target": "60s", "mttr_expected": "2m",
@@ -497,7 +497,7 @@ fn coverage_sorts_by_impact_and_explains_manual_scenarios() {
         ended.out
     );
     assert!(
-        lines[1].contains("marked as automated, but no experiment exercises it"),
+        lines[1].contains("marked as automated, but has no experiment"),
         "{}",
         ended.out
     );
@@ -505,9 +505,9 @@ fn coverage_sorts_by_impact_and_explains_manual_scenarios() {
         lines[2..],
         [
             "",
-            "     pxc                                       exercised in 0 of 2",
+            "     pxc                                       0 of 2 scenarios have an experiment, 0 would be allowed, 0 have passed",
             "",
-            "0 of 2 scenarios are exercised (0 %), 1 are marked as automated"
+            "0 of 2 scenarios have an experiment, 0 would be allowed, 0 have passed; 1 are marked as automated"
         ]
     );
 }

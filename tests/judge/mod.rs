@@ -4,6 +4,7 @@ pub(crate) mod agreement;
 pub(crate) mod broken_policy;
 pub(crate) mod examples;
 pub(crate) mod job_pods;
+pub(crate) mod messages;
 pub(crate) mod ordinary;
 pub(crate) mod policies;
 pub(crate) mod recognition;

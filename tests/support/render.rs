@@ -31,12 +31,19 @@ pub(crate) fn render_verdict(request: &Request, world: &Inventory, policies: &[O
     let verdict = judge(world, &policies, request, NOW.parse().unwrap());
     let mut text = match verdict.passed {
         Some(reason) => format!("passed: {reason}\n"),
-        None => verdict.explain(),
+        None => without_exception_advice(&verdict.explain()),
     };
     for warning in &verdict.warnings {
         writeln!(text, "warning: {warning}").unwrap();
     }
     text
+}
+
+/// Removes the last line of a denial, which is nearly the same in all of them.
+fn without_exception_advice(text: &str) -> String {
+    let advice = ["  for an exception, ", "  no Exemption can lift "];
+    let start = advice.iter().find_map(|it| text.rfind(it));
+    format!("{}\n", text[..start.unwrap_or(text.len())].trim_end())
 }
 
 fn render_experiment(experiment: &Experiment, world: &Inventory) -> String {

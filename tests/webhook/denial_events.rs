@@ -4,6 +4,7 @@ use firebreak::cli::examples;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::judge::judge;
 use firebreak::object::Object;
+use firebreak::policy::PolicySet;
 use firebreak::request::{Request, User};
 use firebreak::webhook::denials::Denials;
 use serde_json::{Value, json};
@@ -92,4 +93,22 @@ async fn denials_with_distinct_names_create_a_bounded_number_of_events() {
     drop(denials);
     task.await.unwrap();
     assert_eq!(event_writes(&api).0.len(), 256);
+}
+
+#[tokio::test(start_paused = true)]
+async fn audit_mode_reports_what_it_would_deny() {
+    let api = FakeApi::default();
+    let (denials, task) = Denials::new(api.client(), "firebreak-0");
+    let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
+    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+        "metadata": {"name": "trial"}, "spec": {"enforcement": "Audit", "limits": {"maxPods": 1}}});
+    let policies = PolicySet::compile(&[Object::new(policy).unwrap()]).unwrap();
+    let (request, now) = (kill("all"), examples::now());
+    denials.report(&request, &judge(&inventory, &policies, &request, now), now);
+    drop(denials);
+    task.await;
+    let (created, _) = event_writes(&api);
+    assert_eq!(created.len(), 1, "{created:#?}");
+    assert_eq!(created[0]["reason"], "ChaosWouldBeDenied");
+    assert_eq!(created[0]["related"]["name"], "trial");
 }

@@ -405,4 +405,34 @@ async fn eviction_is_denied_with_429_like_a_pdb() {
     );
     let warning = response["warnings"][0].as_str().unwrap();
     assert!(warning.starts_with("gracePeriodSeconds: "), "{warning}");
+    let message = response["status"]["message"].as_str().unwrap();
+    for advice in [
+        "switch over from pg-eu-1 to another member first",
+        "create an Exemption from these policies that permits PrimaryAtRisk, BudgetExceeded",
+    ] {
+        assert!(message.contains(advice), "{message}");
+    }
+}
+
+#[tokio::test]
+async fn experiment_whose_runs_would_be_denied_is_admitted_with_a_warning() {
+    for (targets, expected) in [("Replicas", None), ("Primary", Some("PrimaryAtRisk"))] {
+        let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
+            "metadata": {"name": "drill", "namespace": "databases"},
+            "spec": {"hypothesis": "x", "database": {"kind": "Cluster", "name": "pg-eu"},
+                "targets": targets, "native": {"podDelete": {}}}});
+        let mut body = review("SanctionedExperiment", &experiment);
+        body["request"]["kind"]["group"] = json!("firebreak.dev");
+        body["request"]["namespace"] = json!("databases");
+        let (_, body) = send(guard(DEFAULT_POLICIES), body.to_string()).await;
+        let reply: Value = serde_json::from_str(&body).unwrap();
+        assert_eq!(reply["response"]["allowed"], true, "{reply}");
+        let warning = reply["response"]["warnings"][0].as_str();
+        let reason = warning.map(|it| it.strip_prefix("its runs would be denied: ").unwrap());
+        assert_eq!(
+            reason.and_then(|it| it.split(' ').next()),
+            expected,
+            "{reply}"
+        );
+    }
 }

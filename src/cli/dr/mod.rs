@@ -3,21 +3,22 @@
 
 pub mod preview;
 pub mod import;
+mod coverage;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail};
 use clap::{Args, Subcommand};
 
+use super::Outcome;
 use super::inputs::files;
 use super::sanitize::write_sanitized;
-use super::{Outcome, schedule};
-use crate::object::escape_to_one_line;
 use crate::run::disaster;
-use crate::run::disaster::{FindingLevel, SCENARIO, Scenario, ScenarioFinding, ScenarioList};
+use crate::run::disaster::{FindingLevel, ScenarioFinding, ScenarioList};
 use crate::yaml::{self, Document};
+use coverage::CoverageArgs;
 use import::DrImportArgs;
 
 pub use crate::compat::cli_paths::cli_dr::*;
@@ -46,13 +47,10 @@ enum Command {
     /// If a cluster is given, prints only those whose runs the validating webhook would admit
     /// there.
     Import(Box<DrImportArgs>),
-    /// Show which scenarios are exercised, highest risk first
-    Coverage {
-        /// JSON file with the scenario list
-        file: PathBuf,
-        /// Files with SanctionedExperiments
-        experiments: Vec<String>,
-    },
+    /// Show which scenarios have an experiment, highest risk first
+    ///
+    /// With a cluster, also shows whether its runs would be allowed and when one last passed.
+    Coverage(Box<CoverageArgs>),
 }
 
 impl DrArgs {
@@ -66,9 +64,7 @@ impl DrArgs {
                 write_sanitized(out, |out| validate(out, file, tests.as_deref()))
             }
             Command::Import(args) => args.run(out),
-            Command::Coverage { file, experiments } => {
-                write_sanitized(out, |out| coverage(out, file, experiments))
-            }
+            Command::Coverage(args) => write_sanitized(out, |out| args.run(out)),
         }
     }
 }
@@ -150,67 +146,4 @@ fn format_finding(file: &Path, document: &Document, finding: &ScenarioFinding) -
         file.display(),
         finding.message
     )
-}
-
-fn coverage(out: &mut dyn Write, file: &Path, experiments: &[String]) -> anyhow::Result<Outcome> {
-    let list = read_scenarios(file)?;
-    let exercised = experiments_by_scenario(experiments)?;
-    let mut scenarios: Vec<&Scenario> = list.scenarios.iter().collect();
-    scenarios.sort_by_key(|it| std::cmp::Reverse(it.risk()));
-    let mut covered = 0;
-    for it in &scenarios {
-        let experiment = exercised.get(&it.slug);
-        covered += usize::from(experiment.is_some());
-        let state = match (experiment, it.enabled) {
-            (Some(name), _) => format!("exercised by {name}"),
-            (None, true) => "marked as automated, but no experiment exercises it".to_owned(),
-            (None, false) => format!("not automated: {}", it.manual_reason()),
-        };
-        let name = escape_to_one_line(&it.name);
-        writeln!(out, "{:>3}  {name:<40}  {state}", it.risk())?;
-    }
-    let total = scenarios.len();
-    let percent = (covered * 100).checked_div(total).unwrap_or(0);
-    let automated = scenarios.iter().filter(|it| it.enabled).count();
-    writeln!(out)?;
-    for (component, (exercised, affected)) in coverage_by_component(&scenarios, &exercised) {
-        writeln!(
-            out,
-            "     {component:<40}  exercised in {exercised} of {affected}"
-        )?;
-    }
-    writeln!(out)?;
-    writeln!(
-        out,
-        "{covered} of {total} scenarios are exercised ({percent} %), {automated} are marked as automated"
-    )?;
-    Ok(Outcome::Fine)
-}
-
-/// Returns, for each component, the number of exercised scenarios and the total number of scenarios
-/// that affect it.
-fn coverage_by_component<'s>(
-    scenarios: &[&'s Scenario],
-    exercised: &BTreeMap<String, String>,
-) -> BTreeMap<&'s str, (usize, usize)> {
-    let mut counts = BTreeMap::new();
-    for scenario in scenarios {
-        let increment = usize::from(exercised.contains_key(&scenario.slug));
-        for component in scenario.list_items("affected_components") {
-            let (covered, total) = counts.entry(component).or_default();
-            *covered += increment;
-            *total += 1;
-        }
-    }
-    counts
-}
-
-/// Reads the experiments from manifests and maps each scenario to the experiment that exercises it.
-fn experiments_by_scenario(paths: &[String]) -> anyhow::Result<BTreeMap<String, String>> {
-    let experiments = schedule::read_experiments(paths)?;
-    let annotated = experiments.iter().map(|it| (it.annotation(SCENARIO), it));
-    Ok(annotated
-        .filter_map(|(slug, it)| Some((slug?.to_owned(), it.reference())))
-        .map(|(slug, reference)| (slug, format!("{}/{}", reference.namespace, reference.name)))
-        .collect())
 }

@@ -233,7 +233,7 @@ impl Finding {
         } else {
             violation.source()
         };
-        for line in [advice, policy.clone()] {
+        for line in [advice, violation.label().unwrap_or_default()] {
             if !line.is_empty() {
                 let _ = write!(message, "\n{line}");
             }

@@ -12,7 +12,7 @@ use super::walk::normalize;
 use crate::yaml::{self, Document};
 
 const FILE_NAMES: [&str; 2] = [".firebreak.yaml", ".firebreak.yml"];
-const KEYS: [&str; 7] = [
+const KEYS: [&str; 8] = [
     "paths",
     "world",
     "policies",
@@ -20,6 +20,7 @@ const KEYS: [&str; 7] = [
     "values",
     "release",
     "namespace",
+    "requireWorld",
 ];
 
 /// Arguments that select the project file.
@@ -46,6 +47,7 @@ pub(crate) struct Project {
     values: Vec<String>,
     release: Option<String>,
     namespace: Option<String>,
+    pub(crate) require_world: bool,
 }
 
 impl ProjectArgs {
@@ -181,6 +183,10 @@ impl Project {
             "exclude" => self.exclude = strings(value)?,
             "release" => self.release = Some(string()?),
             "namespace" => self.namespace = Some(string()?),
+            "requireWorld" => {
+                let invalid = || format!("{value}, expected true or false");
+                self.require_world = value.as_bool().ok_or_else(invalid)?;
+            }
             _ => {
                 let similarity = |it: &str| strsim::jaro_winkler(key, it);
                 let nearest = KEYS

@@ -19,6 +19,7 @@ use crate::inventory::Inventory;
 use crate::judge::{NO_MATCHING_PODS, Verdict, judge_again};
 use crate::policy::PolicySet;
 use crate::request::{Request, User};
+use crate::webhook::run::judge_runs;
 use report::{GroupPlan, Plan, PlanReport, PlanSummary};
 
 pub use crate::compat::cli_paths::cli_plan::*;
@@ -127,7 +128,22 @@ impl PlanArgs {
 
 /// Judges a request with no policies, which yields the assessment without violations.
 fn assess(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
-    judge_again(inventory, &PolicySet::default(), request, now)
+    let policies = PolicySet::default();
+    match judge_runs(request, inventory, &policies, now) {
+        Some(runs) if runs.assessment.is_some() || runs.passed.is_some() => runs,
+        Some(runs) if runs.violations.is_empty() => {
+            Verdict::passed(request, "its target was not found")
+        }
+        Some(invalid) => Verdict {
+            warnings: invalid
+                .violations
+                .iter()
+                .map(|it| it.message.clone())
+                .collect(),
+            ..invalid
+        },
+        None => judge_again(inventory, &policies, request, now),
+    }
 }
 
 fn plan(source: SourceLocation, verdict: &Verdict, inventory: &Inventory) -> Plan {

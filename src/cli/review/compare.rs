@@ -12,6 +12,7 @@ use crate::judge::{Decision, Verdict, judge};
 use crate::object::Object;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::policy::{Enforcement, PolicySet, Violation};
+use crate::webhook::run::judge_runs;
 
 pub use crate::compat::cli_paths::cli_review_compare::*;
 
@@ -58,7 +59,8 @@ pub fn judge_both(
         let verdict = |policies: &PolicySet| Verdict {
             // The assessment is large and no longer needed.
             assessment: None,
-            ..judge(inventory, policies, request, objects.now)
+            ..judge_runs(request, inventory, policies, objects.now)
+                .unwrap_or_else(|| judge(inventory, policies, request, objects.now))
         };
         VerdictPair {
             before: verdict(before),

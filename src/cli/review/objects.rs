@@ -11,12 +11,14 @@ use crate::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 use crate::cli::inputs::repository::RepositoryArgs;
 use crate::cli::inputs::{InputArgs, InputRequest, SubmitterArgs};
 use crate::cli::report::{self, InputFailure, NotJudged, SourceLocation};
+use crate::controller::run::list_experiments;
 use crate::fault::{self, ReferencedObjects};
 use crate::inventory::{ClusterCache, Inventory, Origin};
 use crate::judge::{partition_owned, without_status};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::request::User;
+use crate::run::sanctioned::KIND;
 
 pub use crate::compat::cli_paths::cli_review_objects::*;
 
@@ -97,11 +99,15 @@ impl ReviewInputArgs {
         let cluster_args = &self.inputs.meant;
         if cluster_args.is_live()? {
             let cluster = cluster_args.live.read(false)?.cluster;
-            return Ok(ClusterState {
+            let mut state = ClusterState {
                 inventory: cluster.inventory(),
                 chaos: live_chaos_objects(&cluster),
                 list_failures: list_failures(&cluster, "compared"),
-            });
+            };
+            if self.paths.is_empty() {
+                state.add_experiments(cluster_args.live.with_client(list_experiments)?);
+            }
+            return Ok(state);
         }
         if !cluster_args.world.is_empty() {
             let mut world = read_world(reader, &cluster_args.world)?;
@@ -134,6 +140,22 @@ struct ClusterState {
     list_failures: Vec<InputFailure>,
 }
 
+impl ClusterState {
+    /// Adds the SanctionedExperiments of a live cluster, or the failure to list them.
+    fn add_experiments(&mut self, listed: Result<Vec<Object>, String>) {
+        match listed {
+            Ok(experiments) => {
+                let sourced = |it| (SourceLocation::without_line(""), it);
+                self.chaos.extend(experiments.into_iter().map(sourced));
+            }
+            Err(error) => self.list_failures.push(InputFailure::at(
+                SourceLocation::without_line("the live cluster"),
+                format!("skipped SanctionedExperiments: {error}"),
+            )),
+        }
+    }
+}
+
 impl ReviewInputs {
     fn add(&mut self, objects: Vec<SourcedObject>, user: &User) {
         for (source, object) in objects {
@@ -149,9 +171,9 @@ fn with_source(manifest: &Manifest) -> SourcedObject {
     (SourceLocation::from(manifest), manifest.object.clone())
 }
 
-/// Removes policies and all other firebreak objects, which the rest is judged by.
+/// Removes firebreak's own objects, except for SanctionedExperiments, which are judged.
 fn remove_firebreak_objects(manifest_set: &mut ManifestSet) {
-    let others = |it: &Manifest| it.object.reference().group != GROUP;
+    let others = |it: &Manifest| it.object.reference().group != GROUP || it.object.is(GROUP, KIND);
     manifest_set.manifests.retain(others);
 }
 
@@ -159,7 +181,7 @@ fn remove_firebreak_objects(manifest_set: &mut ManifestSet) {
 /// just cluster state.
 fn is_chaos(object: &Object) -> bool {
     match fault::read(object, ReferencedObjects::NONE) {
-        Ok(found) => found.is_some_and(|it| it.declared),
+        Ok(found) => found.is_some_and(|it| it.declared) || object.is(GROUP, KIND),
         Err(_) => true,
     }
 }

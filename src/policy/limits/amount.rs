@@ -37,7 +37,8 @@ pub(super) fn min_healthy(context: &LimitContext<'_>) -> Vec<Violation> {
         (counts && reached.impact.remaining < minimum)
             .then(|| min_healthy_violation(context, *reached, minimum))
     });
-    violations.collect()
+    let unlisted = super::unlisted::min_healthy(context, limit.of(1));
+    violations.chain(unlisted).collect()
 }
 
 fn min_healthy_violation(
@@ -129,6 +130,7 @@ pub(super) fn max_share(context: &LimitContext<'_>) -> Vec<Violation> {
         .iter()
         .filter(exceeds)
         .map(violation)
+        .chain(super::unlisted::max_share(context, limit))
         .collect()
 }
 
@@ -394,9 +396,11 @@ mod tests {
         );
         fixture.fault().overlap = Overlap::Unbounded;
         let violation = fixture.single_violation(&limits);
-        assert_eq!(violation.field, "spec.duration");
+        assert_eq!(violation.field, "spec.value");
         assert!(
-            violation.remedy.contains("new pods are selected"),
+            violation
+                .remedy
+                .starts_with("reduce the value to 40 or less; also, at spec.duration: "),
             "{}",
             violation.remedy
         );

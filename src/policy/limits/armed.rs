@@ -5,7 +5,7 @@ use super::database::quorum_decides;
 use super::reach::has_opted_in;
 use crate::fault::Lifetime;
 use crate::inventory::{Group, GroupId, Labels};
-use crate::policy::context::{ApplicableFault, LimitContext, is_endless};
+use crate::policy::context::{ApplicableFault, LimitContext};
 use crate::policy::remedy::LargestFault;
 use crate::policy::spec::limits::{OptIn, OptInScope, Primary};
 use crate::policy::{Reason, Violation};
@@ -18,7 +18,7 @@ pub(super) fn armed(context: &LimitContext<'_>) -> Vec<Violation> {
     let effective = context.faults.iter().filter(takes_effect);
     effective
         .flat_map(|applicable| {
-            let is_endless = applicable.armed && is_endless(applicable.fault);
+            let is_endless = context.waits_forever(*applicable);
             let endless = is_endless.then(|| endless_wait_violation(context, *applicable));
             let addressable = context.addressable.iter();
             let addressable = addressable.filter(|(fault, _)| *fault == applicable.index);

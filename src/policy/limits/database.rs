@@ -130,6 +130,10 @@ fn select_replicas_advice(db: DatabaseContext<'_>) -> String {
     let Writer::Known(writers) = &db.database.writer else {
         return identify_primary_advice(db);
     };
+    if db.context.is_removal() {
+        let primary = pod_names(db, writers);
+        return format!("switch over from {primary} to another member first, then retry");
+    }
     let largest = LargestFault::of(db.context, &db.reached.impact.faults);
     if largest.is_some_and(|it| it.is_node_wide(db.context)) {
         return format!(

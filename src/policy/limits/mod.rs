@@ -8,6 +8,7 @@ mod intensity;
 mod reach;
 mod time;
 mod units;
+mod unlisted;
 mod windows;
 
 pub(crate) use backup::age_of;

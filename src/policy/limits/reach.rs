@@ -73,7 +73,8 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
         };
         with_selector_field(context, *reached, violation)
     };
-    context.reached.iter().map(violation).collect()
+    let listed = context.reached.iter().map(violation);
+    listed.chain(super::unlisted::protected(context)).collect()
 }
 
 pub(super) fn opt_in(context: &LimitContext<'_>) -> Vec<Violation> {

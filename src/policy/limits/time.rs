@@ -200,6 +200,20 @@ fn duration_limit(context: &LimitContext<'_>, action: Action) -> Option<(Duratio
     }
 }
 
+/// Returns advice to shorten a fault, in the unit that its duration field takes.
+fn shorter_duration_remedy(field: &str, bound: Duration) -> String {
+    let permitted = format_duration(bound);
+    if field.is_empty() {
+        format!(
+            "this fault has no duration field; use a fault that has one, or a SanctionedExperiment that ends it within {permitted}"
+        )
+    } else if field.ends_with("Seconds") {
+        format!("set it to {} (seconds) or less", bound.as_secs())
+    } else {
+        format!("set the duration to {permitted} or less")
+    }
+}
+
 fn check_duration(
     context: &LimitContext<'_>,
     applicable: ApplicableFault<'_>,
@@ -225,7 +239,7 @@ fn check_duration(
     Some(Violation {
         measured: measured.unwrap_or_else(|| "no end".to_owned()),
         message,
-        remedy: format!("set the duration to {permitted} or less"),
+        remedy: shorter_duration_remedy(&applicable.fault.duration_field, bound),
         permitted,
         field: match applicable.fault.duration_field.as_str() {
             "" => applicable.fault.field.clone(),
@@ -242,6 +256,17 @@ mod tests {
     use super::*;
     use crate::inventory::find_live;
     use crate::policy::fixture::{Fixture, every_ten_minutes, object};
+
+    #[test]
+    fn duration_remedy_fits_the_field() {
+        let remedy = |field| shorter_duration_remedy(field, Duration::from_mins(10));
+        assert_eq!(remedy("spec.duration"), "set the duration to 10m or less");
+        assert_eq!(
+            remedy("spec.activeDeadlineSeconds"),
+            "set it to 600 (seconds) or less"
+        );
+        assert!(remedy("").starts_with("this fault has no duration field"));
+    }
 
     #[test]
     fn smaller_duration_limit_applies() {

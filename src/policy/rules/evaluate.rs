@@ -121,7 +121,11 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
     /// subexpressions are searched for only after all rules have run, so that one violation cannot
     /// use up the steps of another rule.
     pub(in crate::policy) fn rules(&mut self, context: &LimitContext<'_>) -> Vec<Violation> {
-        let rules = self.rules.rules.iter();
+        let compiled = self.rules;
+        let unknown = compiled.unknown_slots(context);
+        let is_decidable =
+            |rule: &&Rule| !unknown.iter().any(|it| rule.compile_expression.reads(*it));
+        let rules = compiled.rules.iter().filter(is_decidable);
         let violated: Vec<_> = rules.filter_map(|rule| self.check_rule(rule)).collect();
         let violated = violated.into_iter();
         violated
@@ -255,6 +259,30 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
 }
 
 impl CompiledRules {
+    /// Returns the slots of the variables that have no value because the policy applies only to pods
+    /// that are not in the manifests. Rules that read them are not evaluated.
+    fn unknown_slots(&self, context: &LimitContext<'_>) -> Vec<usize> {
+        if context.unlisted.is_empty() || !context.reached.is_empty() {
+            return Vec::new();
+        }
+        let namespace = &context.case.request.target.namespace;
+        let namespace = context.inventory().namespace(namespace);
+        let has_namespace = namespace.is_some_and(|it| it.object.is_some());
+        let is_unknown = |name| name == "blast" || name == "namespaceObject" && !has_namespace;
+        let built_in = VARIABLES.iter().enumerate();
+        let built_in = built_in.filter(|(_, it)| is_unknown(it.name));
+        let mut slots: Vec<usize> = built_in.map(|(slot, _)| slot).collect();
+        for (slot, variable) in (VARIABLES.len()..).zip(&self.variables) {
+            if slots
+                .iter()
+                .any(|it| variable.compile_expression.reads(*it))
+            {
+                slots.push(slot);
+            }
+        }
+        slots
+    }
+
     /// Whether a match condition reads the admission request.
     pub(in crate::policy) fn conditions_read_request(&self) -> bool {
         let slot = VARIABLES.iter().position(|it| it.name == "request");

@@ -152,9 +152,10 @@ impl ReviewResponse {
 fn denial_status(verdict: &Verdict) -> Value {
     let subject = &verdict.subject;
     let cause = |violation: &Violation| {
+        let label = violation.label().map(|it| format!("{it}: "));
         json!({
             "reason": violation.reason_name(),
-            "message": format!("{}: {}", violation.source(), violation.message),
+            "message": label.unwrap_or_default() + &violation.message,
             "field": violation.field,
         })
     };

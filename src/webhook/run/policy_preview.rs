@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use crate::inventory::{Group, Inventory, PodId};
-use crate::judge::{applied_policies, evaluate_experiment, judge};
+use crate::judge::{Verdict, applied_policies, judge, judge_without_object};
 use crate::k8s::run_target::{find, is_primary};
 use crate::object::Object;
 use crate::policy::{PolicySet, Reason, Violation};
@@ -26,6 +26,10 @@ const TIME_DEPENDENT: [Reason; 3] = [
     Reason::OutsideWindow,
 ];
 
+pub(super) fn is_time_dependent(violation: &Violation) -> bool {
+    TIME_DEPENDENT.contains(&violation.reason)
+}
+
 /// Policy verdicts on the possible runs of an experiment.
 #[derive(Debug, Default)]
 pub struct PolicyPreview {
@@ -38,7 +42,7 @@ pub struct PolicyPreview {
 impl PolicyPreview {
     fn add(&mut self, violations: Vec<Violation>, applicable: BTreeSet<String>) {
         let all = violations.into_iter();
-        for violation in all.filter(|it| !TIME_DEPENDENT.contains(&it.reason)) {
+        for violation in all.filter(|it| !is_time_dependent(it)) {
             if !self.violations.contains(&violation) {
                 self.violations.push(violation);
             }
@@ -49,12 +53,12 @@ impl PolicyPreview {
 
 /// Inputs for judging the runs of an experiment.
 #[derive(Clone, Copy)]
-struct PreviewContext<'a> {
-    sanctioned: &'a CompiledExperiment,
-    inventory: &'a Inventory,
-    policies: &'a PolicySet,
-    user: &'a str,
-    now: Timestamp,
+pub(super) struct PreviewContext<'a> {
+    pub(super) sanctioned: &'a CompiledExperiment,
+    pub(super) inventory: &'a Inventory,
+    pub(super) policies: &'a PolicySet,
+    pub(super) user: &'a str,
+    pub(super) now: Timestamp,
 }
 
 /// Previews the policy verdicts on the runs of an experiment, as created by `user`.
@@ -75,32 +79,67 @@ pub fn preview_policies(
         user,
         now,
     };
-    let group = find(&sanctioned.spec, &sanctioned.namespace, inventory)?;
-    let group = inventory.group(group);
-    let (mut candidates, count) = context.candidates(group)?;
-    if candidates.is_empty() || count == 0 {
-        return Err(format!(
-            "the experiment matches no eligible member of {group}"
-        ));
-    }
     let mut preview = PolicyPreview::default();
-    for _ in 0..candidates.len() {
-        candidates.rotate_left(1);
-        let pods = candidates.iter().take(count).map(|id| inventory.pod(*id));
-        let targets: Vec<Victim<'_>> = pods
-            .map(|pod| Victim {
-                namespace: &pod.namespace,
-                name: &pod.name,
-                node: &pod.node_name,
-            })
-            .collect();
-        let (violations, applicable) = context.judge_run(&targets)?;
-        preview.add(violations, applicable);
+    for run in context.runs(usize::MAX)? {
+        let (verdict, request) = run?;
+        let applicable = applied_policies(&verdict, &request, inventory, policies, now);
+        preview.add(verdict.violations, applicable);
     }
     Ok(preview)
 }
 
-impl PreviewContext<'_> {
+/// The verdict on one possible run, and the request that it would make.
+pub(super) type JudgedRun = Result<(Verdict, Request), String>;
+
+impl<'a> PreviewContext<'a> {
+    /// Judges up to `limit` possible runs, which together target every eligible member.
+    pub(super) fn runs(self, limit: usize) -> Result<impl Iterator<Item = JudgedRun> + 'a, String> {
+        let inventory = self.inventory;
+        let group = find(&self.sanctioned.spec, &self.sanctioned.namespace, inventory)?;
+        let group = inventory.group(group);
+        let (mut candidates, count) = self.candidates(group)?;
+        if candidates.is_empty() || count == 0 {
+            return Err(format!(
+                "the experiment matches no eligible member of {group}"
+            ));
+        }
+        Ok((0..candidates.len().min(limit)).map(move |_| {
+            candidates.rotate_left(1);
+            let pods = candidates.iter().take(count).map(|id| inventory.pod(*id));
+            let targets: Vec<Victim<'_>> = pods
+                .map(|pod| Victim {
+                    namespace: &pod.namespace,
+                    name: &pod.name,
+                    node: &pod.node_name,
+                })
+                .collect();
+            self.judge_run(&targets)
+        }))
+    }
+
+    /// Judges a run whose target is not in the inventory: a template as it is written, and a native
+    /// fault on a placeholder pod in the target's namespace.
+    pub(super) fn run_without_target(self) -> Result<Verdict, String> {
+        let CompiledExperiment {
+            spec, namespace, ..
+        } = self.sanctioned;
+        let Some(native) = &spec.native else {
+            return Ok(self.judge_object(self.template()?.clone()).0);
+        };
+        let own = spec.subject().and_then(|it| it.namespace.as_deref());
+        let placeholder = Victim {
+            namespace: own.unwrap_or(namespace),
+            name: "",
+            node: "",
+        };
+        let (mut verdict, _) = self.judge_native_run(native, &[placeholder])?;
+        // The intensity of a native fault depends on the size of the node.
+        verdict
+            .violations
+            .retain(|it| it.reason != Reason::IntensityExceeded);
+        Ok(verdict)
+    }
+
     /// Returns the eligible pods, and how many of them a run targets.
     fn candidates(self, group: &Group) -> Result<(Vec<PodId>, usize), String> {
         let inventory = self.inventory;
@@ -133,16 +172,12 @@ impl PreviewContext<'_> {
         template.ok_or_else(|| "the experiment has no chaos object".to_owned())
     }
 
-    /// Judges a run with these targets. Returns the violations and the names of the policies that
-    /// apply.
-    fn judge_run(
-        self,
-        targets: &[Victim<'_>],
-    ) -> Result<(Vec<Violation>, BTreeSet<String>), String> {
+    /// Judges a run with these targets.
+    fn judge_run(self, targets: &[Victim<'_>]) -> JudgedRun {
         if let Some(spec) = &self.sanctioned.spec.native {
             return self.judge_native_run(spec, targets);
         }
-        let (inventory, policies) = (self.inventory, self.policies);
+        let inventory = self.inventory;
         let referenced = inventory.referenced_objects();
         let run_ref = RunRef {
             namespace: &self.sanctioned.namespace,
@@ -151,19 +186,20 @@ impl PreviewContext<'_> {
             fence: "fence",
         };
         let pinned = pin::pin_template(self.template()?, targets, run_ref, inventory, referenced);
-        let pinned = pinned.map_err(|error| error.to_string())?;
-        let request = Request::create(pinned, User::named(self.user));
-        let verdict = judge(&inventory.without_stops(), policies, &request, self.now);
-        let applicable = applied_policies(&verdict, &request, inventory, policies, self.now);
-        Ok((verdict.violations, applicable))
+        Ok(self.judge_object(pinned.map_err(|error| error.to_string())?))
+    }
+
+    fn judge_object(self, object: Object) -> (Verdict, Request) {
+        let request = Request::create(object, User::named(self.user));
+        let inventory = self.inventory.without_stops();
+        (
+            judge(&inventory, self.policies, &request, self.now),
+            request,
+        )
     }
 
     /// Like `judge_run`, for a native fault.
-    fn judge_native_run(
-        self,
-        spec: &NativeSpec,
-        targets: &[Victim<'_>],
-    ) -> Result<(Vec<Violation>, BTreeSet<String>), String> {
+    fn judge_native_run(self, spec: &NativeSpec, targets: &[Victim<'_>]) -> JudgedRun {
         let run = self
             .sanctioned
             .judged_object(&self.sanctioned.namespace, &self.sanctioned.name);
@@ -173,12 +209,13 @@ impl PreviewContext<'_> {
             "metadata": {"namespace": run.namespace, "name": run.name}});
         let object = Object::new(value).map_err(|error| error.to_string())?;
         let request = Request::create(object, User::named(self.user));
-        Ok(evaluate_experiment(
-            &experiment,
+        let verdict = judge_without_object(
+            experiment,
             &request,
             self.inventory,
             self.policies,
             self.now,
-        ))
+        );
+        Ok((verdict, request))
     }
 }

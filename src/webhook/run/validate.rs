@@ -4,11 +4,13 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
+use super::policy_preview::PreviewContext;
+use super::run_verdict::denied_run_warnings;
 use crate::fault::ReferencedObjects;
 use crate::inventory::Inventory;
 use crate::judge::{self, Verdict};
 use crate::k8s::view::ViewSource;
-use crate::k8s::{Clock, run_target};
+use crate::k8s::{Clock, DEFAULT_NAMESPACE, account, run_target};
 use crate::object::{Object, Unreadable};
 use crate::policy::PolicyError;
 use crate::policy::spec::GROUP;
@@ -76,15 +78,35 @@ async fn validate(
     if object.is_terminating() {
         return Verdict::passed(request, BEING_DELETED);
     }
-    let problems = match CompiledExperiment::compile(object, ReferencedObjects::NONE) {
-        Err(problems) => problems,
-        Ok(sanctioned) if target_changed(request, object) => {
-            let missing = wait_for_target(&sanctioned, views, now).await;
-            missing.into_iter().collect()
-        }
-        Ok(_) => Vec::new(),
+    let sanctioned = match CompiledExperiment::compile(object, ReferencedObjects::NONE) {
+        Ok(sanctioned) => sanctioned,
+        Err(problems) => return verdict_from_errors(request, object, problems),
     };
-    verdict_from_errors(request, object, problems)
+    if target_changed(request, object)
+        && let Some(missing) = wait_for_target(&sanctioned, views, now).await
+    {
+        return verdict_from_errors(request, object, vec![missing]);
+    }
+    let mut verdict = verdict_from_errors(request, object, Vec::new());
+    if request
+        .old_object
+        .iter()
+        .all(|old| old.at(&["spec"]) != object.at(&["spec"]))
+    {
+        let now = now();
+        let view = views.view(now);
+        let context = PreviewContext {
+            sanctioned: &sanctioned,
+            inventory: &view.inventory,
+            policies: &view.policies,
+            user: &account(DEFAULT_NAMESPACE),
+            now,
+        };
+        verdict
+            .warnings
+            .extend(denied_run_warnings(request, context));
+    }
+    verdict
 }
 
 /// Whether the request sets or changes the target database. An experiment whose database is gone

@@ -22,10 +22,11 @@
                     at spec.value: reduce the value to 20 or less
   MaxShareExceeded  policy production, limit maxSharePercent: 60% of StatefulSet payments/ledger (6 of 10 pods) exceeds the limit of 25%
                     at spec.value: reduce the value to 20 or less
-  MaxPodsExceeded   policy trial, limit maxPods: a blast radius of 6 pods exceeds the limit of 1
+  MaxPodsExceeded   policy trial, limit maxPods (Warn): a blast radius of 6 pods exceeds the limit of 1
                     at spec.value: reduce the value to 10 or less
 
   the request would be allowed with spec.value: "20"
+  for an exception, create an Exemption from policy production that permits BudgetExceeded, MaxShareExceeded
 
   warning: MaxPodsExceeded (policy trial, limit maxPods): a blast radius of 6 pods exceeds the limit of 1
   warning: pods were inferred from manifests and assumed to be healthy</failure></testcase>
@@ -42,7 +43,7 @@
   it can hit 2 of 10 pods of StatefulSet payments/ledger for 5m (mode fixed, value "2")
     for example ledger-0, ledger-1
 
-  MaxPodsExceeded  policy trial, limit maxPods: a blast radius of 2 pods exceeds the limit of 1
+  MaxPodsExceeded  policy trial, limit maxPods (Warn): a blast radius of 2 pods exceeds the limit of 1
                    at spec.value: reduce the value to 1 or less
 
   warning: MaxPodsExceeded (policy trial, limit maxPods): a blast radius of 2 pods exceeds the limit of 1
