@@ -190,7 +190,11 @@ fn bound(schema: &Value, keyword: &str) -> Option<usize> {
 fn range(schema: &Value) -> (f64, f64) {
     let widest = match schema["format"] {
         Value::Null => f64::from(u32::MAX),
-        _ => f64::INFINITY,
+        Value::Bool(_)
+        | Value::Number(_)
+        | Value::String(_)
+        | Value::Array(_)
+        | Value::Object(_) => f64::INFINITY,
     };
     let min = schema["minimum"].as_f64().unwrap_or(f64::NEG_INFINITY);
     (min, schema["maximum"].as_f64().unwrap_or(widest))

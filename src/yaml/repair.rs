@@ -76,7 +76,7 @@ fn apply(text: &mut String, error: &ScanError, indent: usize) -> Option<()> {
             text.replace_range(at..=at, &DASH.to_string());
         }
         ErrorKind::UnknownQuotedScalarEscape => {
-            text.replace_range(escaped_apostrophe(rest).map(|it| at + it..=at + it)?, "")
+            text.replace_range(escaped_apostrophe(rest).map(|it| at + it..=at + it)?, "");
         }
         _ => return None,
     }

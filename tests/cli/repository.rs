@@ -152,7 +152,7 @@ fn ignored_and_excluded_files_are_not_read() {
 fn symlink_loop_is_walked_once_and_broken_link_is_reported() {
     let dir = TempDir::with(&[("a/one.yaml", &kill_one())]);
     let link = |target: &str, name: &str| {
-        std::os::unix::fs::symlink(target, dir.path().join(name)).unwrap()
+        std::os::unix::fs::symlink(target, dir.path().join(name)).unwrap();
     };
     link("..", "a/loop");
     link("a", "b");

@@ -18,8 +18,8 @@ use crate::cli::windows::{ClusterPolicies, ClusterPolicyArgs};
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::list_all;
 use crate::object::{Object, escape_to_one_line};
-use crate::policy::Enforcement;
 use crate::policy::spec::GROUP;
+use crate::policy::{Enforcement, Violation};
 use crate::request::{Request, User};
 use crate::run::disaster::{SCENARIO, Scenario};
 use crate::run::sanctioned::KIND;
@@ -133,7 +133,7 @@ fn admission(experiment: &Object, cluster: &ClusterPolicies, now: Timestamp) -> 
         return Admission::NotJudged;
     };
     let denials = verdict.enforced(Enforcement::Deny);
-    let reasons: BTreeSet<&str> = denials.map(|it| it.reason_name()).collect();
+    let reasons: BTreeSet<&str> = denials.map(Violation::reason_name).collect();
     if !reasons.is_empty() {
         Admission::Denied(Vec::from_iter(reasons).join(", "))
     } else if verdict.assessment.is_some() {

@@ -16,7 +16,7 @@ use crate::inventory::{Group, Inventory};
 use crate::k8s::account;
 use crate::manifests::NAMESPACE;
 use crate::object::Object;
-use crate::policy::{PolicySet, did_you_mean, nearest};
+use crate::policy::{PolicySet, Violation, did_you_mean, nearest};
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
 use crate::webhook::run::preview_policies;
 use crate::yaml;
@@ -189,7 +189,7 @@ fn verify(
     let reasons: BTreeSet<&str> = preview
         .violations
         .iter()
-        .map(|it| it.reason_name())
+        .map(Violation::reason_name)
         .collect();
     if reasons.is_empty() {
         return Ok(());

@@ -116,7 +116,7 @@ impl Kustomization {
                 entries.for_each(|it| self.add_patch(it));
             }
             "transformers" | "generators" | "validators" => {
-                entries.for_each(|it| self.add_plugin(it))
+                entries.for_each(|it| self.add_plugin(it));
             }
             "patches" | "patchesjson6902" | "replacements" | "openapi" | "configmapgenerator"
             | "secretgenerator" => {

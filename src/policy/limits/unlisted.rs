@@ -76,7 +76,12 @@ fn with_smaller_share(
             format!("use mode one, or mode fixed-percent with a value of \"{limit}\" or less")
         }
         Mode::All => format!("target at most {limit}% of the pods"),
-        _ => format!("reduce the value to {limit} or less"),
+        Mode::One
+        | Mode::Fixed(_)
+        | Mode::Percent(_)
+        | Mode::UpToPercent(_)
+        | Mode::AtLeastOne(_)
+        | Mode::Nearest { .. } => format!("reduce the value to {limit} or less"),
     };
     Some(Violation {
         field: amount_field(selection, &target.fault.field),

@@ -100,7 +100,7 @@ fn merge(
     let takes_backup = sanctioned.spec.backup.before != PreRunBackup::Never;
     let applies = |it: &Violation| {
         let is_about_backup = [Reason::BackupStale, Reason::BackupUnknown].contains(&it.reason);
-        !is_time_dependent(it) && !(takes_backup && is_about_backup)
+        !(is_time_dependent(it) || takes_backup && is_about_backup)
     };
     let severity = |it: &Verdict| {
         let impacts = it.assessment.iter().flat_map(|it| &it.blast.impacts);
