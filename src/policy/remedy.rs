@@ -1,9 +1,10 @@
 //! Remedies: the field to change so that a limit is satisfied, and how to change it.
 
-use super::context::LimitContext;
+use super::context::{LimitContext, ReachedGroup};
 use super::tool_remedy;
 use crate::calendar::format_duration;
 use crate::fault::{Fault, FaultTarget, Mode, Overlap, Target, Tool};
+use crate::inventory::Writer;
 
 /// A field of the chaos object and advice on how to change it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -34,6 +35,27 @@ impl<'a> LargestFault<'a> {
             alone: faults.len() == 1,
             is_removal: context.is_removal(),
         })
+    }
+
+    /// Like [`Self::of`], among the faults that can hit the primary of a group, if any can.
+    pub(super) fn on_primary(
+        context: &LimitContext<'a>,
+        reached: ReachedGroup<'_>,
+    ) -> Option<Self> {
+        let faults = &reached.impact.faults;
+        let Some(Writer::Known(primaries)) = reached.group.database.as_ref().map(|it| &it.writer)
+        else {
+            return Self::of(context, faults);
+        };
+        let can_hit = |index: &usize| {
+            let mut candidates = context
+                .reach(*index)
+                .into_iter()
+                .flat_map(|it| &it.candidates);
+            candidates.any(|pod| primaries.contains(pod))
+        };
+        let hitting: Vec<usize> = faults.iter().copied().filter(can_hit).collect();
+        Self::of(context, &hitting).or_else(|| Self::of(context, faults))
     }
 
     /// Returns the path of the field that selects the pods.

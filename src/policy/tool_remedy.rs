@@ -175,7 +175,7 @@ fn spare_primary(context: &LimitContext<'_>, violation: &Violation) -> Option<Re
     let primaries = primaries(context, violation).filter(|_| !violation.field.is_empty())?;
     let mut reached = context.reached.iter();
     let reached = reached.find(|it| Some(it.impact.group) == violation.group)?;
-    let largest = LargestFault::of(context, &reached.impact.faults)?;
+    let largest = LargestFault::on_primary(context, *reached)?;
     let name = |pod: &PodId| inventory.pod(*pod).name.as_str();
     let FaultTarget::Pods(target) = &largest.fault.aim else {
         return None;

@@ -28,7 +28,7 @@ impl DatabaseContext<'_> {
 
     /// Returns a violation that can be resolved by changing the selector.
     fn selector_violation(&self, reason: Reason, limit: &str) -> Violation {
-        let largest = LargestFault::of(self.context, &self.reached.impact.faults);
+        let largest = LargestFault::on_primary(self.context, self.reached);
         Violation {
             field: largest.map(|it| it.selector_field()).unwrap_or_default(),
             ..self.violation(reason, limit)
@@ -134,7 +134,7 @@ fn select_replicas_advice(db: DatabaseContext<'_>) -> String {
         let primary = pod_names(db, writers);
         return format!("switch over from {primary} to another member first, then retry");
     }
-    let largest = LargestFault::of(db.context, &db.reached.impact.faults);
+    let largest = LargestFault::on_primary(db.context, db.reached);
     if largest.is_some_and(|it| it.is_node_wide(db.context)) {
         return format!(
             "this fault affects every pod on the selected nodes; target only nodes that do not run {}",

@@ -228,6 +228,9 @@ fn check_duration(
         Lifetime::Forever => (Reason::DurationMissing, None),
     };
     let permitted = format_duration(bound);
+    // A fault without a duration field has its own path there.
+    let own_field =
+        Some(applicable.fault.duration_field.as_str()).filter(|it| *it != applicable.fault.field);
     let message = match &measured {
         Some(lasts) => format!("{action} lasts {lasts}, which exceeds the limit of {permitted}"),
         None => format!("{action} never ends, but the maximum duration is {permitted}"),
@@ -239,7 +242,7 @@ fn check_duration(
     Some(Violation {
         measured: measured.unwrap_or_else(|| "no end".to_owned()),
         message,
-        remedy: shorter_duration_remedy(&applicable.fault.duration_field, bound),
+        remedy: shorter_duration_remedy(own_field.unwrap_or_default(), bound),
         permitted,
         field: match applicable.fault.duration_field.as_str() {
             "" => applicable.fault.field.clone(),

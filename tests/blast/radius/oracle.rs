@@ -233,15 +233,11 @@ pub(super) fn draws(faults: &[Fault], tool: Tool, inventory: &Inventory) -> Vec<
             Overlap::Unbounded => u32::MAX,
         };
         let spread = Spillover::of(fault, tool);
+        // One object may stress both CPU and memory in the pods that it draws.
+        let stresses_memory = faults.iter().any(|it| same(it) && is_memory_stress(it));
         shared.extend(victims_of(fault, inventory).map(|victims| {
             let effects = vec![fault.effect];
-            let victims = spread_to_nodes(
-                victims,
-                spread,
-                is_memory_stress(fault),
-                inventory,
-                fault.later,
-            );
+            let victims = spread_to_nodes(victims, spread, stresses_memory, inventory, fault.later);
             (
                 fault,
                 Draw {

@@ -200,9 +200,15 @@ fn verdict_never_underestimates_generated_objects() {
         let (verdict, elapsed) = timed(|| judge(&world, &policies, &request, now()));
         slowest = slowest.max((elapsed, seed));
         let manifest = request.object.as_ref().unwrap().value();
-        let Some(drawn) = select(selecting_spec(manifest), &namespace, &PODS) else {
+        let spec = selecting_spec(manifest);
+        let Some(mut drawn) = select(spec, &namespace, &PODS) else {
             continue;
         };
+        // With a far end, only the traffic between two sides is affected, and the smaller side may
+        // be a single pod. `blast::radius` checks the sides against the links that are cut.
+        if spec["target"].is_object() {
+            drawn.1 = drawn.1.min(1);
+        }
         compared += 1;
         let result = check_soundness(&verdict, &drawn, &world);
         hitting += u64::from(result.as_ref().is_ok_and(|hit| *hit > 0));
