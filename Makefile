@@ -177,8 +177,8 @@ bench-build: ## build the static binary from scratch, print the CPU time, and fa
 	bytes=$$(stat --format %s target/measured/firebreak); \
 	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 40000000 ]
 
-profile: export CARGO_PROFILE_RELEASE_STRIP := none
-profile: build ## profile one verdict (needs valgrind)
+profile: ## profile one verdict (needs valgrind)
+	cargo build --locked --release --config profile.release.package.firebreak.strip=false
 	built="$${CARGO_TARGET_DIR:-target}"; \
 	valgrind --tool=callgrind --callgrind-out-file="$$built/verdict.callgrind" --toggle-collect='firebreak::judge::judge' \
 	  "$$built/release/firebreak" check examples/allowed/api-latency.yaml --world examples/world; \
