@@ -282,10 +282,6 @@ families! {
     Score => "firebreak_resilience_score_ratio", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Score of the last non-skipped run: 1 if it passed, 0.5 if the target recovered with its data but the run failed or breached a safety condition, 0 if it did not.";
-    /// Whether the fault of the last run was observed.
-    InjectionVerified => "firebreak_last_injection_verified", MetricKind::ByLeader,
-        ["namespace", "experiment", "database", "fault"],
-        "1 if firebreak observed the fault of the last non-skipped run, and 0 if it could not verify it.";
     /// Downtime in the last run.
     LastDowntime => "firebreak_last_downtime_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
@@ -351,4 +347,8 @@ families! {
     /// Chaos Mesh Schedules that have stopped firing.
     StalledSchedules => "firebreak_chaos_schedule_stalled", MetricKind::ByLeader, ["namespace", "name"],
         "1 for each Chaos Mesh Schedule that has missed a tick and creates no more runs.";
+    /// Whether the fault of the last run was observed.
+    InjectionVerified => "firebreak_last_injection_verified", MetricKind::ByLeader,
+        ["namespace", "experiment", "database", "fault"],
+        "1 if firebreak observed the fault of the last non-skipped run, and 0 if it could not verify it.";
 }
