@@ -11,13 +11,15 @@ use super::Outcome;
 use super::check::{JudgeInput, VerdictArgs};
 use super::inputs::cluster::{read_world, split_policies};
 use super::inputs::databases::BackupContextSource;
-use super::inputs::live::{LiveClusterArgs, LiveClusterState, list_failures};
+use super::inputs::live::{
+    LiveClusterArgs, LiveClusterState, experiments_list_failure, list_failures,
+};
 use super::inputs::manifest::{Manifest, ManifestReader};
 use super::inputs::manifest_lookup::ManifestLookup;
 use super::inputs::overlays::OverlayInventories;
 use super::inputs::policies::PolicyOverride;
 use super::inputs::{FieldPositions, InputRequest, LoadedInputs};
-use super::report::{InputFailure, SourceLocation};
+use super::report::SourceLocation;
 use crate::controller::audit::{AuditContext, is_database, select_chaos};
 use crate::controller::run::list_experiments;
 use crate::inventory::Origin;
@@ -124,10 +126,7 @@ fn load_live(
     let mut failures = list_failures(&cluster, "judged");
     match access.with_client(list_experiments)? {
         Ok(experiments) => existing.extend(experiments),
-        Err(error) => failures.push(InputFailure::at(
-            SourceLocation::without_line("the live cluster"),
-            format!("skipped SanctionedExperiments: {error}"),
-        )),
+        Err(error) => failures.push(experiments_list_failure(&error)),
     }
     let cluster_access = BackupContextSource::from_cluster(access, &cluster);
     let databases = cluster_access.databases().into_iter();

@@ -111,7 +111,7 @@ impl Verdict {
         let denials: Vec<&Violation> = self.enforced(Enforcement::Deny).collect();
         let first = denials.first()?;
         if let Some(fixed) = denials.iter().find(|it| it.reason.needs_no_policy()) {
-            // Nobody looks for an exception to an invalid policy, or to a failure that a retry fixes.
+            // An invalid policy needs a fix and a transient failure needs a retry, not an exception.
             let is_obvious =
                 fixed.reason == Reason::PolicyInvalid || Reason::TRANSIENT.contains(&fixed.reason);
             return (!is_obvious).then(|| format!("no Exemption can lift {}", fixed.reason_name()));

@@ -118,7 +118,7 @@ impl DoctorReport {
         }
     }
 
-    /// Returns the outcome. A check that could not be made is no success: it may hide a problem.
+    /// Returns the outcome. A check that failed to run does not count as passed.
     pub(super) fn outcome(&self) -> Outcome {
         match (self.summary.problems, self.summary.not_verified) {
             (1.., _) => Outcome::Denied,

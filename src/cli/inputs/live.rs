@@ -198,3 +198,11 @@ pub fn list_failures(cluster: &ClusterCache, missed: &str) -> Vec<InputFailure> 
     };
     reason.map(failure).collect()
 }
+
+/// Returns the failure for SanctionedExperiments that could not be listed.
+pub(crate) fn experiments_list_failure(error: &str) -> InputFailure {
+    InputFailure::at(
+        SourceLocation::without_line("the live cluster"),
+        format!("skipped SanctionedExperiments: {error}"),
+    )
+}

@@ -6,7 +6,7 @@ use clap::Args;
 use jiff::Timestamp;
 
 use crate::cli::inputs::cluster::{inventory, read_world};
-use crate::cli::inputs::live::list_failures;
+use crate::cli::inputs::live::{experiments_list_failure, list_failures};
 use crate::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 use crate::cli::inputs::repository::RepositoryArgs;
 use crate::cli::inputs::{InputArgs, InputRequest, SubmitterArgs};
@@ -148,10 +148,7 @@ impl ClusterState {
                 let sourced = |it| (SourceLocation::without_line(""), it);
                 self.chaos.extend(experiments.into_iter().map(sourced));
             }
-            Err(error) => self.list_failures.push(InputFailure::at(
-                SourceLocation::without_line("the live cluster"),
-                format!("skipped SanctionedExperiments: {error}"),
-            )),
+            Err(error) => self.list_failures.push(experiments_list_failure(&error)),
         }
     }
 }
