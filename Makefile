@@ -212,8 +212,8 @@ release: ## build the release files into OUT (target/release-files); IMAGE and P
 reproducible: ## build the static binary and its image in two directories, and fail if the results differ
 	release/reproducible
 
-released: ## record the current interfaces as the compatibility baseline
-	RELEASED=1 cargo test --locked --test main -- compat:: released::
+released: ## record the current interfaces as a compatibility baseline
+	RELEASED=$$(git rev-parse --short=8 HEAD) cargo test --locked --test main -- compat:: released::
 	git rev-parse HEAD >tests/data/released/commit
 
 clean: ## remove build output

@@ -73,7 +73,7 @@ fn run_report_has_the_evidence_and_says_what_was_not_measured() {
 
 #[test]
 fn pass_without_evidence_of_the_fault_is_not_conclusive() {
-    let released = "--world=tests/data/released/stored/closed-run.json";
+    let released = "--world=tests/data/released/6695b20/stored/closed-run.json";
     let arguments = ["experiments/pxc-pod-delete-1798272076", released];
     assert_eq!(
         report(&arguments, "json").json()["run"]["conclusive"],

@@ -1,4 +1,4 @@
-//! Tests an upgrade from the last release: objects that users created with it keep working.
+//! Tests an upgrade from each release: objects that users created with it keep working.
 
 use firebreak::cli::inputs::manifest::ManifestReader;
 use jiff::{Timestamp, ToSpan as _};
@@ -8,9 +8,6 @@ use crate::harness::TestCluster;
 use crate::support::guarded::{GUARDED_NAMESPACE, PODS, chaos};
 use crate::support::installation::{INSTALL, path, remove, wait_crds_listable};
 use crate::support::runs::{RunFixture, recovery};
-
-/// Install manifest of the last release, recorded by `make released`.
-const RELEASED_MANIFEST: &str = "tests/data/released/install.yaml";
 
 /// Returns a policy, an exemption from it and an experiment, all with the same name.
 fn user_objects() -> Vec<Value> {
@@ -58,12 +55,11 @@ fn stored_specs(cluster: &TestCluster, objects: &[Value]) -> Vec<Value> {
     specs.collect()
 }
 
-/// Applies the CRDs of the last release.
-fn apply_released_crds(cluster: &TestCluster) {
-    let text = std::fs::read_to_string(path(RELEASED_MANIFEST))
-        .expect("the released manifest is readable");
+/// Applies the CRDs in the install manifest of a release.
+fn apply_released_crds(cluster: &TestCluster, manifest: &str) {
+    let text = std::fs::read_to_string(path(manifest)).expect("the released manifest is readable");
     let all = ManifestReader::default()
-        .read_text(RELEASED_MANIFEST, &text)
+        .read_text(manifest, &text)
         .manifests;
     let all = all.iter().map(|it| it.object.value());
     let crds = all.filter(|it| it["kind"] == "CustomResourceDefinition");
@@ -75,14 +71,14 @@ fn apply_released_crds(cluster: &TestCluster) {
     wait_crds_listable(cluster);
 }
 
-/// Installs the last release with the users' objects. Nothing serves its webhooks here, so they are
+/// Installs a release with the users' objects. Nothing serves its webhooks here, so they are
 /// registered last.
-fn install_last_release(cluster: &TestCluster, objects: &[Value]) {
-    apply_released_crds(cluster);
+fn install_release(cluster: &TestCluster, manifest: &str, objects: &[Value]) {
+    apply_released_crds(cluster, manifest);
     cluster.ensure_namespace(GUARDED_NAMESPACE);
     cluster.apply_all(objects.iter().cloned());
     cluster
-        .kubectl(&["apply", "-f", &path(RELEASED_MANIFEST)])
+        .kubectl(&["apply", "-f", &path(manifest)])
         .succeeds();
 }
 
@@ -115,10 +111,19 @@ fn check_backup_and_restore(cluster: &TestCluster, objects: &[Value]) {
 }
 
 pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
+    for release in ["6695b20", "f56bf154"] {
+        upgrade_from(
+            cluster,
+            &format!("tests/data/released/{release}/install.yaml"),
+        );
+    }
+}
+
+fn upgrade_from(cluster: &TestCluster, manifest: &str) {
     cluster.install_crds();
     remove(cluster);
     let objects = user_objects();
-    install_last_release(cluster, &objects);
+    install_release(cluster, manifest, &objects);
     let before = stored_specs(cluster, &objects);
     cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
     assert_eq!(stored_specs(cluster, &objects), before);
@@ -146,8 +151,8 @@ pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
     runs.assert_outcome("after", "Passed", "Recovered");
     cluster.wait_pods_ready(GUARDED_NAMESPACE, "ledger", PODS);
     check_backup_and_restore(cluster, &objects);
-    // A rollback loses no field that the last release supports.
-    apply_released_crds(cluster);
+    // A rollback loses no field that the release supports.
+    apply_released_crds(cluster, manifest);
     assert_eq!(stored_specs(cluster, &objects), before);
     drop(runs);
     remove(cluster);

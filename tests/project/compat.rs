@@ -1,4 +1,4 @@
-//! Backward compatibility: commands and settings written for the last release still work, and the
+//! Backward compatibility: commands and settings written for any release still work, and the
 //! data it stored can still be read. `released` covers the CRD schemas, and `release/semver` the
 //! Rust API.
 
@@ -16,9 +16,13 @@ use serde_json::Value;
 
 use crate::manifests::install::documents;
 use crate::support::command::{CommandOutput, firebreak_command};
-use crate::support::source::{root, source, sources};
+use crate::support::source::{ProjectFile, root, source, sources};
 
-const DATA: &str = "tests/data/released";
+/// Directory with one baseline for each release, named by its commit.
+const BASELINES: &str = "tests/data/released";
+
+/// What the first release stored. These formats have not changed since.
+const STORED: &str = "tests/data/released/6695b20/stored";
 
 fn run(arguments: &[&str]) -> CommandOutput {
     firebreak_command(arguments)
@@ -28,13 +32,30 @@ fn run(arguments: &[&str]) -> CommandOutput {
         .into()
 }
 
-/// Returns a record of the last release. `make released` replaces it with `now`.
-fn released(file: &str, now: impl FnOnce() -> String) -> String {
-    let path = format!("{DATA}/{file}");
-    if std::env::var_os("RELEASED").is_some() {
-        fs::write(root().join(&path), now()).unwrap();
+/// Returns the file of this name from the baseline of each release. `make released` first records
+/// `now` in the baseline that `RELEASED` names.
+pub(super) fn released(file: &str, now: impl FnOnce() -> String) -> Vec<ProjectFile> {
+    if let Some(release) = std::env::var_os("RELEASED") {
+        let directory = root().join(BASELINES).join(release);
+        fs::create_dir_all(&directory).unwrap();
+        fs::write(directory.join(file), now()).unwrap();
     }
-    source(&path).text
+    let entries = fs::read_dir(root().join(BASELINES)).unwrap();
+    let files: Vec<_> = entries
+        .map(Result::unwrap)
+        .filter(|entry| entry.path().is_dir())
+        .map(|release| release.file_name().into_string().unwrap())
+        .map(|release| source(&format!("{BASELINES}/{release}/{file}")))
+        .collect();
+    assert!(files.len() >= 2, "a baseline is missing");
+    files
+}
+
+/// Returns the lines that any release recorded in a file.
+fn released_lines(file: &str, now: impl FnOnce() -> String) -> String {
+    let files = released(file, now);
+    let recorded = files.iter().flat_map(|file| file.text.lines());
+    lines(&recorded.map(str::to_owned).collect())
 }
 
 fn lines(names: &BTreeSet<String>) -> String {
@@ -45,10 +66,12 @@ fn lines(names: &BTreeSet<String>) -> String {
 fn flags(command: &[&str], found: &mut BTreeSet<String>) {
     let help = run(&[command, &["--help"]].concat()).out;
     let (head, options) = help.split_once("\nOptions:\n").unwrap();
+    let is_quoted = |line: &str| line.split(' ').next().unwrap().contains('`');
     for line in options.lines().map(str::trim_start) {
         let declared = match line.strip_prefix("[alias") {
             Some(aliases) => aliases,
-            None if line.starts_with('-') && line.contains("--") => {
+            // A wrapped description may also start with a flag, which is then in backticks.
+            None if line.starts_with('-') && line.contains("--") && !is_quoted(line) => {
                 line.split("  ").next().unwrap()
             }
             None => continue,
@@ -79,7 +102,7 @@ const _: fn(&firebreak::inventory::Inventory) -> bool =
 
 #[test]
 fn released_flags_are_accepted() {
-    let recorded = released("flags.txt", || {
+    let recorded = released_lines("flags.txt", || {
         let mut found = BTreeSet::new();
         flags(&[], &mut found);
         lines(&found)
@@ -135,14 +158,12 @@ fn parse(text: &str) -> Value {
 #[test]
 fn released_settings_keep_their_keys_and_defaults() {
     let defaults = || run(&["serve", "--print-config"]).out;
-    let recorded = parse(&released("settings.yaml", defaults));
-    assert_eq!(lost(&recorded, &parse(&defaults())), [""; 0]);
-    let loaded = run(&[
-        "serve",
-        "--print-config",
-        &format!("--config={DATA}/settings.yaml"),
-    ]);
-    assert_eq!(loaded.code, Some(0), "{}", loaded.describe());
+    for recorded in released("settings.yaml", defaults) {
+        assert_eq!(lost(&parse(&recorded.text), &parse(&defaults())), [""; 0]);
+        let config = format!("--config={}", recorded.path);
+        let loaded = run(&["serve", "--print-config", &config]);
+        assert_eq!(loaded.code, Some(0), "{}", loaded.describe());
+    }
 }
 
 /// Returns the names that users' tools depend on. The tables in `docs/` are generated, or tested against real output.
@@ -203,7 +224,7 @@ fn chart_values(path: &str, schema: &Value, found: &mut BTreeSet<String>) {
 #[test]
 fn released_report_keys_reasons_metrics_and_chart_values_remain() {
     let now = names();
-    let recorded = released("names.txt", || lines(&now));
+    let recorded = released_lines("names.txt", || lines(&now));
     for kind in [
         "alert", "chart", "metric", "reason", "report", "variable", "webhook",
     ] {
@@ -216,7 +237,7 @@ fn released_report_keys_reasons_metrics_and_chart_values_remain() {
 /// Deserializes an object that the release stored, and asserts that serializing it again loses
 /// nothing.
 fn stored<T: DeserializeOwned + Serialize>(file: &str) -> T {
-    let old: Value = serde_json::from_str(&source(&format!("{DATA}/stored/{file}")).text).unwrap();
+    let old: Value = serde_json::from_str(&source(&format!("{STORED}/{file}")).text).unwrap();
     let object: T = serde_json::from_value(old.clone()).unwrap();
     assert_eq!(
         lost(&old, &serde_json::to_value(&object).unwrap()),
@@ -245,7 +266,7 @@ fn stored_runs_and_ledgers_round_trip() {
 
 #[test]
 fn stored_recording_replays_as_changed_under_another_policy() {
-    let recordings = format!("{DATA}/stored/recordings");
+    let recordings = format!("{STORED}/recordings");
     let replayed = run(&["replay", &recordings, "--policy=policies/strict.yaml"]);
     assert_eq!(replayed.code, Some(1), "{}", replayed.describe());
 }
@@ -259,9 +280,9 @@ fn released_keys_of_unjudged_objects_remain() {
 
 #[test]
 fn stored_snapshot_and_recordings_give_the_same_verdicts() {
-    let replayed = run(&["replay", &format!("{DATA}/stored/recordings")]);
+    let replayed = run(&["replay", &format!("{STORED}/recordings")]);
     assert_eq!(replayed.code, Some(0), "{}", replayed.describe());
-    let [chaos, world] = ["chaos.yaml", "snapshot.yaml"].map(|it| format!("{DATA}/stored/{it}"));
+    let [chaos, world] = ["chaos.yaml", "snapshot.yaml"].map(|it| format!("{STORED}/{it}"));
     let checked = run(&[
         "check",
         &chaos,
@@ -283,6 +304,6 @@ fn stored_snapshot_and_recordings_give_the_same_verdicts() {
         };
         results.map(reasons).collect::<Vec<_>>()
     };
-    let recorded = serde_json::from_str(&source(&format!("{DATA}/stored/report.json")).text);
+    let recorded = serde_json::from_str(&source(&format!("{STORED}/report.json")).text);
     assert_eq!(verdicts(&checked.json()), verdicts(&recorded.unwrap()));
 }

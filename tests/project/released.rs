@@ -1,23 +1,18 @@
-//! Compatibility with the manifests of the last release. Objects that its CRDs accepted must still
+//! Compatibility with the manifests of each release. Objects that its CRDs accepted must still
 //! be accepted: no field is removed, narrowed or newly required, unless `BREAKING` gives a reason.
 //! `make released` records the current manifests as one step of a release.
 
-use std::fs;
-
 use serde_json::{Value, json};
 
+use super::compat::released;
 use crate::manifests::install::documents;
 use crate::manifests::webhook_config::as_string;
-use crate::support::source::root;
 
-const RECORD: &str = "tests/data/released/install.yaml";
-
-/// Breaking changes since the last release, each with its reason. Cleared when the next release is
-/// recorded.
+/// Breaking changes, each with its reason.
 const BREAKING: &[(&str, &str)] = &[];
 
-/// Patterns and validation rules that have changed since the last release. The second of each pair
-/// accepts everything that the first did. Cleared when the next release is recorded.
+/// Patterns and validation rules that have changed since a release. The second of each pair accepts
+/// everything that the first did.
 const WIDENED: &[(&str, &str)] = &[
     (
         r"^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$",
@@ -216,12 +211,12 @@ fn record(mut objects: Vec<Value>) -> String {
 }
 
 #[test]
-fn crds_accept_what_the_last_release_accepted() {
+fn crds_accept_what_each_release_accepted() {
     let now = documents("manifests/install.yaml");
-    if std::env::var_os("RELEASED").is_some() {
-        fs::write(root().join(RECORD), record(now.clone())).unwrap();
-    }
-    let found = breaking_changes(&documents(RECORD), &now);
+    let found: Vec<String> = released("install.yaml", || record(now.clone()))
+        .iter()
+        .flat_map(|recorded| breaking_changes(&documents(&recorded.path), &now))
+        .collect();
     let listed: Vec<&str> = BREAKING.iter().map(|(what, _)| *what).collect();
     assert_eq!(
         found, listed,
