@@ -7,8 +7,9 @@ kube-apiserver: >-
   --service-account-key-file ca.key --service-account-signing-key-file ca.key
   --service-account-issuer https://kubernetes.default.svc
   --kubelet-preferred-address-types InternalIP --kubelet-client-certificate admin.crt --kubelet-client-key admin.key
+  --audit-policy-file audit-policy.yaml --audit-log-path logs/audit.log --audit-log-maxsize 4096
 kube-controller-manager: >-
-  --kubeconfig kubeconfig --leader-elect=false --secure-port 0
+  --kubeconfig kubeconfig --leader-elect=false --secure-port 0 --use-service-account-credentials
   --service-account-private-key-file ca.key --root-ca-file ca.crt
 kube-scheduler: --kubeconfig kubeconfig --leader-elect=false --secure-port 0
 kubelet: --kubeconfig kubeconfig --config kubelet.yaml --node-ip 10.244.0.1
