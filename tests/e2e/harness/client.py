@@ -36,6 +36,11 @@ class Observation:
         return f"longest gap {self.longest_gap:.1f} s; {counts}"
 
 
+def parse(log: str) -> list[Write]:
+    lines = (line.split() for line in log.split("\n")[:-1])
+    return [Write(float(at), int(row), result == "ok") for at, row, result, *_ in lines]
+
+
 class Client:
     """A pod that writes to a database until the node stops."""
 
@@ -46,9 +51,7 @@ class Client:
         self.next_write()
 
     def writes(self) -> list[Write]:
-        log = self._node.kubectl("logs", "--namespace=shop", f"{self._database.name}-client")
-        lines = (line.split() for line in log.split("\n")[:-1])
-        return [Write(float(at), int(row), result == "ok") for at, row, result, *_ in lines]
+        return parse(self._node.kubectl("logs", "--namespace=shop", f"{self._database.name}-client"))
 
     def next_write(self) -> Write:
         """Waits for a write to be acknowledged."""

@@ -33,14 +33,18 @@ class Firebreak:
         """Replaces the installation with the last release."""
         self.uninstall()
         self._import(programs.released(), "firebreak-released")
-        values = ["--set=image.repository=firebreak-released", f"--values={E2E}/manifests/released-values.yaml"]
+        values = ["--set=image.repository=firebreak-released", f"--values={E2E}/manifests/values.yaml"]
         self._helm("install", "firebreak", programs.released_source() / CHART, "--create-namespace", *values)
-        self._node.apply("manifests/released-rbac.yaml")
         self._protect()
 
     def upgrade(self) -> None:
         values = f"--values={E2E}/manifests/values.yaml"
         self._helm("upgrade", "--install", "firebreak", REPOSITORY / CHART, "--create-namespace", values)
+
+    def configure(self, *settings: str) -> None:
+        """Installs this tree's chart with its defaults and these settings, without a policy."""
+        options = (f"--set={setting}" for setting in settings)
+        self._helm("upgrade", "--install", "firebreak", REPOSITORY / CHART, "--create-namespace", *options)
 
     def roll_back(self) -> None:
         self._helm("rollback", "firebreak")
@@ -48,7 +52,6 @@ class Firebreak:
     def uninstall(self) -> None:
         self._installed = False
         self._helm("uninstall", "firebreak", "--ignore-not-found")
-        self._node.kubectl("delete", "--ignore-not-found", f"--filename={E2E}/manifests/released-rbac.yaml")
         self._node.kubectl("delete", "--ignore-not-found", "namespace", "firebreak")
 
     def images(self) -> list[str]:

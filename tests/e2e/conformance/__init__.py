@@ -1,0 +1,5 @@
+"""Scenarios against the real Chaos Mesh, Litmus and Argo Workflows. See docs/dev/conformance.md."""
+
+import pytest
+
+pytest.register_assert_rewrite("conformance.checks", "conformance.library", "conformance.scenarios")

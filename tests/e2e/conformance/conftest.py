@@ -1,0 +1,79 @@
+"""Selects the cluster, and runs the scenarios that can share it side by side."""
+
+import os
+from collections.abc import Iterator
+from concurrent.futures import Future, ThreadPoolExecutor, wait
+from pathlib import Path
+
+import pytest
+
+from conformance.cluster import Cluster, of_kubeconfig, of_node
+from conformance.sandbox import CANCELLED
+from conformance.scenario import Isolation, Outcome, Scenario
+from harness.system import REPOSITORY
+
+JOBS = int(os.environ.get("CONFORMANCE_JOBS", "5"))
+
+
+def path_from(variable: str) -> Path | None:
+    if not (value := os.environ.get(variable)):
+        return None
+    if not (path := REPOSITORY / value).exists():
+        pytest.exit(f"{variable}: {path} does not exist", returncode=pytest.ExitCode.USAGE_ERROR)
+    return path
+
+
+@pytest.fixture(scope="session")
+def cluster(request: pytest.FixtureRequest) -> Cluster:
+    if kubeconfig := path_from("CONFORMANCE_KUBECONFIG"):
+        if not (audit_log := path_from("CONFORMANCE_AUDIT_LOG")):
+            pytest.exit("CONFORMANCE_KUBECONFIG needs CONFORMANCE_AUDIT_LOG", returncode=pytest.ExitCode.USAGE_ERROR)
+        return of_kubeconfig(kubeconfig, audit_log)
+    if tools := path_from("CONFORMANCE_TOOLS"):
+        return of_node(request.getfixturevalue("node"), tools)
+    pytest.skip("needs CONFORMANCE_TOOLS or CONFORMANCE_KUBECONFIG; see docs/dev/conformance.md")
+
+
+class Runner:
+    def __init__(self, cluster: Cluster, pool: ThreadPoolExecutor, selected: list[Scenario]) -> None:
+        self._cluster = cluster
+        self.versions = cluster.versions()
+        shared = (it for it in selected if it.isolation == Isolation.SHARED and not self.obstacle(it))
+        self._started: dict[str, Future[Outcome]] = {it.name: pool.submit(it.execute, cluster) for it in shared}
+        self._namespaces: list[str] = []
+
+    def obstacle(self, scenario: Scenario) -> str | None:
+        if missing := [tool for tool in scenario.tools if tool not in self.versions]:
+            return f"not installed: {', '.join(missing)}"
+        if scenario.isolation == Isolation.NODE and not self._cluster.installation:
+            return "disturbs the whole cluster, so it runs only on the real node"
+        return None
+
+    def outcome(self, scenario: Scenario) -> Outcome:
+        if started := self._started.get(scenario.name):
+            return started.result()
+        self.settle()
+        outcome = scenario.execute(self._cluster)
+        self._namespaces.append(outcome.box.namespace)
+        return outcome
+
+    def cancel(self) -> None:
+        """Drops the scenarios that have not started, as after Ctrl-C. The others end at their next wait."""
+        self._started = {name: future for name, future in self._started.items() if not future.cancel()}
+        CANCELLED.set()
+
+    def settle(self) -> None:
+        """Waits until the scenarios that have started are over, and their namespaces are gone."""
+        done, _ = wait(self._started.values())
+        if namespaces := self._namespaces + [it.result().box.namespace for it in done]:
+            self._cluster.kubectl("delete", "namespaces", *namespaces, "--ignore-not-found", "--timeout=3m")
+
+
+@pytest.fixture(scope="session")
+def runner(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Runner]:
+    calls = (item.callspec.params for item in request.session.items if hasattr(item, "callspec"))
+    with ThreadPoolExecutor(JOBS) as pool:
+        runner = Runner(cluster, pool, [call["scenario"] for call in calls if call.get("scenario")])
+        yield runner
+        runner.cancel()
+        runner.settle()

@@ -1,0 +1,35 @@
+"""One test for each scenario, and a skipped one for each experiment of the library that cannot run."""
+
+import os
+
+import pytest
+
+from conformance import library, recording, scenarios
+from conformance.conftest import Runner
+from conformance.scenario import Scenario
+from harness.results import Results
+
+ALL = sorted(scenarios.SCENARIOS + library.SCENARIOS, key=lambda scenario: scenario.isolation)
+LEFT_OUT = [
+    pytest.param(
+        None, id=f"library-{keys.lower().replace(' ', '-')}", marks=pytest.mark.skip(reason=f"{keys}: {reason}")
+    )
+    for reason, keys in library.CANNOT_RUN.items()
+]
+
+
+@pytest.mark.parametrize("scenario", [*(pytest.param(it, id=it.name) for it in ALL), *LEFT_OUT])
+def test_scenario(scenario: Scenario, runner: Runner, results: Results) -> None:
+    if obstacle := runner.obstacle(scenario):
+        pytest.skip(obstacle)
+
+    outcome = runner.outcome(scenario)
+
+    tools = "".join(f"{tool} {runner.versions[tool]}, " for tool in scenario.tools)
+    result = "FAILED" if outcome.failures else "passed"
+    title = f"{scenario.name} ({tools}{result} in {outcome.seconds:.0f} s)"
+    results.add(title, outcome.reported(), "; ".join(outcome.box.measurements))
+    if os.environ.get("RECORD") == "1":
+        recording.write(scenario.name, outcome.box)
+    if outcome.failures:
+        pytest.fail(outcome.details(), pytrace=False)
