@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Iterator
-from concurrent.futures import Future, ThreadPoolExecutor, wait
+from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -13,6 +13,7 @@ from conformance.scenario import Isolation, Outcome, Scenario
 from harness.system import REPOSITORY
 
 JOBS = int(os.environ.get("CONFORMANCE_JOBS", "5"))
+QUIET_JOBS = 3
 
 
 def path_from(variable: str) -> Path | None:
@@ -35,12 +36,13 @@ def cluster(request: pytest.FixtureRequest) -> Cluster:
 
 
 class Runner:
-    def __init__(self, cluster: Cluster, pool: ThreadPoolExecutor, selected: list[Scenario]) -> None:
+    """Runs the selected scenarios of one level of isolation side by side, when the first of them is needed."""
+
+    def __init__(self, cluster: Cluster, selected: list[Scenario]) -> None:
         self._cluster = cluster
+        self._selected = selected
+        self._started: dict[str, Future[Outcome]] = {}
         self.versions = cluster.versions()
-        shared = (it for it in selected if it.isolation == Isolation.SHARED and not self.obstacle(it))
-        self._started: dict[str, Future[Outcome]] = {it.name: pool.submit(it.execute, cluster) for it in shared}
-        self._namespaces: list[str] = []
 
     def obstacle(self, scenario: Scenario) -> str | None:
         if missing := [tool for tool in scenario.tools if tool not in self.versions]:
@@ -50,12 +52,14 @@ class Runner:
         return None
 
     def outcome(self, scenario: Scenario) -> Outcome:
-        if started := self._started.get(scenario.name):
-            return started.result()
-        self.settle()
-        outcome = scenario.execute(self._cluster)
-        self._namespaces.append(outcome.box.namespace)
-        return outcome
+        if scenario.name not in self._started:
+            self.settle()
+            peers = [it for it in self._selected if it.isolation == scenario.isolation and not self.obstacle(it)]
+            pool = ThreadPoolExecutor(JOBS if scenario.isolation == Isolation.SHARED else min(JOBS, QUIET_JOBS))
+            batch = [scenario] if scenario.isolation == Isolation.NODE else peers
+            self._started = {it.name: pool.submit(it.execute, self._cluster) for it in batch}
+            pool.shutdown(wait=False)
+        return self._started[scenario.name].result()
 
     def cancel(self) -> None:
         """Drops the scenarios that have not started, as after Ctrl-C. The others end at their next wait."""
@@ -64,16 +68,14 @@ class Runner:
 
     def settle(self) -> None:
         """Waits until the scenarios that have started are over, and their namespaces are gone."""
-        done, _ = wait(self._started.values())
-        if namespaces := self._namespaces + [it.result().box.namespace for it in done]:
+        if namespaces := [future.result().box.namespace for future in self._started.values()]:
             self._cluster.kubectl("delete", "namespaces", *namespaces, "--ignore-not-found", "--timeout=3m")
 
 
 @pytest.fixture(scope="session")
 def runner(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Runner]:
     calls = (item.callspec.params for item in request.session.items if hasattr(item, "callspec"))
-    with ThreadPoolExecutor(JOBS) as pool:
-        runner = Runner(cluster, pool, [call["scenario"] for call in calls if call.get("scenario")])
-        yield runner
-        runner.cancel()
-        runner.settle()
+    runner = Runner(cluster, [call["scenario"] for call in calls if call.get("scenario")])
+    yield runner
+    runner.cancel()
+    runner.settle()

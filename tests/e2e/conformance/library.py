@@ -11,7 +11,7 @@ from functools import partial
 from conformance import chaos
 from conformance.cluster import CHAOS_MESH, LITMUS
 from conformance.sandbox import GALERA, PG, WEB, Sandbox, Workload, documents
-from conformance.scenario import Scenario
+from conformance.scenario import Isolation, Scenario
 from harness.node import Object
 from harness.runs import outcome
 from harness.system import REPOSITORY
@@ -37,11 +37,15 @@ CANNOT_RUN = {
 SKIPPED = {key: reason for reason, keys in CANNOT_RUN.items() for key in keys.split()}
 
 
-def policies(database: str) -> list[Object]:
+def policies(database: str, has_selector: bool) -> list[Object]:
     text = json.dumps(documents(LIBRARY / "policy.yaml"))
     text = text.replace("'app.kubernetes.io/component'", "'app'").replace("'pxc'", "'galera'").replace("-pxc-0", "-0")
     by_name = {policy["metadata"]["name"]: policy for policy in json.loads(text)}
-    by_name[f"experiments-{database}"]["spec"]["protects"] = {"databases": ["*"]}
+    spec = by_name[f"experiments-{database}"]["spec"]
+    spec["protects"] = {"databases": ["*"]}
+    if not has_selector:
+        # A native fault may pick any member of this Galera, so it cannot keep the rule that spares the first.
+        spec.pop("rules", None)
     return [by_name["experiments"], by_name[f"experiments-{database}"]]
 
 
@@ -115,7 +119,10 @@ def scenario(experiment: Object) -> Scenario:
     workload: Workload = WEB if "workload" in spec else database
     tools = (LITMUS if spec["template"]["kind"] == "ChaosEngine" else CHAOS_MESH,) if "template" in spec else ()
     name = f"library-{experiment['metadata']['name']}"
-    return Scenario(name, tools, workload, partial(play, experiment), policies=partial(policies, policy))
+    isolation = Isolation.QUIET if "probes" in spec["safety"] else Isolation.SHARED
+    return Scenario(
+        name, tools, workload, partial(play, experiment), isolation, partial(policies, policy, "template" in spec)
+    )
 
 
 FILES = sorted(LIBRARY.glob("[a-z][0-9][0-9]-*.yaml"))

@@ -98,8 +98,11 @@ class Sandbox:
     def deploy(self, workload: Workload) -> None:
         """Creates a workload, and waits until it is Ready and its client writes."""
         texts = (self._relocate((E2E / manifest).read_text()) for manifest in workload.manifests)
-        first, *others = yaml.safe_load_all("\n---\n".join(texts))
+        # Several databases must fit on a node with two cores.
+        first, *others = yaml.safe_load_all("\n---\n".join(texts).replace("cpu: 100m", "cpu: 50m, memory: 64Mi"))
         first["spec"]["replicas"] = workload.size
+        # Memory stress of a container without a limit counts as a fault of the whole node.
+        first["spec"]["template"]["spec"]["containers"][0]["resources"].setdefault("limits", {"memory": "1Gi"})
         self.apply(*others, first)
         witness = Witness(self.cluster.audit, self.namespace, workload.name)
         self.wait(f"{workload.name} to be Ready", lambda: len(witness.ready()) == workload.size, timeout=400)

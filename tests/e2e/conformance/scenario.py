@@ -17,9 +17,9 @@ from harness.system import E2E, REPOSITORY
 
 class Isolation(IntEnum):
     SHARED = 0
-    # It measures a time, so no other scenario runs meanwhile.
-    ALONE = 1
-    # It also changes firebreak or a tool, or stops all chaos, so it runs only on the real node.
+    # It measures downtime or a reaction time, which a busy machine distorts, so few others run meanwhile.
+    QUIET = 1
+    # It changes firebreak or a tool, or stops all chaos, so it runs alone, and only on the real node.
     NODE = 2
 
 

@@ -123,7 +123,7 @@ def victim_exits_cleanly(box: Sandbox) -> None:
     assert any(pod["status"]["phase"] == "Succeeded" for _, pod in box.witness.members())
 
 
-@scenario(PG, CHAOS_MESH)
+@scenario(PG, CHAOS_MESH, isolation=Isolation.QUIET)
 def partition_run(box: Sandbox) -> None:
     probes = [{"name": "writes", "interval": "1s", "sql": chaos.write_probe(box)}]
     box.start_run(chaos.template(chaos.fault(box, "partition", "20s")) | {"safety": {"probes": probes}})
@@ -248,7 +248,7 @@ def aborted_schedule_is_listed_with_its_restart(box: Sandbox) -> None:
     assert f"firebreak resume Schedule/{box.namespace}/repeated" in status
 
 
-@scenario(PG, CHAOS_MESH, isolation=Isolation.ALONE)
+@scenario(PG, CHAOS_MESH, isolation=Isolation.QUIET)
 def breach_ends_the_fault_in_time(box: Sandbox) -> None:
     standbys = set(box.witness.ready("replica"))
     box.start(chaos.fault(box, "partition", "5m"))

@@ -106,14 +106,19 @@ class Witness:
         ]
 
     def injections(self) -> Iterator[Hit]:
-        """Yields a hit whenever Chaos Mesh counts an injection."""
+        """Yields a hit whenever Chaos Mesh counts an injection, except of a partition that has no rules."""
         counts: dict[tuple[str, str], int] = {}
-        for write, chaos in self.history(*FAULTS):
+        has_rules: dict[str, bool] = {}
+        for write, chaos in self.history(*FAULTS, "podnetworkchaos"):
+            if write.resource == "podnetworkchaos":
+                has_rules[chaos["metadata"]["name"]] = bool(chaos["spec"].get("iptables"))
             for record in records(chaos):
                 key = chaos["metadata"]["name"], record["id"]
                 for _ in range(counts.get(key, 0), record["injectedCount"]):
                     counts[key] = record["injectedCount"]
-                    yield Hit(write.time, record["id"].split("/")[1], key[0])
+                    pod = record["id"].split("/")[1]
+                    if write.resource != "networkchaos" or has_rules.get(pod, True):
+                        yield Hit(write.time, pod, key[0])
 
     def faults(self) -> list[tuple[float, float | None]]:
         """Returns the start and the end of each lasting fault of Chaos Mesh."""
