@@ -145,7 +145,7 @@ spec:
                       description: API version of the object.
                       type: string
                     command:
-                      description: Command that stops it, unless it has stopped.
+                      description: Command that ends it, unless it has stopped or only its tool can go on.
                       type: string
                     kind:
                       description: Kind of the object.
@@ -181,12 +181,12 @@ spec:
                 type: string
               stopped:
                 default: 0
-                description: Number of runs that have been stopped.
+                description: Number of runs and other chaos objects that have stopped.
                 minimum: 0.0
                 type: integer
               stopping:
                 default: 0
-                description: Number of runs that are being stopped.
+                description: Number of runs and other chaos objects that have not stopped yet.
                 minimum: 0.0
                 type: integer
               unlisted:

@@ -13,6 +13,7 @@ pub mod examples;
 pub mod lookup;
 pub mod windows;
 mod records;
+mod webhook_state;
 // ── output ───────────────────────────────────────────────────────────────────────────────────
 pub mod report;
 pub mod formats;

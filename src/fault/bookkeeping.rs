@@ -14,10 +14,21 @@ pub(crate) fn records(object: &Object) -> &[Value] {
 
 /// Returns the namespace and name of each recorded pod; `None` for a record of anything else, such as a machine.
 pub(crate) fn recorded_pods(object: &Object) -> impl Iterator<Item = Option<(&str, &str)>> {
-    records(object).iter().map(|record| {
-        let mut parts = record.get("id")?.as_str()?.split('/');
-        let is_name = |it: &&str| it.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
-        Some((parts.next().filter(is_name)?, parts.next()?))
+    records(object).iter().map(recorded_pod)
+}
+
+/// Returns the namespace and name of the pod of one record.
+pub(crate) fn recorded_pod(record: &Value) -> Option<(&str, &str)> {
+    let mut parts = record.get("id")?.as_str()?.split('/');
+    let is_name = |it: &&str| it.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
+    Some((parts.next().filter(is_name)?, parts.next()?))
+}
+
+/// Returns Chaos Mesh's error for a target that it last failed to inject or to recover.
+pub(crate) fn recorded_error(object: &Object) -> Option<&str> {
+    records(object).iter().find_map(|record| {
+        let last = record["events"].as_array()?.last()?;
+        (last["type"] == "Failed").then(|| last["message"].as_str())?
     })
 }
 

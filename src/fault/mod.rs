@@ -37,8 +37,10 @@ mod accounts;
 pub use accounts::{Accounts, OPERATORS, Recognition, TOOLS, is_system_account};
 pub(crate) use accounts::{ControllerTrust, Permission, has_operator_name, has_tool_name};
 pub(crate) use bookkeeping::{
-    is_controller_update, may_select_again, recorded_pods, records, writes_only_status,
+    is_controller_update, may_select_again, recorded_error, recorded_pod, recorded_pods, records,
+    writes_only_status,
 };
+pub(crate) use chaos_mesh::{POD_RULE_KINDS, PodRules};
 pub use experiment::{
     Action, DependencyClass, EXTREME_LOSS, Effect, Experiment, Fault, FaultTarget, Intensity,
     Isolation, Lifetime, Note, Overlap, Recurrence, Tool,
@@ -46,7 +48,9 @@ pub use experiment::{
 pub use krkn::RUNS as RUNS_OF_KRKN;
 pub(crate) use labels::NEGATIVE_VALUES;
 pub use labels::{POLICY_LABELS, PROGRAM_LABELS};
-pub(crate) use litmus::{is_account_of_engine, is_litmus_fault, waits_for_recovery};
+pub(crate) use litmus::{
+    StatusCheck, is_account_of_engine, is_created_for_engine, is_litmus_fault, waits_for_recovery,
+};
 pub use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
 pub(crate) use operators::{DATABASE_RESOURCES, DatabaseResource};
 pub use parent::{child_creator_account, parent_of};
@@ -257,6 +261,24 @@ pub fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
     match reader.read {
         ReadFn::Standalone(read) => read(object),
         ReadFn::WithReferences(read) => read(object, referenced),
+    }
+}
+
+/// Reads an object again if it has a Litmus fault without a known end. One that hits a percentage of
+/// its targets in turn ends once their number is known, which `listed` returns for its target.
+pub(crate) fn with_serial_durations(
+    experiment: Experiment,
+    object: &Object,
+    referenced: &ReferencedObjects,
+    listed: impl Fn(&Fault) -> usize,
+) -> Experiment {
+    let is_open = |fault: &&Fault| fault.lifetime == Lifetime::Forever && is_litmus_fault(fault);
+    match experiment.faults.iter().filter(is_open).map(listed).max() {
+        None | Some(0) => experiment,
+        Some(listed) => {
+            let again = read(object, &referenced.with_listed_targets(listed));
+            again.ok().flatten().unwrap_or(experiment)
+        }
     }
 }
 

@@ -35,6 +35,8 @@ pub struct ReferencedObjects {
     kinds: BTreeMap<Kind<'static>, BTreeMap<String, ByName>>,
     /// Kinds for which every object is known.
     complete_kinds: BTreeSet<Kind<'static>>,
+    /// Maximum number of pods or nodes that the selectors of the object being read match, if known.
+    pub(super) listed_targets: Option<usize>,
 }
 
 impl ReferencedObjects {
@@ -42,7 +44,15 @@ impl ReferencedObjects {
     pub const NONE: &Self = &Self {
         kinds: BTreeMap::new(),
         complete_kinds: BTreeSet::new(),
+        listed_targets: None,
     };
+
+    pub(super) fn with_listed_targets(&self, listed: usize) -> Self {
+        Self {
+            listed_targets: Some(listed),
+            ..self.clone()
+        }
+    }
 
     /// Returns the worst case for a workload: no RBAC permissions are known, and there is no
     /// ChaosEngine to account for a Litmus workload.

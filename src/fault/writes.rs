@@ -50,7 +50,7 @@ pub const INTERNAL: &[&str] = &[
 ];
 
 /// Spec fields of internal objects that list the faults and their targets.
-const RULE_FIELDS: &[&str] = &["actions", "ipsets", "iptables", "rules", "tcs"];
+pub(super) const RULE_FIELDS: &[&str] = &["actions", "ipsets", "iptables", "rules", "tcs"];
 
 /// Whether only its tool is meant to write this object.
 #[must_use]

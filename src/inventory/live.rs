@@ -12,8 +12,9 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::active::{PausedRun, creation_time, workflow_steps};
+use super::records::{hits_machines, injection_times, is_injecting, pod, pods, records};
 use super::{ActiveExperiment, Inventory, ObjectVersion, PastExperiment, PodId, SelectionTime};
-use crate::fault::{self, Experiment, Fault, FaultTarget, Lifetime, RUNS_OF_KRKN, Target};
+use crate::fault::{self, Experiment, Fault, FaultTarget, PodRules, RUNS_OF_KRKN, Target};
 use crate::object::{Object, ObjectRef, namespace_or_default};
 
 const LITMUS: &str = "litmuschaos.io";
@@ -93,6 +94,18 @@ impl LiveChaos {
         }
     }
 
+    /// Adds the [`PodRules`] that no live experiment accounts for. The others only implement one.
+    fn add_orphaned_rules(&mut self, objects: &[&Object], inventory: &Inventory) {
+        let live = self.experiments.iter();
+        let live: BTreeSet<ObjectRef> = live.map(|live| live.experiment.object.clone()).collect();
+        for object in objects {
+            let mut sources = PodRules::of(object).into_iter().flat_map(PodRules::sources);
+            if sources.any(|source| source.is_none_or(|source| !live.contains(&source))) {
+                self.add(object, inventory);
+            }
+        }
+    }
+
     /// Sets the workflow on runs of a schedule that is a workflow step. The runs do not declare it.
     fn assign_workflows(&mut self, objects: &[&Object], inventory: &Inventory) {
         if self.steps.is_empty() {
@@ -154,10 +167,14 @@ pub(super) fn find_live_among(objects: &[&Object], inventory: &Inventory) -> Liv
         fault::acts_through_others(object) || is_passive(object, inventory) || is_spent(object)
     };
     let own = objects.iter().copied().filter(|it| !is_delegated(it));
-    let (over, others): (Vec<&Object>, Vec<&Object>) = own.partition(|it| is_finished(it));
+    let (rules, own): (Vec<&Object>, Vec<&Object>) =
+        own.partition(|object| PodRules::of(object).is_some());
+    let (over, others): (Vec<&Object>, Vec<&Object>) =
+        own.into_iter().partition(|it| is_finished(it));
     for object in others.into_iter().chain(most_recent(over)) {
         live.add(object, inventory);
     }
+    live.add_orphaned_rules(&rules, inventory);
     live.past.sort_by_key(|it| Reverse(it.struck));
     let paused = objects
         .iter()
@@ -333,71 +350,6 @@ fn last_injection(object: &Object) -> Option<Timestamp> {
     }
     let started = text(object, "/status/startTime").filter(|_| fault::runs_once(object));
     started?.parse().ok()
-}
-
-/// Returns the injection times from the events in the records.
-fn injection_times(records: &[Value]) -> impl Iterator<Item = Timestamp> {
-    let events = records.iter().filter_map(|it| it.get("events")?.as_array());
-    let has_field = |it: &Value, key: &str, expected: &str| {
-        it.get(key).and_then(Value::as_str) == Some(expected)
-    };
-    let applied = events.flatten().filter(move |it| {
-        has_field(it, "operation", "Apply") && has_field(it, "type", "Succeeded")
-    });
-    applied.filter_map(|it| it.get("timestamp")?.as_str()?.parse().ok())
-}
-
-/// Returns the Chaos Mesh records of the pods that an experiment affects.
-fn records(object: &Object) -> Option<&[Value]> {
-    let records = object
-        .value()
-        .pointer("/status/experiment/containerRecords");
-    records.and_then(Value::as_array).map(Vec::as_slice)
-}
-
-/// Whether the records show that a fault is, or will be, injected.
-fn is_injecting(experiment: &Experiment, records: &[Value], stopped: bool) -> bool {
-    let phase = |record: &Value| {
-        record
-            .get("phase")
-            .and_then(Value::as_str)
-            .map(str::to_owned)
-    };
-    let all = |wanted: &str| {
-        records
-            .iter()
-            .all(|record| phase(record).as_deref() == Some(wanted))
-    };
-    let instant = experiment
-        .faults
-        .iter()
-        .all(|fault| fault.lifetime == Lifetime::Instant);
-    if instant {
-        !all("Injected")
-    } else {
-        !(stopped && all("Not Injected"))
-    }
-}
-
-/// Whether its records name machines, or pods of another cluster. Its targets in this cluster then
-/// follow from its spec alone.
-fn hits_machines(experiment: &Experiment) -> bool {
-    let mut faults = experiment.faults.iter();
-    faults.any(|fault| matches!(fault.aim, FaultTarget::Nodes(_) | FaultTarget::Unknown(_)))
-}
-
-/// Returns the pods that the records name, as `namespace/pod` or `namespace/pod/container`.
-fn pods(records: &[Value], inventory: &Inventory) -> Vec<PodId> {
-    let found = records.iter().filter_map(|record| pod(record, inventory));
-    let mut pods: Vec<PodId> = found.collect();
-    pods.sort_unstable();
-    pods.dedup();
-    pods
-}
-
-fn pod(record: &Value, inventory: &Inventory) -> Option<PodId> {
-    let mut parts = record.get("id")?.as_str()?.split('/');
-    inventory.find_pod(parts.next()?, parts.next()?)
 }
 
 fn is_stopped(object: &Object) -> bool {

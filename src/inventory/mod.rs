@@ -33,11 +33,13 @@ mod database;
 mod restore_test;
 
 // Live experiments.
+mod records;
 mod live;
 mod active;
 mod object_version;
 mod audited;
 mod stops;
+mod chaos_daemons;
 
 // Building and deriving inventories.
 mod build;

@@ -298,12 +298,18 @@ impl Pod {
         self.facts.serves
     }
 
-    /// Whether it has completed and will not serve again. Selectors still match it.
+    /// Whether it has completed and is no longer a member. Selectors still match it. A server that
+    /// exits cleanly has the phase `Succeeded` too, and is a member that is down until it is replaced.
     #[must_use]
     pub fn is_finished(&self) -> bool {
-        let is_job_pod = self.owner.as_ref().is_some_and(|owner| owner.kind == "Job");
-        let ends = is_job_pod || self.restart_policy == "Never";
-        self.phase == "Succeeded" || (self.phase == "Failed" && ends)
+        let is_of = |kind: &str| self.owner.as_ref().is_some_and(|owner| owner.kind == kind);
+        let awaits_replacement =
+            || self.restart_policy == "Always" && (self.terminating || is_of("StatefulSet"));
+        match self.phase.as_str() {
+            "Succeeded" => is_of("Job") || !awaits_replacement(),
+            "Failed" => is_of("Job") || self.restart_policy == "Never",
+            _ => false,
+        }
     }
 }
 

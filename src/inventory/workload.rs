@@ -188,9 +188,22 @@ pub(super) fn groups(
             .push(PodId(id));
     }
     let workloads = workloads.into_iter();
-    workloads
+    let mut groups: Vec<_> = workloads
         .map(|((ns, owner), all)| (group(world, pods, ns, owner, &all), all))
-        .collect()
+        .collect();
+    // The finished pods of a database's workload are no second workload that has lost all its pods.
+    for (group, all) in &mut groups {
+        let finished = all.first().and_then(|id| pods.get(id.0 as usize));
+        if let (Some(finished), true) = (finished, group.members.is_empty() && group.size > 0) {
+            let start = pods.partition_point(|pod| pod.namespace < finished.namespace);
+            let mut neighbours = (pods.iter().zip(claimed).skip(start))
+                .take_while(|(pod, _)| pod.namespace == finished.namespace);
+            if neighbours.any(|(pod, claimed)| *claimed && pod.owner == finished.owner) {
+                group.size = 0;
+            }
+        }
+    }
+    groups
 }
 
 fn group(world: &World<'_>, pods: &[Pod], ns: &SharedStr, owner: Owner, all: &[PodId]) -> Group {

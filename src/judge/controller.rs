@@ -8,15 +8,18 @@ use std::collections::BTreeSet;
 use super::undeclared::is_member;
 use crate::blast;
 use crate::fault::{
-    self, DATABASE_RESOURCES, DatabaseResource, FaultTarget, Namespaces, Permission, Recognition,
-    ReferencedObjects,
+    self, DATABASE_RESOURCES, DatabaseResource, Experiment, FaultTarget, Namespaces, Permission,
+    Recognition, ReferencedObjects, STOP_LABEL,
 };
-use crate::inventory::Inventory;
-use crate::object::{Object, group_version};
+use crate::inventory::{Inventory, Pod};
+use crate::object::{Object, ObjectRef, group_version};
 use crate::request::{Operation, Request, User};
 
 /// With more namespaces than this, the permission is checked cluster-wide.
 const MAX_NAMESPACES: usize = 16;
+/// Key in `userInfo.extra` under which the API server reports the name of the pod that a token is
+/// bound to.
+const POD_NAME_EXTRA: &str = "authentication.kubernetes.io/pod-name";
 
 /// One set of permissions that identifies a ServiceAccount as a controller.
 #[derive(Debug, Clone)]
@@ -268,10 +271,59 @@ pub(crate) fn wildcard(namespace: &str) -> Permission {
 /// Returns true if a pod is removed, or a node changed, by the `chaosServiceAccount` of a live
 /// ChaosEngine that can reach it. The engine was already judged with all of its actions.
 pub(super) fn is_by_live_engine(request: &Request, inventory: &Inventory) -> bool {
+    acting_engines(request, inventory).next().is_some()
+}
+
+/// Returns the ChaosEngine for which a pod is removed, if that has been stopped. Its pods go on
+/// until the operator has deleted them.
+pub(super) fn stopped_engine<'i>(
+    request: &Request,
+    inventory: &'i Inventory,
+) -> Option<&'i ObjectRef> {
+    let is_gone = request.old_object.iter().any(Object::is_terminating);
+    if !is_removal(request) || is_gone {
+        return None;
+    }
+    let mut engines: Vec<&Experiment> = acting_engines(request, inventory).collect();
+    // Engines share ServiceAccounts, but the pod that sent the request has the label of only one.
+    let sender = sender_pod(request, inventory);
+    if let Some((pod, label)) = sender.and_then(|pod| Some((pod, pod.labels.get(STOP_LABEL)?))) {
+        let referenced = inventory.referenced_objects();
+        engines.retain(|engine| {
+            let ObjectRef {
+                group,
+                kind,
+                namespace,
+                name,
+                ..
+            } = &engine.object;
+            let stored = referenced.find((group, kind), namespace, name);
+            stored.is_some_and(|stored| fault::is_created_for_engine(&pod.namespace, label, stored))
+        });
+    }
+    let first = engines.first()?;
+    engines
+        .iter()
+        .all(|engine| engine.dormant)
+        .then_some(&first.object)
+}
+
+/// Returns the pod whose token authenticated a request, if the API server reports it.
+pub(super) fn sender_pod<'i>(request: &Request, inventory: &'i Inventory) -> Option<&'i Pod> {
+    let (namespace, _) = request.user.as_service_account()?;
+    let name = request.user.extra.get(POD_NAME_EXTRA)?.first()?;
+    Some(inventory.pod(inventory.find_pod(namespace, name)?))
+}
+
+/// Returns the live ChaosEngines that run as the sender of a request and can reach its pod or node.
+fn acting_engines<'i>(
+    request: &Request,
+    inventory: &'i Inventory,
+) -> impl Iterator<Item = &'i Experiment> {
     let target = &request.target;
     let pod = inventory.find_pod(&target.namespace, &target.name);
-    let mut live = inventory.active().iter().map(|it| &*it.experiment);
-    live.any(|engine| {
+    let live = inventory.active().iter().map(|it| &*it.experiment);
+    live.filter(move |engine| {
         fault::is_account_of_engine(
             &request.user,
             &engine.object,

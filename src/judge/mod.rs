@@ -120,9 +120,6 @@ fn inventory_without_duplicates<'i>(
     }
 }
 
-/// Key in `userInfo.extra` under which the API server reports the name of the pod that a token is
-/// bound to.
-const POD_NAME_EXTRA: &str = "authentication.kubernetes.io/pod-name";
 /// Label that Kubernetes sets on the pods of a Job.
 const JOB_NAME_LABEL: &str = "batch.kubernetes.io/job-name";
 
@@ -133,18 +130,11 @@ fn inventory_without_sender<'i>(
     context: JudgeContext<'i>,
     experiment: &Experiment,
 ) -> Cow<'i, Inventory> {
-    let (user, inventory) = (&context.request.user, context.inventory);
-    let namespace = user.as_service_account();
-    let name = user
-        .extra
-        .get(POD_NAME_EXTRA)
-        .and_then(|names| names.first());
-    let sender = namespace.zip(name).filter(|_| !experiment.declared);
-    let Some(id) = sender.and_then(|((namespace, _), name)| inventory.find_pod(namespace, name))
-    else {
+    let inventory = context.inventory;
+    let sender = controller::sender_pod(context.request, inventory);
+    let Some(pod) = sender.filter(|_| !experiment.declared) else {
         return Cow::Borrowed(inventory);
     };
-    let pod = inventory.pod(id);
     inventory.without_matching(|active| {
         let workload = &active.experiment.object;
         let sender_name = match workload.kind.as_str() {

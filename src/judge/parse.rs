@@ -7,8 +7,10 @@ use std::borrow::Cow;
 use serde_json::json;
 
 use super::{JudgeContext, RequestClass, undeclared};
-use crate::fault::{self, Action, Experiment, Lifetime, Note, ReferencedObjects, Unreadable};
-use crate::inventory::Inventory;
+use crate::fault::{
+    self, Action, Experiment, Fault, FaultTarget, Lifetime, Note, ReferencedObjects, Unreadable,
+};
+use crate::inventory::{Inventory, SelectionTime};
 use crate::object::Object;
 
 /// Parses the faults that an object injects. Chaos Mesh creates workflow steps without a duration,
@@ -17,7 +19,7 @@ pub(super) fn read(
     context: JudgeContext<'_>,
     object: &Object,
 ) -> Result<Option<Experiment>, Unreadable> {
-    let Some(mut experiment) =
+    let Some(experiment) =
         read_checking_engine_label(context, object, context.inventory.referenced_objects())?
     else {
         let changed = context.request.old_object.is_some();
@@ -27,10 +29,26 @@ pub(super) fn read(
             Ok(None)
         };
     };
+    let inventory = context.inventory;
+    let listed = |fault: &Fault| listed_targets(fault, inventory);
+    let mut experiment =
+        fault::with_serial_durations(experiment, object, inventory.referenced_objects(), listed);
     if context.is_by_tool() {
         end_with_workflow(&mut experiment, object, context.inventory);
     }
     Ok(Some(experiment))
+}
+
+/// Returns the size of the list that a fault draws its pods or nodes from.
+fn listed_targets(fault: &Fault, inventory: &Inventory) -> usize {
+    let time = SelectionTime::Later;
+    match &fault.aim {
+        FaultTarget::Pods(target) | FaultTarget::Cut { from: target, .. } => {
+            inventory.select(&target.selection, time).listed
+        }
+        FaultTarget::Nodes(target) => inventory.select_nodes(target, time).len(),
+        FaultTarget::Each { .. } | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => 0,
+    }
 }
 
 /// Limits the endless faults of a workflow step to the deadlines of its workflow.

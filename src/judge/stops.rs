@@ -6,13 +6,13 @@
 use serde_json::Value;
 
 use super::request_class::{RequestClass, classify};
-use super::{JudgeContext, Verdict, parse, policy_independent};
+use super::{JudgeContext, Verdict, controller, parse, policy_independent};
 use crate::blast;
 use crate::fault::{
-    self, DATABASE_RESOURCES, Experiment, POLICY_LABELS, STOP_LABEL, Tool, Unreadable,
+    self, DATABASE_RESOURCES, Experiment, POLICY_LABELS, PodRules, STOP_LABEL, Tool, Unreadable,
 };
 use crate::inventory::{ActiveStop, Inventory};
-use crate::object::{Object, group_version};
+use crate::object::{Object, ObjectRef, group_version};
 use crate::policy::{Reason, Violation};
 
 /// The result of reading an object.
@@ -80,7 +80,16 @@ pub(crate) fn is_in_scope(
     }
     let experiment = match reading {
         Ok(Some(experiment)) if !experiment.faults.is_empty() => experiment,
-        Ok(_) => return stop.covers_namespace(&object.reference().namespace, inventory),
+        Ok(_) => {
+            // Chaos Mesh may have failed to remove the last rules from a pod.
+            let ObjectRef {
+                namespace, name, ..
+            } = object.reference();
+            let pod = PodRules::of(object).and_then(|_| inventory.find_pod(namespace, name));
+            let group = pod.map(|pod| inventory.group(inventory.pod(pod).group));
+            return group.is_some_and(|group| stop.covers_group(group, inventory))
+                || stop.covers_namespace(namespace, inventory);
+        }
         Err(_) => return true,
     };
     let blast = blast::measure(experiment, inventory);
@@ -97,14 +106,23 @@ pub(crate) fn is_in_scope(
 }
 
 impl JudgeContext<'_> {
-    /// Denies the request if it starts or resumes chaos in the scope of a stop.
+    /// Denies the request if it starts or resumes chaos in the scope of a stop, or removes a pod for
+    /// a ChaosEngine that has been stopped.
     pub(super) fn apply_stops(self, verdict: &mut Verdict) {
-        let Some(stop) = self.covering_stop(verdict) else {
+        let (message, remedy) = if let Some(stop) = self.covering_stop(verdict) {
+            let remedy = format!("retry after `firebreak resume --stop {}`", stop.name);
+            (format!("chaos is stopped by {stop}"), remedy)
+        } else if let Some(engine) = controller::stopped_engine(self.request, self.inventory) {
+            let remedy = "restart the engine, so that it is judged again".to_owned();
+            (
+                format!("{engine} has been stopped, so it may not remove pods"),
+                remedy,
+            )
+        } else {
             return;
         };
-        let message = format!("chaos is stopped by {stop}");
         let mut violations = vec![Violation {
-            remedy: format!("retry after `firebreak resume --stop {}`", stop.name),
+            remedy,
             ..policy_independent(self.request, Reason::EmergencyStop, &message)
         }];
         violations.append(&mut verdict.violations);

@@ -5,14 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures::StreamExt as _;
 use futures::future::join_all;
+use serde_json::json;
 
 use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref};
 use super::watch::{self, ServedKind};
 use crate::fault::{self, PROGRAM_LABELS, STOP_LABEL};
+use crate::inventory::is_finished;
 use crate::object::{Object, ObjectRef};
 use crate::run::spec::stop::{StopState, StoppedObject};
+use crate::run::tool;
+use crate::supervise::attempt::{Attempt, StopError, StopErrorKind, follows_parent};
 use crate::supervise::existing::{ChaosObject, ExistingChaos};
-use crate::supervise::stop::{STOPPED_BY_STOP, StopCause, StopError, StopMethod};
+use crate::supervise::stop::{STOPPED_BY_STOP, StopCause, StopMethod};
 
 /// Maximum number of objects that are stopped concurrently.
 const MAX_CONCURRENT_REQUESTS: usize = 16;
@@ -68,64 +72,152 @@ pub(crate) async fn list(client: &DynamicClient) -> ChaosListing {
     listing
 }
 
-/// Asks the tools to end these objects, parents first. Returns how far each has stopped.
-pub(crate) async fn stop(
+/// Asks the tools to end these objects, parents first. Returns how far each has stopped, and the
+/// result of its request.
+pub(crate) async fn stop<'a>(
     client: &DynamicClient,
-    chaos: &ExistingChaos<'_>,
-    targets: &[&ChaosObject<'_>],
+    chaos: &ExistingChaos<'a>,
+    targets: &[&ChaosObject<'a>],
     cause: &StopCause,
-) -> Vec<StoppedObject> {
-    let mut generations = BTreeMap::<usize, Vec<_>>::new();
+) -> Vec<(StoppedObject, Attempt)> {
+    let mut generations = BTreeMap::<usize, Vec<&ChaosObject<'a>>>::new();
     for target in targets {
-        let request = Box::pin(stop_one(
-            client,
-            target.object,
-            StopMethod::of(target),
-            cause,
-        ));
         let depth = chaos.lineage(target).count();
-        generations.entry(depth).or_default().push(request);
+        generations.entry(depth).or_default().push(target);
     }
-    let mut progress = Vec::new();
-    for requests in generations.into_values() {
+    let (mut attempts, mut progress) = (BTreeMap::<ObjectRef, Attempt>::new(), Vec::new());
+    for generation in generations.into_values() {
+        let mut requests = Vec::new();
+        for target in &generation {
+            let parent = chaos.parent(target).map(|parent| {
+                let attempt = attempts.get(parent.reference()).cloned();
+                (parent, attempt.unwrap_or(Attempt::NotSent))
+            });
+            requests.push(Box::pin(stop_one(client, target, parent, cause)));
+        }
         let requests = futures::stream::iter(requests).buffered(MAX_CONCURRENT_REQUESTS);
-        progress.extend(requests.collect::<Vec<_>>().await);
+        for (target, attempt) in generation.iter().zip(requests.collect::<Vec<_>>().await) {
+            attempts.insert(target.reference().clone(), attempt.clone());
+            progress.push((StopMethod::of(target).progress(target, &attempt), attempt));
+        }
     }
     progress
 }
 
 async fn stop_one(
     client: &DynamicClient,
-    object: &Object,
-    method: StopMethod,
+    target: &ChaosObject<'_>,
+    parent: Option<(&ChaosObject<'_>, Attempt)>,
     cause: &StopCause,
-) -> StoppedObject {
-    if matches!(method, StopMethod::Manual { .. }) || method.is_requested(object) {
-        return method.progress(object, None);
+) -> Attempt {
+    let (object, method) = (target.object, StopMethod::of(target));
+    let attempt = match &parent {
+        _ if matches!(method, StopMethod::Manual { .. }) || method.is_requested(object) => {
+            Attempt::NotSent
+        }
+        Some((parent, of_parent)) if follows_parent(target, parent) => {
+            match Attempt::instead_of_request(target, parent, of_parent) {
+                Some(attempt) => attempt,
+                None => match send(client, object, &method, cause).await {
+                    Attempt::Failed(error) if error.kind == StopErrorKind::UpdateRefused => {
+                        Attempt::LeftToParent
+                    }
+                    attempt => attempt,
+                },
+            }
+        }
+        Some(_) | None => request(client, object, &method, cause).await,
+    };
+    if [Attempt::Accepted, Attempt::DeletedInstead].contains(&attempt) {
+        tracing::info!(object = %target.reference(), by = cause.by, reason = cause.reason, "requested stop of chaos object");
     }
+    if object.is("litmuschaos.io", "ChaosEngine") && !matches!(attempt, Attempt::Failed(_)) {
+        suspend_jobs(client, object).await;
+    }
+    attempt
+}
+
+/// Asks for each object to be stopped, whatever its family.
+pub(crate) async fn request_each<'a>(
+    client: &DynamicClient,
+    objects: impl Iterator<Item = &'a (&'a Object, StopMethod)>,
+    cause: &StopCause,
+) -> Vec<Attempt> {
+    futures::stream::iter(objects)
+        .map(|(object, method)| request(client, object, method, cause))
+        .buffered(MAX_CONCURRENT_REQUESTS)
+        .collect()
+        .await
+}
+
+/// Asks for one object to be stopped, and deletes it if Chaos Mesh refuses the update.
+async fn request(
+    client: &DynamicClient,
+    object: &Object,
+    method: &StopMethod,
+    cause: &StopCause,
+) -> Attempt {
+    match send(client, object, method, cause).await {
+        Attempt::Failed(refusal) if refusal.kind == StopErrorKind::UpdateRefused => {
+            let uid = object.uid().unwrap_or_default();
+            match client.delete(object.reference(), uid, None).await {
+                Ok(()) => Attempt::DeletedInstead,
+                Err(error) if error.is_permanent() => Attempt::Failed(refusal),
+                Err(error) => Attempt::Failed(stop_error(&error)),
+            }
+        }
+        attempt => attempt,
+    }
+}
+
+async fn send(
+    client: &DynamicClient,
+    object: &Object,
+    method: &StopMethod,
+    cause: &StopCause,
+) -> Attempt {
     let it = object.reference();
     let mut result = client.patch(it, &method.patch(object, cause)).await;
-    if method == StopMethod::Delete {
+    if *method == StopMethod::Delete {
         // That patch only recorded the cause, so its failure must not keep the fault alive.
         let uid = object.uid().unwrap_or_default();
         result = client.delete(it, uid, None).await;
     }
-    let error = match result {
-        Ok(()) => {
-            tracing::info!(object = %it, by = cause.by, reason = cause.reason, "requested stop of chaos object");
-            None
-        }
-        Err(error) => Some(stop_error(&error)),
-    };
-    method.progress(object, error.as_ref())
+    result.map_or_else(
+        |error| Attempt::Failed(stop_error(&error)),
+        |()| Attempt::Accepted,
+    )
 }
 
-fn stop_error(error: &ApiError) -> StopError {
-    StopError {
-        message: error.to_string(),
-        // The next pass finds an object that is gone, or was replaced and so has another UID.
-        is_permanent: error.is_permanent() && !error.is_not_found() && !error.has_code(422),
+/// Ends the experiments of a ChaosEngine without Litmus' operator, which stops engines one at a time
+/// and may be down. A failure needs no report: the engine is not confirmed while its pods run.
+async fn suspend_jobs(client: &DynamicClient, engine: &Object) {
+    let kind = kind_ref("batch", "v1", "Job", &engine.reference().namespace);
+    let label = tool::jobs(engine).unwrap_or_else(|| format!("{STOP_LABEL}="));
+    let jobs = client.list(&kind, &label, Consistency::Cached).await;
+    let is_running = |job: &&Object| !is_finished(job) && job.value()["spec"]["suspend"] != true;
+    for job in jobs.iter().flatten().filter(is_running) {
+        let patch = json!({"metadata": {"uid": job.uid()}, "spec": {"suspend": true}});
+        if let Err(error) = client.patch(job.reference(), &patch).await {
+            tracing::debug!(job = %job.reference(), %error, "failed to suspend Job of ChaosEngine");
+        }
     }
+}
+
+/// Classifies an error. Only its message shows which webhook it comes from.
+fn stop_error(error: &ApiError) -> StopError {
+    let message = error.to_string();
+    let kind = if message.contains("admission webhook \"vauth.kb.io\" denied the request") {
+        StopErrorKind::UpdateRefused
+    } else if message.contains("failed calling webhook") && message.contains(".kb.io\"") {
+        StopErrorKind::ToolDown
+    } else if error.is_permanent() && !error.is_not_found() && !error.has_code(422) {
+        StopErrorKind::Permanent
+    } else {
+        // The next pass finds an object that is gone, or was replaced and so has another UID.
+        StopErrorKind::Transient
+    };
+    StopError { message, kind }
 }
 
 /// Returns the objects that an EmergencyStop of this name has stopped and that are still stopped.
@@ -133,10 +225,10 @@ pub(crate) fn stopped_by(chaos: &ExistingChaos<'_>, stop: &str) -> Vec<StoppedOb
     let marked = chaos
         .iter()
         .filter(|it| it.object.annotation(STOPPED_BY_STOP) == Some(stop));
-    let methods = marked.map(|it| (it.object, StopMethod::of(it)));
-    let stopped = methods.filter(|(object, method)| method.is_requested(object));
-    stopped
-        .map(|(object, method)| method.progress(object, None))
+    marked
+        .map(|chaos| (chaos, StopMethod::of(chaos)))
+        .filter(|(chaos, method)| method.is_requested(chaos.object))
+        .map(|(chaos, method)| method.progress(chaos, &Attempt::NotSent))
         .collect()
 }
 
@@ -158,7 +250,7 @@ pub(crate) fn with_earlier(
         current.push(match existing.map(|it| (it, StopMethod::of(it))) {
             _ if !listed.insert(it.clone()) => continue,
             Some((found, method @ StopMethod::Set(_))) if method.is_requested(found.object) => {
-                method.progress(found.object, None)
+                method.progress(found, &Attempt::NotSent)
             }
             Some((found, _)) if found.is_active => continue,
             Some(_) => stopped("ended"),

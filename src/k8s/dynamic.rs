@@ -151,11 +151,24 @@ fn is_transient_denial(status: &Status) -> bool {
 #[derive(Clone)]
 pub(crate) struct DynamicClient {
     client: Client,
+    /// Whether patches and deletions are dry runs.
+    dry_run: bool,
 }
 
 impl DynamicClient {
     pub(crate) fn new(client: Client) -> Self {
-        Self { client }
+        Self {
+            client,
+            dry_run: false,
+        }
+    }
+
+    /// Returns a client that sends patches and deletions as dry runs.
+    pub(crate) fn dry_run(&self) -> Self {
+        Self {
+            dry_run: true,
+            ..self.clone()
+        }
     }
 
     pub(crate) fn client(&self) -> Client {
@@ -216,7 +229,14 @@ impl DynamicClient {
 
     /// Applies a merge patch. A `uid` or `resourceVersion` in the patch acts as a precondition.
     pub(crate) async fn patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), ApiError> {
-        self.patch_with(it, patch, &PatchParams::default()).await
+        let params = PatchParams {
+            dry_run: self.dry_run,
+            ..PatchParams::default()
+        };
+        let (api, patch) = (self.api(it)?, Patch::Merge(patch));
+        with_timeout(api.patch(&it.name, &params, &patch))
+            .await
+            .map(drop)
     }
 
     /// Sends a merge patch as a dry run.
@@ -225,24 +245,7 @@ impl DynamicClient {
         it: &ObjectRef,
         patch: &Value,
     ) -> Result<(), ApiError> {
-        let params = PatchParams {
-            dry_run: true,
-            ..PatchParams::default()
-        };
-        self.patch_with(it, patch, &params).await
-    }
-
-    async fn patch_with(
-        &self,
-        it: &ObjectRef,
-        patch: &Value,
-        params: &PatchParams,
-    ) -> Result<(), ApiError> {
-        let api = self.api(it)?;
-        let patch = Patch::Merge(patch);
-        with_timeout(api.patch(&it.name, params, &patch))
-            .await
-            .map(drop)
+        self.dry_run().patch(it, patch).await
     }
 
     /// Deletes an object, with a UID precondition. Succeeds if the object is already gone.
@@ -254,6 +257,7 @@ impl DynamicClient {
     ) -> Result<(), ApiError> {
         let api = self.api(it)?;
         let params = DeleteParams {
+            dry_run: self.dry_run,
             grace_period_seconds: grace,
             propagation_policy: Some(PropagationPolicy::Background),
             ..DeleteParams::default()

@@ -238,6 +238,8 @@ fn injection_rules() -> Value {
         ),
     ];
     rules.extend(rules_by_group(pin::kinds(), &lifecycle_verbs));
+    let pod_rules = fault::POD_RULE_KINDS.map(|(_, kind)| ("chaos-mesh.org", kind));
+    rules.extend(rules_by_group(pod_rules.into_iter(), &["patch"]));
     rules.extend(rules_by_group(run::backup_kinds(), &["create", "get"]));
     Value::Array(rules)
 }
@@ -262,18 +264,24 @@ fn restore_rules() -> Value {
 }
 
 /// Rules for ending the chaos of other tools, in all namespaces.
+///
+/// Chaos Mesh's own webhook admits an update only from a user who may create the lower-cased kind. For
+/// a Schedule or Workflow that is no real resource, so the rule grants nothing else. For an experiment
+/// it would allow injecting faults, so an experiment is deleted instead, which that webhook does not check.
 fn stop_rules() -> Value {
-    let is_stopped = |row: &Resource| {
-        let is_experiment = row.kind.ends_with("Chaos") && !fault::INTERNAL.contains(&row.kind);
+    let is_experiment = |row: &Resource| {
         row.group == "chaos-mesh.org"
-            && (is_experiment || ["Schedule", "Workflow"].contains(&row.kind))
+            && row.kind.ends_with("Chaos")
+            && !fault::INTERNAL.contains(&row.kind)
     };
-    let chaos_mesh: Vec<&str> = resources().filter(is_stopped).map(|it| it.plural).collect();
-    // These have actions that ignore a pause.
-    let instant = ["awschaos", "azurechaos", "gcpchaos", "podchaos"];
+    let experiments: Vec<&str> = resources()
+        .filter(is_experiment)
+        .map(|row| row.plural)
+        .collect();
     json!([
-        rule("chaos-mesh.org", &chaos_mesh, &["patch"]),
-        rule("chaos-mesh.org", &instant, &["delete"]),
+        rule("chaos-mesh.org", &experiments, &["delete", "patch"]),
+        rule("chaos-mesh.org", &["schedules", "workflows"], &["patch"]),
+        rule("chaos-mesh.org", &["schedule", "workflow"], &["create"]),
         rule(
             "litmuschaos.io",
             &["chaosengines", "chaosschedules"],

@@ -9,6 +9,8 @@ use super::entries::{DELETIONS, ENTRIES, WebhookEntry};
 use super::{NAME, NAMESPACE, annotations, labels};
 use crate::fault::NEGATIVE_VALUES;
 use crate::k8s::resources::{ANY, AdmissionClass, Resource, Scope, resources};
+use crate::policy::spec::GROUP;
+use crate::webhook::ping;
 
 /// Suffix of all webhook names, which must be fully qualified.
 pub const DOMAIN: &str = "firebreak.dev";
@@ -30,7 +32,16 @@ pub fn validating_configuration(conditions: MatchConditionSupport) -> Value {
         MatchConditionSupport::Known => vec![webhook(entry, entry.conditions)],
         MatchConditionSupport::Unknown => without_match_conditions(entry),
     });
-    configuration(NAME, &entries.collect::<Vec<_>>())
+    configuration(NAME, &entries.chain([ping_webhook()]).collect::<Vec<_>>())
+}
+
+/// Builds the webhook through which a user who may only create EmergencyStops can check that firebreak
+/// responds. Real stops lack the label, so they never wait for it.
+fn ping_webhook() -> Value {
+    let rule = rule(GROUP, ANY, &["CREATE"], &["emergencystops"], Scope::Cluster);
+    let mut webhook = validating_webhook("ping.stop", &json!([rule]), false, 2);
+    webhook["objectSelector"] = json!({"matchLabels": {ping::ANNOTATION: "true"}});
+    webhook
 }
 
 /// Builds the optional configuration that guards pod deletion.

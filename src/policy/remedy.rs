@@ -4,7 +4,7 @@ use super::context::{LimitContext, ReachedGroup};
 use super::tool_remedy;
 use super::violation::quantity;
 use crate::calendar::format_duration;
-use crate::fault::{Fault, FaultTarget, Mode, Overlap, Target, Tool};
+use crate::fault::{Fault, FaultTarget, Mode, Overlap, Target, Tool, is_litmus_fault};
 use crate::inventory::{Group, PodId, SelectionTime, Writer};
 
 /// A field of the chaos object and advice on how to change it.
@@ -19,6 +19,8 @@ pub(super) struct Remedy {
 pub(super) struct LargestFault<'a> {
     index: usize,
     pub(super) fault: &'a Fault,
+    /// Maximum number of pods that it hits at once.
+    hits: u32,
     alone: bool,
     is_removal: bool,
 }
@@ -29,10 +31,12 @@ impl<'a> LargestFault<'a> {
             let fault = context.case.experiment.faults.get(*index)?;
             Some((*index, fault, context.reach(*index)?.hits))
         });
-        let (index, fault, _) = all.reduce(|max, next| if next.2 > max.2 { next } else { max })?;
+        let (index, fault, hits) =
+            all.reduce(|max, next| if next.2 > max.2 { next } else { max })?;
         Some(Self {
             index,
             fault,
+            hits,
             alone: faults.len() == 1,
             is_removal: context.is_removal(),
         })
@@ -107,6 +111,13 @@ impl<'a> LargestFault<'a> {
             FaultTarget::Pods(target) if self.alone => {
                 self.reduce_pods_per_draw(context, target, permitted, size)
             }
+            // No fault is too large by itself, so hitting fewer pods with this one would not help.
+            _ if !self.alone && self.hits <= permitted && self.is_step(context) => Remedy {
+                field: self.fault.field.clone(),
+                advice: format!(
+                    "all steps count as concurrent, and together they may hit {pods}; move this one into an experiment of its own"
+                ),
+            },
             FaultTarget::Pods(target)
             | FaultTarget::Each { target, .. }
             | FaultTarget::Cut { from: target, .. } => Remedy {
@@ -118,6 +129,14 @@ impl<'a> LargestFault<'a> {
                 advice: format!("target {pods}"),
             },
         }
+    }
+
+    /// Whether the fault is one of several steps, and not one side or effect of a single step.
+    fn is_step(&self, context: &LimitContext<'_>) -> bool {
+        let mut faults = context.case.experiment.faults.iter();
+        let has_steps = context.case.experiment.object.kind.ends_with("Workflow")
+            || is_litmus_fault(self.fault);
+        has_steps && faults.any(|other| other.field != self.fault.field)
     }
 
     /// Returns true if the fault affects every pod on its nodes, so that neither the number nor

@@ -252,7 +252,18 @@ fn shorten(context: &LimitContext<'_>, violation: &Violation) -> Option<Remedy> 
     }
     let remedy = match (is_endless, fault.action) {
         (true, Action::NodeStop) => at(&fault.field, no_timer),
-        (true, _) => at(&variable(fault, "SEQUENCE"), "set it to parallel"),
+        (true, _) => {
+            let is_on_nodes = matches!(fault.aim, FaultTarget::Nodes(_));
+            let list = if is_on_nodes {
+                "TARGET_NODES"
+            } else {
+                "TARGET_PODS"
+            };
+            at(
+                &variable(fault, list),
+                "list the targets here, so that their number is known",
+            )
+        }
         (false, _) => at(
             &violation.field,
             format!(

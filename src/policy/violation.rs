@@ -105,7 +105,7 @@ reasons! {
     /// The object is not declared as chaos, its effect cannot be determined, and its worst case
     /// violates the policy.
     SuspectedChaos,
-    /// An EmergencyStop covers what the experiment can reach.
+    /// An EmergencyStop covers what the experiment can reach, or a stopped ChaosEngine removes a pod.
     EmergencyStop,
     /// A Chaos Mesh Schedule has missed a tick, and creates no more runs until it is updated.
     ScheduleStalled,

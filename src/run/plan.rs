@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::spec::sanctioned::{PreRunBackup, RecoveryStart, SanctionedExperimentSpec};
 use super::spec::status::RunPhase;
-use crate::fault::{Action, Effect, Experiment, Fault, Lifetime};
+use crate::fault::{Action, Effect, Experiment, Fault, Lifetime, Tool};
 use crate::policy::spec::values::DurationString;
 
 /// Default timeouts of the phases.
@@ -15,7 +15,7 @@ const RESERVE_TIMEOUT: Duration = Duration::from_mins(1);
 const CREATE_TIMEOUT: Duration = Duration::from_secs(30);
 const CONFIRM_TIMEOUT: Duration = Duration::from_mins(1);
 /// Time by which a fault may overrun its declared duration.
-const OVERRUN_GRACE: Duration = Duration::from_mins(1);
+pub(crate) const OVERRUN_GRACE: Duration = Duration::from_mins(1);
 /// Default recovery deadline.
 pub(super) const DEFAULT_RECOVERY_DEADLINE: DurationString = DurationString(Duration::from_mins(2));
 /// Default interval between recovery checks.
@@ -108,7 +108,11 @@ impl Plan {
             .deadline
             .unwrap_or(DEFAULT_RECOVERY_DEADLINE)
             .0;
-        let lasts = fault_duration(experiment);
+        // A run limits a Litmus kill to one round. The engine then only sleeps for the duration.
+        let (lasts, sleeps) = match fault_duration(experiment) {
+            Some(duration) if is_litmus_kill(experiment) => (None, duration),
+            lasts => (lasts, Duration::ZERO),
+        };
         let clock = if lasts.is_some() {
             RecoveryStart::Revert
         } else {
@@ -129,7 +133,7 @@ impl Plan {
             confirm_within: CONFIRM_TIMEOUT,
             lasts,
             ends_itself: spec.native.is_none(),
-            grace: OVERRUN_GRACE,
+            grace: OVERRUN_GRACE.saturating_add(sleeps),
             evidence: evidence(experiment),
             max_no_primary: or_secs(spec.safety.max_no_primary, 60),
             blind: Duration::from_secs(30),
@@ -217,6 +221,11 @@ pub(super) fn fault_duration(experiment: &Experiment) -> Option<Duration> {
         Lifetime::Instant | Lifetime::Never => None,
     });
     durations.max()
+}
+
+fn is_litmus_kill(experiment: &Experiment) -> bool {
+    let kills = |fault: &Fault| [Action::PodKill, Action::ContainerKill].contains(&fault.action);
+    experiment.tool == Tool::Litmus && experiment.faults.iter().all(kills)
 }
 
 fn evidence(experiment: &Experiment) -> InjectionEvidence {

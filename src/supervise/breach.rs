@@ -80,7 +80,12 @@ pub(crate) fn breaches(
         let Some(it) = it.filter(|it| it.object.label(RUN_UID_LABEL).is_none()) else {
             continue;
         };
-        let mut experiment = Experiment::clone(&active.experiment);
+        // The number of serial targets was fixed when the fault started, and was at least one.
+        let (experiment, referenced) = (
+            Experiment::clone(&active.experiment),
+            inventory.referenced_objects(),
+        );
+        let mut experiment = fault::with_serial_durations(experiment, it.object, referenced, |_| 1);
         if it.object.controller().is_some() {
             end_with_workflow(&mut experiment, it.object, inventory);
         }
@@ -95,6 +100,9 @@ pub(crate) fn breaches(
             now,
         };
         let mut violations = baseline.violations(&policies, case, active.started);
+        if is_being_ended(it, chaos) {
+            violations.retain(|violation| violation.reason != Reason::DurationMissing);
+        }
         violations.extend(blackouts(
             &policies,
             case,
@@ -108,6 +116,13 @@ pub(crate) fn breaches(
         }));
     }
     found
+}
+
+/// Whether an object is being deleted, or is a step of a workflow that is over and will delete it.
+fn is_being_ended<'a>(it: &ChaosObject<'a>, chaos: &ExistingChaos<'a>) -> bool {
+    let is_step = matches!(it.object.controller(), Some(("WorkflowNode", _)));
+    it.object.is_terminating()
+        || is_step && chaos.parent(it).is_none_or(|workflow| !workflow.is_active)
 }
 
 /// The cluster without the expected effects of live chaos.

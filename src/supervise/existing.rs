@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::fault::{self, STOP_LABEL, Tool};
+use crate::fault::{self, PodRules, STOP_LABEL, Tool};
 use crate::inventory::{ActiveStop, Inventory, is_finished, may_inject};
 use crate::judge::{Reading, is_chaos, is_in_scope};
 use crate::object::{Object, ObjectRef};
@@ -10,6 +10,7 @@ use crate::run::pin::RUN_UID_LABEL;
 
 /// Maximum number of ancestors. Owner references may form a cycle.
 const MAX_DEPTH: usize = 4;
+const LITMUS: &str = "litmuschaos.io";
 
 /// An existing chaos object.
 #[derive(Debug)]
@@ -20,6 +21,8 @@ pub(crate) struct ChaosObject<'a> {
     parent: Option<ObjectRef>,
     /// Whether a fault of it is in effect, or it can still start one.
     pub(crate) is_active: bool,
+    /// The pods and Jobs of a ChaosEngine.
+    pub(crate) workloads: Vec<&'a Object>,
 }
 
 impl ChaosObject<'_> {
@@ -31,6 +34,17 @@ impl ChaosObject<'_> {
     pub(crate) fn tool(&self) -> Option<Tool> {
         Some(self.reading.as_ref().ok()?.as_ref()?.tool)
     }
+
+    /// Whether it is a ChaosEngine that has not completed and still has pods. Those of a completed
+    /// one are kept for their logs, and a sidecar may keep them running.
+    pub(crate) fn has_running_workloads(&self) -> bool {
+        let is_running = |workload: &&Object| match workload.reference().kind.as_str() {
+            "Job" => has_running_pods(workload),
+            _ => !is_finished(workload),
+        };
+        self.object.value()["status"]["engineStatus"] != "completed"
+            && self.workloads.iter().any(is_running)
+    }
 }
 
 /// The chaos objects of a cluster, active or not.
@@ -38,22 +52,34 @@ impl ChaosObject<'_> {
 pub(crate) struct ExistingChaos<'a>(BTreeMap<&'a ObjectRef, ChaosObject<'a>>);
 
 impl<'a> ExistingChaos<'a> {
-    /// Finds the chaos among `objects`. A tool's internal objects and the pods of a workload are
-    /// left out, because they end with their owner.
+    /// Finds the chaos among `objects`. The pods of a workload or ChaosEngine are left out, because
+    /// they end with it. So are a tool's internal objects, unless they outlast their experiment.
     pub(crate) fn find(objects: impl Iterator<Item = &'a Object>, inventory: &Inventory) -> Self {
         let is_owned = |it: &Object| {
             it.controller().is_some() && fault::is_workload(it) && !it.is("batch", "Job")
         };
-        let objects = objects.filter(|it| !fault::is_internal(it) && !is_owned(it));
         let (mut found, mut others) = (Self::default(), Vec::new());
+        let (mut rules, mut of_engines) = (Vec::new(), Vec::new());
         for object in objects {
+            let is_of_engine = object.label(STOP_LABEL).is_some();
+            if is_of_engine && fault::is_workload(object) {
+                of_engines.push(object);
+            }
+            let pod_rules = PodRules::of(object);
+            if fault::is_internal(object) && pod_rules.is_none() || is_owned(object) {
+                continue;
+            }
             let it = ChaosObject {
                 object,
                 reading: fault::read(object, inventory.referenced_objects()),
                 parent: parent(object, inventory),
                 is_active: false,
+                workloads: Vec::new(),
             };
-            if is_chaos(object, &it.reading) || object.label(RUN_UID_LABEL).is_some() {
+            let is_of_run = object.label(RUN_UID_LABEL).is_some() && !is_of_engine;
+            if let Some(pod_rules) = pod_rules {
+                rules.push((it, pod_rules));
+            } else if is_chaos(object, &it.reading) || is_of_run {
                 found.insert(it, inventory);
             } else if it.parent.is_some()
                 && (fault::runs_once(object) || fault::acts_through_others(object))
@@ -66,7 +92,39 @@ impl<'a> ExistingChaos<'a> {
         for it in others {
             found.insert(it, inventory);
         }
+        found.add_workloads(&of_engines);
+        for (mut chaos, pod_rules) in rules {
+            chaos.is_active = found.are_left_over(chaos.reference(), pod_rules);
+            found.0.insert(chaos.object.reference(), chaos);
+        }
         found
+    }
+
+    /// Gives each ChaosEngine its pods and Jobs, which keep it active whatever its status says.
+    fn add_workloads(&mut self, workloads: &[&'a Object]) {
+        for engine in self
+            .0
+            .values_mut()
+            .filter(|chaos| chaos.object.is(LITMUS, "ChaosEngine"))
+        {
+            let is_own = |workload: &&Object| {
+                workload.label(STOP_LABEL) == engine.object.uid()
+                    && workload.reference().namespace == engine.reference().namespace
+            };
+            engine.workloads = workloads.iter().copied().filter(is_own).collect();
+            engine.is_active |= engine.has_running_workloads();
+        }
+    }
+
+    /// Whether a pod may have rules that no active experiment accounts for.
+    fn are_left_over(&self, reference: &ObjectRef, rules: PodRules<'_>) -> bool {
+        let is_active = |source: ObjectRef| self.get(&source).is_some_and(|chaos| chaos.is_active);
+        let is_awaited = || {
+            let mut active = self.iter().filter(|chaos| chaos.is_active);
+            active.any(|chaos| pod_rules(chaos.object).any(|other| other == *reference))
+        };
+        rules.sources().any(|source| !source.is_some_and(is_active))
+            || rules.is_out_of_date() && !is_awaited()
     }
 
     fn insert(&mut self, mut it: ChaosObject<'a>, inventory: &Inventory) {
@@ -97,13 +155,16 @@ impl<'a> ExistingChaos<'a> {
         self.0.get(reference)
     }
 
+    pub(crate) fn parent(&self, chaos: &ChaosObject<'a>) -> Option<&ChaosObject<'a>> {
+        self.get(chaos.parent.as_ref()?)
+    }
+
     /// Returns an object, then its parent, and so on.
     pub(crate) fn lineage<'s>(
         &'s self,
         it: &'s ChaosObject<'a>,
     ) -> impl Iterator<Item = &'s ChaosObject<'a>> {
-        let parent = |it: &&ChaosObject<'a>| self.get(it.parent.as_ref()?);
-        std::iter::successors(Some(it), parent).take(MAX_DEPTH + 1)
+        std::iter::successors(Some(it), |child| self.parent(child)).take(MAX_DEPTH + 1)
     }
 
     /// Returns the outermost ancestor of an object, or the object itself.
@@ -136,6 +197,13 @@ impl<'a> ExistingChaos<'a> {
     }
 }
 
+/// Returns the objects in which Chaos Mesh keeps the rules of an experiment for its recorded pods.
+pub(crate) fn pod_rules(experiment: &Object) -> impl Iterator<Item = ObjectRef> {
+    fault::recorded_pods(experiment)
+        .flatten()
+        .filter_map(|(namespace, pod)| PodRules::reference(experiment.reference(), namespace, pod))
+}
+
 /// Whether the pods of a Job are running or terminating.
 pub(super) fn has_running_pods(job: &Object) -> bool {
     let count = |key: &str| job.at(&["status", key]).and_then(serde_json::Value::as_u64);
@@ -152,7 +220,7 @@ fn parent(object: &Object, inventory: &Inventory) -> Option<ObjectRef> {
     };
     // The engine of a ChaosSchedule passes on the schedule's label. Litmus then does not find the
     // engine's Job and helper pods when it is stopped, so they count as chaos of their own.
-    let engine = ("litmuschaos.io", "ChaosEngine");
+    let engine = (LITMUS, "ChaosEngine");
     let mut engines = referenced.within(engine, &object.reference().namespace);
     let engine = engines.find(|it| it.label(STOP_LABEL) == Some(label))?;
     Some(engine.reference().clone())

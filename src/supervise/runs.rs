@@ -11,15 +11,9 @@ pub(crate) fn progress(
     status: &ExperimentRunStatus,
     objects: &[StoppedObject],
 ) -> StoppedObject {
-    let is_own = |it: &&StoppedObject| {
-        let own = status.chaos_object.as_ref();
-        own.is_some_and(|own| {
-            (&own.kind, &own.namespace, &own.name) == (&it.kind, &it.namespace, &it.name)
-        })
-    };
     let is_live = objects
         .iter()
-        .filter(is_own)
+        .filter(|entry| is_object_of(status, entry))
         .any(|it| it.state != StopState::Stopped);
     let has_changes = status.undo.iter().any(|it| !it.done);
     let (state, message) = match status.phase {
@@ -36,4 +30,11 @@ pub(crate) fn progress(
     let command = format!("firebreak stop {}/{}", run.namespace, run.name);
     let command = (state != StopState::Stopped).then_some(command);
     StoppedObject::new(run, state, message.to_owned(), command)
+}
+
+/// Whether an entry of a stop is the chaos object of a run.
+pub(crate) fn is_object_of(run: &ExperimentRunStatus, entry: &StoppedObject) -> bool {
+    run.chaos_object.as_ref().is_some_and(|own| {
+        (&own.kind, &own.namespace, &own.name) == (&entry.kind, &entry.namespace, &entry.name)
+    })
 }

@@ -2,10 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::existing::{ChaosObject, has_running_pods};
-use crate::fault::{self, Lifetime, STOP_LABEL, Tool};
+use super::attempt::Attempt;
+use super::existing::{ChaosObject, ExistingChaos, has_running_pods};
+use super::remains::Remains;
+use crate::fault::{self, Lifetime, PodRules, STOP_LABEL, Tool};
 use crate::inventory::is_finished;
 use crate::object::{Object, ObjectRef};
+use crate::run::pin::RUN_UID_LABEL;
 use crate::run::spec::stop::{StopState, StoppedObject};
 use crate::run::state::STOP_REASON;
 
@@ -57,6 +60,8 @@ pub(crate) enum StopMethod {
     Set(Switch),
     /// Delete the object, because nothing else ends it.
     Delete,
+    /// Wait for the tool, which has already been asked to remove it.
+    Await,
     /// firebreak cannot end it without harming something else, or does not know how.
     Manual {
         why: &'static str,
@@ -81,6 +86,7 @@ impl StopMethod {
         let manual = |why, command| Self::Manual { why, command };
         let (it, active) = (chaos.reference(), Some(json!("active")));
         match (it.group.as_str(), it.kind.as_str()) {
+            _ if PodRules::of(chaos.object).is_some() => Self::Await,
             ("chaos-mesh.org", "Workflow") => set(ABORT, json!("true"), None, "aborted"),
             // Chaos Mesh ignores the pause of a kill, and retries one that has failed.
             ("chaos-mesh.org", kind) if kind != "Schedule" && is_instant(chaos) => Self::Delete,
@@ -121,7 +127,10 @@ impl StopMethod {
         let is_terminated = object
             .at(&["spec", "shutdown"])
             .is_some_and(|it| it == "Terminate");
-        is_set || is_terminated && fault::acts_through_others(object) || object.is_terminating()
+        is_set
+            || *self == Self::Await
+            || is_terminated && fault::acts_through_others(object)
+            || object.is_terminating()
     }
 
     /// Returns the merge patch that records the cause and, unless the object must be deleted, stops
@@ -161,7 +170,7 @@ impl StopMethod {
                 set_at(&mut patch, switch.path, switch.stopped.clone());
                 format!("kubectl patch {object} --type merge -p '{patch}'")
             }
-            Self::Delete => format!("kubectl delete {object}"),
+            Self::Delete | Self::Await => format!("kubectl delete {object}"),
             Self::Manual {
                 command: [verb, rest],
                 ..
@@ -169,55 +178,76 @@ impl StopMethod {
         }
     }
 
-    /// Describes how far an object has stopped. `error` says why the request to stop it failed.
-    pub(crate) fn progress(&self, object: &Object, error: Option<&StopError>) -> StoppedObject {
+    /// Describes how far an object has stopped, after `attempt` to stop it.
+    pub(crate) fn progress(&self, chaos: &ChaosObject<'_>, attempt: &Attempt) -> StoppedObject {
+        let (object, reference) = (chaos.object, chaos.reference());
+        let is_deleted = object.is_terminating() || *attempt == Attempt::DeletedInstead;
         let done = match self {
-            Self::Set(switch) => switch.done,
-            Self::Delete | Self::Manual { .. } => "deleted",
+            Self::Set(switch) if !is_deleted => switch.done,
+            Self::Await => "left over",
+            Self::Set(_) | Self::Delete | Self::Manual { .. } => "deleted",
         };
-        let (state, message) = match (self, error) {
-            (_, Some(it)) if it.is_permanent => (StopState::NotStoppable, it.message.clone()),
-            (_, Some(it)) => (StopState::Stopping, format!("{}; retrying", it.message)),
-            (Self::Manual { why, .. }, None) if !object.is_terminating() => {
-                (StopState::NotStoppable, (*why).to_owned())
+        let own_command = || Some(self.command(reference));
+        let (state, message, command) = match (self, attempt) {
+            (_, Attempt::Failed(error)) => error.describe(chaos, own_command()),
+            (_, Attempt::LeftToParent) => {
+                let message = "waiting for its parent to end it".to_owned();
+                (StopState::Stopping, message, None)
             }
-            (Self::Set(_), None) if self.is_requested(object) && is_confirmed(object) => {
-                (StopState::Stopped, done.to_owned())
+            (Self::Manual { why, .. }, _) if !is_deleted => {
+                (StopState::NotStoppable, (*why).to_owned(), own_command())
             }
-            (_, None) => (
-                StopState::Stopping,
-                format!("{done}, but not yet confirmed as ended"),
-            ),
+            (Self::Set(_), _) if self.is_requested(object) && is_confirmed(chaos) => {
+                (StopState::Stopped, done.to_owned(), None)
+            }
+            (_, Attempt::NotSent | Attempt::Accepted | Attempt::DeletedInstead) => {
+                let remains = Remains::of(chaos);
+                let message = format!("{done}, but {}", remains.description);
+                (StopState::Stopping, message, remains.command)
+            }
         };
-        let it = object.reference();
-        let command = (state != StopState::Stopped).then(|| self.command(it));
-        StoppedObject::new(it, state, message, command)
+        StoppedObject::new(reference, state, message, command)
     }
 }
 
-/// A failed request to stop an object.
-#[derive(Debug, Clone)]
-pub(crate) struct StopError {
-    pub(crate) message: String,
-    /// Whether a retry would fail too.
-    pub(crate) is_permanent: bool,
+/// Returns the command that restarts an object which firebreak has paused, if it can be restarted by
+/// itself. A child resumes with its parent.
+pub(crate) fn restart_command(
+    chaos: &ChaosObject<'_>,
+    existing: &ExistingChaos<'_>,
+) -> Option<String> {
+    let (
+        object,
+        ObjectRef {
+            kind,
+            namespace,
+            name,
+            ..
+        },
+    ) = (chaos.object, chaos.reference());
+    let has_parent = existing.parent(chaos).is_some() || object.label(RUN_UID_LABEL).is_some();
+    let is_over = object.is_terminating() || object.is("batch", "Job") && is_finished(object);
+    StopMethod::of(chaos).resume_patch(object)?;
+    (!has_parent && !is_over).then(|| format!("firebreak resume {kind}/{namespace}/{name}"))
 }
 
 /// Returns the arguments that name an object to kubectl, quoted for a shell if necessary.
 pub(crate) fn kubectl_name(it: &ObjectRef) -> String {
-    let quote = |text: String| {
-        let is_plain = |c: char| c.is_ascii_alphanumeric() || "-./".contains(c);
-        if text.chars().all(is_plain) {
-            text
-        } else {
-            format!("'{}'", text.replace('\'', r"'\''"))
-        }
-    };
     let resource = format!("{}.{}", it.kind.to_lowercase(), it.group);
     let object = quote(format!("{}/{}", resource.trim_end_matches('.'), it.name));
     match it.namespace.as_str() {
         "" => object,
         namespace => format!("{object} -n {}", quote(namespace.to_owned())),
+    }
+}
+
+/// Quotes an argument for a shell, if necessary.
+pub(super) fn quote(text: String) -> String {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-./=".contains(c);
+    if text.chars().all(is_plain) {
+        text
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
     }
 }
 
@@ -227,12 +257,12 @@ fn is_instant(chaos: &ChaosObject<'_>) -> bool {
 }
 
 /// Whether the tool reports that nothing is in effect, for an object that was asked to stop.
-fn is_confirmed(object: &Object) -> bool {
-    let it = object.reference();
+fn is_confirmed(chaos: &ChaosObject<'_>) -> bool {
+    let (object, it) = (chaos.object, chaos.reference());
     match (it.group.as_str(), it.kind.as_str()) {
         // The children of a schedule are stopped and confirmed one by one.
         (_, "Schedule" | "ChaosSchedule" | "CronWorkflow" | "CronJob") => true,
-        (_, "Workflow" | "ChaosEngine") => is_finished(object),
+        (_, "Workflow" | "ChaosEngine") => is_finished(object) && !chaos.has_running_workloads(),
         ("batch", _) => {
             is_finished(object) || object.has_condition(&["Suspended"]) && !has_running_pods(object)
         }

@@ -47,6 +47,10 @@ struct Store {
     create_times_out: bool,
     /// Path of one list that is forbidden.
     forbidden_list: Option<&'static str>,
+    /// Whether firebreak's webhook is down, so that every dry run passes.
+    webhook_is_down: bool,
+    /// The refusal of every patch of a PodChaos.
+    patch_refusal: Option<&'static str>,
 }
 
 /// An in-memory API server, and a directory with its kubeconfig.
@@ -64,14 +68,12 @@ async fn handle_request(
     body: Bytes,
 ) -> Response {
     let body = serde_json::from_slice(&body).unwrap_or(Value::Null);
+    let is_ping = body["metadata"]["annotations"]["firebreak.dev/ping"].is_string();
     let (status, object) = match discovery(uri.path()) {
         Some(object) => (StatusCode::OK, object),
-        None if body["metadata"]["annotations"]["firebreak.dev/ping"].is_string() => {
-            let message = "the dry run has the annotation firebreak.dev/ping";
-            let status =
-                json!({"kind": "Status", "status": "Failure", "message": message, "code": 403});
-            (StatusCode::FORBIDDEN, status)
-        }
+        None if is_ping && !store.lock().unwrap().webhook_is_down => denial(
+            "admission webhook \"chaos.firebreak.dev\" denied the request: the dry run has the annotation firebreak.dev/ping",
+        ),
         None if uri.query().is_some_and(|it| it.contains("dryRun=All")) => (StatusCode::OK, body),
         None => store.lock().unwrap().respond(&method, uri.path(), &body),
     };
@@ -101,12 +103,20 @@ fn failure(status: StatusCode, reason: &str) -> (StatusCode, Value) {
     (status, body)
 }
 
+fn denial(message: &str) -> (StatusCode, Value) {
+    let status = json!({"kind": "Status", "status": "Failure", "message": message, "code": 403});
+    (StatusCode::FORBIDDEN, status)
+}
+
 impl Store {
     fn respond(&mut self, method: &Method, path: &str, body: &Value) -> (StatusCode, Value) {
         let segments = if path.starts_with("/apis/") { 5 } else { 4 };
         let path = path.splitn(segments, '/').last().unwrap();
         // Collection paths have an odd number of segments, whether namespaced or not.
         let list = path.split('/').count() % 2 == 1;
+        if let (Some(refusal), &Method::PATCH, CHAOS) = (self.patch_refusal, method, path) {
+            return denial(refusal);
+        }
         match (method, list) {
             (&Method::GET, true) if self.forbid_lists || self.forbidden_list == Some(path) => {
                 failure(StatusCode::FORBIDDEN, "Forbidden")
@@ -634,7 +644,7 @@ async fn stop_all_works_twice_with_only_create_permission() {
 #[tokio::test(flavor = "multi_thread")]
 async fn stop_lists_unfinished_runs_and_leaves_finished_ones() {
     let cluster = TestCluster::start().await;
-    let expected = "specify a run, or --all to stop all chaos";
+    let expected = "specify a run or a chaos object, or --all to stop all chaos";
     assert_output(&cluster.run(&["stop"]), 2, &[&format!("{expected}\n")]);
     cluster.add_run("pod-delete-16", &closed_status("Passed", "Recovered", ""));
     cluster.add_run("pod-delete-17", &preflight_status());
@@ -689,6 +699,15 @@ async fn status_report_fields_are_documented() {
         {"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos", "namespace": "team", "name": "outage",
             "state": "NotStoppable", "message": "forbidden", "command": "kubectl annotate"}]}});
     cluster.store().put("emergencystops/incident", stop);
+    let mut paused = cluster.store().objects[CHAOS].clone();
+    paused["metadata"]["annotations"] = json!({PAUSE: "true", "firebreak.dev/stopped-by": "me"});
+    (paused["spec"]["duration"], paused["status"]) = (
+        Value::Null,
+        json!({"experiment": {"desiredPhase": "Stop", "containerRecords": []}}),
+    );
+    cluster
+        .store()
+        .put("namespaces/team/podchaos/paused", paused);
     let report = cluster.run(&["status", "--format", "json"]).json();
     assert_eq!(
         report["runs"][0]["name"], "pod-delete-17",
@@ -958,4 +977,89 @@ async fn status_report_keeps_the_keys_of_earlier_releases() {
             assert_eq!(actual.get(key), Some(value), "{key}");
         }
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn stop_and_status_claim_no_denials_while_the_webhook_is_down() {
+    let cluster = TestCluster::start().await;
+    cluster.store().webhook_is_down = true;
+    for command in [&["stop", "--all"][..], &["status"]] {
+        let ended = cluster.run(command);
+        assert_output(&ended, 0, &["nothing is enforced", "sync"]);
+        assert!(!ended.out.contains("is denied"), "{}", ended.out);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn one_chaos_object_is_stopped_listed_as_paused_and_resumed() {
+    let cluster = TestCluster::start().await;
+    cluster.add_chaos();
+    let now = json!(jiff::Timestamp::now());
+    cluster.store().objects.get_mut(CHAOS).unwrap()["metadata"]["creationTimestamp"] = now;
+    assert_output(
+        &cluster.run(&["stop", "PodChaos/team/outgae"]),
+        2,
+        &["outage"],
+    );
+    let stop = ["stop", "team/outage", "--reason=drill", "--timeout=0s"];
+    assert_output(
+        &cluster.run(&stop),
+        1,
+        &["Stopping", "kubectl delete pod/ledger-1 -n team"],
+    );
+    assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
+    assert_eq!(cluster.stops(), [""; 0]);
+    let recovered = json!({"desiredPhase": "Stop", "containerRecords": []});
+    cluster.store().objects.get_mut(CHAOS).unwrap()["status"]["experiment"] = recovered;
+    let restart = "firebreak resume PodChaos/team/outage";
+    assert_output(
+        &cluster.run(&["status"]),
+        0,
+        &["run by me", "drill", restart],
+    );
+    let arguments: Vec<&str> = restart.split(' ').skip(1).collect();
+    assert_output(
+        &cluster.run(&arguments),
+        0,
+        &["PodChaos team/outage resumed"],
+    );
+    assert_eq!(cluster.annotation(CHAOS, PAUSE), Value::Null);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn stop_of_a_namespace_or_database_leaves_other_chaos() {
+    let cluster = TestCluster::start().await;
+    cluster.add_chaos();
+    let namespace = json!({"apiVersion": "v1", "kind": "Namespace"});
+    cluster.store().put("namespaces/other", namespace);
+    let stop = |scope: &[&str]| cluster.run(&[&["stop", "--timeout=0s"], scope].concat());
+    assert_output(&stop(&["--all", "-n", "taem"]), 2, &["nothing was stopped"]);
+    assert_output(&stop(&["--database", "team/pg"]), 2, &["team/pg not found"]);
+    assert_output(
+        &stop(&["--all", "-n", "other"]),
+        0,
+        &["none of the selected chaos is live"],
+    );
+    assert_eq!(cluster.annotation(CHAOS, PAUSE), Value::Null);
+    assert_output(&stop(&["--database", "team/ledger-1"]), 1, &["team/outage"]);
+    assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
+    assert_eq!(
+        cluster.stops(),
+        ["stop-database-team-ledger-1", "stop-namespace-other"]
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn chaos_whose_pause_chaos_mesh_refuses_is_deleted() {
+    let cluster = TestCluster::start().await;
+    cluster.add_chaos();
+    cluster.store().patch_refusal = Some(
+        "admission webhook \"vauth.kb.io\" denied the request: me is forbidden on namespace team",
+    );
+    assert_output(
+        &cluster.run(&["stop", "--all"]),
+        0,
+        &["all chaos has stopped"],
+    );
+    assert!(!cluster.store().objects.contains_key(CHAOS));
 }

@@ -273,3 +273,34 @@ fn missing_backup_counts_in_no_command_if_the_run_takes_one() {
         }
     }
 }
+
+#[test]
+fn template_that_cannot_be_pinned_gets_a_warning_with_a_fix() {
+    let (namespace, name) = ("eql-cnpg-cluster-projvol", "eql-storage-postgresql-cluster");
+    let world = format!("--world={}", root().join("examples/world").display());
+    let probe = json!({"name": "ok", "type": "cmdProbe", "mode": "EOT", "cmdProbe/inputs": {"command": "true"}});
+    for (fault, fix) in [
+        (
+            json!({"name": "pod-network-partition"}),
+            "; use spec.native",
+        ),
+        (
+            json!({"name": "pod-delete", "spec": {"probe": [probe]}}),
+            "remove spec.template.spec.experiments[0].spec.probe[0], because",
+        ),
+    ] {
+        let engine = json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
+            "spec": {"engineState": "active", "experiments": [fault],
+                "appinfo": {"appns": namespace, "applabel": format!("cnpg.io/cluster={name}")}}});
+        let mut drill = experiment(&json!({}));
+        drill["metadata"]["namespace"] = json!(namespace);
+        drill["spec"] = json!({"hypothesis": "x", "targets": "Replicas", "template": engine,
+            "database": {"kind": "Cluster.postgresql.cnpg.io", "name": name}});
+        let checked = files(&drill).run(&["check", "drill.json", &world]);
+        assert!(
+            checked.out.contains("it cannot run") && checked.out.contains(fix),
+            "{}",
+            checked.describe()
+        );
+    }
+}

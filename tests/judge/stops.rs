@@ -533,3 +533,26 @@ fn stop_names_a_database_by_its_profile_resource_or_workload() {
         assert_eq!(reasons, expected, "{kind} {name}");
     }
 }
+
+/// Its pods go on deleting until Litmus' operator has removed them.
+#[test]
+fn stopped_engine_may_not_delete_members() {
+    let env = json!([{"name": "TARGET_PODS", "value": "pg-1"}]);
+    let spec = json!({"engineState": "active", "chaosServiceAccount": "litmus-admin",
+        "appinfo": {"appns": "db", "applabel": "app=pg", "appkind": "statefulset"},
+        "experiments": [{"name": "pod-delete", "spec": {"components": {"env": env}}}]});
+    let running = json!({"status": {"engineStatus": "initialized"}});
+    let engine = merged(&resource(LITMUS, "ChaosEngine", &spec), &running);
+    let deletion = Request {
+        user: User::named("system:serviceaccount:db:litmus-admin"),
+        ..delete(&member(1))
+    };
+    for (state, expected) in [("active", &ALLOWED[..]), ("stop", &STOPPED)] {
+        let world = world(&[with_spec(&engine, &json!({"engineState": state}))]);
+        assert_eq!(
+            denial(&world, &policies(&[]), &deletion),
+            expected,
+            "{state}"
+        );
+    }
+}

@@ -703,6 +703,14 @@ rules:
   - get
   - patch
 - apiGroups:
+  - chaos-mesh.org
+  resources:
+  - podhttpchaos
+  - podiochaos
+  - podnetworkchaos
+  verbs:
+  - patch
+- apiGroups:
   - k8s.mariadb.com
   resources:
   - physicalbackups
@@ -847,6 +855,12 @@ rules:
   - azurechaos
   - gcpchaos
   - physicalmachinechaos
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
   - schedules
   - workflows
   verbs:
@@ -854,12 +868,10 @@ rules:
 - apiGroups:
   - chaos-mesh.org
   resources:
-  - awschaos
-  - azurechaos
-  - gcpchaos
-  - podchaos
+  - schedule
+  - workflow
   verbs:
-  - delete
+  - create
 - apiGroups:
   - litmuschaos.io
   resources:

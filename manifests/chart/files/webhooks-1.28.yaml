@@ -1161,3 +1161,29 @@ webhooks:
     scope: Cluster
   sideEffects: NoneOnDryRun
   timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: ping.stop.firebreak.dev
+  objectSelector:
+    matchLabels:
+      firebreak.dev/ping: "true"
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - emergencystops
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2

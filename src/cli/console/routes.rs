@@ -95,6 +95,7 @@ pub(super) fn route(console: &Console, path: &str, is_post: bool, params: &Param
         "query": if is_post { String::new() } else { params.to_query() },
         "source": source.name, "example": is_example, "live": source.access().is_some(),
         "problems": snapshot.problems, "stops": snapshot.stops.iter().map(StopRow::from).collect::<Vec<_>>(),
+        "webhook": source.webhook(),
         "renderedAt": Timestamp::now().as_microsecond(),
     });
     if let (Some(context), Value::Object(common)) = (context.as_object_mut(), common) {

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
 
 use jiff::Timestamp;
 use kube::Client;
 use serde::Serialize;
+use tokio::sync::watch::{Receiver, channel};
 
 use crate::cli::inputs::DEFAULT_POLICIES;
 use crate::cli::inputs::cluster::split_policies;
@@ -14,7 +16,9 @@ use crate::cli::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride};
 use crate::cli::records::{RecordParser, Records, not_installed};
 use crate::cli::report::PolicyOrigin;
+use crate::cli::webhook_state::WebhookState;
 use crate::inventory::Origin;
+use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{EMERGENCY_STOP, RUN_KIND};
 use crate::k8s::view::{View, ViewSource as _};
 use crate::k8s::watch::{Mirror, Watch, WatchSettings};
@@ -25,6 +29,9 @@ use crate::run::sanctioned::KIND;
 use crate::run::spec::EmergencyStop;
 use crate::run::spec::stop::EmergencyStopSpec;
 use crate::supervise::existing::ExistingChaos;
+
+/// Interval between the dry runs that check whether the webhook responds.
+const PING_INTERVAL: Duration = Duration::from_secs(5);
 
 const MIRRORED: [(&str, &str); 4] = [
     (EMERGENCY_STOP, "emergencystops"),
@@ -47,6 +54,7 @@ enum Data {
         access: LiveClusterArgs,
         watch: Arc<Watch>,
         mirrors: Vec<Arc<Mirror>>,
+        webhook: Receiver<WebhookState>,
     },
     World {
         view: View,
@@ -94,12 +102,20 @@ impl Source {
             tokio::spawn(async move { mirror.run().await });
         }
         let mirrors = mirrors.into();
+        let (sender, webhook) = channel(WebhookState::NotVerified);
+        let client = DynamicClient::new(client.clone());
+        tokio::spawn(async move {
+            while sender.send(WebhookState::check(&client).await).is_ok() {
+                tokio::time::sleep(PING_INTERVAL).await;
+            }
+        });
         Self::new(
             name,
             Data::Live {
                 access,
                 watch,
                 mirrors,
+                webhook,
             },
         )
     }
@@ -149,6 +165,14 @@ impl Source {
     pub(super) fn access(&self) -> Option<&LiveClusterArgs> {
         match &self.data {
             Data::Live { access, .. } => Some(access),
+            Data::World { .. } => None,
+        }
+    }
+
+    /// Returns whether the cluster's webhook responds, unless the source is a world.
+    pub(super) fn webhook(&self) -> Option<WebhookState> {
+        match &self.data {
+            Data::Live { webhook, .. } => Some(*webhook.borrow()),
             Data::World { .. } => None,
         }
     }

@@ -11,6 +11,7 @@ mod webhook;
 mod coverage;
 mod controllers;
 mod permissions;
+mod stops;
 
 use std::io::Write;
 
@@ -58,6 +59,7 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
     let mut findings = webhook::check(observed, &inventory);
     findings.extend(coverage::check(observed, &inventory));
     findings.extend(controllers::check(observed, &inventory));
+    findings.extend(stops::check_daemons(&inventory));
     if observed.is_installed() {
         findings.extend(permissions::check(observed, &inventory));
         findings.push(webhook::check_deletions(observed));

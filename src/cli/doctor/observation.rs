@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::access::Access;
+pub(super) use crate::cli::webhook_state::DryRun;
 use crate::fault::Accounts;
 use crate::inventory::ClusterCache;
 use crate::k8s::watch::ServedKind;
-use crate::object::Object;
+use crate::object::{Object, ObjectRef};
 use crate::policy::spec::GROUP;
+use crate::supervise::attempt::StopError;
 
 pub(super) struct Observation {
     pub(super) now: Timestamp,
@@ -33,6 +35,8 @@ pub(super) struct Observation {
     pub(super) experiments: Result<Vec<Object>, String>,
     /// The permissions that firebreak's ServiceAccount needs, and whether it has each.
     pub(super) granted: Result<BTreeMap<Access, bool>, String>,
+    /// `Err` if the user may not impersonate firebreak's ServiceAccount.
+    pub(super) stop_dry_runs: Result<StopDryRuns, String>,
 }
 
 /// One webhook of a configuration.
@@ -46,19 +50,8 @@ pub(super) struct Webhook {
     pub(super) ca_expiry: Option<Timestamp>,
 }
 
-/// Result of a dry run that the webhook must deny.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum DryRun {
-    Denied,
-    /// The webhook denied it for another reason than its annotation, which older releases ignore.
-    DeniedWithoutPing,
-    /// It passed admission.
-    Admitted,
-    /// The API server failed to call the webhook.
-    CallFailed(String),
-    /// It was rejected before it could reach the webhook.
-    NotSent(String),
-}
+/// Dry runs of stopping chaos objects as firebreak's ServiceAccount: the error for each, if any.
+pub(super) type StopDryRuns = Vec<(ObjectRef, Option<StopError>)>;
 
 impl Observation {
     pub(super) fn serves(&self, group: &str) -> bool {
@@ -129,6 +122,7 @@ mod tests {
                 unrecognized: Ok(Vec::new()),
                 experiments: Ok(Vec::new()),
                 granted: Ok(granted.collect()),
+                stop_dry_runs: Ok(Vec::new()),
             }
         }
 

@@ -19,13 +19,15 @@ use tokio::time::timeout;
 
 use super::access::{self, Access};
 use super::observation::{DryRun, Observation, Webhook};
+use super::stops;
 use crate::cli::inputs::live::LiveClusterArgs;
+use crate::cli::webhook_state::{DRY_RUN_NAME, policy_ping};
 use crate::fault::Accounts;
 use crate::inventory::ClusterCache;
 use crate::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::k8s::watch::ListedKind;
 use crate::manifests::{NAME, NAMESPACE};
-use crate::policy::spec::{BlastRadiusPolicy, GROUP, POLICY, VERSION};
+use crate::policy::spec::{BlastRadiusPolicy, GROUP, VERSION};
 use crate::request::User;
 use crate::tls::cert_info::CertInfo;
 use crate::tls::parse_certificates;
@@ -35,8 +37,6 @@ use crate::yaml;
 /// Timeout of a request. It exceeds the longest webhook timeout, so that the API server's error is shown.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(35);
 const MAX_CONCURRENT_REVIEWS: usize = 8;
-/// Name of the objects in the dry runs.
-const DRY_RUN_NAME: &str = "firebreak-doctor-dry-run";
 
 /// Reads the cluster. Fails only if the API server does not respond at all.
 pub(super) fn observe(
@@ -75,6 +75,7 @@ pub(super) fn observe(
             unrecognized: list_unrecognized(&client).await,
             experiments: experiments.map_err(|error| error.to_string()),
             granted: review_all(&client, &namespace, needed).await,
+            stop_dry_runs: Box::pin(stops::dry_runs(&dynamic, live, &namespace)).await,
             namespace,
             served,
             cluster,
@@ -119,14 +120,13 @@ fn dry_run() -> PostParams {
     }
 }
 
-/// Dry-runs a policy. It is also invalid, so that a release that ignores the annotation denies it too.
 async fn create_policy(client: &Client) -> DryRun {
     let resource = ApiResource::erase::<BlastRadiusPolicy>(&());
-    let spec = json!({"spec": {"protects": {"databases": [POLICY]}}});
-    let mut policy = DynamicObject::new(DRY_RUN_NAME, &resource).data(spec);
-    policy.metadata.annotations = Some([(ping::ANNOTATION.to_owned(), "true".to_owned())].into());
     let api: Api<DynamicObject> = Api::all_with(client.clone(), &resource);
-    classify(send(api.create(&dry_run(), &policy)).await.err())
+    DryRun::classify(match serde_json::from_value(policy_ping()) {
+        Ok(policy) => send(api.create(&dry_run(), &policy)).await.err(),
+        Err(error) => Some(error.to_string()),
+    })
 }
 
 /// Dry-runs the eviction of a pod that does not exist. Admission comes before the lookup of the pod.
@@ -136,26 +136,7 @@ async fn evict_pod(client: &Client) -> DryRun {
     let (pods, params) = (Api::<Pod>::default_namespaced(client.clone()), dry_run());
     let request =
         pods.create_subresource::<Value, Value>("eviction", DRY_RUN_NAME, &params, &eviction);
-    classify(send(request).await.err())
-}
-
-/// Interprets the error of a dry run. Only the message shows which webhook it is about.
-fn classify(error: Option<String>) -> DryRun {
-    let Some(error) = error else {
-        return DryRun::Admitted;
-    };
-    let is_ours = error.contains(".firebreak.dev\"");
-    if error.contains(ping::RESPONSE) {
-        DryRun::Denied
-    } else if is_ours && error.contains("failed calling webhook") {
-        DryRun::CallFailed(error)
-    } else if is_ours && error.contains("denied the request") {
-        DryRun::DeniedWithoutPing
-    } else if error == format!("pods \"{DRY_RUN_NAME}\" not found") {
-        DryRun::Admitted
-    } else {
-        DryRun::NotSent(error)
-    }
+    DryRun::classify(send(request).await.err())
 }
 
 async fn read_accounts(client: &Client, namespace: &str) -> Option<Accounts> {
@@ -248,11 +229,14 @@ mod tests {
             r#"User "a" cannot create resource "blastradiuspolicies" in API group "firebreak.dev""#,
         ] {
             assert_eq!(
-                classify(Some(error.to_owned())),
+                DryRun::classify(Some(error.to_owned())),
                 DryRun::NotSent(error.to_owned())
             );
         }
         let older = r#"admission webhook "write.policy.firebreak.dev" denied the request: invalid"#;
-        assert_eq!(classify(Some(older.to_owned())), DryRun::DeniedWithoutPing);
+        assert_eq!(
+            DryRun::classify(Some(older.to_owned())),
+            DryRun::DeniedWithoutPing
+        );
     }
 }

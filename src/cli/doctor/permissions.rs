@@ -75,10 +75,7 @@ fn core(granted: &Granted) -> Finding {
 fn stops(observed: &Observation, granted: &Granted) -> Finding {
     let missing = missing(granted, Purpose::Stops);
     if missing.is_empty() {
-        return Check::Stops.finding(
-            Status::Ok,
-            "firebreak may end the chaos of every installed tool",
-        );
+        return super::stops::check_dry_runs(observed);
     }
     let fix = "set the chart value rbac.stopChaos=true, or `kubectl apply --filename manifests/rbac.yaml`";
     let message = "an EmergencyStop denies new chaos, but firebreak cannot end all live chaos";

@@ -56,6 +56,7 @@ impl Action {
             .run(out),
             Self::Stop { run, reason } => StopArgs {
                 all: run.is_none(),
+                database: None,
                 run,
                 namespace,
                 timeout: STOP_TIMEOUT,

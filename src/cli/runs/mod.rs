@@ -1,10 +1,12 @@
-//! `firebreak run`, `stop`, `resume` and `approve`. Except for `stop --all`, these commands only
-//! write the desired state, and the leader in the cluster acts on it.
+//! `firebreak run`, `stop`, `resume` and `approve`. For runs, these commands only write the desired
+//! state, and the leader in the cluster acts on it. Other chaos they stop and resume themselves.
 
 mod action;
 pub mod follow;
+mod progress;
 mod resume;
 mod stop_all;
+mod stop_object;
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -26,15 +28,18 @@ use super::lookup::{
 };
 use super::reports::{Report, get_run, parse_report_path};
 use crate::calendar::parse_own_duration;
+use crate::run::sanctioned::RUN_KIND;
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::status::RunPhase;
 use crate::run::spec::{ExperimentRun, SanctionedExperiment};
 use crate::run::state::STOP_REASON;
 use follow::RunFollower;
+use stop_all::{Scope, stop_all};
+use stop_object::{ChaosName, stop_object};
 
 pub(super) use action::Action;
+pub(super) use progress::render_objects;
 pub(super) use resume::ResumeArgs;
-pub(super) use stop_all::render_objects;
 
 pub use crate::compat::cli_paths::cli_runs::*;
 
@@ -68,18 +73,24 @@ pub struct RunArgs {
 /// Arguments of `stop`.
 #[derive(Debug, Clone, Args)]
 pub struct StopArgs {
-    /// Run to stop, as NAME or NAMESPACE/NAME. If omitted and --all is not set, lists the runs that
+    /// Run or chaos object to stop, as `status` lists it: NAME, NAMESPACE/NAME or KIND/NAMESPACE/NAME.
+    /// A chaos object is stopped with its parent and siblings. Without a target, lists the runs that
     /// can be stopped
+    #[arg(value_name = "TARGET")]
     run: Option<String>,
-    /// Namespace of the run. Defaults to the namespace of the kubeconfig context
+    /// Namespace of the target, by default that of the kubeconfig context. With --all, stops only the
+    /// chaos that can hit this namespace
     #[arg(short, long)]
     namespace: Option<String>,
     /// End all chaos of all tools and wait until it has stopped. Creates an EmergencyStop, which
     /// denies new chaos until `firebreak resume`
-    #[arg(long, conflicts_with_all = ["run", "namespace"])]
+    #[arg(long, conflicts_with = "run")]
     all: bool,
-    /// Maximum time to wait with --all. With 0s, asks for all chaos to stop and does not wait
-    #[arg(long, value_name = "DURATION", default_value = "2m", conflicts_with = "run", value_parser = parse_own_duration)]
+    /// Like --all, for the chaos that can hit this database or workload: NAME or NAMESPACE/NAME
+    #[arg(long, value_name = "NAME", conflicts_with = "run")]
+    database: Option<String>,
+    /// Maximum time to wait for chaos objects to stop. With 0s, asks for them to stop and does not wait
+    #[arg(long, value_name = "DURATION", default_value = "2m", value_parser = parse_own_duration)]
     timeout: Duration,
     /// Reason for stopping, recorded for other users to see
     #[arg(long, default_value = "")]
@@ -197,31 +208,51 @@ fn is_finished(run: &ExperimentRun) -> bool {
 }
 
 impl StopArgs {
-    /// Stops one run or all chaos.
+    /// Stops one run, one chaos object, or all chaos in a scope.
     ///
     /// # Errors
     /// Fails if the request cannot be written to the cluster.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         self.live.try_with_client(async |client| {
-            match &self.run {
-                Some(run) => {
-                    let run = NamespacedName::parse(run, self.namespace.as_deref(), &client)?;
-                    let patched = patch_run(&client, &run, self.abort_patch()).await?;
-                    let state = if is_finished(&patched) {
+            let namespace = self.namespace.as_deref();
+            let scope = match (&self.run, &self.database) {
+                (Some(target), _) => return Box::pin(self.stop_one(client, target, out)).await,
+                (None, Some(name)) => {
+                    Scope::Database(NamespacedName::parse(name, namespace, &client)?)
+                }
+                (None, None) if self.all => {
+                    self.namespace.clone().map_or(Scope::All, Scope::Namespace)
+                }
+                (None, None) => return self.fail_without_name(&client).await,
+            };
+            Box::pin(stop_all(client, &scope, &self.reason, self.timeout, out)).await
+        })
+    }
+
+    /// Aborts the run with this name, or else stops the chaos object.
+    async fn stop_one(
+        &self,
+        client: Client,
+        target: &str,
+        out: &mut dyn Write,
+    ) -> anyhow::Result<Outcome> {
+        let name = ChaosName::parse(target, self.namespace.as_deref(), &client)?;
+        let as_run = match &name.kind {
+            Some(kind) if !kind.eq_ignore_ascii_case(RUN_KIND) => None,
+            Some(_) | None => match patch_run(&client, &name.name, self.abort_patch()).await {
+                Ok(run) => {
+                    let state = if is_finished(&run) {
                         "has already finished"
                     } else {
                         "is stopping"
                     };
-                    writeln!(out, "{run} {state}")?;
+                    writeln!(out, "{} {state}", name.name)?;
+                    return Ok(Outcome::Fine);
                 }
-                None if self.all => {
-                    return Box::pin(stop_all::stop_all(client, &self.reason, self.timeout, out))
-                        .await;
-                }
-                None => self.fail_without_name(&client).await?,
-            }
-            Ok(Outcome::Fine)
-        })
+                Err(error) => Some(error),
+            },
+        };
+        stop_object(client, &name, as_run, &self.reason, self.timeout, out).await
     }
 
     /// Builds the merge patch that aborts a run, including the reason if one was given.
@@ -234,7 +265,7 @@ impl StopArgs {
     }
 
     /// Returns the error for `stop` without a run name, listing the runs that could be stopped.
-    async fn fail_without_name(&self, client: &Client) -> anyhow::Result<()> {
+    async fn fail_without_name(&self, client: &Client) -> anyhow::Result<Outcome> {
         let default_namespace = client.default_namespace();
         let unfinished = unfinished_runs(
             client,
@@ -246,7 +277,7 @@ impl StopArgs {
             [] => String::new(),
             unfinished => format!("; unfinished runs: {}", unfinished.join(", ")),
         };
-        bail!("specify a run, or --all to stop all chaos{unfinished}")
+        bail!("specify a run or a chaos object, or --all to stop all chaos{unfinished}")
     }
 }
 
@@ -274,7 +305,7 @@ impl ApproveArgs {
 }
 
 /// Returns the current user name from a SelfSubjectReview.
-async fn whoami(client: Client) -> anyhow::Result<String> {
+pub(super) async fn whoami(client: Client) -> anyhow::Result<String> {
     let reviews: Api<SelfSubjectReview> = Api::all(client);
     let request = SelfSubjectReview::default();
     let review = with_timeout(reviews.create(&PostParams::default(), &request)).await;

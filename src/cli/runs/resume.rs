@@ -1,4 +1,5 @@
-//! `firebreak resume`: releases an EmergencyStop, or restarts a schedule that failures have stopped.
+//! `firebreak resume`: releases an EmergencyStop, restarts a paused chaos object, or restarts a
+//! schedule that failures have stopped.
 
 use std::io::Write;
 use std::time::Duration;
@@ -11,19 +12,19 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::stop_all::STOP_ALL_NAME;
+use super::stop_object::ChaosName;
 use crate::cli::Outcome;
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
 use crate::cli::sanitize::{print_diagnostic, sanitize_text};
 use crate::controller::run::RESUMED_AFTER;
-use crate::inventory::{Inventory, Origin, is_finished};
+use crate::inventory::{Inventory, Origin};
 use crate::k8s::chaos;
 use crate::k8s::dynamic::{ApiError, DynamicClient};
 use crate::object::Object;
-use crate::run::pin::RUN_UID_LABEL;
 use crate::run::spec::{EmergencyStop, ExperimentRun, SanctionedExperiment};
-use crate::supervise::existing::ExistingChaos;
-use crate::supervise::stop::{STOPPED_BY_STOP, StopMethod};
+use crate::supervise::existing::{ChaosObject, ExistingChaos};
+use crate::supervise::stop::{STOPPED_BY_STOP, StopMethod, restart_command};
 use crate::webhook::ping;
 
 /// Delay before the first object is resumed, so that the webhook has seen the stop go.
@@ -32,8 +33,9 @@ const RELEASE_DELAY: Duration = Duration::from_secs(1);
 /// Arguments of `resume`.
 #[derive(Debug, Clone, Args)]
 pub(in crate::cli) struct ResumeArgs {
-    /// SanctionedExperiment whose schedule to restart after failures, as NAME or NAMESPACE/NAME. If
-    /// omitted, releases the EmergencyStop of `stop --all`
+    /// SanctionedExperiment whose schedule to restart after failures, as NAME or NAMESPACE/NAME, or a
+    /// paused chaos object, as KIND/NAMESPACE/NAME. If omitted, releases the EmergencyStop of
+    /// `stop --all`
     #[arg(conflicts_with_all = ["stop", "unpause"])]
     experiment: Option<String>,
     /// Namespace of the experiment. Defaults to the namespace of the kubeconfig context
@@ -68,8 +70,11 @@ impl ResumeArgs {
     pub(in crate::cli) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         self.live.try_with_client(async |client| {
             if let Some(name) = &self.experiment {
-                let name = NamespacedName::parse(name, self.namespace.as_deref(), &client)?;
-                return restart_schedule(&client, &name, out).await;
+                let name = ChaosName::parse(name, self.namespace.as_deref(), &client)?;
+                if name.kind.is_some() {
+                    return Box::pin(restart_object(&DynamicClient::new(client), &name, out)).await;
+                }
+                return restart_schedule(&client, &name.name, out).await;
             }
             self.release(Api::all(client.clone()), out).await?;
             Box::pin(self.handle_paused(&DynamicClient::new(client), out)).await
@@ -124,16 +129,9 @@ impl ResumeArgs {
         let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
         let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
         let paused = existing.iter().filter_map(|it| {
-            let (object, method) = (it.object, StopMethod::of(it));
-            let is_selected = object
-                .annotation(STOPPED_BY_STOP)
-                .is_some_and(|it| self.selects(it));
-            let has_parent =
-                existing.lineage(it).count() > 1 || object.label(RUN_UID_LABEL).is_some();
-            let is_over =
-                object.is_terminating() || object.is("batch", "Job") && is_finished(object);
-            let is_paused = is_selected && method.is_requested(object) && !has_parent && !is_over;
-            Some((object, method.resume_patch(object).filter(|_| is_paused)?))
+            let stop = it.object.annotation(STOPPED_BY_STOP)?;
+            let patch = restart_patch(it, &existing)?;
+            self.selects(stop).then_some((it.object, patch))
         });
         let paused: Vec<(&Object, Value)> = paused.collect();
         if !self.unpause {
@@ -152,20 +150,61 @@ impl ResumeArgs {
         sleep(RELEASE_DELAY).await;
         let mut remaining = listing.errors.len();
         for (object, patch) in &paused {
-            let result = unpause(client, object, patch).await;
-            remaining += usize::from(result.is_err());
-            let state = result.map_or_else(
-                |error| format!("stays paused: {error}"),
-                |()| "resumed".to_owned(),
-            );
-            writeln!(
-                out,
-                "{}",
-                sanitize_text(&format!("{} {state}", object.reference()))
-            )?;
+            remaining += usize::from(!restart(client, object, patch, out).await?);
         }
         Ok(Outcome::from_counts(remaining, 0))
     }
+}
+
+/// Returns the merge patch that restarts an object, if it is paused and can be restarted by itself.
+fn restart_patch(chaos: &ChaosObject<'_>, existing: &ExistingChaos<'_>) -> Option<Value> {
+    let method = StopMethod::of(chaos);
+    restart_command(chaos, existing)?;
+    method
+        .is_requested(chaos.object)
+        .then(|| method.resume_patch(chaos.object))?
+}
+
+async fn restart_object(
+    client: &DynamicClient,
+    name: &ChaosName,
+    out: &mut dyn Write,
+) -> anyhow::Result<Outcome> {
+    let listing = chaos::list(client).await;
+    let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
+    let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
+    let Some(named) = name.find(&existing)? else {
+        return Err(name.not_found(&existing, &listing.errors));
+    };
+    let root = existing.root(named);
+    let Some(patch) = restart_patch(root, &existing) else {
+        bail!("{} is not paused, or cannot be restarted", root.reference());
+    };
+    let is_resumed = restart(client, root.object, &patch, out).await?;
+    Ok(Outcome::from_counts(usize::from(!is_resumed), 0))
+}
+
+/// Resumes an object and prints the result. Returns whether it was resumed.
+async fn restart(
+    client: &DynamicClient,
+    object: &Object,
+    patch: &Value,
+    out: &mut dyn Write,
+) -> anyhow::Result<bool> {
+    let result = unpause(client, object, patch).await;
+    let state = match &result {
+        Err(error) => format!("stays paused: {error}"),
+        Ok(()) if object.reference().kind == "ChaosEngine" => {
+            "resumed: Litmus runs it again in full".to_owned()
+        }
+        Ok(()) => "resumed".to_owned(),
+    };
+    writeln!(
+        out,
+        "{}",
+        sanitize_text(&format!("{} {state}", object.reference()))
+    )?;
+    Ok(result.is_ok())
 }
 
 /// Resumes an object. An update is admitted unjudged while the webhook is down, so a dry run that the

@@ -1,105 +1,195 @@
-//! `firebreak stop --all`: creates an EmergencyStop, ends all chaos with the caller's credentials,
-//! and waits until the tools confirm it. The server does the same, so either one is enough.
+//! `firebreak stop --all` and `--database`: creates an EmergencyStop, ends the chaos in its scope with
+//! the caller's credentials, and waits until the tools confirm it. The server does the same, so either
+//! one is enough.
 
 use std::io::Write;
 use std::time::Duration;
 
-use anyhow::bail;
+use anyhow::{Context as _, bail};
 use jiff::Timestamp;
 use kube::api::{ListParams, PostParams};
 use kube::{Api, Client, ResourceExt as _};
+use serde_json::json;
 use tokio::time::{Instant, sleep};
 
+use super::progress::{POLL_INTERVAL, Progress, Selection};
 use super::whoami;
 use crate::cli::Outcome;
-use crate::cli::columns::{columns, qualified};
-use crate::cli::lookup::{explain_not_installed, has_status, with_timeout};
-use crate::cli::sanitize::sanitize_text;
-use crate::inventory::{Inventory, Origin};
-use crate::k8s::chaos;
+use crate::cli::lookup::{NamespacedName, explain_not_installed, has_status, with_timeout};
+use crate::cli::status::chaos::read_cluster;
+use crate::cli::webhook_state::WebhookState;
+use crate::inventory::Inventory;
 use crate::k8s::dynamic::DynamicClient;
-use crate::k8s::stored_runs::{RUN_KIND, StoredRun, list_all};
-use crate::object::{Object, ObjectRef};
-use crate::run::spec::status::RunPhase;
-use crate::run::spec::stop::{
-    EmergencyStop, EmergencyStopSpec, EmergencyStopStatus, StopState, StoppedObject,
-};
-use crate::supervise::existing::ExistingChaos;
-use crate::supervise::runs;
-use crate::supervise::stop::{CREATED_BY, StopCause, StopMethod};
+use crate::object::Object;
+use crate::run::spec::stop::{EmergencyStop, EmergencyStopSpec, ScopeSpec};
+use crate::supervise::stop::{CREATED_BY, StopCause};
 
-/// Name of the EmergencyStop. If that is taken by a narrower one, it gets a suffix.
+/// Name of the EmergencyStop without a scope. A name that a different stop has taken gets a suffix.
 pub(super) const STOP_ALL_NAME: &str = "stop-all";
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Time for which the server is awaited to do what the caller may not.
 const SERVER_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// What is known about the chaos of the cluster.
-#[derive(Default)]
-struct Progress {
-    objects: Vec<StoppedObject>,
-    /// Errors from listing kinds that neither the caller nor the server could list.
-    unlisted: Vec<String>,
-    /// Objects that the caller was not allowed to stop.
-    refused: Vec<ObjectRef>,
-    /// Whether the server may yet stop or list something that the caller cannot.
-    needs_server: bool,
+/// The chaos that an EmergencyStop covers.
+pub(super) enum Scope {
+    All,
+    Namespace(String),
+    Database(NamespacedName),
 }
 
-/// Stops all chaos, and waits for at most `timeout`.
+impl Scope {
+    /// Returns the name and the scope of the stop. A misspelt target would stop nothing, so it must
+    /// exist.
+    fn resolve(
+        &self,
+        inventory: Result<&Inventory, &String>,
+    ) -> anyhow::Result<(String, Option<ScopeSpec>)> {
+        let (name, scope) = match self {
+            Self::All => return Ok((STOP_ALL_NAME.to_owned(), None)),
+            Self::Namespace(name) => {
+                if inventory.is_ok_and(|inventory| inventory.namespace(name).is_none()) {
+                    bail!("namespace {name:?} not found; nothing was stopped");
+                }
+                (
+                    format!("stop-namespace-{name}"),
+                    json!({"namespaces": [name]}),
+                )
+            }
+            Self::Database(database) => {
+                let inventory = inventory.map_err(|error| anyhow::anyhow!("{error}"));
+                let inventory = inventory
+                    .context("failed to look up the database; use --all --namespace instead")?;
+                let (kind, name) = find_database(database, inventory)?;
+                let namespace = &database.namespace;
+                let subject = json!({"kind": kind, "namespace": namespace, "name": name});
+                (
+                    format!("stop-database-{namespace}-{name}"),
+                    json!({"database": subject}),
+                )
+            }
+        };
+        Ok((name, Some(serde_json::from_value(scope)?)))
+    }
+}
+
+/// Returns the kind and name of the database, or else of the workload, that has this name.
+fn find_database<'i>(
+    wanted: &NamespacedName,
+    inventory: &'i Inventory,
+) -> anyhow::Result<(&'i str, &'i str)> {
+    let groups = || {
+        inventory
+            .groups_in(&wanted.namespace)
+            .map(|(_, group)| group)
+    };
+    let mut found: Vec<_> = groups()
+        .filter_map(|group| {
+            let closeness = group.name_match(None, Some(&wanted.name), inventory)?;
+            Some((
+                (group.database.is_none(), closeness),
+                group.kind.as_str(),
+                group.name.as_str(),
+            ))
+        })
+        .collect();
+    found.sort_unstable();
+    found.dedup();
+    match found.as_slice() {
+        [] => {
+            let databases = groups().filter(|group| group.database.is_some());
+            Err(wanted.not_found(
+                "database",
+                databases.map(|group| NamespacedName {
+                    namespace: wanted.namespace.clone(),
+                    name: group.name.to_string(),
+                }),
+            ))
+        }
+        [first, second, ..] if first.0 == second.0 => {
+            bail!(
+                "{wanted} names both a {} and a {}; use --all --namespace instead",
+                first.1,
+                second.1
+            )
+        }
+        [(_, kind, name), ..] => Ok((kind, name)),
+    }
+}
+
+/// Stops all chaos in a scope, and waits for at most `timeout`.
 pub(super) async fn stop_all(
     client: Client,
+    scope: &Scope,
     reason: &str,
     timeout: Duration,
     out: &mut dyn Write,
 ) -> anyhow::Result<Outcome> {
     let stops: Api<EmergencyStop> = Api::all(client.clone());
-    let stop = create(&stops, reason, whoami(client.clone()).await.ok()).await?;
-    let name = stop.name_any();
-    let cause = StopCause::of_stop(&Object::new(serde_json::to_value(&stop)?)?);
-    // Chaos must be stopped even if the output is closed.
-    let announced = writeln!(
-        out,
-        "EmergencyStop {name} is in force: new chaos is denied until you run `firebreak resume`"
-    );
-    let announced = announced.and_then(|()| out.flush());
+    let inventory = match scope {
+        Scope::All => Ok(Inventory::default()),
+        Scope::Namespace(_) | Scope::Database(_) => {
+            read_cluster(&client).await.map(|cluster| cluster.0)
+        }
+    };
+    let (name, spec_scope) = scope.resolve(inventory.as_ref())?;
+    let spec = EmergencyStopSpec {
+        reason: reason.to_owned(),
+        scope: spec_scope,
+    };
+    let stop = create(&stops, &name, &spec, whoami(client.clone()).await.ok()).await?;
+    let (name, stop) = (stop.name_any(), Object::new(serde_json::to_value(&stop)?)?);
+    let cause = StopCause::of_stop(&stop);
+    let selection = match (scope, inventory) {
+        (Scope::All, _) => Selection::All,
+        (_, Ok(inventory)) => Selection::Scope(stop, Box::new(inventory)),
+        (_, Err(error)) => Selection::Unknown(error),
+    };
     let (client, started) = (DynamicClient::new(client), Instant::now());
     let mut progress = Progress::default();
+    let (webhook, ()) = tokio::join!(
+        Box::pin(WebhookState::check(&client)),
+        Box::pin(progress.advance(&client, &selection, &cause))
+    );
+    // Chaos must be stopped even if the output is closed.
+    let announced =
+        writeln!(out, "{}", announcement(&name, scope, webhook)).and_then(|()| out.flush());
     loop {
-        progress = Box::pin(stop_once(&client, &cause, &name, progress.objects)).await;
         let server = find(&stops, &name).await.and_then(|it| it.status);
-        progress.merge(server.unwrap_or_default());
-        let is_stopping = progress
-            .objects
-            .iter()
-            .any(|it| it.state == StopState::Stopping);
-        let awaits_server = progress.needs_server && started.elapsed() < SERVER_TIMEOUT;
-        if !is_stopping && !awaits_server || started.elapsed() >= timeout {
+        let needs_server = progress.merge(server.unwrap_or_default());
+        let awaits_server = needs_server && started.elapsed() < SERVER_TIMEOUT;
+        if !progress.is_stopping() && !awaits_server || started.elapsed() >= timeout {
             break;
         }
         sleep(POLL_INTERVAL).await;
+        Box::pin(progress.advance(&client, &selection, &cause)).await;
     }
     announced?;
-    write!(out, "{}", sanitize_text(&progress.render()))?;
-    Ok(Outcome::from_counts(
-        progress.remaining() + progress.unlisted.len(),
-        0,
-    ))
+    progress.report(out)
 }
 
-/// Creates an EmergencyStop without a scope, unless one with the usual name exists.
+fn announcement(name: &str, scope: &Scope, webhook: WebhookState) -> String {
+    let (chaos, flag) = match scope {
+        Scope::All => ("new chaos", String::new()),
+        Scope::Namespace(_) | Scope::Database(_) => {
+            ("new chaos in its scope", format!(" --stop {name}"))
+        }
+    };
+    let until = format!("until you run `firebreak resume{flag}`");
+    match webhook.warning() {
+        None => format!("EmergencyStop {name} is in force: {chaos} is denied {until}"),
+        Some(warning) => format!("EmergencyStop {name} exists {until}, but {warning}"),
+    }
+}
+
+/// Creates an EmergencyStop, unless one with this name and scope exists.
 async fn create(
     stops: &Api<EmergencyStop>,
-    reason: &str,
+    name: &str,
+    spec: &EmergencyStopSpec,
     user: Option<String>,
 ) -> anyhow::Result<EmergencyStop> {
-    let fallback = format!("{STOP_ALL_NAME}-{}", Timestamp::now().as_second());
-    for name in [STOP_ALL_NAME, &fallback] {
-        let spec = EmergencyStopSpec {
-            reason: reason.to_owned(),
-            scope: None,
-        };
-        let mut stop = EmergencyStop::new(name, spec);
+    let fallback = format!("{name}-{}", Timestamp::now().as_second());
+    for name in [name, &fallback] {
+        let mut stop = EmergencyStop::new(name, spec.clone());
         stop.metadata.annotations = user.clone().map(|it| [(CREATED_BY.to_owned(), it)].into());
         match with_timeout(stops.create(&PostParams::default(), &stop)).await {
             Ok(_) => return Ok(stop),
@@ -107,9 +197,9 @@ async fn create(
             Err(_) => {}
         }
         let existing = find(stops, name).await;
-        if existing
-            .is_some_and(|it| it.spec.scope.is_none() && it.metadata.deletion_timestamp.is_none())
-        {
+        if existing.is_some_and(|it| {
+            it.spec.scope == spec.scope && it.metadata.deletion_timestamp.is_none()
+        }) {
             return Ok(stop);
         }
     }
@@ -123,130 +213,4 @@ async fn find(stops: &Api<EmergencyStop>, name: &str) -> Option<EmergencyStop> {
     let params = ListParams::default().fields(&format!("metadata.name={name}"));
     let listed = with_timeout(stops.list(&params)).await.ok()?;
     listed.into_iter().find(|it| it.name_any() == name)
-}
-
-/// Lists all chaos and asks for what is active to be stopped.
-async fn stop_once(
-    client: &DynamicClient,
-    cause: &StopCause,
-    name: &str,
-    earlier: Vec<StoppedObject>,
-) -> Progress {
-    let (listing, all_runs) = tokio::join!(chaos::list(client), list_all(client, RUN_KIND));
-    let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
-    let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
-    let current = chaos::stop(
-        client,
-        &existing,
-        &existing.active_families(|_| true),
-        cause,
-    )
-    .await;
-    let (earlier_runs, mut earlier): (Vec<_>, Vec<_>) =
-        earlier.into_iter().partition(|it| it.kind == RUN_KIND);
-    earlier.extend(chaos::stopped_by(&existing, name));
-    let mut objects = chaos::with_earlier(current, earlier, &existing, listing.errors.is_empty());
-    let mut unlisted = listing.errors.clone();
-    let all_runs = all_runs
-        .inspect_err(|error| unlisted.push(format!("failed to list ExperimentRuns: {error}")));
-    for run in all_runs
-        .into_iter()
-        .flatten()
-        .filter_map(|it| StoredRun::read(it).ok())
-    {
-        let it = run.object.reference();
-        if run.status.phase != RunPhase::Closed
-            || earlier_runs.iter().any(|run| run.reference() == *it)
-        {
-            objects.push(runs::progress(it, &run.status, &objects));
-        }
-    }
-    let left = objects
-        .iter()
-        .filter(|it| it.state == StopState::NotStoppable);
-    let has_method = |it: &ObjectRef| {
-        let method = existing.get(it).map(StopMethod::of);
-        !matches!(method, Some(StopMethod::Manual { .. }))
-    };
-    Progress {
-        refused: left
-            .map(StoppedObject::reference)
-            .filter(has_method)
-            .collect(),
-        objects,
-        unlisted,
-        needs_server: false,
-    }
-}
-
-impl Progress {
-    /// Adds what the server reports about the objects that the caller cannot see.
-    fn merge(&mut self, server: EmergencyStopStatus) {
-        let is_settled = |it: &ObjectRef| {
-            let mut reported = server.objects.iter();
-            reported.any(|other| other.state == StopState::NotStoppable && other.reference() == *it)
-        };
-        self.needs_server = !self.refused.iter().all(is_settled);
-        if !self.unlisted.is_empty() {
-            self.needs_server |= server.complete.is_none();
-            for reported in server.objects {
-                self.objects
-                    .retain(|it| it.reference() != reported.reference());
-                self.objects.push(reported);
-            }
-            if server.complete.is_some() {
-                self.unlisted = server.unlisted;
-            }
-        }
-        self.objects.sort_by_key(|it| (it.state, it.reference()));
-    }
-
-    fn remaining(&self) -> usize {
-        let objects = self.objects.iter();
-        objects.filter(|it| it.state != StopState::Stopped).count()
-    }
-
-    fn render(&self) -> String {
-        let mut lines = Vec::new();
-        if !self.objects.is_empty() {
-            lines.push(render_objects(&self.objects).trim_end().to_owned());
-        }
-        lines.extend(self.unlisted.iter().map(|it| format!("not verified: {it}")));
-        let (remaining, all) = (self.remaining(), self.objects.len());
-        lines.push(match remaining {
-            0 if !self.unlisted.is_empty() => {
-                "chaos of the kinds that could not be listed may still be live".to_owned()
-            }
-            0 if all == 0 => "no chaos is live".to_owned(),
-            0 => "all chaos has stopped".to_owned(),
-            _ => format!("{remaining} of {all} objects may still be live"),
-        });
-        lines.join("\n") + "\n"
-    }
-}
-
-/// Renders the objects of a stop as a table, followed by the commands that stop the rest.
-pub(in crate::cli) fn render_objects(objects: &[StoppedObject]) -> String {
-    let row = |it: &StoppedObject| {
-        let name = qualified(&it.namespace, &it.name);
-        [
-            format!("{:?}", it.state),
-            it.kind.clone(),
-            name,
-            it.message.clone(),
-        ]
-    };
-    let header = ["STATE", "KIND", "NAMESPACE/NAME", "MESSAGE"].map(str::to_owned);
-    let rows: Vec<_> = [header]
-        .into_iter()
-        .chain(objects.iter().map(row))
-        .collect();
-    let commands = objects.iter().filter_map(|it| it.command.as_ref());
-    let commands: Vec<_> = commands.map(|it| [String::new(), it.clone()]).collect();
-    let heading = if commands.is_empty() {
-        ""
-    } else {
-        "to stop the rest:\n"
-    };
-    format!("{}{heading}{}", columns(&rows), columns(&commands))
 }

@@ -1,17 +1,19 @@
 //! The live chaos of a cluster, whoever created it.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use jiff::Timestamp;
 use kube::Client;
 use serde::Serialize;
 
+use super::paused::PausedRow;
 use super::table::{age, targets};
 use crate::blast;
 use crate::cli::columns::{columns, qualified};
 use crate::cli::lookup::elapsed;
-use crate::fault::{self, Experiment, Lifetime};
-use crate::inventory::{ClusterCache, Inventory, Origin};
+use crate::fault::{self, Experiment, Lifetime, PodRules, StatusCheck, Tool};
+use crate::inventory::{ClusterCache, Inventory, Origin, PodId};
 use crate::judge::end_with_workflow;
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::created;
@@ -19,6 +21,7 @@ use crate::k8s::{chaos, watch};
 use crate::object::{Object, ObjectRef};
 use crate::policy::{PolicySet, Violation};
 use crate::run::pin::RUN_LABEL;
+use crate::run::plan::OVERRUN_GRACE;
 use crate::supervise::breach::breaches;
 use crate::supervise::existing::{ChaosObject, ExistingChaos};
 use crate::supervise::stall::stalls;
@@ -43,6 +46,11 @@ pub struct ChaosRow {
     targets_recorded: bool,
     created: Option<Timestamp>,
     expected_end: Option<Timestamp>,
+    /// Time by which its tool should also have finished its checks and cleanup.
+    #[serde(skip)]
+    overdue_at: Option<Timestamp>,
+    /// The tool's own error, if it last failed to inject or to recover.
+    error: Option<String>,
     /// `None` if the cluster or its policies cannot be read.
     breaches: Option<Vec<BreachRow>>,
 }
@@ -74,22 +82,40 @@ impl From<&Violation> for BreachRow {
     }
 }
 
-/// Returns the chaos that exists in `namespace` or targets it, and what could not be read. The rest
-/// of the cluster is read only if there is any chaos.
-pub(super) async fn fetch(
-    client: &Client,
-    namespace: Option<&str>,
-) -> (Vec<ChaosRow>, Vec<String>) {
+/// The live and the paused chaos, and the errors that leave them incomplete.
+#[derive(Debug, Clone)]
+pub(super) struct ChaosOverview {
+    pub(super) live: Vec<ChaosRow>,
+    pub(super) paused: Vec<PausedRow>,
+    pub(super) errors: Vec<String>,
+}
+
+/// Returns the chaos that exists in `namespace` or targets it. The rest of the cluster is read only if
+/// any chaos is live.
+pub(super) async fn fetch(client: &Client, namespace: Option<&str>) -> ChaosOverview {
     let chaos::ChaosListing {
         objects,
         mut errors,
     } = chaos::list(&DynamicClient::new(client.clone())).await;
     let partial = Inventory::from_objects(&objects, Origin::Recorded);
-    if !ExistingChaos::find(objects.iter(), &partial)
+    let existing = ExistingChaos::find(objects.iter(), &partial);
+    let paused = existing
         .iter()
-        .any(|it| it.is_active)
-    {
-        return (Vec::new(), errors);
+        .filter(|chaos| namespace.is_none_or(|namespace| chaos.reference().namespace == namespace))
+        // Chaos Mesh counts the duration from the creation, so a restart would do nothing after that.
+        .filter(|chaos| {
+            expected_end(chaos, None)
+                .is_none_or(|end| chaos.tool() != Some(Tool::ChaosMesh) || end > Timestamp::now())
+        })
+        .filter_map(|chaos| PausedRow::of(chaos, &existing))
+        .collect();
+    if !existing.iter().any(|it| it.is_active) {
+        let live = Vec::new();
+        return ChaosOverview {
+            live,
+            paused,
+            errors,
+        };
     }
     let cluster = read_cluster(client).await;
     let cluster = cluster
@@ -109,7 +135,11 @@ pub(super) async fn fetch(
         };
         namespace.is_none_or(|it| row.namespace == it || hits(it))
     });
-    (rows, errors)
+    ChaosOverview {
+        live: rows,
+        paused,
+        errors,
+    }
 }
 
 /// Describes the active chaos among `objects`. Without policies, its breaches are unknown.
@@ -142,7 +172,9 @@ impl ChaosRow {
     }
 }
 
-async fn read_cluster(client: &Client) -> Result<(Inventory, PolicySet), String> {
+pub(in crate::cli) async fn read_cluster(
+    client: &Client,
+) -> Result<(Inventory, PolicySet), String> {
     let kinds = watch::read(client, |_| true, ClusterCache::put).await;
     let mut cluster = ClusterCache::default();
     for watch::ListedKind { served, objects } in kinds.map_err(|error| error.to_string())? {
@@ -158,9 +190,9 @@ async fn read_cluster(client: &Client) -> Result<(Inventory, PolicySet), String>
     }
 }
 
-fn row(
-    it: &ChaosObject<'_>,
-    existing: &ExistingChaos<'_>,
+fn row<'a>(
+    it: &ChaosObject<'a>,
+    existing: &ExistingChaos<'a>,
     inventory: &Inventory,
     findings: Option<&[(ObjectRef, Violation)]>,
 ) -> ChaosRow {
@@ -176,24 +208,36 @@ fn row(
         kind if recurs || kind.starts_with("Cron") => ChaosState::Scheduled,
         _ => ChaosState::Live,
     };
-    let recorded = fault::recorded_pods(object).flatten();
+    let rules = PodRules::of(object);
+    let own_pod = rules.map(|_| (own.namespace.as_str(), own.name.as_str()));
+    let recorded = fault::recorded_pods(object).flatten().chain(own_pod);
     let mut recorded: Vec<String> = recorded
         .map(|(namespace, name)| qualified(namespace, name))
         .collect();
     recorded.dedup();
-    let candidates = || {
-        let pods = experiment
+    let mut candidates: BTreeSet<PodId> = experiment
+        .iter()
+        .flat_map(|it| blast::measure(it, inventory).candidates)
+        .collect();
+    if it.has_running_workloads() {
+        // The replacement of an engine's victim lacks labels such as its role until it is ready.
+        let groups: BTreeSet<_> = candidates
             .iter()
-            .flat_map(|it| blast::measure(it, inventory).candidates);
-        pods.map(|id| inventory.pod(id))
-            .map(|it| qualified(&it.namespace, &it.name))
-            .collect()
-    };
+            .map(|id| inventory.pod(*id).group)
+            .collect();
+        let members = groups
+            .into_iter()
+            .flat_map(|id| &inventory.group(id).members);
+        candidates.extend(members.filter(|id| !inventory.pod(**id).is_ready()));
+    }
     let parent = existing.lineage(it).nth(1).map(ChaosObject::reference);
     let run = object
         .label(RUN_LABEL)
         .map(|name| format!("ExperimentRun/{name}"));
-    let lasts = experiment.as_ref().and_then(duration).filter(|_| !recurs);
+    let expected_end = expected_end(it, experiment.as_ref());
+    let error = rules
+        .and_then(PodRules::failure)
+        .or(fault::recorded_error(object));
     ChaosRow {
         api_version: own.api_version(),
         kind: own.kind.clone(),
@@ -204,14 +248,16 @@ fn row(
         parent: parent.map(|it| format!("{}/{}", it.kind, it.name)).or(run),
         targets_recorded: !recorded.is_empty(),
         targets: if recorded.is_empty() {
-            candidates()
+            let pods = candidates.iter().map(|id| inventory.pod(*id));
+            pods.map(|it| qualified(&it.namespace, &it.name)).collect()
         } else {
             recorded
         },
         created: created(object),
-        expected_end: created(object)
-            .zip(lasts)
-            .and_then(|(start, lasts)| start.checked_add(lasts).ok()),
+        expected_end,
+        overdue_at: expected_end
+            .and_then(|end| end.checked_add(grace(it, &candidates, inventory)).ok()),
+        error: error.map(str::to_owned),
         breaches: findings.map(|all| {
             all.iter()
                 .filter(|it| it.0 == *own)
@@ -221,14 +267,43 @@ fn row(
     }
 }
 
-/// Returns the duration of an experiment, if it ends by itself. The steps of a workflow start at
-/// unknown times.
-fn duration(experiment: &Experiment) -> Option<Duration> {
-    let longest = experiment.faults.iter().map(|it| it.lifetime).max()?;
-    match longest {
-        Lifetime::For(lasts) if experiment.object.kind != "Workflow" => Some(lasts),
-        Lifetime::For(_) | Lifetime::Instant | Lifetime::Forever | Lifetime::Never => None,
+/// Returns the time at which chaos ends by itself, if that is known. `bounded` is its experiment with
+/// the deadlines of its workflow. The steps of a workflow start at unknown times, and a ChaosEngine
+/// starts with its first Job.
+fn expected_end(chaos: &ChaosObject<'_>, bounded: Option<&Experiment>) -> Option<Timestamp> {
+    let experiment = bounded.or(chaos.reading.as_ref().ok()?.as_ref())?;
+    let Lifetime::For(lasts) = experiment.faults.iter().map(|it| it.lifetime).max()? else {
+        return None;
+    };
+    let start = match chaos.reference().kind.as_str() {
+        _ if experiment.schedule.is_some() => None,
+        "Workflow" => None,
+        "ChaosEngine" => {
+            let jobs = chaos
+                .workloads
+                .iter()
+                .filter(|workload| workload.is("batch", "Job"));
+            jobs.filter_map(|job| created(job)).min()
+        }
+        _ => created(chaos.object),
+    };
+    start?.checked_add(lasts).ok()
+}
+
+/// Returns the time that a tool may take after the expected end. Litmus finishes its last round, waits
+/// for the victims, and checks every pod of their workloads.
+fn grace(chaos: &ChaosObject<'_>, candidates: &BTreeSet<PodId>, inventory: &Inventory) -> Duration {
+    if chaos.reference().kind != "ChaosEngine" {
+        return OVERRUN_GRACE;
     }
+    let sizes = candidates
+        .iter()
+        .map(|id| inventory.group(inventory.pod(*id).group).size);
+    let check = StatusCheck::of_engine(chaos.object.value());
+    let checks = check.time_for(sizes.max().unwrap_or_default());
+    OVERRUN_GRACE
+        .saturating_add(check.limit())
+        .saturating_add(checks)
 }
 
 /// Renders the chaos as a table, followed by the messages of its breaches.
@@ -246,6 +321,8 @@ pub(super) fn render(rows: &[ChaosRow], now: Timestamp) -> String {
         let ends = |end| {
             if end > now {
                 format!("in {}", age(elapsed(now, end)))
+            } else if row.overdue_at.is_none_or(|overdue_at| overdue_at > now) {
+                "finishing".to_owned()
             } else {
                 "overdue".to_owned()
             }
@@ -271,12 +348,14 @@ pub(super) fn render(rows: &[ChaosRow], now: Timestamp) -> String {
     let messages = rows.iter().flat_map(|row| {
         let name = qualified(&row.namespace, &row.name);
         let breaches = row.breaches.iter().flatten();
-        breaches.map(move |it| {
-            [
-                String::new(),
-                format!("{name}: {}: {}", it.reason, it.message),
-            ]
-        })
+        let breaches = breaches.map(|it| format!("{}: {}", it.reason, it.message));
+        let errors = row
+            .error
+            .iter()
+            .map(|error| format!("its tool reports: {error}"));
+        breaches
+            .chain(errors)
+            .map(move |message| [String::new(), format!("{name}: {message}")])
     });
     columns(&table) + &columns(&messages.collect::<Vec<_>>())
 }

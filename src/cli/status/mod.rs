@@ -1,6 +1,9 @@
 //! `firebreak status`: shows emergency stops, live chaos and the progress of experiment runs.
 
 pub(super) mod chaos;
+mod paused;
+#[cfg(test)]
+mod replay;
 mod run;
 pub mod table;
 
@@ -18,13 +21,17 @@ use super::lookup::{NamespacedName, explain_not_installed, has_status, with_time
 use super::report::{self, VERSION};
 use super::sanitize::{print_diagnostic, sanitize_text};
 use super::{Format, Outcome};
+use crate::k8s::dynamic::DynamicClient;
 use crate::run::spec::recovery::BoundsStatus;
 use crate::run::spec::status::{RunOutcome, RunPhase};
 use crate::run::spec::stop::StoppedObject;
 use crate::run::spec::{EmergencyStop, ExperimentRun};
+use chaos::ChaosOverview;
 use table::{Screen, Table};
 
+pub use super::webhook_state::WebhookState;
 pub use chaos::ChaosRow;
+pub use paused::PausedRow;
 
 pub use crate::compat::cli_paths::cli_status::*;
 
@@ -80,6 +87,17 @@ pub struct StatusReport {
     pub chaos: Vec<ChaosRow>,
     /// Errors that leave `chaos` incomplete.
     pub chaos_errors: Vec<String>,
+    /// Chaos objects that firebreak has paused.
+    pub paused: Vec<PausedRow>,
+    /// Whether the validating webhook responds. Nothing is enforced unless it does.
+    pub webhook: WebhookState,
+}
+
+impl StatusReport {
+    fn set_chaos(&mut self, (chaos, webhook): (ChaosOverview, WebhookState)) {
+        (self.chaos, self.paused, self.chaos_errors) = (chaos.live, chaos.paused, chaos.errors);
+        self.webhook = webhook;
+    }
 }
 
 /// An EmergencyStop.
@@ -92,9 +110,9 @@ pub struct StopRow {
     pub reason: String,
     /// True if it has no scope and so stops all runs.
     pub everything: bool,
-    /// Number of runs that it is stopping.
+    /// Number of runs and other chaos objects that have not stopped yet.
     pub stopping: u32,
-    /// Number of runs that it has stopped.
+    /// Number of runs and other chaos objects that have stopped.
     pub stopped: u32,
     /// The chaos objects and runs in its scope.
     pub objects: Vec<StoppedObject>,
@@ -199,7 +217,8 @@ impl StatusArgs {
                     .map(|()| Outcome::Fine);
             }
             let mut first = self.fetch(&client, true).await?;
-            (first.chaos, first.chaos_errors) = self.fetch_chaos(&client).await;
+            let chaos = self.fetch_chaos(&client).await;
+            first.set_chaos(chaos.clone());
             let complete = first.unseen.is_empty();
             if !complete {
                 print_diagnostic(
@@ -207,7 +226,7 @@ impl StatusArgs {
                 );
             }
             if self.watch {
-                self.follow(&client, first, out).await?;
+                self.follow(&client, first, chaos, out).await?;
             } else {
                 self.write_once(&first, out)?;
             }
@@ -219,9 +238,13 @@ impl StatusArgs {
         })
     }
 
-    async fn fetch_chaos(&self, client: &Client) -> (Vec<ChaosRow>, Vec<String>) {
+    async fn fetch_chaos(&self, client: &Client) -> (ChaosOverview, WebhookState) {
         let namespace = self.namespace.as_deref().filter(|_| !self.all_namespaces);
-        Box::pin(chaos::fetch(client, namespace)).await
+        let dynamic = DynamicClient::new(client.clone());
+        tokio::join!(
+            Box::pin(chaos::fetch(client, namespace)),
+            Box::pin(WebhookState::check(&dynamic))
+        )
     }
 
     /// Lists emergency stops and runs. With `allow_partial`, a user who may not list EmergencyStops
@@ -257,6 +280,8 @@ impl StatusArgs {
             runs,
             chaos: Vec::new(),
             chaos_errors: Vec::new(),
+            paused: Vec::new(),
+            webhook: WebhookState::NotVerified,
         })
     }
 
@@ -278,6 +303,7 @@ impl StatusArgs {
         &self,
         client: &Client,
         first: StatusReport,
+        mut chaos: (ChaosOverview, WebhookState),
         out: &mut dyn Write,
     ) -> anyhow::Result<()> {
         // If EmergencyStops could be listed at first, losing that permission later is reported as
@@ -286,7 +312,6 @@ impl StatusArgs {
         let screen = Screen::new().filter(|_| self.format == Format::Text);
         let mut table = Table::default();
         let mut previous = None;
-        let mut chaos = (first.chaos.clone(), first.chaos_errors.clone());
         let mut chaos_read_at = Instant::now();
         let mut current = Ok(first);
         loop {
@@ -316,7 +341,7 @@ impl StatusArgs {
                 if chaos_read_at.elapsed() >= CHAOS_POLL_INTERVAL {
                     (chaos, chaos_read_at) = (self.fetch_chaos(client).await, Instant::now());
                 }
-                (current.chaos, current.chaos_errors) = chaos.clone();
+                current.set_chaos(chaos.clone());
             }
         }
     }

@@ -9,8 +9,7 @@ use anstream::adapter::strip_str;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use jiff::Timestamp;
 
-use super::chaos;
-use super::{RunRow, StatusReport, StopRow};
+use super::{RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
 use crate::cli::lookup::elapsed;
 use crate::cli::runs::render_objects;
 use crate::cli::style::Paint;
@@ -98,13 +97,39 @@ impl Table {
 /// Renders the emergency stops that are new, changed or deleted.
 fn render_stop_changes(before: Option<&StatusReport>, report: &StatusReport) -> String {
     let mut text = String::new();
-    let unchanged = |stop: &&StopRow| before.is_some_and(|it| it.emergency_stops.contains(stop));
+    let before_webhook = before.map(|before| before.webhook);
+    let is_same_webhook = before_webhook == Some(report.webhook);
+    let unchanged = |stop: &&StopRow| {
+        is_same_webhook && before.is_some_and(|it| it.emergency_stops.contains(stop))
+    };
+    if report.emergency_stops.is_empty() && !is_same_webhook {
+        if report.webhook == WebhookState::NotResponding {
+            let _ = writeln!(
+                text,
+                "{}",
+                Paint::failure(report.webhook.warning().unwrap_or_default())
+            );
+        } else if before_webhook == Some(WebhookState::NotResponding) {
+            let _ = writeln!(
+                text,
+                "{}",
+                report
+                    .webhook
+                    .warning()
+                    .unwrap_or("firebreak's webhook responds again")
+            );
+        }
+    }
     for stop in report
         .emergency_stops
         .iter()
         .filter(|stop| !unchanged(stop))
     {
-        let _ = writeln!(text, "{}", Paint::failure(&describe_stop(stop)));
+        let _ = writeln!(
+            text,
+            "{}",
+            Paint::failure(&describe_stop(stop, report.webhook))
+        );
         if !stop.objects.is_empty() {
             let _ = writeln!(text, "{}", render_objects(&stop.objects));
         }
@@ -119,9 +144,8 @@ fn render_stop_changes(before: Option<&StatusReport>, report: &StatusReport) -> 
 
 /// Renders all chaos if any of it has changed.
 fn render_chaos(before: Option<&StatusReport>, report: &StatusReport, now: Timestamp) -> String {
-    if before
-        .is_some_and(|it| (&it.chaos, &it.chaos_errors) == (&report.chaos, &report.chaos_errors))
-    {
+    let current = (&report.chaos, &report.paused, &report.chaos_errors);
+    if before.is_some_and(|it| (&it.chaos, &it.paused, &it.chaos_errors) == current) {
         return String::new();
     }
     let mut text = match (report.chaos.as_slice(), report.chaos_errors.as_slice()) {
@@ -129,6 +153,7 @@ fn render_chaos(before: Option<&StatusReport>, report: &StatusReport, now: Times
         ([], _) => String::new(),
         (rows, _) => chaos::render(rows, now) + "\n",
     };
+    text.push_str(&paused::render(&report.paused));
     if let [first, rest @ ..] = report.chaos_errors.as_slice() {
         let more = if rest.is_empty() {
             String::new()
@@ -140,7 +165,7 @@ fn render_chaos(before: Option<&StatusReport>, report: &StatusReport, now: Times
     text
 }
 
-fn describe_stop(stop: &StopRow) -> String {
+fn describe_stop(stop: &StopRow, webhook: WebhookState) -> String {
     let StopRow { name, reason, .. } = stop;
     let suffix = if reason.is_empty() {
         String::new()
@@ -152,11 +177,13 @@ fn describe_stop(stop: &StopRow) -> String {
     } else {
         "new chaos in its scope is denied"
     };
+    let until = format!("until you run `firebreak resume --stop {name}`");
+    let effect = match webhook.warning() {
+        None => format!("{scope} {until}"),
+        Some(warning) => format!("{warning}\n  it exists {until}"),
+    };
     let (ending, ended) = (stop.stopping, stop.stopped);
-    format!(
-        "EMERGENCY STOP {name}{suffix}\n  {scope} until you run `firebreak resume --stop \
-         {name}`; runs stopping: {ending}, stopped: {ended}"
-    )
+    format!("EMERGENCY STOP {name}{suffix}\n  {effect}; stopping: {ending}, stopped: {ended}")
 }
 
 fn cells(row: &RunRow, now: Timestamp) -> Cells {
@@ -262,6 +289,8 @@ mod tests {
         StatusReport {
             chaos: Vec::new(),
             chaos_errors: Vec::new(),
+            paused: Vec::new(),
+            webhook: WebhookState::Responding,
             version: "1",
             unseen: Vec::new(),
             emergency_stops: stops,
@@ -297,7 +326,7 @@ mod tests {
         assert_eq!(
             plain(&Table::render(&status, now())),
             "EMERGENCY STOP incident: a fire\n\
-             \x20 new chaos is denied until you run `firebreak resume --stop incident`; runs stopping: 1, stopped: 2\n\
+             \x20 new chaos is denied until you run `firebreak resume --stop incident`; stopping: 1, stopped: 2\n\
              no chaos is live\n\
              NAMESPACE/NAME  EXPERIMENT  PHASE   OUTCOME  REASON     TARGETS  RECOVERY  AGE\n\
              db/drill-2      drill       Active  -        -          pg-1     -         3m\n\

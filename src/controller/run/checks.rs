@@ -5,6 +5,7 @@ use jiff::SignedDuration;
 
 use super::skew::MAX_SKEW;
 use crate::inventory::{Inventory, Pod};
+use crate::k8s::run_target;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::run::observed::Check;
 use crate::run::spec::status::CheckOutcome;
@@ -13,9 +14,7 @@ use crate::run::spec::status::CheckOutcome;
 type Tool = (&'static str, fn(&Pod) -> bool);
 
 const TOOLS: [Tool; 2] = [
-    ("chaos-mesh.org", |pod| {
-        pod.service_account == "chaos-controller-manager"
-    }),
+    ("chaos-mesh.org", Pod::is_chaos_mesh_controller),
     ("litmuschaos.io", |pod| {
         pod.labels.get("name") == Some("chaos-operator")
     }),
@@ -33,7 +32,7 @@ pub(super) fn preflight_checks(
     });
     invalid
         .into_iter()
-        .chain(check_tool(loaded, inventory))
+        .chain(check_daemons(loaded, inventory).or_else(|| check_tool(loaded, inventory)))
         .chain(ahead.map(check_clock))
         .collect()
 }
@@ -62,6 +61,28 @@ fn check_tool(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
         name: "ToolAway".to_owned(),
         result,
         seen: format!("{healthy} of {all} controllers of {group} are ready"),
+    })
+}
+
+/// Returns a check that waits, if the fault needs Chaos Mesh's daemon and a member's node has none.
+fn check_daemons(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
+    let template = loaded.sanctioned.as_ref().ok()?.template.as_ref()?;
+    // The controller injects these through the API server.
+    let action = template.value()["spec"]["action"].as_str();
+    let needs_daemon = !matches!(action, Some("pod-kill" | "pod-failure"));
+    if template.reference().group != "chaos-mesh.org" || !needs_daemon {
+        return None;
+    }
+    let group = run_target::find(&loaded.spec, &loaded.run.namespace, inventory).ok()?;
+    let members = inventory.group(group).members.iter();
+    let nodes = inventory.nodes_without_chaos_daemon(members.map(|id| inventory.pod(*id)));
+    Some(Check {
+        name: "ToolAway".to_owned(),
+        result: CheckOutcome::Waiting,
+        seen: format!(
+            "no chaos-daemon of Chaos Mesh is ready on node {}",
+            nodes.first()?
+        ),
     })
 }
 

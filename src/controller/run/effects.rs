@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Scheduler, backups, changes, removal};
+use super::{Scheduler, backups, changes, pending_rules, removal};
 use crate::inventory::Inventory;
 use crate::k8s::dynamic::ApiError;
 use crate::k8s::stored_runs::{LoadedRun, StoredRun, chaos_object_ref, firebreak_ref};
@@ -158,9 +158,10 @@ impl Scheduler {
             return Ok(());
         };
         match tool::stop(&found) {
-            Some(patch) => self.patch_with_uid_precondition(&found, patch).await,
-            None => self.delete(object).await,
+            Some(patch) => self.patch_with_uid_precondition(&found, patch).await?,
+            None => self.delete(object).await?,
         }
+        pending_rules::withdraw(&self.client, &found).await
     }
 
     /// Forces the release of a chaos object that its tool still holds.

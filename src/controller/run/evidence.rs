@@ -58,7 +58,12 @@ pub(super) async fn with_confirmation(
         && loaded.run.status.phase == RunPhase::Injecting
         && let Observation::Seen(Some(object)) = &mut object
     {
-        object.confirmation = confirm(client, loaded, &object.state).await;
+        let reported = object.confirmation.take();
+        let is_starting = object.state == ToolState::Beginning;
+        object.confirmation = match confirm(client, loaded, &object.state).await {
+            None if is_starting => reported,
+            observed => observed,
+        };
     }
     object
 }

@@ -26,6 +26,7 @@ mod drill_observe;
 // Inputs of the state machine.
 mod evidence;
 mod observe;
+mod pending_rules;
 mod sanction;
 mod emergency_stop;
 mod checks;

@@ -10,7 +10,7 @@ use super::checks::preflight_checks;
 use super::choose::{self, SelectionContext};
 use super::emergency_stop::{Stops, stop_reason};
 use super::policy_recheck::current_denial;
-use super::{ReplicaRole, Scheduler, backups, changes, evidence};
+use super::{ReplicaRole, Scheduler, backups, changes, evidence, pending_rules};
 use crate::inventory::{Group, GroupId};
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::dynamic::{ApiError, Consistency, kind_ref};
@@ -21,9 +21,10 @@ use crate::object::{Object, ObjectRef};
 use crate::policy::{Requester, closed_windows};
 use crate::probe::{FaultStage, RunProbes};
 use crate::request::User;
+use crate::run::evidence::Confirmation;
 use crate::run::observed::{
     BackupState, ChaosObjectState, Member, Observation, Observed, ProbeResult, RunReservation,
-    RunSubject, SelectedTargets, TargetingError, WindowClosure,
+    RunSubject, SelectedTargets, TargetingError, ToolState, WindowClosure,
 };
 use crate::run::pin::RUN_UID_LABEL;
 use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
@@ -140,17 +141,22 @@ impl Scheduler {
             Ok(None) => Observation::Seen(None),
             Ok(Some(it)) => {
                 let again = self.was_fault_restarted(loaded, &it).await;
-                let state = tool::object_state(&it, &loaded.run.uid, fence);
-                Observation::Seen(Some(ChaosObjectState { again, ..state }))
+                let mut state = tool::object_state(&it, &loaded.run.uid, fence);
+                state.again = again;
+                state.confirmation = tool::chaos_mesh::error(&it).map(Confirmation::Pending);
+                if Box::pin(pending_rules::are_withdrawn(&self.client, &it)).await {
+                    state.state = ToolState::Void;
+                }
+                Observation::Seen(Some(state))
             }
             Err(failure) => Observation::Blind(failure.to_string()),
         }
     }
 
-    /// Whether the chaos tool has started the fault a second time, while injecting or active. A
+    /// Whether the chaos tool has started the fault a second time, while it may still be running. A
     /// failed list returns false, and the next reconcile checks again.
     async fn was_fault_restarted(&self, loaded: &LoadedRun, object: &Object) -> bool {
-        let live = [RunPhase::Injecting, RunPhase::Active].contains(&loaded.run.status.phase);
+        let live = (RunPhase::Injecting..=RunPhase::Verifying).contains(&loaded.run.status.phase);
         let Some(label) = tool::jobs(object).filter(|_| live) else {
             return false;
         };

@@ -13,11 +13,12 @@ use crate::k8s::view::View;
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::BreachAction;
 use crate::run::spec::notification::{Notification, NotificationEvent};
-use crate::run::spec::stop::StopState;
+use crate::run::spec::stop::{StopState, StoppedObject};
+use crate::supervise::attempt::{Attempt, StopErrorKind};
 use crate::supervise::breach::{Breach, breaches};
 use crate::supervise::existing::{ChaosObject, ExistingChaos};
 use crate::supervise::stall::{Stall, stalls};
-use crate::supervise::stop::{STOPPED_BY, StopCause, StopMethod};
+use crate::supervise::stop::{STOPPED_BY, StopCause, StopMethod, restart_command};
 use crate::telemetry::metrics::{Family, Sample, metrics};
 
 /// Interval between passes while chaos is live. A blackout begins without any event.
@@ -130,11 +131,11 @@ impl Supervisor {
     }
 
     /// Stops the chaos of a breach, with its family. Returns the delay before another attempt.
-    async fn abort(
+    async fn abort<'a>(
         &self,
         breach: &Breach,
-        it: &ChaosObject<'_>,
-        existing: &ExistingChaos<'_>,
+        it: &ChaosObject<'a>,
+        existing: &ExistingChaos<'a>,
         view: &View,
     ) -> Duration {
         let mut targets = existing.active_families(|other| other.reference() == it.reference());
@@ -153,19 +154,16 @@ impl Supervisor {
         };
         // The cache shows the patch a moment later.
         let mut delay = LIVE_INTERVAL;
-        for progress in chaos::stop(&self.client, existing, &targets, &cause).await {
+        for (progress, attempt) in chaos::stop(&self.client, existing, &targets, &cause).await {
+            if progress.state == StopState::NotStoppable {
+                delay = ABORT_RETRY_DELAY;
+            }
             let Some(target) = existing.get(&progress.reference()) else {
                 continue;
             };
-            let (reason, message) = if progress.state == StopState::NotStoppable {
-                delay = ABORT_RETRY_DELAY;
-                let (error, command) = (progress.message, progress.command.unwrap_or_default());
-                ("AbortFailed", format!("stop it with `{command}`: {error}"))
-            } else {
-                (
-                    "ChaosAborted",
-                    format!("{}; {}", cause.reason, progress.message),
-                )
+            let restart = restart_command(target, existing);
+            let Some((reason, message)) = abort_event(&cause, progress, &attempt, restart) else {
+                continue;
             };
             self.announce(
                 breach,
@@ -248,6 +246,35 @@ impl Supervisor {
         metrics().replace(&[Family::LiveBreaches, Family::StalledSchedules], &samples);
         self.auditor.set_findings(findings);
     }
+}
+
+/// Returns the reason and message of the Event for an attempt to abort an object, if it has a result.
+fn abort_event(
+    cause: &StopCause,
+    progress: StoppedObject,
+    attempt: &Attempt,
+    restart: Option<String>,
+) -> Option<(&'static str, String)> {
+    let remark = match attempt {
+        Attempt::LeftToParent => return None,
+        Attempt::Failed(error) if error.kind == StopErrorKind::Transient => return None,
+        Attempt::Failed(_) | Attempt::NotSent => {
+            let advice = progress
+                .command
+                .map(|command| format!("stop it with `{command}`: "));
+            return Some((
+                "AbortFailed",
+                advice.unwrap_or_default() + &progress.message,
+            ));
+        }
+        Attempt::DeletedInstead => {
+            "; deleted, because Chaos Mesh does not let firebreak pause it".to_owned()
+        }
+        Attempt::Accepted => restart.map_or_else(String::new, |command| {
+            format!("; it stays paused until you run `{command}`")
+        }),
+    };
+    Some(("ChaosAborted", format!("{}{remark}", cause.reason)))
 }
 
 fn examine(view: &View, objects: &[Arc<Object>], now: jiff::Timestamp) -> Pass {

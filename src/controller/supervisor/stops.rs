@@ -15,7 +15,7 @@ use crate::k8s::stored_runs::{self, RUN_KIND, StoredRun, created, resource_versi
 use crate::object::Object;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::spec::status::RunPhase;
-use crate::run::spec::stop::{EmergencyStopStatus, StopState};
+use crate::run::spec::stop::{EmergencyStopStatus, StopState, StoppedObject};
 use crate::supervise::existing::ExistingChaos;
 use crate::supervise::runs;
 use crate::supervise::stop::StopCause;
@@ -131,6 +131,7 @@ impl Supervisor {
         let targets = existing.covered_by(&ActiveStop::read(stop), inventory);
         let cause = StopCause::of_stop(stop);
         let current = chaos::stop(&self.client, &existing, &targets, &cause).await;
+        let current = current.into_iter().map(|(progress, _)| progress).collect();
         for it in &targets {
             let message = format!("this chaos is in the scope of {}", ActiveStop::read(stop));
             drop(
@@ -160,17 +161,12 @@ impl Supervisor {
             .map(|it| runs::progress(it.object.reference(), &it.status, &objects));
         objects.extend(of_runs.collect::<Vec<_>>());
         objects.sort_by_key(|it| (it.state, it.reference()));
+        let [stopping, stopped] = count_progress(&objects, &runs);
         let has_stopped = objects.iter().all(|it| it.state == StopState::Stopped);
         objects.truncate(MAX_LISTED_OBJECTS);
-        let count = |closed: bool| {
-            let matching = runs
-                .iter()
-                .filter(|it| (it.status.phase == RunPhase::Closed) == closed);
-            u32::try_from(matching.count()).unwrap_or(u32::MAX)
-        };
         EmergencyStopStatus {
-            stopping: count(false),
-            stopped: count(true),
+            stopping,
+            stopped,
             since: since.map(Rfc3339Time),
             complete: Some(has_stopped && listing.errors.is_empty()),
             objects,
@@ -193,4 +189,23 @@ impl Supervisor {
         }
         written.is_ok()
     }
+}
+
+/// Counts what is still stopping, and what has stopped. A run stands for its chaos object.
+fn count_progress(objects: &[StoppedObject], runs: &[&Arc<StoredRun>]) -> [u32; 2] {
+    let of_tools = objects
+        .iter()
+        .filter(|entry| entry.kind != RUN_KIND)
+        .filter(|entry| {
+            !runs
+                .iter()
+                .any(|run| runs::is_object_of(&run.status, entry))
+        })
+        .map(|entry| entry.state == StopState::Stopped);
+    let of_runs = runs.iter().map(|run| run.status.phase == RunPhase::Closed);
+    let mut counts = [0, 0];
+    for has_stopped in of_tools.chain(of_runs) {
+        counts[usize::from(has_stopped)] += 1;
+    }
+    counts
 }

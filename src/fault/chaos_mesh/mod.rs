@@ -6,8 +6,8 @@
 //! `selector` determines which pods a spec selects and how many.
 //!
 //! `schedule` and `workflow` embed specs of every kind. `internal` covers the objects that Chaos
-//! Mesh creates to execute them. `lint` finds fields that would be dropped or changed when the
-//! object is stored.
+//! Mesh creates to execute them, and `pod_rules` their state. `lint` finds fields that would be
+//! dropped or changed when the object is stored.
 
 mod external;
 mod internal;
@@ -15,6 +15,7 @@ mod kinds;
 mod lint;
 mod network;
 mod pods;
+mod pod_rules;
 mod records;
 mod schedule;
 pub mod selector;
@@ -24,6 +25,7 @@ mod workflow;
 
 pub(super) use external::{read_check, read_cluster, read_harmless};
 pub(super) use internal::{read_http, read_io, read_network, read_node};
+pub(crate) use pod_rules::{POD_RULE_KINDS, PodRules};
 pub(super) use schedule::read as read_schedule;
 pub(super) use workflow::{read as read_workflow, recurs};
 

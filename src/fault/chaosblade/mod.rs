@@ -20,6 +20,8 @@ use matchers::Matchers;
 /// The only kind in the API group.
 const KIND: &str = "ChaosBlade";
 const SCOPES: &str = "one of node, pod, container";
+const EVICTS_TOOL: &str = "may outlast the timeout: disk pressure evicts the chaosblade-tool pod, \
+    which removes the file; set the matcher percent below the node's eviction threshold";
 
 /// A ChaosBlade target and its actions, mapped to a firebreak action.
 struct BladeAction {
@@ -239,12 +241,15 @@ fn read_experiment(experiment: &Field<'_>, read: &mut Experiment) -> Result<Faul
     let (intensity, isolates) = matchers.intensity(entry)?;
     let timeout = matchers.lifetime()?;
     let is_endless = entry.lifetime == Some(Lifetime::Forever);
-    if is_endless && timeout.ends() {
+    let caveat = if is_endless {
+        Some("ignores the timeout, and lasts until the object is deleted")
+    } else {
+        intensity.node_disk.then_some(EVICTS_TOOL)
+    };
+    if let (Some(caveat), true) = (caveat, timeout.ends()) {
         read.notes.push(Note {
             field: matchers.path("timeout"),
-            message: format!(
-                "\"{target} {action}\" ignores the timeout, and lasts until the object is deleted"
-            ),
+            message: format!("\"{target} {action}\" {caveat}"),
         });
     }
     Ok(Fault {

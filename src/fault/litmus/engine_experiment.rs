@@ -87,7 +87,7 @@ impl EngineExperiment {
         let impact = self.impact()?;
         self.check_helper_namespace(impact.action, context)?;
         let duration = self.duration()?;
-        let (targets, count) = self.targets(&resolver, impact.effect)?;
+        let (targets, count) = self.targets(&resolver, impact.effect, context)?;
         let rounds = if self.hub.redraws {
             Rounds::read(&self.env, duration, self.status_check)?
         } else {
@@ -228,21 +228,23 @@ impl EngineExperiment {
     }
 
     /// Returns the targets with their effects, and the number of targets. The number is `None` if
-    /// it depends on the cluster state.
+    /// it depends on a cluster state that is unknown.
     fn targets(
         &self,
         resolver: &TargetResolver<'_>,
         effect: Effect,
+        context: &EngineContext<'_>,
     ) -> Result<TargetEffects, Unreadable> {
+        let listed = context.referenced.listed_targets;
         let one = |aim: FaultTarget| (vec![(aim, effect)], Some(1));
         Ok(match self.hub.select {
-            TargetSelection::Pods | TargetSelection::PodsPlain => self.pods(resolver, effect)?,
+            TargetSelection::Pods | TargetSelection::PodsPlain => {
+                self.pods(resolver, effect, listed)?
+            }
             TargetSelection::ManyNodes => {
                 let choice = resolver.many_nodes()?;
-                (
-                    vec![(FaultTarget::Nodes(choice.target), effect)],
-                    choice.count,
-                )
+                let count = choice.count.or_else(|| drawn(choice.target.mode, listed));
+                (vec![(FaultTarget::Nodes(choice.target), effect)], count)
             }
             TargetSelection::Machines(list) => {
                 let targets = resolver.machines(list)?;
@@ -266,6 +268,7 @@ impl EngineExperiment {
         &self,
         resolver: &TargetResolver<'_>,
         effect: Effect,
+        listed: Option<usize>,
     ) -> Result<TargetEffects, Unreadable> {
         let plain = self.hub.select == TargetSelection::PodsPlain;
         let CountedTarget { target, mut count } = resolver.pods(plain)?;
@@ -279,6 +282,8 @@ impl EngineExperiment {
             count = count.zip(fallback.count).map(|(one, other)| one.max(other));
             targets.push(fallback.target);
         }
+        let counts = targets.iter().map(|target| drawn(target.mode, listed));
+        let count = count.or(counts.max().flatten());
         // In serial order, each target recovers before the next is hit, unless targets stay down.
         let recovers = effect < Effect::Down && !self.hub.redraws;
         let with_effect = |mut target: Target| {
@@ -302,7 +307,7 @@ impl EngineExperiment {
         let Some(repeats) = repeats else {
             findings.note(
                 self.env.path("SEQUENCE"),
-                "an unknown number of targets is hit serially, each for the full duration; list them in TARGET_PODS, or use parallel",
+                "an unknown number of targets is hit serially, each for the full duration; list them in TARGET_PODS or TARGET_NODES",
             );
             return Lifetime::Forever;
         };
@@ -337,6 +342,11 @@ impl EngineExperiment {
 
 /// The targets with their effects, and the number of targets to hit in sequence.
 type TargetEffects = (Vec<(FaultTarget, Effect)>, Option<u32>);
+
+/// Returns the number of targets that are drawn from `listed`.
+fn drawn(mode: Mode, listed: Option<usize>) -> Option<u32> {
+    u32::try_from(mode.max_draws(listed?)).ok()
+}
 
 /// Returns the fault that an experiment runs, or `None` if its ChaosExperiment is missing or does
 /// not identify one.

@@ -5,6 +5,8 @@
 
 use std::time::Duration;
 
+use serde_json::Value;
+
 use super::engine::ENGINE;
 use super::env::{Env, NumericVar};
 use crate::fault::{Experiment, Fault, FaultTarget, Overlap, Target, Unreadable};
@@ -18,12 +20,34 @@ pub(super) const NO_WAIT_NOTE: &str = "rounds do not wait for deleted pods to be
 
 /// An experiment's `statusCheckTimeouts`, in seconds. They override the `STATUS_CHECK_*` variables.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct StatusCheck {
+pub(crate) struct StatusCheck {
     pub(super) timeout: i64,
     delay: i64,
 }
 
 impl StatusCheck {
+    const DEFAULT: Self = Self {
+        timeout: 180,
+        delay: 2,
+    };
+
+    /// Reads the timeouts of the first experiment in the manifest of an engine.
+    pub(crate) fn of_engine(engine: &Value) -> Self {
+        let components = &engine["spec"]["experiments"][0]["spec"]["components"];
+        Self::read(&Field::at("components", components)).unwrap_or(Self::DEFAULT)
+    }
+
+    /// Returns the time that Litmus takes to check `pods` healthy pods. It checks each one twice, and
+    /// sleeps for the delay after every check.
+    pub(crate) fn time_for(self, pods: u32) -> Duration {
+        Duration::from_secs(self.delay.unsigned_abs()).saturating_mul(pods.saturating_mul(2))
+    }
+
+    /// Returns the time after which Litmus gives up on one check.
+    pub(crate) fn limit(self) -> Duration {
+        Duration::from_secs(self.timeout.unsigned_abs())
+    }
+
     /// Reads the timeouts from an experiment's `components`. 0 selects the default.
     pub(super) fn read(components: &Field<'_>) -> Result<Self, Unreadable> {
         let timeouts = components.get("statusCheckTimeouts");
@@ -32,8 +56,8 @@ impl StatusCheck {
             Ok(value.filter(|it| *it != 0).unwrap_or(default))
         };
         Ok(Self {
-            timeout: seconds("timeout", 180)?,
-            delay: seconds("delay", 2)?,
+            timeout: seconds("timeout", Self::DEFAULT.timeout)?,
+            delay: seconds("delay", Self::DEFAULT.delay)?,
         })
     }
 

@@ -36,6 +36,13 @@ fn sets_label(engine: &Object, label: &str) -> bool {
     engine.uid() == Some(label) || engine.label(STOP_LABEL) == Some(label)
 }
 
+/// Whether an object in `namespace` with this `chaosUID` label was created for an engine.
+pub(crate) fn is_created_for_engine(namespace: &str, label: &str, engine: &Object) -> bool {
+    engine.is(ENGINE.0, ENGINE.1)
+        && engine.reference().namespace == namespace
+        && sets_label(engine, label)
+}
+
 /// Returns the object without its engine label, unless `user` is that engine's ServiceAccount. Any
 /// user could copy the engine's UID into the label.
 pub(in crate::fault) fn strip_unverified_label(

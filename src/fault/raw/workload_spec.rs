@@ -251,8 +251,14 @@ impl<'a> WorkloadSpec<'a> {
             Some(own) => own != "Never",
             None => self.standalone && policy(&self.pod)? != Some("Never"),
         };
+        // The rules of a container come before its policy, and may restart the other containers too.
+        let rules = |of: &Field<'a>| of.get("restartPolicyRules").items().unwrap_or_default();
+        let mut all_rules = self.containers().flat_map(|other| rules(&other));
+        let has_rule = !rules(container).is_empty()
+            || all_rules
+                .any(|rule| rule.get("action").string() == Ok(Some("RestartAllContainers")));
         // Long-running workloads repeat by definition and are handled separately.
-        Ok(restarts && !self.long_running)
+        Ok((restarts || has_rule) && !self.long_running)
     }
 
     /// Extends the faults of a restarting container until the workload's deadline, even those that
@@ -276,7 +282,7 @@ impl<'a> WorkloadSpec<'a> {
                 field: container.path().to_owned(),
                 message:
                     "the container is restarted when it exits and repeats its fault; to run it \
-                 once, use a Job or a Pod with restartPolicy: Never"
+                 once, use a Job or a Pod with restartPolicy: Never and no restartPolicyRules"
                         .to_owned(),
             });
         }

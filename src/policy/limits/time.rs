@@ -15,8 +15,10 @@ pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     };
     let violations = context.reached.iter().filter_map(|reached| {
-        let others: Vec<String> = context
-            .others(reached.impact.group)
+        let all: Vec<_> = context.others(reached.impact.group).collect();
+        let others: Vec<String> = all
+            .iter()
+            .filter(|other| !is_counted_elsewhere(other, &all))
             .map(|other| other.experiment.object.to_string())
             .collect();
         let live = u32::try_from(others.len())
@@ -36,6 +38,25 @@ pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
         })
     });
     violations.collect()
+}
+
+/// Whether others among `all` stand for an experiment. A Chaos Mesh Workflow counts as its live
+/// steps, and its WorkflowNodes as the Workflow.
+fn is_counted_elsewhere(active: &ActiveExperiment, all: &[&ActiveExperiment]) -> bool {
+    let own = &active.experiment.object;
+    let is_step = |other: &ActiveExperiment| !other.experiment.object.kind.starts_with("Workflow");
+    let mut others = all.iter().filter(|other| {
+        let other = &other.experiment.object;
+        (&other.group, &other.namespace) == (&own.group, &own.namespace)
+    });
+    match own.kind.as_str() {
+        "Workflow" => others.any(|step| is_step(step) && step.workflow.as_ref() == Some(&own.name)),
+        "WorkflowNode" => others.any(|workflow| {
+            let workflow = &workflow.experiment.object;
+            workflow.kind == "Workflow" && active.workflow.as_ref() == Some(&workflow.name)
+        }),
+        _ => false,
+    }
 }
 
 /// Tolerance on `minInterval` after an experiment that has ended: Kubernetes timestamps have a

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use super::engine;
 use super::members::{changed_members, hit_targets, is_target, promoted_target, targets};
 use super::preflight::{SPLIT_BRAIN, UNRELATED_FAILURE};
 use super::replication::{NOT_REPLICATING, broken_bystanders};
@@ -14,6 +15,8 @@ use crate::run::spec::status::{BreachStatus, CheckOutcome, WatchStatus};
 
 /// Reason used when a target was hit more than once.
 pub(super) const EXCESS_KILLS: &str = "ExcessKills";
+/// Reason used when a chaos tool takes too long.
+pub(super) const OVERRUN: &str = "Overrun";
 /// Message used when a target is about to be hit again.
 pub(super) const RESTARTED_MESSAGE: &str = "the chaos tool started the fault a second time";
 
@@ -105,8 +108,10 @@ fn is_fully_observed(transition: &Transition<'_>) -> bool {
 fn await_end(transition: &mut Transition<'_>) {
     let ends = transition.run.status.fault_ends_at.map(|it| it.0);
     let past = ends.is_none_or(|ends| transition.now >= ends);
+    let has_killed_all = engine::is_kill(transition)
+        && targets(transition).all(|target| transition.was_hit(&target.name));
     let over = match &transition.observed.object {
-        Observation::Seen(Some(it)) => it.state.is_over(),
+        Observation::Seen(Some(it)) => it.state.is_over() || has_killed_all,
         // A fault without a chaos object lasts until firebreak ends it, and an instantaneous fault
         // no longer needs its object.
         Observation::Seen(None) => {
@@ -118,7 +123,7 @@ fn await_end(transition: &mut Transition<'_>) {
     // An instantaneous fault is over when its tool reports so, but its victims are watched a moment
     // longer.
     let finished = transition.plan.lasts.is_some() && over;
-    let overrun = ends.is_none_or(|ends| transition.since(Some(ends)) > transition.plan.grace);
+    let overrun = ends.is_none_or(|ends| transition.since(Some(ends)) > engine::grace(transition));
     let too_early = transition.plan.lasts.is_some_and(|lasts| {
         let requested_at = transition.run.status.asked_at.map(|it| it.0);
         transition.since(requested_at) < lasts
@@ -134,7 +139,7 @@ fn await_end(transition: &mut Transition<'_>) {
     } else if past && !transition.plan.ends_itself {
         transition.revert(DURATION_OVER, "the fault's duration has elapsed");
     } else if overrun {
-        transition.revert("Overrun", "the chaos tool did not end the fault in time");
+        transition.revert(OVERRUN, "the chaos tool did not end the fault in time");
     } else {
         transition.wait(transition.plan.watch);
         if !past {

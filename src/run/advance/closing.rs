@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::reverting::CLEANUP_STUCK;
 use super::transition::Transition;
 use crate::run::effect::RunEffect;
-use crate::run::observed::{Observation, RunReservation};
+use crate::run::observed::{Observation, RunReservation, ToolState};
 use crate::run::spec::status::RunOutcome;
 use crate::run::spec::status::{ChaosObject, RunPhase};
 
@@ -77,7 +77,16 @@ fn delete_chaos_object(transition: &mut Transition<'_>) -> bool {
         Observation::Blind(_) => false,
         Observation::Seen(Some(it)) => {
             let uid = Some(it.uid.clone());
-            transition.request(RunEffect::Delete(Box::new(ChaosObject { uid, ..object })));
+            let object = Box::new(ChaosObject { uid, ..object });
+            // Without its daemon, Chaos Mesh also holds on to an object that it never injected.
+            let is_held = it.deleting && transition.elapsed() > FAST_POLL_PERIOD;
+            transition.request(
+                if is_held && it.state == ToolState::Void && object.kind != "ChaosEngine" {
+                    RunEffect::Force(object)
+                } else {
+                    RunEffect::Delete(object)
+                },
+            );
             if transition.elapsed() > transition.plan.stuck_after {
                 let message = "the fault has ended, but its chaos object is stuck in deletion; the run stays open until it is gone";
                 transition.emit_event(CLEANUP_STUCK, message);

@@ -12,7 +12,8 @@ use crate::run::observed::{ChaosObjectState, ToolState};
 use crate::run::plan::InjectionEvidence;
 use crate::run::spec::status::{InjectionStatus, MemberStatus, RunPhase, WatchStatus};
 
-const UNCONFIRMED: &str = "InjectionUnconfirmed";
+pub(super) const UNCONFIRMED: &str = "InjectionUnconfirmed";
+pub(super) const INJECTION_FAILED: &str = "InjectionFailed";
 
 /// Time that a network plugin or a kubelet is given before a fault counts as not in effect.
 const SETTLE_TIME: Duration = Duration::from_secs(10);
@@ -27,7 +28,7 @@ pub(super) fn revert_if_tool_failed(transition: &mut Transition<'_>) -> bool {
         return false;
     };
     if status.injection.as_ref().is_some_and(|it| it.verified) {
-        transition.revert("InjectionFailed", failure);
+        transition.revert(INJECTION_FAILED, failure);
     } else {
         revert_unconfirmed(transition, failure);
     }
@@ -54,7 +55,7 @@ pub(super) fn confirm(transition: &mut Transition<'_>, object: &ChaosObjectState
                     String::new()
                 }
             };
-            transition.revert("InjectionFailed", &format!("{detail}{cause}"));
+            transition.revert(INJECTION_FAILED, &format!("{detail}{cause}"));
         }
         (ToolState::Void, InjectionEvidence::ToolAlone) => {
             let message = "the chaos object finished without injecting the fault";
@@ -65,7 +66,10 @@ pub(super) fn confirm(transition: &mut Transition<'_>, object: &ChaosObjectState
         (state, InjectionEvidence::Pods) if *state != ToolState::Beginning && !hit.is_empty() => {
             enter_active(transition, true, format!("observed on {}", hit.join(", ")));
         }
-        (_, InjectionEvidence::Pods) => await_effect(transition, None),
+        (_, InjectionEvidence::Pods) => match &object.confirmation {
+            Some(Confirmation::Pending(cause)) => await_effect(transition, Some(cause)),
+            Some(_) | None => await_effect(transition, None),
+        },
     }
 }
 

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::active::is_any_change_reverted;
 use super::confirming::{await_effect, confirm, enter_active};
+use super::engine;
 use super::members::{drift, hit_targets, promoted_target, targets};
 use super::reserving::{health_problem, with_last_failure};
 use super::transition::Transition;
@@ -176,7 +177,7 @@ pub(super) fn timed_out(transition: &Transition<'_>) -> bool {
         .plan
         .create_within
         .saturating_add(transition.plan.confirm_within);
-    transition.elapsed() > timeout
+    transition.elapsed() > timeout.saturating_add(engine::check_time(transition))
 }
 
 #[cfg(test)]

@@ -17,6 +17,7 @@ mod verifying;
 mod closing;
 mod drill;
 
+mod engine;
 mod members;
 mod replication;
 mod tampered;

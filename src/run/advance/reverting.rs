@@ -3,7 +3,8 @@
 
 use std::time::Duration;
 
-use super::members::targets_are_gone;
+use super::engine;
+use super::members::{targets, targets_are_gone};
 use super::transition::{DURATION_OVER, Transition};
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::effect::RunEffect;
@@ -29,7 +30,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
         return;
     };
     // Effects run in order, so ending the fault comes first and does not wait for Events.
-    let ended = end_fault(transition, &revert);
+    let ended = engine::is_left_to_finish(transition) || end_fault(transition, &revert);
     transition.halt_if_data_at_risk(Some(&revert.reason));
     reemit_events(transition, &revert);
     if ended {
@@ -52,7 +53,7 @@ pub(super) fn end_fault(transition: &mut Transition<'_>, revert: &RevertStatus) 
 
 /// Emits the Events again, because the leader that stored the revert reason may have died before it
 /// emitted them.
-fn reemit_events(transition: &mut Transition<'_>, revert: &RevertStatus) {
+pub(super) fn reemit_events(transition: &mut Transition<'_>, revert: &RevertStatus) {
     if revert.reason != DURATION_OVER {
         let message = transition.run.status.message.clone().unwrap_or_default();
         transition.emit_event(&revert.reason, &message);
@@ -156,6 +157,15 @@ pub(super) fn enter_verifying(transition: &mut Transition<'_>) {
         next.reverted_at = Some(Rfc3339Time(transition.now));
     }
     let start = match (transition.plan.clock, transition.run.status.injected_at) {
+        // An engine may kill its targets in turn. The last kill was seen just before.
+        (RecoveryStart::Injection, Some(injected))
+            if engine::is_kill(transition) && targets(transition).count() > 1 =>
+        {
+            let watched = transition.plan.active_duration();
+            injected
+                .0
+                .max(transition.now.saturating_sub(watched).unwrap_or(injected.0))
+        }
         (RecoveryStart::Injection, Some(injected)) => injected.0,
         (RecoveryStart::Injection, None) | (RecoveryStart::Revert, _) => transition.now,
     };

@@ -271,7 +271,7 @@ impl<'a> Transition<'a> {
     }
 
     /// Returns the reason and message of an abort that applies regardless of other observations.
-    fn abort_reason(&self) -> Option<(&'static str, String)> {
+    pub(super) fn abort_reason(&self) -> Option<(&'static str, String)> {
         let closed = self.observed.closed.as_ref();
         let starting = self.run.status.phase < RunPhase::Injecting;
         if let Some(detail) = &self.observed.stopped {

@@ -6,9 +6,11 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::active::EXCESS_KILLS;
+use super::engine;
 use super::preflight::{BUSY, SPLIT_BRAIN, subject_checks};
 use super::reverting;
 use super::transition::{DURATION_OVER, Transition};
+use crate::calendar::format_duration;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::outcome::score;
 use crate::run::spec::recovery::{BoundsStatus, RecoveryStatus};
@@ -18,8 +20,15 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let Some(before) = transition.run.status.recovery.clone() else {
         return;
     };
+    if engine::end_unless_it_can_pass(transition) {
+        return;
+    }
     let mut missing = failing_checks(transition);
-    if stop_if_resumed(transition) {
+    // An engine that has killed its targets does not keep them down.
+    if !engine::is_left_to_finish(transition)
+        && stop_if_resumed(transition)
+        && !engine::is_kill(transition)
+    {
         let again = "the fault is in effect again".to_owned();
         missing.get_or_insert_default().push(again);
     }
@@ -49,7 +58,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     transition.next.recovery = Some(recovery);
     if unobserved && !given_up {
         transition.wait(transition.plan.poll);
-    } else if stable || late || unobserved {
+    } else if stable && !engine::awaits_verdict(transition) || late || unobserved {
         conclude(transition, stable && !late);
     } else {
         transition.wait(transition.plan.poll);
@@ -196,6 +205,9 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
     let took = recovery.and_then(|it| it.took.clone()).unwrap_or_default();
     let summary = if recovered {
         format!("recovered in {took}")
+    } else if missing.is_empty() && !took.is_empty() {
+        let deadline = format_duration(transition.plan.recovery);
+        format!("did not recover in time: it took {took}, and the deadline is {deadline}")
     } else {
         format!("did not recover in time: {missing}")
     };

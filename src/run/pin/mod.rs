@@ -282,7 +282,7 @@ fn find_unpinned_target(
         }
         FaultTarget::Each { .. } => Some("a set of pods selected by label".to_owned()),
         FaultTarget::Isolation(_) => Some("pods selected by label".to_owned()),
-        FaultTarget::Unknown(description) => Some(description.clone()),
+        FaultTarget::Unknown(description) => Some(format!("any pod, because {description}")),
     })
 }
 

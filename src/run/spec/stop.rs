@@ -58,10 +58,10 @@ pub struct ScopeSpec {
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct EmergencyStopStatus {
-    /// Number of runs that are being stopped.
+    /// Number of runs and other chaos objects that have not stopped yet.
     #[serde(default)]
     pub stopping: u32,
-    /// Number of runs that have been stopped.
+    /// Number of runs and other chaos objects that have stopped.
     #[serde(default)]
     pub stopped: u32,
     /// Time since which the stop has been in force.
@@ -96,7 +96,7 @@ pub struct StoppedObject {
     pub state: StopState,
     /// What was done to it, or why nothing could be done.
     pub message: String,
-    /// Command that stops it, unless it has stopped.
+    /// Command that ends it, unless it has stopped or only its tool can go on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<String>,
 }

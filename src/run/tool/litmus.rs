@@ -38,16 +38,29 @@ pub(super) fn state(object: &Object) -> ToolState {
     }
 }
 
-/// Describes an experiment whose verdict is `Error` or `Fail`.
+/// Describes an experiment whose verdict is `Error` or `Fail`, or an engine that has completed
+/// without a verdict. Only `Pass` shows that its probes have succeeded.
 pub(super) fn failure(object: &Object) -> Option<String> {
-    let experiments = object.root().get("status").get("experiments").items();
-    experiments.ok()?.iter().find_map(|it| {
-        let text = |field: &'static str| it.get(field).string().ok().flatten();
-        let verdict = text("verdict").filter(|it| ["Error", "Fail"].contains(it))?;
-        let name = text("name").unwrap_or("the experiment");
+    let status = &object.value()["status"];
+    let experiments = status["experiments"].as_array();
+    let experiments = experiments.map_or(&[][..], Vec::as_slice);
+    let failed = experiments.iter().find_map(|experiment| {
+        let verdict = experiment["verdict"].as_str();
+        let verdict = verdict.filter(|verdict| ["Error", "Fail"].contains(verdict))?;
+        let name = experiment["name"].as_str().unwrap_or("the experiment");
         Some(format!(
             "Litmus ended {name} with the verdict {verdict}; its ChaosResult has the cause"
         ))
+    });
+    let has_passed = !experiments.is_empty()
+        && experiments
+            .iter()
+            .all(|experiment| experiment["verdict"] == "Pass");
+    let has_no_verdict = status["engineStatus"] == "completed" && !has_passed;
+    failed.or_else(|| {
+        has_no_verdict.then(|| {
+            "Litmus completed the engine without a verdict; see the log of its runner".to_owned()
+        })
     })
 }
 

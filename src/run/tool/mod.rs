@@ -5,7 +5,7 @@
 //! before anything was injected. This module reads the per-target records instead, and treats a
 //! fault as ongoing unless they show otherwise.
 
-mod chaos_mesh;
+pub(crate) mod chaos_mesh;
 mod kubernetes;
 mod litmus;
 
@@ -34,7 +34,7 @@ const ADAPTERS: [ToolAdapter; 4] = [
         stop: chaos_mesh::stop,
         force: |_| Some(chaos_mesh::force()),
         jobs: |_| None,
-        failure: |_| None,
+        failure: chaos_mesh::failure,
     },
     ToolAdapter {
         group: "litmuschaos.io",
@@ -369,5 +369,34 @@ mod tests {
             state.failure.map(|it| it.contains(verdict))
         });
         assert_eq!(failures, [Some(true), Some(true), None, None]);
+    }
+
+    #[test]
+    fn engine_that_completes_without_a_verdict_has_failed() {
+        let failure = |verdict: &str| {
+            let status =
+                json!({"engineStatus": "completed", "experiments": [{"verdict": verdict}]});
+            object_state(&chaos("ChaosEngine", &json!({}), &status), "run", None).failure
+        };
+        assert_eq!(failure("Pass"), None);
+        assert!(failure("").unwrap().contains("without a verdict"));
+    }
+
+    #[test]
+    fn experiment_that_expires_without_its_daemon_was_never_in_effect() {
+        let mut status = records("Stop", &["Not Injected/Wait"]);
+        let record = &mut status["experiment"]["containerRecords"][0];
+        record["injectedCount"] = json!(0);
+        record["events"] = json!([{"type": "Failed", "message": "cannot find daemonIP"}]);
+        let object = chaos("NetworkChaos", &json!({"action": "partition"}), &status);
+        let state = object_state(&object, "run", Some("f"));
+        assert_eq!(state.state, ToolState::Beginning);
+        assert_eq!(
+            state.failure.unwrap(),
+            "Chaos Mesh reports: cannot find daemonIP"
+        );
+        assert!(chaos_mesh::has_only_pending_rules(&object));
+        let pending = chaos_mesh::pending_rules(&object);
+        assert_eq!(pending[0].to_string(), "PodNetworkChaos db/pg-1");
     }
 }

@@ -3,8 +3,9 @@
 use serde_json::{Value, json};
 
 use super::{
-    Cluster, FIREBREAK, database, engine, failure, labelled, members, merged, network_policy, now,
-    object, paused, recorded, resource, step, with_labels, with_spec, with_status, workflow,
+    Cluster, FIREBREAK, condition, database, engine, failure, labelled, members, merged,
+    network_policy, network_rules, now, object, partition, paused, recorded, resource, step,
+    with_labels, with_spec, with_status, workflow,
 };
 use crate::inventory::Inventory;
 use crate::judge::{Decision, judge};
@@ -99,6 +100,43 @@ fn own_effect_of_a_fault_is_no_breach() {
             );
         }
     }
+}
+
+/// A kubelet reports `Succeeded` for a terminating pod whose containers have exited with 0.
+#[test]
+fn victim_that_exits_cleanly_is_no_breach() {
+    for chaos in [live_failure(), engine("drill", "role=replica")] {
+        let mut members = database("PrR");
+        members[1]["status"]["phase"] = json!("Succeeded");
+        members[1]["metadata"]["deletionTimestamp"] = json!("2026-11-21T10:00:30Z");
+        assert_eq!(
+            reasons(&Cluster::new(&members, &[chaos]), &[strict()]),
+            NONE
+        );
+    }
+}
+
+#[test]
+fn step_of_a_workflow_that_has_ended_is_no_breach() {
+    let rules = [limits(&json!({"maxDuration": "10m"}))];
+    let ended = with_status(&workflow("w"), &condition("Accomplished"));
+    let [node, chaos] = step("a", "w", 1);
+    let deletion = json!({"metadata": {"deletionTimestamp": "2026-11-21T10:00:00Z"}});
+    for step in [merged(&chaos, &deletion), chaos] {
+        let cluster = Cluster::with(&[ended.clone(), node.clone(), step]);
+        assert_eq!(find(&cluster, &rules), []);
+    }
+}
+
+#[test]
+fn rules_of_a_partition_are_not_experiments_of_their_own() {
+    let [left, right] = ["pg-1", "pg-2"].map(|pod| network_rules(pod, &["cut"]));
+    let cluster = Cluster::with(&[partition("cut"), left, right]);
+    assert_eq!(cluster.inventory.active().len(), 1);
+    assert_eq!(
+        reasons(&cluster, &[limits(&json!({"maxConcurrent": 1}))]),
+        NONE
+    );
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod breach;
 mod existing;
+mod remains;
 mod runs;
 mod stall;
 mod stop;
@@ -137,6 +138,25 @@ fn recorded(chaos: &Value, members: &[usize], phase: &str) -> Value {
     let desired = if phase == "Injected" { "Run" } else { "Stop" };
     let experiment = json!({"desiredPhase": desired, "containerRecords": records});
     with_status(chaos, &json!({"experiment": experiment}))
+}
+
+/// Builds a partition of `pg-1` from `pg-2` that is in effect.
+fn partition(name: &str) -> Value {
+    let select = |pod: &str| json!({"pods": {"db": [pod]}});
+    let spec = json!({"action": "partition", "mode": "all", "duration": "5m", "direction": "both",
+        "selector": select("pg-1"), "target": {"mode": "all", "selector": select("pg-2")}});
+    recorded(
+        &resource(MESH, "NetworkChaos", name, &spec),
+        &[1, 2],
+        "Injected",
+    )
+}
+
+/// Builds the object in which Chaos Mesh keeps the rules that these experiments have for a pod.
+fn network_rules(pod: &str, sources: &[&str]) -> Value {
+    let rule = |source: &&str| json!({"name": "OUTPUT/cut", "direction": "output", "source": format!("db/{source}")});
+    let spec = json!({"iptables": sources.iter().map(rule).collect::<Vec<_>>()});
+    resource(MESH, "PodNetworkChaos", pod, &spec)
 }
 
 fn schedule(name: &str) -> Value {

@@ -10,11 +10,10 @@ use super::{
 use crate::judge::{Decision, judge};
 use crate::policy::{PolicySet, Reason};
 use crate::request::{Operation, Request, User};
-use crate::run::spec::stop::StopState;
+use crate::run::spec::stop::{StopState, StoppedObject};
 use crate::run::state::STOP_REASON;
-use crate::supervise::stop::{
-    STOPPED_BY, STOPPED_BY_STOP, StopCause, StopError, StopMethod, kubectl_name,
-};
+use crate::supervise::attempt::{Attempt, StopError, StopErrorKind};
+use crate::supervise::stop::{STOPPED_BY, STOPPED_BY_STOP, StopCause, StopMethod, kubectl_name};
 
 fn method(chaos: &Value) -> StopMethod {
     let cluster = Cluster::with(std::slice::from_ref(chaos));
@@ -22,7 +21,7 @@ fn method(chaos: &Value) -> StopMethod {
 }
 
 /// Returns the object after the patch of a stop.
-fn stopped(chaos: &Value) -> Value {
+pub(super) fn stopped(chaos: &Value) -> Value {
     let annotations = json!({"firebreak.dev/created-by": "jane"});
     let stop = emergency_stop(&json!({"reason": "outage"}));
     let stop = object(&merged(
@@ -35,12 +34,22 @@ fn stopped(chaos: &Value) -> Value {
     )
 }
 
+/// Returns how far the first of these objects has stopped.
+pub(super) fn progress(objects: &[Value], attempt: &Attempt) -> StoppedObject {
+    let cluster = Cluster::with(objects);
+    let existing = cluster.chaos();
+    let chaos = existing.get(object(&objects[0]).reference()).unwrap();
+    StopMethod::of(chaos).progress(chaos, attempt)
+}
+
 fn state(chaos: &Value) -> StopState {
-    let progress = method(chaos).progress(&object(chaos), None);
-    assert_eq!(
-        progress.command.is_none(),
-        progress.state == StopState::Stopped
-    );
+    let progress = progress(std::slice::from_ref(chaos), &Attempt::Accepted);
+    let request = method(chaos).command(object(chaos).reference());
+    match progress.state {
+        StopState::Stopped => assert_eq!(progress.command, None),
+        StopState::Stopping => assert_ne!(progress.command, Some(request), "already applied"),
+        StopState::NotStoppable => assert_eq!(progress.command, Some(request)),
+    }
     progress.state
 }
 
@@ -241,16 +250,15 @@ fn terminated_argo_workflow_is_not_patched_again() {
 fn chaoskube_and_permanent_errors_are_not_stoppable() {
     let chaoskube = chaoskube("a");
     assert_eq!(state(&chaoskube), StopState::NotStoppable);
-    for (is_permanent, expected) in [
-        (true, StopState::NotStoppable),
-        (false, StopState::Stopping),
+    for (kind, expected) in [
+        (StopErrorKind::Permanent, StopState::NotStoppable),
+        (StopErrorKind::Transient, StopState::Stopping),
     ] {
         let message = "forbidden".to_owned();
-        let error = StopError {
-            message,
-            is_permanent,
-        };
-        let progress = method(&schedule("a")).progress(&object(&schedule("a")), Some(&error));
+        let progress = progress(
+            &[schedule("a")],
+            &Attempt::Failed(StopError { message, kind }),
+        );
         assert_eq!(progress.state, expected);
         assert!(progress.message.contains("forbidden") && progress.command.is_some());
     }

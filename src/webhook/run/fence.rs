@@ -152,7 +152,7 @@ fn has_same_limits(object: &Value, expected: &Value) -> bool {
 
 /// Returns the object being created if it claims to belong to a run. Excludes dry runs, which have
 /// no effect, and objects that a controller derives from one that was judged: Litmus copies all
-/// labels of a ChaosEngine to its Job, but no annotations.
+/// labels of a ChaosEngine to its Job, its pods and its ChaosResult, but no annotations.
 fn claiming_object(request: &Request) -> Option<&Object> {
     let creates = request.operation == Operation::Create && request.subresource.is_empty();
     let object = request
@@ -160,7 +160,8 @@ fn claiming_object(request: &Request) -> Option<&Object> {
         .as_ref()
         .filter(|_| creates && !request.dry_run)?;
     let fenced = object.annotation(FENCE_ANNOTATION).is_some();
-    let of_engine = object.is("batch", "Job") && !fenced;
+    let is_derived = object.is("batch", "Job") || object.is("litmuschaos.io", "ChaosResult");
+    let of_engine = is_derived && !fenced;
     let claims = object.label(RUN_UID_LABEL).is_some() || fenced;
     (claims && !of_engine && !object.is("", "Pod")).then_some(object)
 }
@@ -307,6 +308,10 @@ mod tests {
         assert!(claiming_object(&request(job.clone())).is_some());
         job["metadata"]["annotations"] = json!({});
         assert!(claiming_object(&request(job)).is_none());
+        let mut result = chaos("ChaosResult");
+        result["apiVersion"] = json!("litmuschaos.io/v1alpha1");
+        result["metadata"]["annotations"] = json!({});
+        assert!(claiming_object(&request(result)).is_none());
         let mut dry = request(chaos("PodChaos"));
         dry.dry_run = true;
         assert!(claiming_object(&dry).is_none() && !is_native_dry_run(&dry));

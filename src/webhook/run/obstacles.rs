@@ -1,8 +1,11 @@
 //! Finds what keeps every run of an experiment from injecting its fault until a user acts. A target
 //! that is only recovering has no obstacles.
 
+use crate::fault::FaultTarget;
 use crate::inventory::{Database, Group, Inventory, PodId, ROLE_LABEL, Writer, families};
 use crate::k8s::run_target::{find, is_primary, min_healthy, scaled_members};
+use crate::object::Object;
+use crate::run::pin::{PinError, RunRef, Victim};
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::native::{NativeSpec, PodRemoval};
 use crate::run::spec::sanctioned::TargetRole;
@@ -10,6 +13,7 @@ use crate::run::{native, pin};
 
 pub(super) const TARGET_NOT_FOUND: &str = "TargetNotFound";
 pub(super) const PRIMARY_UNKNOWN: &str = "PrimaryUnknown";
+pub(super) const NOT_PINNED: &str = "NotPinned";
 
 /// A cause for which an experiment cannot run.
 pub(crate) struct Obstacle {
@@ -32,6 +36,9 @@ impl Obstacle {
 
 /// Returns the obstacles to the runs of an experiment, other than policies.
 pub(crate) fn obstacles(sanctioned: &CompiledExperiment, inventory: &Inventory) -> Vec<Obstacle> {
+    if let Some(obstacle) = unbounded_template(sanctioned, inventory) {
+        return vec![obstacle];
+    }
     let group = match find(&sanctioned.spec, &sanctioned.namespace, inventory) {
         Ok(id) => inventory.group(id),
         Err(_) if inventory.unavailable().is_some() => return Vec::new(),
@@ -165,6 +172,9 @@ fn targeting(
         );
         return Some(Obstacle::new("NoTarget", message));
     }
+    if let Some(obstacle) = loose_template(sanctioned, eligible.get(..needed)?, inventory) {
+        return Some(obstacle);
+    }
     let remaining = count(group.members.len().saturating_sub(needed));
     let minimum = min_healthy(spec, group);
     if remaining < minimum {
@@ -175,6 +185,68 @@ fn targeting(
         return Some(Obstacle::new("WouldBreachMinimum", message));
     }
     refused_eviction(spec.native.as_ref()?, &eligible, group, inventory)
+}
+
+/// Returns an obstacle if a part of the template has unknown targets, whatever the cluster.
+fn unbounded_template(sanctioned: &CompiledExperiment, inventory: &Inventory) -> Option<Obstacle> {
+    let experiment = pin::experiment(
+        sanctioned.template.as_ref()?,
+        inventory.referenced_objects(),
+    );
+    experiment.ok()?.faults.iter().find_map(|fault| {
+        let FaultTarget::Unknown(cause) = &fault.aim else {
+            return None;
+        };
+        let message = format!("remove spec.template.{}, because {cause}", fault.field);
+        Some(Obstacle::new(NOT_PINNED, message))
+    })
+}
+
+/// Returns an obstacle if the template would also hit other pods than these targets.
+fn loose_template(
+    sanctioned: &CompiledExperiment,
+    targets: &[PodId],
+    inventory: &Inventory,
+) -> Option<Obstacle> {
+    let Err(error @ PinError::Loose(_)) =
+        pin_preview(sanctioned, &victims(targets, inventory), inventory)?
+    else {
+        return None;
+    };
+    let fix = "use spec.native or a fault that selects pods by name, or a label that only the targets have";
+    Some(Obstacle::new(NOT_PINNED, format!("{error}; {fix}")))
+}
+
+/// Pins the template as a run with these targets would. Returns `None` for a native fault.
+pub(super) fn pin_preview(
+    sanctioned: &CompiledExperiment,
+    targets: &[Victim<'_>],
+    inventory: &Inventory,
+) -> Option<Result<Object, PinError>> {
+    let run = RunRef {
+        namespace: &sanctioned.namespace,
+        name: &sanctioned.name,
+        uid: "run",
+        fence: "fence",
+    };
+    let (template, referenced) = (
+        sanctioned.template.as_ref()?,
+        inventory.referenced_objects(),
+    );
+    Some(pin::pin_template(
+        template, targets, run, inventory, referenced,
+    ))
+}
+
+pub(super) fn victims<'i>(pods: &[PodId], inventory: &'i Inventory) -> Vec<Victim<'i>> {
+    pods.iter()
+        .map(|id| inventory.pod(*id))
+        .map(|pod| Victim {
+            namespace: &pod.namespace,
+            name: &pod.name,
+            node: &pod.node_name,
+        })
+        .collect()
 }
 
 /// Returns an obstacle if a fault can evict only the primary, and a budget forbids that.

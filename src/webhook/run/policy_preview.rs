@@ -6,18 +6,20 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use serde_json::json;
 
-use super::obstacles::{candidates, obstacles};
+use super::obstacles::{candidates, obstacles, pin_preview, victims};
 use crate::inventory::Inventory;
 use crate::judge::{Verdict, applied_policies, judge, judge_without_object};
 use crate::k8s::run_target::find;
 use crate::object::Object;
 use crate::policy::{PolicySet, Reason, Violation};
 use crate::request::{Request, User};
-use crate::run::pin::{RunRef, Victim};
+use crate::run::native;
+use crate::run::pin::Victim;
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::native::NativeSpec;
 use crate::run::spec::sanctioned::PreRunBackup;
-use crate::run::{native, pin};
+
+const NO_TEMPLATE: &str = "the experiment has no chaos object";
 
 /// Reasons that depend only on the time. They are ignored, because the schedules of an experiment
 /// determine when it runs, not the time of the preview.
@@ -108,15 +110,8 @@ impl<'a> PreviewContext<'a> {
         }
         Ok((0..candidates.len().min(limit)).map(move |_| {
             candidates.rotate_left(1);
-            let pods = candidates.iter().take(count).map(|id| inventory.pod(*id));
-            let targets: Vec<Victim<'_>> = pods
-                .map(|pod| Victim {
-                    namespace: &pod.namespace,
-                    name: &pod.name,
-                    node: &pod.node_name,
-                })
-                .collect();
-            self.judge_run(&targets)
+            let targets = &candidates[..count.min(candidates.len())];
+            self.judge_run(&victims(targets, inventory))
         }))
     }
 
@@ -145,7 +140,7 @@ impl<'a> PreviewContext<'a> {
 
     fn template(&self) -> Result<&Object, String> {
         let template = self.sanctioned.template.as_ref();
-        template.ok_or_else(|| "the experiment has no chaos object".to_owned())
+        template.ok_or_else(|| NO_TEMPLATE.to_owned())
     }
 
     /// Judges a run with these targets.
@@ -153,15 +148,7 @@ impl<'a> PreviewContext<'a> {
         if let Some(spec) = &self.sanctioned.spec.native {
             return self.judge_native_run(spec, targets);
         }
-        let inventory = self.inventory;
-        let referenced = inventory.referenced_objects();
-        let run_ref = RunRef {
-            namespace: &self.sanctioned.namespace,
-            name: &self.sanctioned.name,
-            uid: "run",
-            fence: "fence",
-        };
-        let pinned = pin::pin_template(self.template()?, targets, run_ref, inventory, referenced);
+        let pinned = pin_preview(self.sanctioned, targets, self.inventory).ok_or(NO_TEMPLATE)?;
         Ok(self.judge_object(pinned.map_err(|error| error.to_string())?))
     }
 

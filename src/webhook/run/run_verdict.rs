@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::obstacles::{Obstacle, PRIMARY_UNKNOWN, TARGET_NOT_FOUND, obstacles};
+use super::obstacles::{NOT_PINNED, Obstacle, PRIMARY_UNKNOWN, TARGET_NOT_FOUND, obstacles};
 use super::policy_preview::{JudgedRun, PreviewContext, holds_at_run_time};
 use super::validate::offline_verdict;
 use crate::inventory::Inventory;
@@ -67,6 +67,13 @@ pub(crate) fn judge_runs(
                 headline: vec![ImpactSummary::from(RESTORE_DRILL)],
                 ..validated.clone()
             }
+        }
+        Ok(_)
+            if obstacles
+                .iter()
+                .any(|obstacle| obstacle.reason == NOT_PINNED) =>
+        {
+            validated.clone()
         }
         Ok(runs) => merge(request, &sanctioned, runs).unwrap_or_else(unjudged),
         Err(cause) if inventory.is_from_manifests() => {

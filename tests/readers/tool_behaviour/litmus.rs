@@ -274,5 +274,6 @@ fn remedies_for_duration_and_intensity_name_the_variable() {
     ];
     assert_eq!(shop.reasons(&hog(&light)), ALLOWED);
     let serial = hog(&[&light[..], &[("SEQUENCE", "serial")]].concat());
-    shop.assert_remedy(&serial, "DurationMissing", "[SEQUENCE]", "parallel");
+    // The two targets take a minute each.
+    assert_eq!(shop.reasons(&serial), ALLOWED);
 }

@@ -43,10 +43,15 @@ pub(crate) enum Fault {
     Scale,
     /// The node of a pod is cordoned for a minute.
     Cordon,
+    /// A ChaosEngine deletes a pod, and gives its verdict after [`ENGINE_TIME`].
+    Engine,
 }
 
+/// Time that Litmus spends on its interval and its checks after a deletion.
+const ENGINE_TIME: Duration = Duration::from_secs(80);
+
 impl Fault {
-    pub(crate) const ALL: [Self; 7] = [
+    pub(crate) const ALL: [Self; 8] = [
         Self::Kill,
         Self::Failure,
         Self::Delay,
@@ -54,27 +59,41 @@ impl Fault {
         Self::Partition,
         Self::Scale,
         Self::Cordon,
+        Self::Engine,
     ];
 
-    fn experiment(self) -> Experiment {
-        let spec = match self {
-            Self::Kill | Self::Native => json!({"action": "pod-kill"}),
-            Self::Failure | Self::Scale => json!({"action": "pod-failure", "duration": "60s"}),
-            Self::Delay | Self::Partition | Self::Cordon => {
-                json!({"action": "delay", "duration": "60s", "delay": {"latency": "100ms"}})
+    fn chaos(self) -> Value {
+        let (kind, mut spec) = match self {
+            Self::Kill | Self::Native => ("PodChaos", json!({"action": "pod-kill"})),
+            Self::Failure | Self::Scale => (
+                "PodChaos",
+                json!({"action": "pod-failure", "duration": "60s"}),
+            ),
+            Self::Delay | Self::Partition | Self::Cordon => (
+                "NetworkChaos",
+                json!({"action": "delay", "duration": "60s", "delay": {"latency": "100ms"}}),
+            ),
+            Self::Engine => {
+                let env = [
+                    ("TARGET_PODS", "pg-1"),
+                    ("TOTAL_CHAOS_DURATION", "15"),
+                    ("CHAOS_INTERVAL", "15"),
+                ];
+                let env = env.map(|(name, value)| json!({"name": name, "value": value}));
+                return json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
+                    "metadata": {"name": "it", "namespace": "db"},
+                    "spec": {"engineState": "active", "appinfo": {"appns": "db", "applabel": "app=pg", "appkind": "statefulset"},
+                        "experiments": [{"name": "pod-delete", "spec": {"components": {"env": env}}}]}});
             }
         };
-        let kind = match self {
-            Self::Delay | Self::Partition | Self::Cordon => "NetworkChaos",
-            Self::Kill | Self::Failure | Self::Native | Self::Scale => "PodChaos",
-        };
-        let mut chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": kind,
-            "metadata": {"name": "it", "namespace": "db"},
-            "spec": {"mode": "all", "selector": {"pods": {"db": ["pg-1"]}}}});
-        for (key, value) in spec.as_object().unwrap() {
-            chaos["spec"][key] = value.clone();
-        }
-        let object = Object::new(chaos).unwrap();
+        spec["mode"] = json!("all");
+        spec["selector"] = json!({"pods": {"db": ["pg-1"]}});
+        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": kind,
+            "metadata": {"name": "it", "namespace": "db"}, "spec": spec})
+    }
+
+    fn experiment(self) -> Experiment {
+        let object = Object::new(self.chaos()).unwrap();
         let read = fault::read(&object, ReferencedObjects::NONE);
         read.unwrap().unwrap()
     }
@@ -102,7 +121,12 @@ impl Fault {
         match self {
             Self::Scale => vec![undo(UndoAction::Scale, "StatefulSet", Some(3))],
             Self::Cordon => vec![undo(UndoAction::Uncordon, "Node", None)],
-            Self::Kill | Self::Failure | Self::Delay | Self::Native | Self::Partition => Vec::new(),
+            Self::Kill
+            | Self::Failure
+            | Self::Delay
+            | Self::Native
+            | Self::Partition
+            | Self::Engine => Vec::new(),
         }
     }
 }
@@ -128,6 +152,10 @@ impl ToolBehavior {
 
 /// A simulated chaos object.
 #[derive(Debug, Clone)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each flag is set independently"
+)]
 struct FakeChaosObject {
     uid: u32,
     fence: String,
@@ -136,6 +164,8 @@ struct FakeChaosObject {
     started_at: Option<Timestamp>,
     acted: bool,
     stopped: bool,
+    /// Whether it ran to its end.
+    completed: bool,
     deleting: bool,
 }
 
@@ -332,7 +362,11 @@ impl World {
 
     fn step_tool(&mut self) {
         let (tool, fault, now) = (self.tool, self.fault, self.now);
-        let lasts = self.run.plan.lasts;
+        let lasts = self
+            .run
+            .plan
+            .lasts
+            .or((fault == Fault::Engine).then_some(ENGINE_TIME));
         let Some(object) = &mut self.object else {
             return;
         };
@@ -345,7 +379,7 @@ impl World {
             object.started_at = Some(now);
             if tool != ToolBehavior::Lies {
                 match fault {
-                    Fault::Kill => self.take_down(1, false),
+                    Fault::Kill | Fault::Engine => self.take_down(1, false),
                     Fault::Failure => self.take_down(1, true),
                     Fault::Delay
                     | Fault::Native
@@ -363,6 +397,7 @@ impl World {
         if tool == ToolBehavior::Deaf && fault != Fault::Kill && !object.deleting {
             return;
         }
+        object.completed |= past && !ending;
         if (past && fault != Fault::Partition) || ending {
             object.stopped = true;
         }
@@ -438,6 +473,7 @@ impl World {
             started_at: Some(self.now),
             acted: true,
             stopped: true,
+            completed: true,
             deleting: false,
         });
     }
@@ -593,7 +629,7 @@ impl World {
         let over = object.stopped || (self.fault == Fault::Kill && object.acted);
         let state = if over && !object.acted {
             ToolState::Void
-        } else if over && self.paused {
+        } else if over && (self.paused || self.fault == Fault::Engine && !object.completed) {
             ToolState::Stopped
         } else if over {
             ToolState::Over
@@ -616,9 +652,10 @@ impl World {
     }
 
     fn chosen(&self) -> SelectedTargets {
+        let chaos = self.fault.chaos();
         let object = self.fault.has_object().then(|| ChaosObject {
-            api_version: "chaos-mesh.org/v1alpha1".to_owned(),
-            kind: "PodChaos".to_owned(),
+            api_version: chaos["apiVersion"].as_str().unwrap().to_owned(),
+            kind: chaos["kind"].as_str().unwrap().to_owned(),
             namespace: "db".to_owned(),
             name: "drill-1".to_owned(),
             uid: None,
@@ -753,6 +790,7 @@ impl World {
             started_at: None,
             acted: false,
             stopped: false,
+            completed: false,
             deleting: false,
         });
         if self.run.plan.evidence == InjectionEvidence::ToolAlone {
