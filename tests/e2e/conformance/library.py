@@ -5,6 +5,7 @@ is small, and no backup is taken.
 """
 
 import json
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
 
@@ -37,15 +38,12 @@ CANNOT_RUN = {
 SKIPPED = {key: reason for reason, keys in CANNOT_RUN.items() for key in keys.split()}
 
 
-def policies(database: str, has_selector: bool) -> list[Object]:
+def policies(database: str) -> list[Object]:
     text = json.dumps(documents(LIBRARY / "policy.yaml"))
     text = text.replace("'app.kubernetes.io/component'", "'app'").replace("'pxc'", "'galera'").replace("-pxc-0", "-0")
     by_name = {policy["metadata"]["name"]: policy for policy in json.loads(text)}
     spec = by_name[f"experiments-{database}"]["spec"]
     spec["protects"] = {"databases": ["*"]}
-    if not has_selector:
-        # A native fault may pick any member of this Galera, so it cannot keep the rule that spares the first.
-        spec.pop("rules", None)
     return [by_name["experiments"], by_name[f"experiments-{database}"]]
 
 
@@ -87,16 +85,14 @@ def retarget(box: Sandbox, fault: Object) -> None:
     }
     fault |= {key: value for key, value in replacements.items() if key in fault}
     if memory := fault.get("stressors", {}).get("memory"):
-        memory["size"] = "32MB"
+        # The share is of the machine's memory.
+        memory["size"] = "1%"
 
 
 def play(experiment: Object, box: Sandbox) -> None:
     spec, annotations = experiment["spec"], experiment["metadata"]["annotations"]
     if box.workload == WEB:
         box.deploy(PG)
-    if box.workload == GALERA:
-        # Every member of this Galera takes writes. The selector and the policy's rule tell the writer from the others.
-        spec["targets"] = "Any"
     if "template" in spec:
         retarget(box, spec["template"]["spec"])
     for probe in spec["safety"].get("probes", []):
@@ -117,12 +113,13 @@ def scenario(experiment: Object) -> Scenario:
     spec = experiment["spec"]
     database, policy = DATABASES[experiment["metadata"]["name"][0].upper()]
     workload: Workload = WEB if "workload" in spec else database
+    if workload == GALERA and spec["targets"] == "Primary":
+        # There is no proxy that would fail over, so writes go to a member that survives.
+        workload = replace(GALERA, writer="galera-1")
     tools = (LITMUS if spec["template"]["kind"] == "ChaosEngine" else CHAOS_MESH,) if "template" in spec else ()
     name = f"library-{experiment['metadata']['name']}"
     isolation = Isolation.QUIET if "probes" in spec["safety"] else Isolation.SHARED
-    return Scenario(
-        name, tools, workload, partial(play, experiment), isolation, partial(policies, policy, "template" in spec)
-    )
+    return Scenario(name, tools, workload, partial(play, experiment), isolation, partial(policies, policy))
 
 
 FILES = sorted(LIBRARY.glob("[a-z][0-9][0-9]-*.yaml"))

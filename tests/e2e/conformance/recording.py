@@ -77,6 +77,8 @@ def reviews(box: Sandbox) -> Iterator[Object]:
             continue
         if not operation or not subject or (write.error and not write.is_denied):
             continue
+        if operation == "UPDATE" and before and without_retries(before) == without_retries(subject):
+            continue
         group, version = target.get("apiGroup", ""), target["apiVersion"]
         request = {
             "uid": write.event["auditID"],
@@ -124,10 +126,10 @@ def states(box: Sandbox) -> Iterator[Object]:
 
 
 def without_retries(state: Object) -> str:
-    """Returns the text of an object, without what differs between the attempts of a controller that keeps failing."""
+    """Returns the text of an object, without what a controller changes each time that it polls or retries."""
     text = json.dumps(state, sort_keys=True)
     text = re.sub(r'"events": \[.*?\]', lambda events: str(set(re.findall(r'"type": "\w+"', events[0]))), text)
-    return re.sub(r'"(resourceVersion|generation|observedGeneration)": "?\d+"?', "", text)
+    return re.sub(r'"(resourceVersion|generation|lastUpdateTime)": [^,}]+', "", text)
 
 
 def authorizations(box: Sandbox) -> Iterator[Object]:

@@ -38,10 +38,12 @@ class Workload:
     name: str
     size: int
     manifests: tuple[str, ...]
+    # The only member behind the Service of the same name. The client and a probe then see the same outage.
+    writer: str = ""
 
 
 PG = Workload("StatefulSet", "pg", 3, ("manifests/postgres.yaml", "manifests/pg-client.yaml"))
-GALERA = Workload("StatefulSet", "galera", 3, ("manifests/galera.yaml", "manifests/galera-client.yaml"))
+GALERA = Workload("StatefulSet", "galera", 3, ("manifests/galera.yaml", "manifests/galera-client.yaml"), "galera-0")
 WEB = Workload("Deployment", "web", 3, ("conformance/web.yaml",))
 WIDE = Workload("Deployment", "web", 18, WEB.manifests)
 
@@ -103,6 +105,9 @@ class Sandbox:
         first["spec"]["replicas"] = workload.size
         # Memory stress of a container without a limit counts as a fault of the whole node.
         first["spec"]["template"]["spec"]["containers"][0]["resources"].setdefault("limits", {"memory": "1Gi"})
+        for it in others:
+            if workload.writer and (it["kind"], it["metadata"]["name"]) == ("Service", workload.name):
+                it["spec"]["selector"]["statefulset.kubernetes.io/pod-name"] = workload.writer
         self.apply(*others, first)
         witness = Witness(self.cluster.audit, self.namespace, workload.name)
         self.wait(f"{workload.name} to be Ready", lambda: len(witness.ready()) == workload.size, timeout=400)
