@@ -13,7 +13,6 @@ from conformance.scenario import Isolation, Outcome, Scenario
 from harness.system import REPOSITORY
 
 JOBS = int(os.environ.get("CONFORMANCE_JOBS", "6"))
-QUIET_JOBS = 3
 
 
 def path_from(variable: str) -> Path | None:
@@ -36,7 +35,7 @@ def cluster(request: pytest.FixtureRequest) -> Cluster:
 
 
 class Runner:
-    """Runs the selected scenarios of one level of isolation side by side, when the first of them is needed."""
+    """Starts all selected scenarios that can share the cluster when the first is needed, and the others one by one."""
 
     def __init__(self, cluster: Cluster, selected: list[Scenario]) -> None:
         self._cluster = cluster
@@ -54,9 +53,9 @@ class Runner:
     def outcome(self, scenario: Scenario) -> Outcome:
         if scenario.name not in self._started:
             self.settle()
-            peers = [it for it in self._selected if it.isolation == scenario.isolation and not self.obstacle(it)]
-            pool = ThreadPoolExecutor(JOBS if scenario.isolation == Isolation.SHARED else min(JOBS, QUIET_JOBS))
-            batch = [scenario] if scenario.isolation == Isolation.NODE else peers
+            shared = [it for it in self._selected if it.isolation == Isolation.SHARED and not self.obstacle(it)]
+            batch = shared if scenario.isolation == Isolation.SHARED else [scenario]
+            pool = ThreadPoolExecutor(JOBS)
             self._started = {it.name: pool.submit(it.execute, self._cluster) for it in batch}
             pool.shutdown(wait=False)
         return self._started[scenario.name].result()

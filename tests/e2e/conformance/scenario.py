@@ -17,7 +17,7 @@ from harness.system import E2E, REPOSITORY
 
 class Isolation(IntEnum):
     SHARED = 0
-    # It measures downtime or a reaction time, which a busy machine distorts, so few others run meanwhile.
+    # It measures downtime or a reaction time, which a busy machine distorts, so it runs alone.
     QUIET = 1
     # It changes firebreak or a tool, or stops all chaos, so it runs alone, and only on the real node.
     NODE = 2

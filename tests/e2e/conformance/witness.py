@@ -31,9 +31,7 @@ def has_condition(state: Object, kind: str) -> bool:
 
 
 def records(chaos: Object) -> list[Object]:
-    """Returns Chaos Mesh's records of the selected pods, without those on the other side of a partition."""
-    found = chaos.get("status", {}).get("experiment", {}).get("containerRecords") or []
-    return [record for record in found if record["selectorKey"] == "."]
+    return chaos.get("status", {}).get("experiment", {}).get("containerRecords") or []
 
 
 def is_applied(rules: Object) -> bool:
@@ -112,7 +110,8 @@ class Witness:
         for write, chaos in self.history(*FAULTS, "podnetworkchaos"):
             if write.resource == "podnetworkchaos":
                 has_rules[chaos["metadata"]["name"]] = bool(chaos["spec"].get("iptables"))
-            for record in records(chaos):
+            # The other side of a partition is not hit.
+            for record in (it for it in records(chaos) if it["selectorKey"] == "."):
                 key = chaos["metadata"]["name"], record["id"]
                 for _ in range(counts.get(key, 0), record["injectedCount"]):
                     counts[key] = record["injectedCount"]
