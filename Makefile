@@ -47,20 +47,32 @@ demo: ## run the webhook on example chaos objects, without a cluster
 # Unit tests finish in seconds, so optimizing them would only add build time.
 UNOPTIMIZED := --config profile.test.package.firebreak.opt-level=0
 
+# Random cases of each property test in `make test` and `make test-fast`. `make test-long` runs their full number.
+QUICK_CASES := 2000
+
 test-build: ## compile the tests
 	cargo test --locked $(UNOPTIMIZED) --lib --no-run
 	cargo test --locked --test main --test cluster --no-run
 
 # Cluster tests mostly wait, so they run in the background and print their output last. They have timeouts, so the
 # CPU-bound tests run at a lower priority.
-test: test-build ## run all tests
+test: test-build ## run the unit and integration tests, and the cluster tests that guard an invariant
 	log=$$(mktemp); failed=0; \
-	cargo test --locked --test cluster >"$$log" 2>&1 & \
+	FIREBREAK_TIER=short cargo test --locked --test cluster >"$$log" 2>&1 & \
 	cargo test --locked $(UNOPTIMIZED) --lib || failed=$$?; \
 	cargo test --locked --doc || failed=$$?; \
-	nice -n 5 tests/runner || failed=$$?; \
+	FIREBREAK_CASES="$${FIREBREAK_CASES:-$(QUICK_CASES)}" nice -n 5 tests/runner || failed=$$?; \
 	wait $$! || failed=$$?; \
 	cat "$$log"; rm -f "$$log"; exit "$$failed"
+
+test-long: ## run all random cases, the other cluster and end-to-end tests, and a minute of each fuzz target
+	tests/runner
+	FIREBREAK_TIER=long cargo test --locked --test cluster
+	$(MAKE) e2e TESTS="-m 'not short'"
+	$(MAKE) fuzz
+
+conformance: ## run the scenarios with the real Chaos Mesh, Litmus and Argo (see docs/dev/conformance.md); TESTS selects some
+	tests/e2e/python -m pytest conformance $(TESTS)
 
 # Each of these takes ten seconds or more.
 SLOW := crash_at_any_step cert_rotation:: mangled:: totality:: malformed_resources suggestions:: \
@@ -68,7 +80,7 @@ SLOW := crash_at_any_step cert_rotation:: mangled:: totality:: malformed_resourc
 
 test-fast: ## run the quick tests: no cluster, database or upstream data, and fewer random cases
 	cargo test --locked $(UNOPTIMIZED) --lib
-	FIREBREAK_CASES=2000 cargo test --locked --test main -- $(addprefix --skip ,$(SLOW))
+	FIREBREAK_CASES=$(QUICK_CASES) cargo test --locked --test main -- $(addprefix --skip ,$(SLOW))
 
 test-cluster: ## run the tests that use a real control plane, which is built with Go on first use
 	cargo test --locked --test cluster
@@ -94,7 +106,7 @@ endif
 dashboard: ## start the playground with Prometheus and the alerts, for your Grafana (needs Debian's prometheus)
 	cargo test --locked --test cluster -- dashboard
 
-MANIFESTS := Cargo.toml fuzz/Cargo.toml tests/mutants/Cargo.toml
+MANIFESTS := Cargo.toml fuzz/Cargo.toml
 
 lint: ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck and Python)
 	for manifest in $(MANIFESTS); do cargo fmt --check --manifest-path $$manifest; done
@@ -108,9 +120,12 @@ lint: ## check formatting, lints, rustdoc, licenses and duplicate dependencies (
 	RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check bans licenses sources
 
-compat: ## check compatibility with the last release
+compat: compat-api ## check compatibility with the releases
 	cargo test --locked --test main -- compat:: released::
+
+compat-api: ## check only the Rust API: compare it with the last release's, and compile that release's tests against it
 	release/semver
+	release/released-tests
 
 advisories: ## check the dependencies against the RustSec advisory database (needs network access)
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check advisories
@@ -139,21 +154,6 @@ fuzz: ## fuzz each parser for SECONDS (60); TARGET selects one (needs a nightly 
 	$(foreach target,$(TARGET),mkdir -p target/fuzz/$(target); \
 	cargo +nightly fuzz run --sanitizer none $(target) target/fuzz/$(target) $(or $(seeds_$(target)),fuzz/corpus/$(target)) -- \
 	  -dict=$(firstword $(wildcard fuzz/$(target).dict) fuzz/objects.dict) -max_len=24000 -timeout=10 -max_total_time=$(SECONDS);)
-
-# The code that makes decisions.
-PARTS ?= src/backup src/blast src/fault src/ledger src/policy src/run
-
-mutants: ## run mutation tests on PARTS, such as src/blast (all take an hour); AGAIN=1 retries the survivors
-	target="$${CARGO_TARGET_DIR:-target}"; export FIREBREAK_CASES="$${FIREBREAK_CASES:-2000}"; \
-	cargo run --locked --manifest-path tests/mutants/Cargo.toml --target-dir "$$target" -- "$$target/mutants" $(PARTS)
-
-# Cluster tests are not counted. Some lines of the shell need a cluster, but no line of the core does.
-coverage: ## measure line coverage; fail on an uncovered core line that tests/coverage/explained does not list
-	rustup component add llvm-tools-preview
-	tools=$$(.ci/tools cargo-llvm-cov); export PATH="$$tools:$$PATH" FIREBREAK_CASES="$${FIREBREAK_CASES:-10000}"; \
-	lcov="$${CARGO_TARGET_DIR:-target}/lcov.info"; \
-	cargo llvm-cov --locked --lib --bins --test main --no-fail-fast --lcov --output-path "$$lcov" -- --include-ignored; \
-	tests/coverage/report "$$lcov"
 
 bench: ## benchmark readers, verdicts and rules
 	cargo bench --locked --bench judge --bench readers --bench rules

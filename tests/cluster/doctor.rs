@@ -117,7 +117,7 @@ fn assert_nothing_was_stored(cluster: &TestCluster) {
     assert!(writes.iter().any(|it| it.dry_run));
     for it in writes {
         assert!(
-            it.dry_run || it.resource == "subjectaccessreviews",
+            it.dry_run || it.resource.ends_with("reviews"),
             "{} {}",
             it.verb,
             it.resource

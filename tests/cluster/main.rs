@@ -62,6 +62,7 @@ mod install;
 mod kill_loop;
 mod latency;
 mod support;
+mod tool_authorization;
 mod tool_failures;
 mod native_faults;
 mod peers;
@@ -90,9 +91,10 @@ mod upstream;
 mod end_to_end;
 
 use std::process::ExitCode;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
 
-use harness::{Binaries, TestCluster};
+use harness::{Binaries, TestCluster, lock};
 use libtest_mimic::{Arguments, Trial};
 use support::concurrent::{ConcurrentTest, ConcurrentTests};
 
@@ -161,6 +163,7 @@ const TESTS: &[Test] = tests! {
         new_leader_does_not_inject_again;
     stops: emergency_stop_ends_the_chaos_of_every_tool_until_resumed,
         stop_all_ends_the_chaos_of_every_tool_while_firebreak_is_down;
+    tool_authorization: stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule;
     breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
     native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed;
     removal: uninstall_ends_active_runs_first;
@@ -195,6 +198,41 @@ const UPSTREAM_TESTS: &[Test] = tests! {
     restores: drills_respect_crds_rbac_and_quotas_and_leave_nothing;
 };
 
+/// Name prefixes of the tests that `FIREBREAK_TIER=short` leaves to `FIREBREAK_TIER=long`. None
+/// is named among the invariants in `docs/dev/architecture.md`.
+const LONG_TESTS: &[&str] = &[
+    "backup_lifecycle::",
+    "backup_objects::",
+    "backups::",
+    "basics::",
+    "client_auth::",
+    "controllers::experiment_is_not",
+    "controllers::failed_authorization",
+    "controllers::only_declared",
+    "controllers::operators_delete",
+    "controllers::repeated_denials",
+    "controllers::tenant_with",
+    "doctor::",
+    "end_to_end::admitted_chaos",
+    "gitops::",
+    "install::chart_matches",
+    "install::overlays",
+    "install::service_account",
+    "install::single_manifest",
+    "install::webhooks_are",
+    "native_faults::stress_pod",
+    "peers::",
+    "playground::",
+    "policy_forms::",
+    "profiles::",
+    "quick_start::",
+    "reservations::concurrent_creations",
+    "reservations::dry_runs",
+    "reservations::orphaned",
+    "scheduling::emergency_stop",
+    "storage::",
+];
+
 /// Commands that use a cluster but are not tests.
 const COMMANDS: &[Test] = &[
     ("playground", playground::run),
@@ -206,12 +244,16 @@ const COMMANDS: &[Test] = &[
     ("schedules", schedules::run),
 ];
 
+/// How long each test that passed had its cluster.
+static DURATIONS: Mutex<Vec<(Duration, &str)>> = Mutex::new(Vec::new());
+
 fn main() -> ExitCode {
     let argument = std::env::args().nth(1).unwrap_or_default();
     if let Some((_, command)) = COMMANDS.iter().find(|(name, _)| *name == argument) {
         return run_command(*command);
     }
     let mut arguments = Arguments::from_args();
+    arguments.skip.extend(other_tier().map(str::to_owned));
     let selected_concurrent = CONCURRENT_TESTS
         .iter()
         .filter(|(name, _)| is_selected(&arguments, name));
@@ -246,7 +288,32 @@ fn main() -> ExitCode {
         .map(|(name, test)| trial(name, missing.clone(), *test));
     let conclusion = libtest_mimic::run(&arguments, trials.chain(shared).collect());
     support::pool::shutdown(conclusion.has_failed());
+    print_durations();
     conclusion.exit_code()
+}
+
+/// Returns the tests that `FIREBREAK_TIER` leaves out.
+fn other_tier() -> impl Iterator<Item = &'static str> {
+    let skips_long = match std::env::var("FIREBREAK_TIER").as_deref() {
+        Err(_) => None,
+        Ok("short") => Some(true),
+        Ok("long") => Some(false),
+        Ok(other) => panic!("FIREBREAK_TIER is {other:?}, expected short or long"),
+    };
+    let exclusive = TESTS.iter().map(|(name, _)| *name);
+    exclusive
+        .chain(CONCURRENT_TESTS.iter().map(|(name, _)| *name))
+        .filter(move |name| {
+            skips_long == Some(LONG_TESTS.iter().any(|prefix| name.starts_with(prefix)))
+        })
+}
+
+fn print_durations() {
+    let mut durations = lock(&DURATIONS);
+    durations.sort();
+    for (duration, name) in durations.iter().rev() {
+        println!("{:>4} s  {name}", duration.as_secs());
+    }
 }
 
 fn run_command(command: fn(&TestCluster)) -> ExitCode {
@@ -265,7 +332,7 @@ fn run_command(command: fn(&TestCluster)) -> ExitCode {
 }
 
 fn trial(
-    name: &str,
+    name: &'static str,
     missing: Option<String>,
     test: impl FnOnce(&'static TestCluster) + Send + 'static,
 ) -> Trial {
@@ -275,7 +342,10 @@ fn trial(
         (missing.is_some() && !required) || lacks_browser || is_ignored_for_upstream(name);
     let run = move || match missing {
         None => {
-            test(*support::pool::take());
+            let cluster = support::pool::take();
+            let started = Instant::now();
+            test(*cluster);
+            lock(&DURATIONS).push((started.elapsed(), name));
             Ok(())
         }
         Some(missing) => Err(missing.into()),

@@ -171,7 +171,7 @@ fn emergency_stop(name: &str, spec: &Value) -> Value {
 }
 
 /// Applies an EmergencyStop with kubectl, and returns it.
-fn apply_stop(foreign: &ForeignChaos<'_>, name: &str, spec: &Value) -> Value {
+pub(crate) fn apply_stop(foreign: &ForeignChaos<'_>, name: &str, spec: &Value) -> Value {
     let stop = emergency_stop(name, spec);
     foreign.sandbox.delete_on_drop(&stop);
     foreign.sandbox.cluster.apply(stop.to_string());
@@ -202,7 +202,7 @@ fn scale_chaoskube(cluster: &TestCluster) {
 }
 
 /// Waits until the status of a stop satisfies `predicate`, and returns it.
-fn wait_status(
+pub(crate) fn wait_status(
     cluster: &TestCluster,
     stop: &Value,
     condition: &str,
@@ -236,7 +236,7 @@ fn expected_states(foreign: &ForeignChaos<'_>, is_confirmed: bool) -> States {
         .collect()
 }
 
-fn reported_states(status: &Value) -> States {
+pub(crate) fn reported_states(status: &Value) -> States {
     let objects = status["objects"].as_array().into_iter().flatten();
     let state = |it: &Value| (text(it, "/name").to_owned(), text(it, "/state").to_owned());
     objects.map(state).collect()
@@ -331,7 +331,13 @@ fn check_missing_binding(foreign: &ForeignChaos<'_>) {
     );
     for it in status["objects"].as_array().unwrap() {
         assert_eq!(it["state"], "NotStoppable", "{it:#}");
-        assert!(text(it, "/command").starts_with("kubectl "), "{it:#}");
+        // Its Schedule would undo any command.
+        let has_command = it["name"] != "schedule-child";
+        assert_eq!(
+            text(it, "/command").starts_with("kubectl "),
+            has_command,
+            "{it:#}"
+        );
     }
     assert!(status["unlisted"].is_null(), "{status:#}");
     sandbox.delete(&stop);
@@ -420,7 +426,7 @@ fn check_ordinary_objects(foreign: &ForeignChaos<'_>) {
 }
 
 /// Asserts that the role lacks no permission and has no unused one. PodChaos stands for all kinds
-/// of Chaos Mesh experiments.
+/// of Chaos Mesh experiments. `create` is only asked about, which `tool_authorization` covers.
 fn check_permissions(cluster: &TestCluster, skip: usize) {
     let events = cluster.audit_events().into_iter().skip(skip);
     let forbidden = events.filter(|it| it.user == ACCOUNT && it.forbidden);
@@ -430,6 +436,7 @@ fn check_permissions(cluster: &TestCluster, skip: usize) {
     assert!(forbidden.is_empty(), "{forbidden:?}");
     let mut unused = unused_permissions(cluster, &[ROLE]);
     unused.retain(|(_, resource, _)| resource == "podchaos" || !resource.ends_with("chaos"));
+    unused.retain(|(_, resource, _)| !["schedule", "workflow"].contains(&resource.as_str()));
     assert!(unused.is_empty(), "{unused:#?}");
 }
 

@@ -305,5 +305,15 @@ fn stored_snapshot_and_recordings_give_the_same_verdicts() {
         results.map(reasons).collect::<Vec<_>>()
     };
     let recorded = serde_json::from_str(&source(&format!("{STORED}/report.json")).text);
-    assert_eq!(verdicts(&checked.json()), verdicts(&recorded.unwrap()));
+    let recorded = verdicts(&recorded.unwrap());
+    assert_eq!(verdicts(&checked.json()), recorded);
+    // This project file has every key, and names the same files.
+    let project = format!("--project={BASELINES}/f56bf154/stored/project.yaml");
+    let checked = run(&[
+        "check",
+        &project,
+        "--format=json",
+        "--now=2026-12-26T12:00:00Z",
+    ]);
+    assert_eq!(verdicts(&checked.json()), recorded);
 }

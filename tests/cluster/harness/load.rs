@@ -23,7 +23,7 @@ use tokio_rustls::TlsConnector;
 
 use super::control_plane::lock;
 use super::webhook::HOST;
-use super::{TestCluster, is_timeout, within};
+use super::{TestCluster, within};
 
 /// Number of concurrent clients.
 const CLIENTS: usize = 8;
@@ -194,7 +194,7 @@ async fn run_client(shared: Arc<Shared>, first: usize) {
         let mut tally = lock(&shared.tally);
         match response.map(|response| case.mismatch(&response)) {
             Ok(None) => tally.correct += 1,
-            Ok(Some(mismatch)) if mismatch.contains(DENIED) && is_timeout(&mismatch) => {
+            Ok(Some(mismatch)) if mismatch.contains(DENIED) && mismatch.contains("timed out") => {
                 tally.timed_out += 1;
             }
             Ok(Some(mismatch)) => tally.mismatches.push(mismatch),

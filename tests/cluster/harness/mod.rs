@@ -4,7 +4,7 @@
 //! A test run starts only one or two, because each takes seconds to start and a gigabyte of memory.
 //! Tests use a cluster one at a time and clean up after themselves.
 
-mod access;
+pub(crate) mod access;
 mod api;
 pub(crate) mod audit;
 pub(crate) mod ca;

@@ -45,9 +45,9 @@ pub(crate) fn assert_stays(duration: Duration, mut poll: impl FnMut() -> Result<
     }
 }
 
-/// Substrings of timeout errors from Go clients, etcd, firebreak and this harness. A retry may
-/// succeed.
-const TIMEOUT_ERRORS: [&str; 9] = [
+/// Substrings of timeout errors from Go clients, etcd and this harness. A retry may succeed.
+/// firebreak's own timeouts are not listed, because a user would see them as a denial.
+const TIMEOUT_ERRORS: [&str; 7] = [
     "deadline exceeded",
     "Client.Timeout",
     "TLS handshake timeout",
@@ -55,8 +55,6 @@ const TIMEOUT_ERRORS: [&str; 9] = [
     "etcdserver: ",
     "no response within",
     "request timed out after",
-    "timed out reserving targets in the ledger",
-    "timed out reading the request body",
 ];
 
 /// Whether an error is only a timeout. Failed webhook calls do not count, because tests assert on

@@ -43,6 +43,11 @@ pub(crate) struct WebhookRegistration<'a> {
 impl TestCluster {
     /// Serves a guard that the test has configured, in this process.
     pub(crate) fn start_in_process_guard(&self, guard: ValidatingWebhook) -> InProcessGuard {
+        self.start_in_process_webhook(handlers::validate_router(Arc::new(guard)))
+    }
+
+    /// Serves any webhook in this process, with a certificate for [`HOST`].
+    pub(crate) fn start_in_process_webhook(&self, routes: axum::Router) -> InProcessGuard {
         let certificate = EphemeralCa::new(&[HOST]).expect("the certificate should be generated");
         let serving_cert = Some(Arc::clone(&certificate.live));
         let bounds = ConnectionLimits {
@@ -55,7 +60,6 @@ impl TestCluster {
             .address()
             .expect("the listener should have an address");
         let (phase, phases) = watch::channel(ListenerPhase::Serving);
-        let routes = handlers::validate_router(Arc::new(guard));
         self.runtime
             .spawn(webhook.serve(routes, phases, Duration::ZERO));
         let backend = Backend {

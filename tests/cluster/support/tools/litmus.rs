@@ -3,7 +3,10 @@
 
 use k8s_openapi::api::batch::v1::Job;
 use k8s_openapi::api::core::v1::{Node, Pod};
-use kube::api::{Api, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams};
+use kube::api::{
+    Api, ApiResource, DeleteParams, DynamicObject, GroupVersionKind, ListParams, Patch,
+    PatchParams, PostParams,
+};
 use kube::{Client, ResourceExt as _};
 use serde_json::{Value, json};
 
@@ -66,6 +69,22 @@ impl Runner {
         let job: Job = serde_json::from_value(job).expect("the manifest should be a valid Job");
         let jobs = self.jobs(engine);
         match jobs.create(&PostParams::default(), &job).await {
+            Err(kube::Error::Api(status)) if status.reason == "AlreadyExists" => Ok(()),
+            other => other.map(drop),
+        }
+    }
+
+    /// Creates the experiment's ChaosResult, which also gets all labels of its engine.
+    async fn create_result(&self, engine: &DynamicObject) -> kube::Result<()> {
+        let kind = GroupVersionKind::gvk("litmuschaos.io", "v1alpha1", "ChaosResult");
+        let resource = ApiResource::from_gvk(&kind);
+        let spec = json!({"spec": {"engine": engine.name_any(), "experiment": experiment(engine)}});
+        let mut result = DynamicObject::new(&job_name(engine), &resource).data(spec);
+        result.metadata.labels = Some(engine.labels().clone());
+        let namespace = engine.namespace().unwrap_or_default();
+        let results: Api<DynamicObject> =
+            Api::namespaced_with(self.0.clone(), &namespace, &resource);
+        match results.create(&PostParams::default(), &result).await {
             Err(kube::Error::Api(status)) if status.reason == "AlreadyExists" => Ok(()),
             other => other.map(drop),
         }
@@ -207,6 +226,7 @@ async fn advance(
         _ if !controller.is_due(engine, "begin", 0) => return Ok(false),
         _ => {
             runner.create_job(engine).await?;
+            runner.create_result(engine).await?;
             if !lying {
                 runner.inject(controller, engine).await?;
             }

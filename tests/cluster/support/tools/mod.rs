@@ -5,6 +5,7 @@
 //! are down, slow, stuck or wrong. They produce only those effects of a fault that are visible in
 //! the API server.
 
+pub(crate) mod authorization;
 mod chaos_mesh;
 mod litmus;
 
