@@ -132,7 +132,7 @@ fn inventory_without_sender<'i>(
 ) -> Cow<'i, Inventory> {
     let inventory = context.inventory;
     let sender = controller::sender_pod(context.request, inventory);
-    let Some(pod) = sender.filter(|_| !experiment.declared) else {
+    let (Some(pod), false) = (sender, experiment.declared) else {
         return Cow::Borrowed(inventory);
     };
     inventory.without_matching(|active| {

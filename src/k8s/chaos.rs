@@ -116,14 +116,14 @@ async fn stop_one(
             Attempt::NotSent
         }
         Some((parent, of_parent)) if follows_parent(target, parent) => {
-            match Attempt::instead_of_request(target, parent, of_parent) {
+            let attempt = match Attempt::instead_of_request(target, parent, of_parent) {
                 Some(attempt) => attempt,
-                None => match send(client, object, &method, cause).await {
-                    Attempt::Failed(error) if error.kind == StopErrorKind::UpdateRefused => {
-                        Attempt::LeftToParent
-                    }
-                    attempt => attempt,
-                },
+                None => send(client, object, &method, cause).await,
+            };
+            if attempt.is_update_refused() {
+                Attempt::LeftToParent
+            } else {
+                attempt
             }
         }
         Some(_) | None => request(client, object, &method, cause).await,
@@ -157,16 +157,15 @@ async fn request(
     method: &StopMethod,
     cause: &StopCause,
 ) -> Attempt {
-    match send(client, object, method, cause).await {
-        Attempt::Failed(refusal) if refusal.kind == StopErrorKind::UpdateRefused => {
-            let uid = object.uid().unwrap_or_default();
-            match client.delete(object.reference(), uid, None).await {
-                Ok(()) => Attempt::DeletedInstead,
-                Err(error) if error.is_permanent() => Attempt::Failed(refusal),
-                Err(error) => Attempt::Failed(stop_error(&error)),
-            }
-        }
-        attempt => attempt,
+    let attempt = send(client, object, method, cause).await;
+    if !attempt.is_update_refused() {
+        return attempt;
+    }
+    let uid = object.uid().unwrap_or_default();
+    match client.delete(object.reference(), uid, None).await {
+        Ok(()) => Attempt::DeletedInstead,
+        Err(error) if error.is_permanent() => attempt,
+        Err(error) => Attempt::Failed(stop_error(&error)),
     }
 }
 

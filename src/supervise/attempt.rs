@@ -19,6 +19,10 @@ pub(crate) enum Attempt {
 }
 
 impl Attempt {
+    pub(crate) fn is_update_refused(&self) -> bool {
+        matches!(self, Self::Failed(error) if error.kind == StopErrorKind::UpdateRefused)
+    }
+
     /// Returns the attempt for a child that must not be touched yet, given that for its parent. A
     /// Chaos Mesh Schedule that still runs unpauses its children, and a Workflow creates a deleted
     /// step again. Either would inject the fault a second time.

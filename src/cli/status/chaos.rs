@@ -215,21 +215,7 @@ fn row<'a>(
         .map(|(namespace, name)| qualified(namespace, name))
         .collect();
     recorded.dedup();
-    let mut candidates: BTreeSet<PodId> = experiment
-        .iter()
-        .flat_map(|it| blast::measure(it, inventory).candidates)
-        .collect();
-    if it.has_running_workloads() {
-        // The replacement of an engine's victim lacks labels such as its role until it is ready.
-        let groups: BTreeSet<_> = candidates
-            .iter()
-            .map(|id| inventory.pod(*id).group)
-            .collect();
-        let members = groups
-            .into_iter()
-            .flat_map(|id| &inventory.group(id).members);
-        candidates.extend(members.filter(|id| !inventory.pod(**id).is_ready()));
-    }
+    let candidates = candidates(it, experiment.as_ref(), inventory);
     let parent = existing.lineage(it).nth(1).map(ChaosObject::reference);
     let run = object
         .label(RUN_LABEL)
@@ -265,6 +251,28 @@ fn row<'a>(
                 .collect()
         }),
     }
+}
+
+/// Returns the pods that chaos may hit. The replacement of an engine's victim lacks labels such as its
+/// role until it is ready, so unready members count too.
+fn candidates(
+    chaos: &ChaosObject<'_>,
+    experiment: Option<&Experiment>,
+    inventory: &Inventory,
+) -> BTreeSet<PodId> {
+    let blast = experiment.map(|experiment| blast::measure(experiment, inventory));
+    let mut pods: BTreeSet<PodId> = blast
+        .into_iter()
+        .flat_map(|blast| blast.candidates)
+        .collect();
+    if chaos.has_running_workloads() {
+        let groups: BTreeSet<_> = pods.iter().map(|id| inventory.pod(*id).group).collect();
+        let members = groups
+            .into_iter()
+            .flat_map(|id| &inventory.group(id).members);
+        pods.extend(members.filter(|id| !inventory.pod(**id).is_ready()));
+    }
+    pods
 }
 
 /// Returns the time at which chaos ends by itself, if that is known. `bounded` is its experiment with

@@ -197,7 +197,7 @@ fn stop_is_not_confirmed_while_the_daemon_fails() {
     let mut failures = 0;
     for moment in moments("stop-without-daemon") {
         let rules = moment.find("PodNetworkChaos").map(Object::value);
-        if !rules.is_some_and(|rules| rules["status"]["failedMessage"].as_str() > Some("")) {
+        if rules.is_none_or(|rules| !rules["status"]["failedMessage"].is_string()) {
             continue;
         }
         let existing = ExistingChaos::find(moment.objects.iter(), &moment.inventory());
