@@ -8550,6 +8550,14 @@ rules:
   - get
   - patch
 - apiGroups:
+  - chaos-mesh.org
+  resources:
+  - podhttpchaos
+  - podiochaos
+  - podnetworkchaos
+  verbs:
+  - patch
+- apiGroups:
   - k8s.mariadb.com
   resources:
   - physicalbackups
@@ -8694,6 +8702,12 @@ rules:
   - azurechaos
   - gcpchaos
   - physicalmachinechaos
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
   - schedules
   - workflows
   verbs:
@@ -8701,12 +8715,10 @@ rules:
 - apiGroups:
   - chaos-mesh.org
   resources:
-  - awschaos
-  - azurechaos
-  - gcpchaos
-  - podchaos
+  - schedule
+  - workflow
   verbs:
-  - delete
+  - create
 - apiGroups:
   - litmuschaos.io
   resources:
@@ -11123,6 +11135,32 @@ webhooks:
     scope: Cluster
   sideEffects: NoneOnDryRun
   timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: ping.stop.firebreak.dev
+  objectSelector:
+    matchLabels:
+      firebreak.dev/ping: "true"
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - emergencystops
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
 # Generated; do not edit. Also printed by `firebreak manifests`.
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -73,11 +73,11 @@ fn moments(scenario: &str) -> Vec<Moment> {
     for (time, change) in &changes {
         let (time, mut object) = (*time, change["object"].clone());
         // A change of labels alone is not recorded, and no scenario here has a failover.
-        let becomes_primary = changes.iter().any(|(_, later)| {
-            let metadata = &later["object"]["metadata"];
-            metadata["uid"] == object["metadata"]["uid"] && metadata["labels"]["role"] == "master"
+        let is_standby = changes.iter().any(|(_, other)| {
+            let metadata = &other["object"]["metadata"];
+            metadata["uid"] == object["metadata"]["uid"] && metadata["labels"]["role"] == "replica"
         });
-        if becomes_primary {
+        if object["metadata"]["labels"]["app"] == "pg" && !is_standby {
             object["metadata"]["labels"]["role"] = json!("master");
         }
         if object["kind"] == "Pod" {
