@@ -8,7 +8,7 @@ use crate::harness::audit::ACCOUNT;
 use crate::harness::replicas::ReplicaSettings;
 use crate::install::can_i;
 use crate::stops::{apply_stop, cli, reported_states, wait_status};
-use crate::support::foreign_chaos::ForeignChaos;
+use crate::support::foreign_chaos::{ForeignChaos, NAMESPACE};
 use crate::support::guarded::GuardedCluster;
 use crate::support::sandbox::{PAUSE, Sandbox, annotation, ensure, soon};
 use crate::support::tools::authorization;
@@ -19,6 +19,7 @@ pub(crate) fn stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule(
     cluster: &TestCluster,
 ) {
     let foreign = ForeignChaos::create(Sandbox::new(cluster));
+    own_step(&foreign);
     let _guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
     let _webhook = authorization::start(&foreign.sandbox, cluster);
     let shipped = cluster.get(ROLE)["rules"].take();
@@ -66,6 +67,21 @@ pub(crate) fn stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule(
             &["create", "schedules.chaos-mesh.org", "--all-namespaces"]
         )
         .is_err()
+    );
+}
+
+/// Makes a WorkflowNode the owner of the step, as Chaos Mesh does. An orphan is stopped by itself.
+fn own_step(foreign: &ForeignChaos<'_>) {
+    let api_version = "chaos-mesh.org/v1alpha1";
+    let node = foreign.sandbox.create(&json!({"apiVersion": api_version, "kind": "WorkflowNode",
+        "metadata": {"name": "fail", "namespace": NAMESPACE, "labels": {"chaos-mesh.org/workflow": "mesh-workflow"}},
+        "spec": {"templateName": "fail", "workflowName": "mesh-workflow", "type": "PodChaos",
+            "startTime": "2026-01-01T00:00:00Z"}}));
+    let owner = json!({"apiVersion": api_version, "kind": "WorkflowNode", "name": "fail",
+        "uid": node["metadata"]["uid"], "controller": true});
+    foreign.sandbox.patch(
+        &foreign.path("workflow-step"),
+        &json!({"metadata": {"ownerReferences": [owner]}}),
     );
 }
 
