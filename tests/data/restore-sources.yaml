@@ -11,6 +11,7 @@ spec:
     initdb: {database: shop, owner: shop, postInitSQL: [source-only]}
   postgresql:
     parameters: {max_connections: "500", archive_timeout: source-only}
+    shared_preload_libraries: [timescaledb, source-only]
     synchronous: {method: any, number: 1, dataDurability: required, standbyNamesPre: [source-only]}
   storage:
     size: 10Gi
@@ -60,7 +61,8 @@ spec:
     dynamicConfiguration:
       synchronous_mode: true
       standby_cluster: {host: source-only}
-      postgresql: {parameters: {max_connections: 500, synchronous_standby_names: source-only}}
+      postgresql:
+        parameters: {max_connections: 500, synchronous_standby_names: source-only, shared_preload_libraries: "timescaledb,source-only"}
   instances:
     - name: source-only
       replicas: 3

@@ -4,9 +4,9 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::fields::{items, merged, pick, postgres_parameters, time, with_access_mode};
+use super::fields::{items, merged, pick, time, with_access_mode};
 use super::reason::{Ending, UNSUPPORTED};
-use super::{Blueprint, Kind, Restore};
+use super::{Blueprint, Kind, Restore, postgres};
 
 pub(super) const CLUSTER: Kind = ("postgresql.cnpg.io", "v1", "Cluster");
 pub(super) const BACKUP: Kind = ("postgresql.cnpg.io", "v1", "Backup");
@@ -58,8 +58,9 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "stopDelay": 30,
         "affinity": pick(&source["affinity"], &["nodeAffinity", "nodeSelector", "tolerations"]),
         "postgresql": merged(
-            pick(postgresql, &["extensions", "pg_hba", "shared_preload_libraries"]),
-            &json!({"parameters": postgres_parameters(&postgresql["parameters"])}),
+            pick(postgresql, &["extensions", "pg_hba"]),
+            &json!({"parameters": postgres::parameters(&postgresql["parameters"]),
+                "shared_preload_libraries": postgres::libraries(postgresql)}),
         ),
         "storage": storage(&source["storage"]),
         "walStorage": storage(&source["walStorage"]),

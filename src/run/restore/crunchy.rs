@@ -3,9 +3,9 @@
 
 use serde_json::{Value, json};
 
-use super::fields::{items, merged, pick, postgres_parameters, time};
+use super::fields::{items, merged, pick, time};
 use super::reason::Ending;
-use super::{Blueprint, Kind, Restore};
+use super::{Blueprint, Kind, Restore, postgres};
 
 pub(super) const CLUSTER: Kind = (
     "postgres-operator.crunchydata.com",
@@ -42,13 +42,13 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         return Err(restore.no_backup("none has completed"));
     }
     let (instance, claims) = instance(restore, &source["instances"][0]);
-    let target = restore.postgres_target_time();
-    let options = target.map(|it| ["--type=time".to_owned(), format!("--target=\"{it}\"")]);
-    let data_source = json!({"clusterName": restore.source.name, "repoName": repo,
-        "options": options});
     let postgresql = &source["patroni"]["dynamicConfiguration"]["postgresql"];
-    let parameters = json!({"parameters": postgres_parameters(&postgresql["parameters"])});
-    let overrides = source["config"].get("parameters").map(postgres_parameters);
+    let parameters = json!({"parameters": postgres::parameters(&postgresql["parameters"])});
+    let overrides = source["config"].get("parameters");
+    let libraries = overrides.into_iter().chain([&postgresql["parameters"]]);
+    let data_source = json!({"clusterName": restore.source.name, "repoName": repo,
+        "options": restore_options(restore, libraries.flat_map(postgres::libraries))});
+    let overrides = overrides.map(postgres::parameters);
     let own = json!({
         // Annotations carry cloud identities. Labels could match the source's Services.
         "metadata": pick(&source["metadata"], &["annotations"]),
@@ -72,6 +72,29 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         }),
         backup_finished_at: latest.and_then(|it| time(&it["completionTime"])),
     })
+}
+
+/// Returns the options of `pgbackrest restore`. The operator's restore Job promotes PostgreSQL with a
+/// configuration of its own, before Patroni's applies. pgBackRest appends these settings to
+/// `postgresql.auto.conf`, where they override both, and the source's `ALTER SYSTEM` too.
+fn restore_options<'l>(
+    restore: &Restore<'_>,
+    libraries: impl Iterator<Item = &'l str>,
+) -> Vec<String> {
+    // The operator needs pgaudit.
+    let libraries: Vec<&str> = ["pgaudit"].into_iter().chain(libraries).collect();
+    let libraries = libraries.join(",");
+    let settings = postgres::INERT_PARAMETERS.into_iter().chain([
+        ("shared_preload_libraries", libraries.as_str()),
+        ("archive_cleanup_command", "true"),
+        ("recovery_end_command", "true"),
+    ]);
+    let target = restore.postgres_target_time().into_iter();
+    target
+        .flat_map(|time| ["--type=time".to_owned(), format!("--target=\"{time}\"")])
+        .chain(["--archive-mode=off".to_owned()])
+        .chain(settings.map(|(key, value)| format!("--recovery-option={key}={value}")))
+        .collect()
 }
 
 /// Returns an instance set with one member like the source's, and its claims.

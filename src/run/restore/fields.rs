@@ -33,16 +33,6 @@ pub(super) fn condition<'v>(object: &'v Value, of_type: &str) -> &'v Value {
     found.unwrap_or(&Value::Null)
 }
 
-/// Returns the source's PostgreSQL parameters for an instance that neither archives nor waits for
-/// standbys. Restored subscriptions would consume the replication slots of their publishers, and
-/// restored jobs would run a second time.
-pub(super) fn postgres_parameters(source: &Value) -> Value {
-    let mut parameters = source.as_object().cloned().unwrap_or_default();
-    parameters.retain(|key, _| !key.starts_with("archive_") && key != "synchronous_standby_names");
-    let quiet = json!({"max_logical_replication_workers": "0", "cron.launch_active_jobs": "off"});
-    merged(Value::Object(parameters), &quiet)
-}
-
 impl Restore<'_> {
     /// Returns the spec of a claim for a new, empty volume like that of `source`.
     pub(super) fn claim(&self, source: &Value) -> Value {

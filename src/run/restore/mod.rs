@@ -6,6 +6,7 @@
 pub(crate) mod reason;
 
 mod fields;
+mod postgres;
 mod cnpg;
 mod crunchy;
 mod pxc;

@@ -37,9 +37,14 @@ const COPIED_FROM_BACKUP: [&str; 5] = [
     "storages",
 ];
 
-/// Keeps restored replication channels and events from running.
-const QUIET: &str =
-    "[mysqld]\nloose-skip-slave-start\nloose-skip-replica-start\nevent_scheduler=OFF\n";
+/// Keeps restored replication channels and events from running, whatever `SET PERSIST` stored. The
+/// operator's prepare Job reads it too.
+const QUIET: &str = "[mysqld]
+loose-skip-slave-start
+loose-skip-replica-start
+loose-persisted-globals-load=OFF
+event_scheduler=OFF
+";
 
 pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let (source, name) = (&restore.source.resource["spec"], restore.scratch.name());

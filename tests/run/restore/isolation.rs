@@ -67,6 +67,10 @@ async fn cloudnative_pg_reads_the_archive_and_writes_to_none() {
         in_tree["externalClusters"][0]["barmanObjectStore"]["serverName"],
         "orders-2"
     );
+    assert_eq!(
+        in_tree["postgresql"]["shared_preload_libraries"],
+        json!(["timescaledb"])
+    );
     let recovery = json!({"source": "origin", "database": "shop", "owner": "shop",
         "secret": {"name": "orders-app"}, "recoveryTarget": {"targetTime": "2026-10-01 01:30:00+00"}});
     assert_eq!(in_tree["bootstrap"], json!({"recovery": recovery}));
@@ -96,7 +100,18 @@ async fn crunchy_reads_the_repository_with_the_newest_backup_and_has_none() {
     let spec = &created(CRUNCHY, &at_a_point()).await["PostgresCluster"]["spec"];
     assert_eq!(spec["backups"], Value::Null);
     assert_eq!(spec["instances"][0]["replicas"], 1);
-    let options = ["--type=time", "--target=\"2026-10-01 01:30:00+00\""];
+    // The restore Job starts PostgreSQL before Patroni's parameters apply.
+    let options = [
+        "--type=time",
+        "--target=\"2026-10-01 01:30:00+00\"",
+        "--archive-mode=off",
+        "--recovery-option=max_logical_replication_workers=0",
+        "--recovery-option=timescaledb.max_background_workers=0",
+        "--recovery-option=timescaledb.telemetry_level=off",
+        "--recovery-option=shared_preload_libraries=pgaudit,timescaledb",
+        "--recovery-option=archive_cleanup_command=true",
+        "--recovery-option=recovery_end_command=true",
+    ];
     let from = json!({"clusterName": "hippo", "repoName": "repo2", "options": options});
     assert_eq!(spec["dataSource"]["postgresCluster"], from);
     assert_eq!(
