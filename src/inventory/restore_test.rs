@@ -16,6 +16,9 @@ pub(crate) const RESTORE_TEST: &str = kinds::RESTORE_TEST.name();
 /// Label of the scratch databases, Jobs and restores that a running drill has created.
 pub(crate) const RESTORE_DRILL_LABEL: &str = "firebreak.dev/restore-drill";
 
+/// Finalizer of Percona's restore Jobs, which can outlast a drill's restore.
+pub(crate) const PERCONA_KEEP_JOB: &str = "internal.percona.com/keep-job";
+
 /// The object that represents a database: its operator's custom resource, or else its workload.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DatabaseIdentity {

@@ -10,12 +10,13 @@ use super::budget::PdbSpec;
 use super::database;
 use super::intern::{Interner, SharedStr};
 use super::kinds;
+use super::lenient::list;
 use super::pod::{PodFacts, is_dropped_annotation};
 use super::profile::{StoredProfile, is_custom_group, stored_profile};
 use super::service::ServiceFacts;
 use super::workload::Workload;
 use super::world::namespace;
-use super::{Namespace, Node};
+use super::{Namespace, Node, PERCONA_KEEP_JOB};
 use crate::fault;
 use crate::object::{Object, ObjectRef, namespace_or_default};
 
@@ -257,6 +258,7 @@ pub(super) fn needs_full_object(object: &Object) -> bool {
         return fault::may_be_live(object)
             || RUN_LABELS.iter().any(|it| object.label(it).is_some())
             || database::is_backup_or_restore_job(object)
+            || list(object.value(), "/metadata/finalizers").contains(&PERCONA_KEEP_JOB.into())
             || fault::runs_for_audit(object);
     }
     let is_referenced = fault::ReferencedObjects::stores_kind_of(object);

@@ -258,6 +258,13 @@ fn restore_rules() -> Value {
             &["create", "delete", "list"],
         ),
         rule("", &["events"], &["list"]),
+        rule("", &["pods/log"], &["get"]),
+        rule("batch", &["jobs"], &["patch"]),
+        rule(
+            "networking.k8s.io",
+            &["networkpolicies"],
+            &["create", "delete"],
+        ),
         rule(GROUP, &["restoretests"], &["create", "get", "patch"]),
     ]);
     Value::Array(rules)

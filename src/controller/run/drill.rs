@@ -51,8 +51,10 @@ impl Scheduler {
             self.execute(&loaded, effect).await;
         }
         match effect {
-            Some(DrillEffect::Create(object)) if self.is_unchanged(&loaded).await? => {
-                self.client.create(&object, false).await?;
+            Some(DrillEffect::Create(objects)) if self.is_unchanged(&loaded).await? => {
+                for object in &objects {
+                    self.client.create(object, false).await?;
+                }
             }
             Some(DrillEffect::Delete(objects)) => {
                 for object in objects.iter().rev() {

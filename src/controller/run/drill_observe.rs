@@ -1,14 +1,17 @@
 //! Gathers what the current phase of a restore drill depends on, from the API server.
 
+use std::collections::BTreeSet;
+
 use futures::future::try_join_all;
 use jiff::Timestamp;
-use k8s_openapi::api::core::v1::Event;
+use k8s_openapi::api::core::v1::{Event, Pod};
 use kube::Api;
-use kube::api::ListParams;
+use kube::api::{ListParams, LogParams};
 use serde_json::Value;
 
+use super::drill_network::review_isolation;
 use super::{ReplicaRole, Scheduler};
-use crate::inventory::{DatabaseIdentity, LastBackup, RESTORE_TEST};
+use crate::inventory::{DatabaseIdentity, Inventory, LastBackup, RESTORE_TEST};
 use crate::k8s::dynamic::{ApiError, Consistency, kind_ref, named_ref, with_timeout};
 use crate::k8s::run_target;
 use crate::k8s::stored_runs::{LoadedRun, firebreak_ref};
@@ -18,15 +21,23 @@ use crate::probe::RunProbes;
 use crate::run::advance::DrillObserved;
 use crate::run::observed::{Member, ProbeResult};
 use crate::run::restore::checks::Answer;
+use crate::run::restore::diagnosis::diagnose;
+use crate::run::restore::network::{
+    Direction, ISOLATION_CHECK, Isolation, NETWORK_POLICY, NamespacePolicies,
+};
 use crate::run::restore::progress::{Instance, Progress};
 use crate::run::restore::reason::{DENIED, Ending, TARGET_NOT_FOUND, UNSUPPORTED};
 use crate::run::restore::{CLAIM, Kind, Manifests, Restore, Scratch, Source};
 use crate::run::spec::restore::{RestoreMethod, RestoreSource, RestoreSpec, RestoreStatus};
-use crate::run::spec::status::RunPhase;
+use crate::run::spec::status::{CheckOutcome, RunPhase};
 use crate::run::sql_endpoint::SqlEndpoint;
 
 const POD: Kind = ("", "v1", "Pod");
 const SERVICE: Kind = ("", "v1", "Service");
+
+/// Limits of the end of a log that is searched for the cause of a failure.
+const LOG_LINES: i64 = 500;
+const LOG_BYTES: i64 = 1 << 20;
 
 /// Hint appended to the error when the ServiceAccount may not create a scratch instance.
 const RBAC_HINT: &str =
@@ -66,12 +77,25 @@ impl Scheduler {
             (RunPhase::Injecting | RunPhase::Active, Some(method)) => {
                 let mut instance = self.instance(scratch, method).await?;
                 instance.refusals = self.refusals(scratch, &instance).await?;
+                instance.diagnosis = self.diagnosis(scratch, &instance).await;
+                if is_leader {
+                    let is_verified = status.checks.iter().any(|check| {
+                        check.name == ISOLATION_CHECK && check.result == CheckOutcome::Good
+                    });
+                    let policies = self.list(NETWORK_POLICY, scratch, "").await?;
+                    (observed.widening, observed.isolation) =
+                        review_isolation(scratch, &policies, &instance.pods, is_verified).await;
+                }
                 let was_deleted = status.restore.iter().any(|it| it.created)
                     && instance.database(method).is_none();
                 match instance.progress(method, spec, (self.now)()) {
                     Progress::NeedsObject if is_leader && !was_deleted => {
                         let existing = instance.objects.len();
-                        observed.prepared = Some(self.prepare(loaded, spec, existing).await?);
+                        let prepared = self.prepare(loaded, spec, existing).await?;
+                        if let (Ok((_, manifests)), 0) = (&prepared, existing) {
+                            observed.isolation = Some(manifests.isolation.clone());
+                        }
+                        observed.prepared = Some(prepared);
                     }
                     Progress::Up { server, .. }
                         if is_leader && status.phase == RunPhase::Active =>
@@ -87,17 +111,10 @@ impl Scheduler {
                 }
                 observed.instance = instance;
             }
-            (RunPhase::Reverting, _) => {
-                // Without a recorded method, the instance may be of any.
-                for it in RestoreMethod::all().filter(|it| method.is_none_or(|of| of == *it)) {
-                    let (found, all) = (self.instance(scratch, it).await?, &mut observed.instance);
-                    all.objects.extend(found.objects);
-                    all.pods.extend(found.pods);
-                    let selector = scratch.selector(it);
-                    all.claims
-                        .extend(self.list(CLAIM, scratch, &selector).await?);
-                }
-            }
+            (RunPhase::Reverting, _) => match self.remains(scratch, method).await {
+                Err(error) if error.has_code(403) => observed.is_forbidden = true,
+                remains => observed.instance = remains?,
+            },
             (RunPhase::Closing, _) => observed.recorded = self.is_recorded(loaded).await?,
             _ => {}
         }
@@ -132,6 +149,47 @@ impl Scheduler {
         })
     }
 
+    /// Lists what is left of an instance. Without a recorded method, it may be of any.
+    async fn remains(
+        &self,
+        scratch: Scratch<'_>,
+        recorded: Option<RestoreMethod>,
+    ) -> Result<Instance, ApiError> {
+        let mut remains = Instance::default();
+        for method in RestoreMethod::all().filter(|method| recorded.is_none_or(|of| of == *method))
+        {
+            let found = self.instance(scratch, method).await?;
+            remains.objects.extend(found.objects);
+            remains.pods.extend(found.pods);
+            let claims = self.list(CLAIM, scratch, &scratch.selector(method)).await?;
+            remains.claims.extend(claims);
+        }
+        let all = &self.list(NETWORK_POLICY, scratch, "").await?;
+        let policies =
+            Direction::BOTH.map(|direction| NamespacePolicies { scratch, all }.own(direction));
+        remains.policies = policies.into_iter().flatten().cloned().collect();
+        Ok(remains)
+    }
+
+    /// Reads why the restore failed from the log of the container that failed last.
+    async fn diagnosis(&self, scratch: Scratch<'_>, instance: &Instance) -> Option<Ending> {
+        let (pod, container) = instance.last_failure()?;
+        let pods: Api<Pod> = Api::namespaced(self.client.client(), scratch.namespace);
+        let params = LogParams {
+            container: Some(container.to_owned()),
+            tail_lines: Some(LOG_LINES),
+            limit_bytes: Some(LOG_BYTES),
+            ..LogParams::default()
+        };
+        match with_timeout(pods.logs(pod, &params)).await {
+            Ok(log) => diagnose(&log),
+            Err(error) => {
+                tracing::warn!(namespace = scratch.namespace, pod, %error, "failed to get the log of a scratch Pod");
+                None
+            }
+        }
+    }
+
     /// Lists why controllers failed to create the instance's pods, if it has none that runs. A
     /// refusal from before the latest pod was created has been overcome.
     async fn refusals(
@@ -148,7 +206,11 @@ impl Scheduler {
         }
         let events: Api<Event> = Api::namespaced(self.client.client(), scratch.namespace);
         let params = ListParams::default().fields("reason=FailedCreate");
-        let events = with_timeout(events.list(&params)).await?.items;
+        let events = match with_timeout(events.list(&params)).await {
+            // A restore that has started continues without the role.
+            Err(error) if error.has_code(403) => Vec::new(),
+            events => events?.items,
+        };
         let latest_pod = instance
             .pods
             .iter()
@@ -171,10 +233,26 @@ impl Scheduler {
         spec: &RestoreSpec,
         existing: usize,
     ) -> Result<Prepared, ApiError> {
-        let prepared = self.build(loaded, spec).await?;
-        let Ok((_, manifests)) = &prepared else {
+        let mut prepared = self.build(loaded, spec).await?;
+        let Ok((_, manifests)) = &mut prepared else {
             return Ok(prepared);
         };
+        // A policy that comes after the first pods could not vouch for them.
+        if existing > 0 {
+            manifests.policies.clear();
+        }
+        let dry_runs = manifests
+            .policies
+            .iter()
+            .map(|policy| self.client.create(policy, true));
+        match try_join_all(dry_runs).await {
+            Err(refusal) if refusal.is_permanent() => {
+                manifests.policies.clear();
+                manifests.isolation =
+                    Isolation::NotInForce(format!("failed to create a NetworkPolicy: {refusal}"));
+            }
+            admitted => drop(admitted?),
+        }
         for object in manifests.objects.iter().skip(existing) {
             let refusal = match self.client.create(object, true).await {
                 Ok(_) => continue,
@@ -245,6 +323,8 @@ impl Scheduler {
                     .any(|it| it.backup == LastBackup::Never),
                 backups: &backups,
                 services: &self.list(SERVICE, scratch, "").await?,
+                network_policies: &self.all_network_policies(scratch.namespace).await?,
+                database_ports: database_ports(&inventory),
             },
             started_at: started.unwrap_or(now),
             time_to_check: loaded.run.plan.recovery,
@@ -302,6 +382,16 @@ impl Scheduler {
         let valid = revert.requested_at.0.as_second()..=(self.now)().as_second();
         Ok(at.is_some_and(|it: Timestamp| valid.contains(&it.as_second())))
     }
+}
+
+fn database_ports(inventory: &Inventory) -> BTreeSet<u32> {
+    inventory
+        .groups()
+        .filter(|(_, group)| group.database.is_some())
+        .flat_map(|(_, group)| &group.members)
+        .flat_map(|member| &inventory.pod(*member).ports)
+        .map(|port| port.number)
+        .collect()
 }
 
 fn first_status(

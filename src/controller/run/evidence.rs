@@ -19,7 +19,7 @@ use crate::run::pin::RUN_UID_LABEL;
 use crate::run::spec::status::RunPhase;
 
 /// Long enough for one lost SYN to be sent again.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
+pub(super) const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
 async fn accepts(address: SocketAddr) -> bool {
     let connected = timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await;

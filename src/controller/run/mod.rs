@@ -21,6 +21,7 @@ mod sweep;
 
 // Restore drills.
 mod drill;
+mod drill_network;
 mod drill_observe;
 
 // Inputs of the state machine.

@@ -21,6 +21,7 @@ use super::metrics::record_transition;
 use super::recovery;
 use super::{ReplicaRole, Scheduler};
 use crate::controller::queue::Requeue;
+use crate::inventory::Inventory;
 use crate::k8s::dynamic::ApiError;
 use crate::k8s::run_target;
 use crate::k8s::stored_runs::{
@@ -41,6 +42,9 @@ use crate::run::{Step, advance};
 /// stop.
 pub(super) const IN_EFFECT_PHASES: [RunPhase; 3] =
     [RunPhase::Injecting, RunPhase::Active, RunPhase::Reverting];
+
+/// Time that a run in a deleted namespace gets to clean up.
+const NAMESPACE_DELETION_GRACE: Duration = Duration::from_secs(30);
 
 /// The run before an unacknowledged write, and the status that was sent, by UID.
 type PendingWrites = BTreeMap<String, (StoredRun, ExperimentRunStatus)>;
@@ -133,6 +137,9 @@ impl Scheduler {
         };
         if let Some(message) = self.unsanctioned_reason(&loaded).await? {
             return Ok(self.requeue_at(self.close_as_invalid(&stored, &message).await?));
+        }
+        if blocks_namespace_deletion(&stored, &view.inventory, (self.now)()) {
+            return Ok(self.requeue_at(self.close_with_namespace(&stored).await?));
         }
         if loaded.spec.restore().is_some() || loaded.run.status.restore.is_some() {
             return Box::pin(self.reconcile_drill(loaded, stops, role)).await;
@@ -335,6 +342,27 @@ impl Scheduler {
         }
     }
 
+    /// Closes a run whose namespace waits for it. The sweep removes whatever it has left in other
+    /// namespaces, and its reservations expire. Returns the requeue time.
+    async fn close_with_namespace(
+        &self,
+        stored: &StoredRun,
+    ) -> Result<Option<Timestamp>, ApiError> {
+        let mut after = ExperimentRunStatus {
+            phase: RunPhase::Closed,
+            since: Some(Rfc3339Time((self.now)())),
+            ..stored.status.clone()
+        };
+        if after.outcome.is_none() {
+            after.outcome = Some(RunOutcome::Aborted);
+            after.reason = Some("UserAbort".to_owned());
+            after.message =
+                Some("its namespace was deleted before cleanup was confirmed".to_owned());
+        }
+        self.write_status(stored, &after).await?;
+        Ok(Some((self.now)()))
+    }
+
     /// Closes a run that cannot start. Returns the requeue time.
     async fn close_as_invalid(
         &self,
@@ -355,6 +383,18 @@ impl Scheduler {
         }
         Ok(written.is_none().then(|| (self.now)()))
     }
+}
+
+/// Whether an open run has kept its namespace from being deleted for too long. The RoleBindings
+/// that it needs to clean up are deleted with that namespace.
+fn blocks_namespace_deletion(run: &StoredRun, inventory: &Inventory, now: Timestamp) -> bool {
+    let namespace = inventory.namespace(run.namespace());
+    let namespace = namespace.and_then(|namespace| namespace.object.as_deref());
+    let deleted = run.object.at(&["metadata", "deletionTimestamp"]);
+    let deleted: Option<Timestamp> = deleted.and_then(|time| time.as_str()?.parse().ok());
+    run.status.phase != RunPhase::Closed
+        && namespace.is_some_and(|namespace| namespace["metadata"]["deletionTimestamp"].is_string())
+        && deleted.is_some_and(|deleted| deleted + NAMESPACE_DELETION_GRACE < now)
 }
 
 /// Whether the last stored observation of a fault is so old that later writes must have failed.

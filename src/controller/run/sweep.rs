@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use futures::future::OptionFuture;
+use serde_json::Value;
 use tokio::time::{sleep, timeout};
 
 use super::Scheduler;
@@ -19,7 +20,7 @@ use crate::k8s::stored_runs::{RUN_KIND, StoredRun, created, firebreak_ref};
 use crate::object::{Object, ObjectRef};
 use crate::run::pin;
 use crate::run::pin::{RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL};
-use crate::run::restore::Scratch;
+use crate::run::restore::{Scratch, orphaned_job};
 use crate::run::spec::status::RunPhase;
 
 /// Age at which chaos left behind by others is reported.
@@ -47,7 +48,12 @@ impl Scheduler {
                     |kinds: &[(&str, &str, &str)]| kinds.iter().any(|it| object.is(it.0, it.2));
                 let is_created =
                     is_in(&CREATED_KINDS) || pin::kinds().any(|kind| object.is(kind.0, kind.1));
-                if is_created && object.label(RUN_UID_LABEL).is_some() {
+                if let Some((restore, patch)) = orphaned_job(object) {
+                    if let Err(failure) = self.release_job(it, &restore, &patch).await {
+                        *leftovers.entry(it.kind.clone()).or_default() += 1;
+                        tracing::warn!(object = %it, %failure, "failed to remove the finalizer of a scratch restore's Job");
+                    }
+                } else if is_created && object.label(RUN_UID_LABEL).is_some() {
                     self.sweep_one(object, RUN_UID_LABEL, &snapshot, &mut leftovers)
                         .await;
                 } else if Scratch::of_object(object).is_some() {
@@ -93,7 +99,7 @@ impl Scheduler {
         let uid = object.uid().unwrap_or_default();
         let result = match (mark, Scratch::of_object(object)) {
             (CHANGED_BY, _) => self.restore_current(it).await,
-            (_, Some(scratch)) => self.delete_scratch(scratch, object).await,
+            (_, Some(scratch)) => self.sweep_scratch(scratch, object).await,
             _ => self.client.delete(it, uid, None).await,
         };
         // An object that is still terminating from an earlier deletion is blocked by someone else.
@@ -107,6 +113,31 @@ impl Scheduler {
                 *leftovers.entry(it.kind.clone()).or_default() += 1;
                 tracing::warn!(object = %it, %failure, "failed to delete or restore leftover object of an ExperimentRun");
             }
+        }
+    }
+
+    /// Deletes an object of a scratch instance. Without the role for that, deletes the run that owns
+    /// it, so that the garbage collector does.
+    async fn sweep_scratch(&self, scratch: Scratch<'_>, object: &Object) -> Result<(), ApiError> {
+        match self.delete_scratch(scratch, object).await {
+            Err(forbidden) if forbidden.lacks_permission() && !object.is_terminating() => {
+                let run = firebreak_ref(RUN_KIND, scratch.namespace, scratch.run);
+                self.client.delete(&run, scratch.uid, None).await
+            }
+            other => other,
+        }
+    }
+
+    /// Patches a Job of a scratch restore, once that restore is gone.
+    async fn release_job(
+        &self,
+        job: &ObjectRef,
+        restore: &ObjectRef,
+        patch: &Value,
+    ) -> Result<(), ApiError> {
+        match self.client.get(restore).await? {
+            Some(_) => Ok(()),
+            None => self.client.patch(job, patch).await,
         }
     }
 

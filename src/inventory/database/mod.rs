@@ -81,6 +81,7 @@ pub use engine::engines;
 use evidence::Evidence;
 pub(crate) use explain::Sources;
 use family::Family;
+pub(crate) use supported::parse_major_minor;
 use supported::{SupportedVersions, VersionSource};
 
 pub use role::ROLE_LABEL;

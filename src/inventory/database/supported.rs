@@ -131,7 +131,7 @@ fn version_string(value: &Value) -> &str {
 }
 
 /// Parses the major and minor number of a version such as `1.19.0` or `v26.6.0-rc.1`.
-pub(super) fn parse_major_minor(reported: &str) -> Option<(u32, u32)> {
+pub(crate) fn parse_major_minor(reported: &str) -> Option<(u32, u32)> {
     let reported = reported.strip_prefix('v').unwrap_or(reported);
     let mut parts = reported.splitn(3, ['.', '-', '+']);
     Some((parts.next()?.parse().ok()?, parts.next()?.parse().ok()?))

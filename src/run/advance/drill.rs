@@ -15,6 +15,7 @@ use crate::policy::spec::values::Rfc3339Time;
 use crate::run::observed::{Check, Observation, Observed};
 use crate::run::restore::Manifests;
 use crate::run::restore::checks::{Answer, seconds};
+use crate::run::restore::network::{ISOLATION_CHECK, Isolation};
 use crate::run::restore::progress::{Instance, Progress};
 use crate::run::restore::reason::{self, Ending};
 use crate::run::spec::restore::{RestoreSpec, RestoreStatus};
@@ -26,6 +27,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 const FAST_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Time after which a scratch instance that still exists is reported as stuck.
 const STUCK_AFTER: Duration = Duration::from_mins(5);
+/// Time for which a drill waits for its role to be bound again, before it closes without it.
+const FORBIDDEN_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// What the controller observed for the current phase of a drill. It is unavailable as a whole if
 /// a request failed.
@@ -35,6 +38,12 @@ pub(crate) struct DrillObserved {
     /// Present in `Preflight`, and whenever the instance needs an object.
     pub(crate) prepared: Option<Result<(RestoreStatus, Manifests), Ending>>,
     pub(crate) instance: Instance,
+    /// Those of the instance's NetworkPolicies that widen another, and must be deleted.
+    pub(crate) widening: Vec<Object>,
+    /// Any news on whether the instance can connect to databases.
+    pub(crate) isolation: Option<Isolation>,
+    /// Whether firebreak has lost the role that lets it delete the instance.
+    pub(crate) is_forbidden: bool,
     /// The answers to the queries, or why there are none yet. Only the leader has them.
     pub(crate) answers: Option<Result<Vec<Answer>, String>>,
     /// Whether the database's RestoreTest shows this run or a later one.
@@ -44,7 +53,8 @@ pub(crate) struct DrillObserved {
 /// An action to execute after the status that requests it has been stored. All are idempotent.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum DrillEffect {
-    Create(Object),
+    /// Create each object after the one before it.
+    Create(Vec<Object>),
     Delete(Vec<Object>),
     /// Write the database's RestoreTest.
     Record,
@@ -179,27 +189,49 @@ impl Drill<'_> {
             return self.end(&Ending::new(reason::SCRATCH_DELETED, message));
         }
         status.created = first.is_some();
-        match observed.instance.progress(status.method, self.spec, now) {
+        let progress = observed.instance.progress(status.method, self.spec, now);
+        let restore_start = status.started_at.0;
+        self.record_isolation(observed);
+        match progress {
             Progress::Ended(ending) => self.end(&ending),
             Progress::Waiting(detail) => self.wait(&detail, limit, late),
             Progress::NeedsObject => match &observed.prepared {
                 Some(Err(ending)) => self.end(ending),
                 prepared => {
-                    let mut objects = prepared.iter().flatten().flat_map(|it| &it.1.objects);
-                    let next = objects.nth(observed.instance.objects.len()).cloned();
                     self.wait("the scratch instance is being created", limit, late);
-                    let continues = self.transition.next.phase == RunPhase::Injecting;
-                    self.effect = next.filter(|_| continues).map(DrillEffect::Create);
+                    if let Some(Ok((_, manifests))) = prepared
+                        && self.transition.next.phase == RunPhase::Injecting
+                    {
+                        let next = manifests.objects.get(observed.instance.objects.len());
+                        let objects = manifests.policies.iter().chain(next).cloned();
+                        self.effect = Some(DrillEffect::Create(objects.collect()));
+                    }
                     self.transition.wait(FAST_POLL_INTERVAL);
                 }
             },
             Progress::Up { since, .. } if is_restoring => {
-                let up = since.filter(|it| (status.started_at.0..now).contains(it));
-                status.restore_seconds = Some(seconds(status.started_at.0, up.unwrap_or(now)));
+                let up = since.filter(|since| (restore_start..now).contains(since));
+                if let Some(status) = &mut self.transition.next.restore {
+                    status.restore_seconds = Some(seconds(restore_start, up.unwrap_or(now)));
+                }
                 self.transition
                     .enter(RunPhase::Active, "the scratch instance is up");
             }
             Progress::Up { .. } => self.check(observed),
+        }
+    }
+
+    /// Updates the check that says whether the instance can connect to databases.
+    fn record_isolation(&mut self, observed: &DrillObserved) {
+        if let Some(isolation) = &observed.isolation {
+            let at = Rfc3339Time(self.transition.now);
+            let check = check_status(&self.transition, isolation.check(), at);
+            let checks = &mut self.transition.next.checks;
+            checks.retain(|other| other.name != ISOLATION_CHECK);
+            checks.push(check);
+        }
+        if !observed.widening.is_empty() {
+            self.effect = Some(DrillEffect::Delete(observed.widening.clone()));
         }
     }
 
@@ -224,7 +256,9 @@ impl Drill<'_> {
         let checks = checks
             .into_iter()
             .map(|it| check_status(&self.transition, it, at));
-        self.transition.next.checks = checks.collect();
+        let earlier = self.transition.next.checks.iter();
+        let isolation = earlier.filter(|check| check.name == ISOLATION_CHECK);
+        self.transition.next.checks = checks.chain(isolation.cloned()).collect();
         if let Some(failed) = failed {
             self.end(&Ending::new(reason::ASSERTION_FAILED, failed));
         } else if let Some(pending) = pending {
@@ -235,8 +269,8 @@ impl Drill<'_> {
         }
     }
 
-    /// Deletes the instance, and its volumes once nothing can create them again. The garbage
-    /// collector deletes the pods.
+    /// Deletes the instance, then its volumes once nothing can create them again, and its
+    /// NetworkPolicies once the garbage collector has deleted its pods.
     fn delete(&mut self) {
         let transition = &mut self.transition;
         let Some(mut revert) = transition.run.status.revert.clone() else {
@@ -245,9 +279,21 @@ impl Drill<'_> {
         };
         let left = match self.observed {
             Observation::Blind(error) => Some(error.clone()),
+            Observation::Seen(observed) if observed.is_forbidden => {
+                if transition.elapsed() <= FORBIDDEN_TIMEOUT {
+                    return transition.wait(FAST_POLL_INTERVAL);
+                }
+                let message = "the ClusterRole firebreak-restores is no longer bound; if the scratch instance is left, \
+                    firebreak deletes this run, which owns it. Check for remaining PersistentVolumeClaims";
+                transition.record(message);
+                transition.emit_event(CLEANUP_STUCK, message);
+                let message = transition.run.status.message.clone().unwrap_or_default();
+                return transition.close(reason::outcome(&revert.reason), &revert.reason, &message);
+            }
             Observation::Seen(DrillObserved { instance, .. }) => {
                 let mut lists = [&instance.objects, &instance.claims].into_iter();
-                let next = lists.find(|it| !it.is_empty());
+                let next = lists.find(|list| !list.is_empty());
+                let next = next.or(instance.pods.is_empty().then_some(&instance.policies));
                 let live = next.into_iter().flatten().filter(|it| !it.is_terminating());
                 self.effect = Some(DrillEffect::Delete(live.cloned().collect()));
                 let mut left = next.into_iter().flatten().chain(&instance.pods);

@@ -77,6 +77,10 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
             "app.kubernetes.io/component": "database", "app.kubernetes.io/instance": name,
             "app.kubernetes.io/managed-by": "cloudnative-pg", "app.kubernetes.io/name": "postgresql",
         }),
+        job_labels: Some(json!({
+            CLUSTER_LABEL: name, "cnpg.io/instanceName": format!("{name}-1"),
+            "cnpg.io/jobRole": "full-recovery",
+        })),
         backup_finished_at,
     })
 }

@@ -1,5 +1,4 @@
-//! Restores a Crunchy PostgresCluster from one of its pgBackRest repositories. The instance has no
-//! `backups`, so the operator discards its WAL.
+//! Restores a Crunchy PostgresCluster from one of its pgBackRest repositories.
 
 use serde_json::{Value, json};
 
@@ -54,6 +53,13 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "metadata": pick(&source["metadata"], &["annotations"]),
         "config": merged(pick(&source["config"], &["files"]), &json!({"parameters": overrides})),
         "instances": [instance],
+        // Without any repository, the operator forgets that it has restored, and restores again
+        // over the running server. This one has no key and no address, so it stays empty.
+        "backups": {"pgbackrest": {
+            "image": source["backups"]["pgbackrest"]["image"],
+            "repos": [{"name": "repo1",
+                "s3": {"bucket": "none", "endpoint": "none.invalid", "region": "none"}}],
+        }},
         // The restored users keep their passwords.
         "users": [],
         "patroni": {"dynamicConfiguration": {
@@ -70,6 +76,9 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
             "postgres-operator.crunchydata.com/instance-set": "scratch",
             "postgres-operator.crunchydata.com/patroni": format!("{name}-ha"),
         }),
+        job_labels: Some(json!({
+            CLUSTER_LABEL: name, "postgres-operator.crunchydata.com/pgbackrest-restore": "",
+        })),
         backup_finished_at: latest.and_then(|it| time(&it["completionTime"])),
     })
 }

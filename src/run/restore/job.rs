@@ -124,6 +124,7 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         specs: vec![
             json!({"backoffLimit": 0, "activeDeadlineSeconds": deadline, "template": template}),
         ],
+        job_labels: None,
         claims: Vec::new(),
         backup_finished_at: None,
     })

@@ -7,15 +7,17 @@ pub(crate) mod reason;
 
 mod fields;
 mod postgres;
+pub(crate) mod network;
 mod cnpg;
 mod crunchy;
 mod pxc;
 pub(crate) mod job;
 
+pub(crate) mod diagnosis;
 pub(crate) mod progress;
 pub(crate) mod checks;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -30,6 +32,8 @@ use crate::inventory::{Pod, RESTORE_DRILL_LABEL};
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::GROUP;
 use crate::selector::{LabelSelector, Labelled};
+use network::{Direction, Isolation, NamespacePolicies};
+pub(crate) use pxc::orphaned_job;
 use reason::{Ending, NOT_ISOLATED, UNSUPPORTED};
 
 /// API group, version and kind.
@@ -37,6 +41,7 @@ pub(crate) type Kind = (&'static str, &'static str, &'static str);
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_hours(1);
 const DEFAULT_SCHEDULING_TIMEOUT: Duration = Duration::from_mins(2);
+const NAME_PREFIX: &str = "restore-";
 /// Number of UID characters in an instance's name. Percona allows 22 characters in all.
 const NAME_UID_LEN: usize = 12;
 
@@ -127,7 +132,10 @@ impl<'a> Scratch<'a> {
 
     pub(crate) fn name(self) -> String {
         let letters = self.uid.chars().filter(char::is_ascii_alphanumeric);
-        format!("restore-{}", letters.take(NAME_UID_LEN).collect::<String>())
+        format!(
+            "{NAME_PREFIX}{}",
+            letters.take(NAME_UID_LEN).collect::<String>()
+        )
     }
 
     pub(crate) fn reference(self, (group, version, kind): Kind) -> ObjectRef {
@@ -140,14 +148,20 @@ impl<'a> Scratch<'a> {
         }
     }
 
+    /// Returns the label of the instance's pods and PersistentVolumeClaims.
+    fn label(self, method: RestoreMethod) -> (&'static str, String) {
+        match method {
+            RestoreMethod::CloudNativePG => (cnpg::CLUSTER_LABEL, self.name()),
+            RestoreMethod::Crunchy => (crunchy::CLUSTER_LABEL, self.name()),
+            RestoreMethod::PerconaXtraDB => (pxc::CLUSTER_LABEL, self.name()),
+            RestoreMethod::Job => (RESTORE_DRILL_LABEL, self.uid.to_owned()),
+        }
+    }
+
     /// Returns the label selector of the instance's pods and PersistentVolumeClaims.
     pub(crate) fn selector(self, method: RestoreMethod) -> String {
-        match method {
-            RestoreMethod::CloudNativePG => format!("{}={}", cnpg::CLUSTER_LABEL, self.name()),
-            RestoreMethod::Crunchy => format!("{}={}", crunchy::CLUSTER_LABEL, self.name()),
-            RestoreMethod::PerconaXtraDB => format!("{}={}", pxc::CLUSTER_LABEL, self.name()),
-            RestoreMethod::Job => format!("{RESTORE_DRILL_LABEL}={}", self.uid),
-        }
+        let (key, value) = self.label(method);
+        format!("{key}={value}")
     }
 
     /// Returns the patch that an object of the instance needs before it is deleted.
@@ -155,16 +169,20 @@ impl<'a> Scratch<'a> {
         pxc::patch_before_deletion(object, &self.name())
     }
 
+    fn object(self, kind: Kind, spec: &Value) -> Result<Object, Ending> {
+        self.named_object(kind, &self.name(), spec)
+    }
+
     /// Builds an object of the instance. The run owns it, so it is deleted with the run even if
     /// firebreak is gone.
-    fn object(self, kind: Kind, spec: &Value) -> Result<Object, Ending> {
+    fn named_object(self, kind: Kind, name: &str, spec: &Value) -> Result<Object, Ending> {
         let it = self.reference(kind);
         let labels =
             json!({RESTORE_DRILL_LABEL: self.uid, RUN_LABEL: self.run, MANAGED_BY.0: MANAGED_BY.1});
         let owner = json!({"apiVersion": format!("{GROUP}/v1alpha1"), "kind": RUN_KIND,
             "name": self.run, "uid": self.uid});
         let value = json!({"apiVersion": it.api_version(), "kind": it.kind, "spec": spec,
-            "metadata": {"name": it.name, "namespace": it.namespace, "labels": labels,
+            "metadata": {"name": name, "namespace": it.namespace, "labels": labels,
                 "annotations": {OPT_OUT: "ignore"}, "ownerReferences": [owner]}});
         Object::new(value).map_err(|error| Ending::new(UNSUPPORTED, error.to_string()))
     }
@@ -182,6 +200,10 @@ pub(crate) struct Source<'a> {
     pub(crate) backups: &'a [Object],
     /// The Services in the namespace.
     pub(crate) services: &'a [Object],
+    /// The network policies of every API that may apply in the namespace.
+    pub(crate) network_policies: &'a [Object],
+    /// The ports that the members of the cluster's databases declare.
+    pub(crate) database_ports: BTreeSet<u32>,
 }
 
 /// One restore of a source into a scratch instance.
@@ -197,6 +219,9 @@ pub(crate) struct Restore<'a> {
 /// What a drill creates.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Manifests {
+    /// The NetworkPolicies that are still to be created, before any other object.
+    pub(crate) policies: Vec<Object>,
+    pub(crate) isolation: Isolation,
     /// One object for each of the method's kinds.
     pub(crate) objects: Vec<Object>,
     /// A stand-in for each volume that the operator will claim, to try against the quota.
@@ -212,6 +237,8 @@ struct Blueprint {
     claims: Vec<Value>,
     /// Labels that the instance's pod will have.
     pod_labels: Value,
+    /// Labels that the pods of the operator's restore Jobs will have.
+    job_labels: Option<Value>,
     backup_finished_at: Option<Timestamp>,
 }
 
@@ -235,11 +262,39 @@ impl Restore<'_> {
         let object = |(kind, spec): (&Kind, &Value)| self.scratch.object(*kind, spec);
         let objects = method.kinds().iter().zip(&blueprint.specs).map(object);
         let claim = |spec| object((&CLAIM, spec));
+        let (policies, isolation) = self.network_policies(method, &blueprint)?;
         Ok(Manifests {
+            policies,
+            isolation,
             objects: objects.collect::<Result<_, _>>()?,
             claims: (blueprint.claims.iter().map(claim)).collect::<Result<_, _>>()?,
             backup_finished_at: blueprint.backup_finished_at,
         })
+    }
+
+    fn network_policies(
+        &self,
+        method: RestoreMethod,
+        blueprint: &Blueprint,
+    ) -> Result<(Vec<Object>, Isolation), Ending> {
+        let policies = NamespacePolicies {
+            scratch: self.scratch,
+            all: self.source.network_policies,
+        };
+        let pods: Vec<&Value> = blueprint
+            .job_labels
+            .iter()
+            .chain([&blueprint.pod_labels])
+            .collect();
+        if let Some(widened) = policies.widened(Direction::Egress, &pods) {
+            return Ok((Vec::new(), Isolation::widening(widened)));
+        }
+        let missing = Direction::BOTH
+            .into_iter()
+            .filter(|direction| policies.widened(*direction, &pods).is_none())
+            .filter(|direction| policies.own(*direction).is_none())
+            .map(|direction| policies.build(direction, method, &self.source.database_ports));
+        Ok((missing.collect::<Result<_, _>>()?, Isolation::Unverified))
     }
 
     pub(crate) fn target_time(&self) -> Option<Timestamp> {
@@ -253,6 +308,11 @@ impl Restore<'_> {
 }
 
 pub(crate) const CLAIM: Kind = ("", "v1", "PersistentVolumeClaim");
+
+fn is_scratch_name(name: &str) -> bool {
+    let uid = name.strip_prefix(NAME_PREFIX).unwrap_or_default();
+    uid.len() == NAME_UID_LEN && uid.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
 
 fn strings(map: &Value) -> BTreeMap<String, String> {
     let entries = map.as_object().into_iter().flatten();

@@ -10,8 +10,11 @@ use crate::object::Object;
 use crate::run::observed::Member;
 use crate::run::spec::restore::{RestoreMethod, RestoreSpec};
 
-/// Number of failed pods after which an operator's retries are given up.
-const MAX_FAILED_PODS: usize = 3;
+/// Number of failed pods after which a Job with the default `backoffLimit` has given up. Not every
+/// operator reports that.
+const MAX_FAILED_PODS: usize = 7;
+/// Number of failed pods after which a cause that their log shows is taken to be permanent.
+const MAX_DIAGNOSED_PODS: usize = 3;
 
 /// Reasons for which a container waits until someone acts.
 const START_ERRORS: [&str; 6] = [
@@ -34,6 +37,10 @@ pub(crate) struct Instance {
     /// The first time and the message of each Event in which a controller failed to create a pod
     /// or volume. Listed only while no pod is running.
     pub(crate) refusals: Vec<(Timestamp, String)>,
+    /// The cause that the log of `last_failure` shows.
+    pub(crate) diagnosis: Option<Ending>,
+    /// Its NetworkPolicies. Listed only while the instance is deleted.
+    pub(crate) policies: Vec<Object>,
 }
 
 /// State of a restore.
@@ -76,11 +83,16 @@ impl Instance {
             RestoreMethod::PerconaXtraDB => self.pxc(first),
             RestoreMethod::Job => self.job(first),
         };
-        let Progress::Waiting(detail) = progress else {
-            return progress;
-        };
-        let failed = self.pods().filter(|it| it["status"]["phase"] == "Failed");
+        let failed = self.pods().filter(|pod| pod["status"]["phase"] == "Failed");
         let failed: Vec<&Value> = failed.collect();
+        let detail = match (progress, &self.diagnosis) {
+            (Progress::Ended(_), Some(cause)) => return Progress::Ended(cause.clone()),
+            (Progress::Waiting(_), Some(cause)) if failed.len() >= MAX_DIAGNOSED_PODS => {
+                return Progress::Ended(cause.clone());
+            }
+            (Progress::Waiting(detail), _) => detail,
+            (other, _) => return other,
+        };
         if let (Some(pod), true) = (failed.last(), failed.len() >= MAX_FAILED_PODS) {
             let cause = failed_container(pod).unwrap_or_else(|| text(&pod["status"]["message"]));
             return failure(&format!("{} pods failed; {cause}", failed.len()));
@@ -95,6 +107,17 @@ impl Instance {
             Some((_, ending)) => Progress::Waiting(ending.message),
             None => Progress::Waiting(one_line(&detail)),
         }
+    }
+
+    /// Returns the names of the pod and the container that failed last.
+    pub(crate) fn last_failure(&self) -> Option<(&str, &str)> {
+        let failed = self
+            .pods()
+            .filter_map(|pod| Some((pod, failed_status(pod)?)));
+        let (pod, container) = failed.max_by_key(|(pod, _)| last_exit(pod))?;
+        pod["metadata"]["name"]
+            .as_str()
+            .zip(container["name"].as_str())
     }
 
     fn pods(&self) -> impl Iterator<Item = &Value> {
@@ -258,21 +281,28 @@ fn last_exit(pod: &Value) -> Option<Timestamp> {
     exits.max()
 }
 
-/// Describes the first container of a pod that failed. Sidecars are killed when the pod ends, so
-/// their exit codes do not count.
-fn failed_container(pod: &Value) -> Option<String> {
+/// Returns the status of the first container of a pod that failed. Sidecars are killed when the pod
+/// ends, so their exit codes do not count.
+fn failed_status(pod: &Value) -> Option<&Value> {
     let is_sidecar = |name: &Value| {
         let mut all = items(&pod["spec"]["initContainers"]);
-        all.any(|it| it["name"] == *name && it["restartPolicy"] == "Always")
+        all.any(|container| container["name"] == *name && container["restartPolicy"] == "Always")
     };
-    let mut others = statuses(pod).filter(|it| !is_sidecar(&it["name"]));
-    others.find_map(|status| {
-        let exit = &status["state"]["terminated"];
-        let code = exit["exitCode"].as_i64().filter(|it| *it != 0)?;
-        let name = text(&status["name"]);
-        let detail = text(exit.get("message").unwrap_or(&exit["reason"]));
-        Some(format!("container {name} exited with {code}: {detail}"))
+    statuses(pod).find(|status| {
+        let code = status["state"]["terminated"]["exitCode"].as_i64();
+        !is_sidecar(&status["name"]) && code.is_some_and(|code| code != 0)
     })
+}
+
+/// Describes the first container of a pod that failed.
+fn failed_container(pod: &Value) -> Option<String> {
+    let status = failed_status(pod)?;
+    let (name, exit) = (text(&status["name"]), &status["state"]["terminated"]);
+    let detail = text(exit.get("message").unwrap_or(&exit["reason"]));
+    Some(format!(
+        "container {name} exited with {}: {detail}",
+        exit["exitCode"]
+    ))
 }
 
 fn member(pod: &Value, container: &Value) -> Member {

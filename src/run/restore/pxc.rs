@@ -3,10 +3,11 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::fields::{merged, pick, time, with_access_mode};
+use super::fields::{items, merged, pick, time, with_access_mode};
 use super::reason::{Ending, UNSUPPORTED};
-use super::{Blueprint, Kind, Restore};
-use crate::object::Object;
+use super::{Blueprint, Kind, Restore, is_scratch_name};
+use crate::inventory::{PERCONA_KEEP_JOB, parse_major_minor};
+use crate::object::{Object, ObjectRef};
 
 const GROUP: &str = "pxc.percona.com";
 pub(super) const CLUSTER: Kind = (GROUP, "v1", "PerconaXtraDBCluster");
@@ -14,6 +15,10 @@ pub(super) const RESTORE: Kind = (GROUP, "v1", "PerconaXtraDBClusterRestore");
 pub(super) const BACKUP: Kind = (GROUP, "v1", "PerconaXtraDBClusterBackup");
 pub(super) const CLUSTER_LABEL: &str = "app.kubernetes.io/instance";
 pub(super) const COMPONENT_LABEL: &str = "app.kubernetes.io/component";
+
+/// Older operators write back a cluster's earlier spec when a restore ends, which can undo
+/// `patch_before_deletion`. An operator is never older than the `crVersion` that it runs.
+const OLDEST_SAFE_VERSION: (u32, u32) = (1, 17);
 
 const COPIED: [&str; 4] = ["crVersion", "initContainer", "initImage", "platform"];
 const COPIED_FROM_MEMBERS: [&str; 11] = [
@@ -48,6 +53,12 @@ event_scheduler=OFF
 
 pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let (source, name) = (&restore.source.resource["spec"], restore.scratch.name());
+    let version = source["crVersion"].as_str().and_then(parse_major_minor);
+    if version.is_some_and(|version| version < OLDEST_SAFE_VERSION) {
+        let message = "before crVersion 1.17, the operator can delete the source's Secret together \
+            with a scratch cluster; upgrade, or set native.restore.job";
+        return Err(Ending::new(UNSUPPORTED, message));
+    }
     let (backup, finished) = backup(restore)?;
     let volume = &source["pxc"]["volumeSpec"]["persistentVolumeClaim"];
     if !volume.is_object() {
@@ -91,6 +102,9 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
             "app.kubernetes.io/name": "percona-xtradb-cluster",
             "app.kubernetes.io/part-of": "percona-xtradb-cluster",
         }),
+        job_labels: Some(json!({
+            CLUSTER_LABEL: name, "app.kubernetes.io/name": "percona-xtradb-cluster",
+        })),
         backup_finished_at: Some(finished),
     })
 }
@@ -150,4 +164,26 @@ pub(super) fn patch_before_deletion(object: &Object, name: &str) -> Option<Value
         json!({"spec": {"secretsName": secret},
             "metadata": {"uid": object.uid(), "finalizers": finalizers}})
     })
+}
+
+/// For a deleted Job of a scratch restore that the operator's finalizer holds, returns that restore
+/// and the patch that releases the Job. The operator releases it only while the restore exists, so
+/// the patch is due once that is gone.
+pub(crate) fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
+    let (kind, name) = job.controller()?;
+    let metadata = &job.value()["metadata"];
+    let (held, others): (Vec<_>, Vec<_>) =
+        items(&metadata["finalizers"]).partition(|finalizer| *finalizer == PERCONA_KEEP_JOB);
+    if !job.is_terminating() || held.is_empty() || kind != RESTORE.2 || !is_scratch_name(name) {
+        return None;
+    }
+    let restore = ObjectRef {
+        group: RESTORE.0.to_owned(),
+        version: RESTORE.1.to_owned(),
+        kind: RESTORE.2.to_owned(),
+        namespace: job.reference().namespace.clone(),
+        name: name.to_owned(),
+    };
+    let patch = json!({"metadata": {"uid": job.uid(), "finalizers": others}});
+    Some((restore, patch))
 }

@@ -14,6 +14,7 @@ pub(crate) const RPO_EXCEEDED: &str = "RPOExceeded";
 pub(crate) const RTO_EXCEEDED: &str = "RTOExceeded";
 
 pub(crate) const DATA_AGE_UNKNOWN: &str = "DataAgeUnknown";
+pub(crate) const POINT_IN_TIME_NOT_REACHED: &str = "PointInTimeNotReached";
 pub(crate) const QUERIES_INCOMPLETE: &str = "QueriesIncomplete";
 pub(crate) const UNOBSERVED: &str = "ObservationGap";
 
@@ -45,7 +46,12 @@ pub(crate) const BY_OUTCOME: [(RunOutcome, &[&str]); 4] = [
     ),
     (
         RunOutcome::Inconclusive,
-        &[DATA_AGE_UNKNOWN, QUERIES_INCOMPLETE, UNOBSERVED],
+        &[
+            DATA_AGE_UNKNOWN,
+            POINT_IN_TIME_NOT_REACHED,
+            QUERIES_INCOMPLETE,
+            UNOBSERVED,
+        ],
     ),
     (
         RunOutcome::Error,

@@ -1,0 +1,82 @@
+//! Finds the cause of a failed restore in the log of its container. A log can hold row data, so
+//! none of its text is quoted, except the name of a WAL segment.
+
+use super::reason::{Ending, NO_BACKUP, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED};
+
+/// A cause, and the messages with which PostgreSQL, Barman, pgBackRest and XtraBackup report it.
+struct Cause {
+    reason: &'static str,
+    message: &'static str,
+    signs: &'static [&'static str],
+}
+
+/// An earlier cause can also produce the messages of a later one.
+const CAUSES: [Cause; 4] = [
+    Cause {
+        reason: NO_BACKUP,
+        message: "the archive has no base backup, or none from before the point in time",
+        signs: &[
+            "no target backup found",
+            "no backup set found to restore",
+            "unable to find backup set with stop time less than",
+        ],
+    },
+    Cause {
+        reason: RESTORE_FAILED,
+        message: "a file of the backup or its archive is damaged or missing",
+        signs: &[
+            "does not match expected checksum",
+            "zlib threw error",
+            "unexpected eof in compressed data",
+            "unable to open missing file",
+            "while decompressing data",
+            "unexpected end of data",
+            "invalid header",
+            "has wrong size:",
+            "incorrect resource manager data checksum",
+            "invalid checksum at offset",
+            "wrong chunk magic",
+        ],
+    },
+    Cause {
+        reason: RESTORE_FAILED,
+        message: "a WAL segment that the base backup needs is missing from the archive",
+        signs: &[
+            "checking the presence of first needed WAL",
+            "could not locate required checkpoint record",
+            "WAL ends before end of online backup",
+            "WAL ends before consistent recovery point",
+        ],
+    },
+    Cause {
+        reason: POINT_IN_TIME_NOT_REACHED,
+        message: "the base backup was restored, but PostgreSQL found no archived commit after the \
+            point in time. That is normal for an idle database; otherwise the next WAL segment is \
+            late or missing",
+        signs: &["recovery ended before configured recovery target was reached"],
+    },
+];
+
+const RESTORED_SEGMENT: &str = "restored log file ";
+const SEGMENT_NAME_LEN: usize = 24;
+
+/// Returns the ending of a drill whose restore failed with this log, if the log shows why.
+pub(crate) fn diagnose(log: &str) -> Option<Ending> {
+    let mut causes = CAUSES.iter();
+    let cause = causes.find(|cause| cause.signs.iter().any(|sign| log.contains(sign)))?;
+    let segment = last_segment(log).map(|name| format!(" (the last one restored was {name})"));
+    let message = format!("{}{}", cause.message, segment.unwrap_or_default());
+    Some(Ending::new(cause.reason, message))
+}
+
+/// Returns the last WAL segment that PostgreSQL restored. CloudNativePG logs JSON, which escapes
+/// the quotes around its name.
+fn last_segment(log: &str) -> Option<&str> {
+    log.rmatch_indices(RESTORED_SEGMENT).find_map(|(at, sign)| {
+        let rest = log.get(at + sign.len()..)?.trim_start_matches(['\\', '"']);
+        let name = rest.get(..SEGMENT_NAME_LEN)?;
+        name.bytes()
+            .all(|byte| byte.is_ascii_hexdigit())
+            .then_some(name)
+    })
+}
