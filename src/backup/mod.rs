@@ -34,6 +34,7 @@ pub(crate) use stamp::assign_provisional_identity;
 
 use serde_json::Value;
 
+pub(crate) use dialect::Prerequisites;
 pub use dialect::{Companions, is_companion_name};
 use dialect::{Dialect, DialectContext, Proposal};
 use merge::Additions;
@@ -158,6 +159,7 @@ pub fn inject(request: &Request, defaults: &Defaults, context: &InjectionContext
     let mut injection =
         maintained.unwrap_or_else(|| add_defaults(request, object, dialect, defaults, context));
     preserve::warn_of_lost_backups(request, dialect, context, &mut injection);
+    preserve::warn_of_new_archive(request, &mut injection);
     injection
 }
 

@@ -87,6 +87,18 @@ pub(super) fn warn_of_lost_backups(
     }
 }
 
+/// Warns if an update, together with its patch, moves a database to an archive without its backups.
+pub(super) fn warn_of_new_archive(request: &Request, injection: &mut Injection) {
+    if let (Some(stored), Some(sent)) = (&request.old_object, &request.object)
+        && let Some(Ok(after)) = injection.applied(sent).map(Object::new)
+        && crate::inventory::changes_archive(stored, &after)
+    {
+        injection.warn(
+            "WAL now goes to another archive, so earlier backups cannot be rolled forward and no longer count; take a new backup".to_owned(),
+        );
+    }
+}
+
 impl Update<'_> {
     /// Returns the injected fields that the update drops or empties.
     fn dropped_fields(&self) -> Additions {

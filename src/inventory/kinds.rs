@@ -112,6 +112,7 @@ kinds! {
     MARIADB_PHYSICAL_BACKUP = ("k8s.mariadb.com", "PhysicalBackup"), Records, "shows when a database was backed up";
     MARIADB_RECOVERY = ("k8s.mariadb.com", "PointInTimeRecovery"), Nothing, "backup defaults may assign its logs to a database";
     MARIADB_RESTORE = ("k8s.mariadb.com", "Restore"), Records, "a restore invalidates earlier backups";
+    K8UP_SNAPSHOT = ("k8up.io", "Snapshot"), Nothing, "shows when a database's volume was backed up";
     INNODB_CLUSTER = ("mysql.oracle.com", "InnoDBCluster"), Unbounded, "defines a database";
     MYSQL_BACKUP = ("mysql.oracle.com", "MySQLBackup"), Records, "shows when a database was backed up";
     NETWORK_POLICY = ("networking.k8s.io", "NetworkPolicy"), Unbounded, "determines which traffic another NetworkPolicy blocks";
@@ -143,5 +144,8 @@ kinds! {
     VOLUME_SNAPSHOT = ("snapshot.storage.k8s.io", "VolumeSnapshot"), Records, "shows when a database was backed up";
     PERCONA_PG_OWN = ("upstream.pgv2.percona.com", "PostgresCluster"), Unbounded, "links member pods to their database";
     VELERO_BACKUP = ("velero.io", "Backup"), Records, "shows when a database was backed up";
+    VELERO_DATA_UPLOAD = ("velero.io", "DataUpload"), Nothing, "shows which volumes a Velero Backup holds";
+    VELERO_POD_VOLUME_BACKUP = ("velero.io", "PodVolumeBackup"), Nothing, "shows which volumes a Velero Backup holds";
     VELERO_RESTORE = ("velero.io", "Restore"), Records, "a restore invalidates earlier backups";
+    VOLSYNC_SOURCE = ("volsync.backube", "ReplicationSource"), Nothing, "shows when a database's volume was backed up";
 }

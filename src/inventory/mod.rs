@@ -60,9 +60,9 @@ pub use active::{ActiveExperiment, PastExperiment, PausedRun};
 pub(crate) use audited::is_audited;
 pub use budget::DisruptionBudget;
 pub use cluster::ClusterCache;
-pub(crate) use database::parse_major_minor;
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
 pub(crate) use database::{Sources, default_ports};
+pub(crate) use database::{changes_archive, parse_major_minor};
 pub use empty::EmptyWorkload;
 pub(crate) use group::names_kind;
 pub use group::{Database, Group, LastBackup, Quorum, Writer};
@@ -77,7 +77,9 @@ pub use profile::ProfileFacts;
 pub(crate) use profile::{PROFILE, Profile, is_profile, profile_resources, shipped_profiles};
 pub(crate) use recovery::{LogArchive, Recovery};
 pub use restore_test::DatabaseIdentity;
-pub(crate) use restore_test::{PERCONA_KEEP_JOB, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST};
+pub(crate) use restore_test::{
+    PERCONA_KEEP_JOB, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST, UNCHECKED_ANNOTATION,
+};
 pub use select::{Candidates, SelectionTime};
 pub(crate) use stops::{ActiveStop, StopTarget};
 pub use template::{ContainerPort, SharedPodSpec};

@@ -16,6 +16,9 @@ pub(crate) const RESTORE_TEST: &str = kinds::RESTORE_TEST.name();
 /// Label of the scratch databases, Jobs and restores that a running drill has created.
 pub(crate) const RESTORE_DRILL_LABEL: &str = "firebreak.dev/restore-drill";
 
+/// Annotation of a RestoreTest whose drill had no assertion, probe or server.
+pub(crate) const UNCHECKED_ANNOTATION: &str = "firebreak.dev/data-unchecked";
+
 /// Finalizer of Percona's restore Jobs, which can outlast a drill's restore.
 pub(crate) const PERCONA_KEEP_JOB: &str = "internal.percona.com/keep-job";
 
@@ -52,6 +55,7 @@ pub(crate) struct PassedDrill {
     pub(crate) run: String,
     pub(crate) restore_seconds: Option<u32>,
     pub(crate) data_age_seconds: Option<u32>,
+    pub(crate) is_checked: bool,
 }
 
 /// Drills by the namespace and UID of their database.
@@ -71,6 +75,7 @@ pub(super) fn passed_drills(world: &World<'_>) -> PassedDrills {
             run: text(value, "/spec/run").to_owned(),
             restore_seconds: count(value, "/spec/restoreSeconds"),
             data_age_seconds: count(value, "/spec/dataAgeSeconds"),
+            is_checked: object.annotation(UNCHECKED_ANNOTATION).is_none(),
         });
     }
     found

@@ -1,8 +1,10 @@
 //! Lookup of the objects that an inventory is built from, by kind, namespace and name.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::database::VolumeCopies;
 use super::kinds::Kind;
 use super::pod::PodFacts;
 use super::profile::{Resource, ResourceKind};
@@ -21,6 +23,7 @@ pub(super) struct World<'a> {
     pub(super) unlistable: &'a UnlistableKinds,
     /// Lookups of kinds that cannot be listed.
     pub(super) unlistable_lookups: UnlistableLookups<'a>,
+    volume_copies: OnceCell<VolumeCopies>,
 }
 
 impl<'a> World<'a> {
@@ -30,7 +33,13 @@ impl<'a> World<'a> {
             origin,
             unlistable,
             unlistable_lookups: UnlistableLookups::new(unlistable),
+            volume_copies: OnceCell::new(),
         }
+    }
+
+    pub(super) fn volume_copies(&self) -> &VolumeCopies {
+        self.volume_copies
+            .get_or_init(|| VolumeCopies::of(self.store))
     }
 
     /// Returns all objects of a kind, sorted by namespace and name.

@@ -169,10 +169,17 @@ pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
                 "backupstoragelocations",
                 Namespaced,
             ),
+            ("DataUpload", "datauploads", Namespaced),
+            ("PodVolumeBackup", "podvolumebackups", Namespaced),
             ("Restore", "restores", Namespaced),
             ("Schedule", "schedules", Namespaced),
         ],
     ),
+    (
+        "volsync.backube",
+        &[("ReplicationSource", "replicationsources", Namespaced)],
+    ),
+    ("k8up.io", &[("Snapshot", "snapshots", Namespaced)]),
     // The webhook writes these while it handles a request, which must not trigger another admission
     // request.
     (GROUP, &[("BlastLedger", "blastledgers", Namespaced)]),

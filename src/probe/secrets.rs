@@ -79,8 +79,8 @@ impl SecretReader {
         let password = secret.required(&login.password_key)?;
         let ca = match (&login.ca, secret.get(&login.ca_key)) {
             (CaSource::Named(name), _) => Some(self.read_ca(name, &login.ca_key).await?),
-            (CaSource::Operator(name), None) => {
-                Some(self.read(name).await?.required(&login.ca_key)?)
+            (CaSource::Operator(names), None) => {
+                Some(self.read_first(names).await?.required(&login.ca_key)?)
             }
             (CaSource::Operator(_) | CaSource::Credentials, own) => own,
         };
@@ -102,6 +102,18 @@ impl SecretReader {
         }
         let missing = || format!("neither ConfigMap nor Secret {name:?} has key {key:?}");
         self.read(name).await?.get(key).ok_or_else(missing)
+    }
+
+    /// Reads the first of these Secrets that can be read. The error names them all.
+    async fn read_first(&self, names: &[String]) -> Result<SecretData, String> {
+        let mut errors = Vec::new();
+        for name in names {
+            match self.read(name).await {
+                Ok(secret) => return Ok(secret),
+                Err(error) => errors.push(error),
+            }
+        }
+        Err(errors.join("; "))
     }
 
     pub(super) async fn read(&self, name: &str) -> Result<SecretData, String> {

@@ -25,7 +25,8 @@ struct Operator {
     database: &'static str,
     secret: &'static str,
     login: DefaultLogin,
-    ca_secret: &'static str,
+    /// Secrets with the CA, of which the first that exists is used.
+    ca_secrets: &'static [&'static str],
 }
 
 /// The login in an operator's Secret.
@@ -46,7 +47,7 @@ const CRUNCHY: Operator = Operator {
     database: "{name}",
     secret: "{name}-pguser-{name}",
     login: DefaultLogin::Application("user"),
-    ca_secret: "{name}-cluster-cert",
+    ca_secrets: &["{name}-cluster-cert"],
 };
 
 const PXC: Operator = Operator {
@@ -58,7 +59,8 @@ const PXC: Operator = Operator {
     database: "mysql",
     secret: "{name}-secrets",
     login: DefaultLogin::ReadOnly("monitor"),
-    ca_secret: "{name}-ssl",
+    // The proxy passes TLS through, and mysqld presents the internal certificate.
+    ca_secrets: &["{name}-ssl-internal", "{name}-ssl"],
 };
 
 const OPERATORS: [Operator; 5] = [
@@ -71,7 +73,7 @@ const OPERATORS: [Operator; 5] = [
         database: "app",
         secret: "{name}-app",
         login: DefaultLogin::Application(USERNAME_KEY),
-        ca_secret: "{name}-ca",
+        ca_secrets: &["{name}-ca"],
     },
     CRUNCHY,
     Operator {
@@ -84,6 +86,7 @@ const OPERATORS: [Operator; 5] = [
         kind: "PerconaServerMySQL",
         group: "ps.percona.com",
         server_name: Some("{name}-mysql-0.{name}-mysql.{namespace}.svc"),
+        ca_secrets: &["{name}-ssl"],
         ..PXC
     },
 ];
@@ -120,8 +123,8 @@ pub(crate) struct SqlLogin {
 pub(crate) enum CaSource {
     /// The credentials Secret, or else the public CAs.
     Credentials,
-    /// The credentials Secret, or else this Secret of the operator.
-    Operator(String),
+    /// The credentials Secret, or else the first of these Secrets of the operator that exists.
+    Operator(Vec<String>),
     /// This ConfigMap or Secret.
     Named(String),
 }
@@ -233,9 +236,13 @@ fn login(spec: &SqlSpec, host: &str, defaults: Option<&Defaults<'_>>) -> SqlLogi
     let ca = match (&spec.ca_secret, defaults) {
         _ if spec.tls != SqlTlsMode::Verify => CaSource::Credentials,
         (Some(name), _) => CaSource::Named(name.clone()),
-        (None, Some(it)) if it.is_service(host) => {
-            CaSource::Operator(it.expand(it.operator.ca_secret))
-        }
+        (None, Some(it)) if it.is_service(host) => CaSource::Operator(
+            it.operator
+                .ca_secrets
+                .iter()
+                .map(|name| it.expand(name))
+                .collect(),
+        ),
         (None, _) => CaSource::Credentials,
     };
     SqlLogin {
@@ -314,24 +321,24 @@ mod tests {
     #[test]
     fn empty_probe_gets_the_names_of_the_operator() {
         let pgo = "db-primary.shop.svc:5432/db as db-pguser-db[user,password], \
-                   db-primary.shop.svc by Operator(\"db-cluster-cert\")";
+                   db-primary.shop.svc by Operator([\"db-cluster-cert\"])";
         for (kind, expected) in [
             (
                 "Cluster.postgresql.cnpg.io",
                 "db-rw.shop.svc:5432/app as db-app[username,password], \
-                 db-rw.shop.svc by Operator(\"db-ca\")",
+                 db-rw.shop.svc by Operator([\"db-ca\"])",
             ),
             ("PostgresCluster", pgo),
             ("PerconaPGCluster", pgo),
             (
                 "PerconaXtraDBCluster",
                 "db-haproxy.shop.svc:3306/mysql as db-secrets[monitor,monitor], \
-                 db-pxc by Operator(\"db-ssl\")",
+                 db-pxc by Operator([\"db-ssl-internal\", \"db-ssl\"])",
             ),
             (
                 "PerconaServerMySQL",
                 "db-haproxy.shop.svc:3306/mysql as db-secrets[monitor,monitor], \
-                 db-mysql-0.db-mysql.shop.svc by Operator(\"db-ssl\")",
+                 db-mysql-0.db-mysql.shop.svc by Operator([\"db-ssl\"])",
             ),
         ] {
             let it = resolve(kind, json!({}));
@@ -353,7 +360,7 @@ mod tests {
 
     #[test]
     fn operator_ca_applies_only_to_its_service() {
-        let operator = || CaSource::Operator("db-ca".to_owned());
+        let operator = || CaSource::Operator(vec!["db-ca".to_owned()]);
         for (spec, expected) in [
             (json!({"host": "db-rw.shop"}), operator()),
             (json!({"host": "db-rw.shop.svc.cluster.local"}), operator()),

@@ -13,7 +13,7 @@ use crate::backup::spec::ScheduleSpec;
 use crate::object::{Field, Object};
 
 /// Key of the Secret that mysqlsh reads as a file.
-const SECRET_KEYS: &[&str] = &["credentials"];
+pub(super) const SECRET_KEYS: &[&str] = &["credentials"];
 
 pub(super) const DIALECT: Dialect = Dialect {
     group: "mysql.oracle.com",

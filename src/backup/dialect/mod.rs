@@ -10,6 +10,7 @@ mod names;
 mod percona;
 mod percona_pg;
 mod pgbackrest;
+mod prerequisites;
 mod ps;
 mod psmdb;
 mod pxc;
@@ -23,6 +24,7 @@ use serde_json::Value;
 pub use context::Companions;
 pub(super) use context::{DialectContext, Proposal};
 pub use names::is_companion_name;
+pub(crate) use prerequisites::Prerequisites;
 
 use super::cadence::CronSyntax;
 use super::context::ClusterLookup;

@@ -75,6 +75,7 @@ pub(super) struct RestoreTestReport {
     run: String,
     restore_seconds: Option<u32>,
     data_age_seconds: Option<u32>,
+    pub(super) data_checked: bool,
 }
 
 #[derive(Serialize)]
@@ -135,6 +136,7 @@ impl DatabaseBackups {
                 run: drill.run.clone(),
                 restore_seconds: drill.restore_seconds,
                 data_age_seconds: drill.data_age_seconds,
+                data_checked: drill.is_checked,
             }),
             problems: problems(freshness, rule),
         }

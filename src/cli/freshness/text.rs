@@ -60,7 +60,17 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 7] {
         schedules.unwrap_or_else(|| "-".to_owned()),
         backup,
         window(&it.recovery_window, now),
-        drill.map_or_else(|| "-".to_owned(), |it| ago(it.age_seconds)),
+        drill.map_or_else(
+            || "-".to_owned(),
+            |drill| {
+                let note = if drill.data_checked {
+                    ""
+                } else {
+                    ", unchecked"
+                };
+                format!("{}{note}", ago(drill.age_seconds))
+            },
+        ),
         state.to_owned(),
     ]
 }

@@ -15,11 +15,9 @@ use crate::cli::yaml_text::{UniqueNames, scalar};
 use crate::inventory::{Group, Inventory};
 use crate::k8s::account;
 use crate::manifests::NAMESPACE;
-use crate::object::Object;
 use crate::policy::{PolicySet, Violation, did_you_mean, nearest};
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
 use crate::webhook::run::preview_policies;
-use crate::yaml;
 
 const INTRODUCTION: &str = "\
 # No run of these experiments violates a policy, even one in Audit mode. Windows and intervals are
@@ -177,9 +175,7 @@ fn verify(
     policies: &PolicySet,
     now: Timestamp,
 ) -> Result<(), String> {
-    let document = yaml::read(text, usize::MAX).pop().and_then(Result::ok);
-    let object = document.and_then(|it| Object::new(it.value).ok());
-    let object = object.ok_or("failed to parse the experiment")?;
+    let object = super::database::parse(text).map_err(|error| error.to_string())?;
     let compiled = CompiledExperiment::compile(&object, inventory.referenced_objects());
     let compiled = compiled.map_err(|errors| {
         let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();

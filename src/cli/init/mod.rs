@@ -1,5 +1,8 @@
-//! `firebreak init`: prints a first policy, experiments or a profile for a cluster.
+//! `firebreak init`: prints a first policy, experiments, a profile, a drill or backup defaults.
 
+mod backup_defaults;
+mod database;
+mod drill;
 mod experiment;
 mod policy;
 mod profile;
@@ -45,6 +48,14 @@ enum InitCommand {
     ///
     /// Reads the current context, unless --world is given.
     Profile(profile::ProfileArgs),
+    /// Print a restore drill for a database, and the roles and Secret keys that it lacks
+    ///
+    /// Reads the current context, unless --world is given.
+    Drill(drill::DrillArgs),
+    /// Print BackupDefaults for a database's kind and namespace, and the roles and Secret keys that they lack
+    ///
+    /// Reads the current context, unless --world is given.
+    BackupDefaults(backup_defaults::BackupDefaultsArgs),
 }
 
 impl InitArgs {
@@ -53,6 +64,8 @@ impl InitArgs {
             InitCommand::Policy(policy) => policy.run(out),
             InitCommand::Experiment(experiment) => experiment.run(out),
             InitCommand::Profile(profile) => profile.run(out),
+            InitCommand::Drill(drill) => drill.run(out),
+            InitCommand::BackupDefaults(defaults) => defaults.run(out),
         }
     }
 }

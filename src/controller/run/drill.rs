@@ -9,6 +9,7 @@ use super::emergency_stop::{Stops, stop_reason};
 use super::observe::unobserved;
 use super::{ReplicaRole, Scheduler};
 use crate::controller::queue::Requeue;
+use crate::inventory::UNCHECKED_ANNOTATION;
 use crate::k8s::dynamic::ApiError;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::object::Object;
@@ -16,6 +17,7 @@ use crate::policy::spec::restore_test::{RestoreTestSpec, TestedDatabase};
 use crate::run::advance::{DrillEffect, advance_drill};
 use crate::run::observed::{Observation, Observed};
 use crate::run::restore::Scratch;
+use crate::run::restore::warnings::checks_nothing;
 use crate::run::spec::status::RunPhase;
 
 impl Scheduler {
@@ -100,13 +102,16 @@ impl Scheduler {
             data_age_seconds: restore.data_age_seconds,
         };
         let it = restore_test_ref(&run.namespace, source);
+        let unchecked = checks_nothing(&loaded.spec).then_some("true");
+        let annotations = json!({UNCHECKED_ANNOTATION: unchecked});
         let object = Object::new(json!({"apiVersion": it.api_version(), "kind": it.kind,
-            "metadata": {"name": it.name, "namespace": it.namespace, "ownerReferences": [source]},
+            "metadata": {"name": it.name, "namespace": it.namespace, "ownerReferences": [source],
+                "annotations": unchecked.map(|_| &annotations)},
             "spec": spec}));
         let object = object.map_err(|error| ApiError::Unavailable(error.to_string()))?;
         match self.client.create(&object, false).await {
             Err(exists) if exists.is_conflict() => {
-                let mut patch = json!({"spec": spec});
+                let mut patch = json!({"metadata": {"annotations": annotations}, "spec": spec});
                 // Null removes the age that an earlier drill measured.
                 patch["spec"]["dataAgeSeconds"] = json!(spec.data_age_seconds);
                 self.client.patch(&it, &patch).await

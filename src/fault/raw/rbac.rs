@@ -67,6 +67,16 @@ pub(crate) fn is_granted(
     permission: &Permission,
     referenced: &ReferencedObjects,
 ) -> Option<bool> {
+    is_granted_on(user, permission, None, referenced)
+}
+
+/// Like `is_granted`, but a permission on the object `object_name` alone is enough.
+pub(crate) fn is_granted_on(
+    user: &User,
+    permission: &Permission,
+    object_name: Option<&str>,
+    referenced: &ReferencedObjects,
+) -> Option<bool> {
     (referenced.knows(ROLE_BINDING) || referenced.knows(CLUSTER_ROLE_BINDING)).then_some(())?;
     let (namespace, name) = user.as_service_account()?;
     let account = ServiceAccountRef { namespace, name };
@@ -75,7 +85,10 @@ pub(crate) fn is_granted(
     let mut bindings = referenced.all(CLUSTER_ROLE_BINDING).chain(local);
     Some(bindings.any(|binding| {
         let rules = || bound_rules(binding, referenced).unwrap_or_default();
-        account.is_bound(binding) && rules().iter().any(|rule| rule.grants(permission))
+        account.is_bound(binding)
+            && rules()
+                .iter()
+                .any(|rule| rule.grants(permission, object_name))
     }))
 }
 

@@ -249,13 +249,18 @@ pub(super) fn rules(role: &Object) -> Vec<RbacRule> {
 }
 
 impl RbacRule {
-    /// Returns true if the rule grants a permission on every object of its resource, as the RBAC authorizer decides.
-    pub(super) fn grants(&self, permission: &Permission) -> bool {
+    /// Returns true if the rule grants a permission on the named object, or else on every object of its
+    /// resource, as the RBAC authorizer decides.
+    pub(super) fn grants(&self, permission: &Permission, name: Option<&str>) -> bool {
         let has = |list: &[String], wanted: &str| list.iter().any(|it| it == wanted || it == "*");
         let subresource = permission.resource.split_once('/');
         let on_any_resource =
             subresource.is_some_and(|it| has(&self.resources, &format!("*/{}", it.1)));
-        self.names.is_empty()
+        (self.names.is_empty()
+            || self
+                .names
+                .iter()
+                .any(|listed| Some(listed.as_str()) == name))
             && has(&self.verbs, permission.verb)
             && has(&self.groups, permission.group)
             && (has(&self.resources, &permission.resource) || on_any_resource)

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::cnpg_backup::{ARCHIVING, BACKUPS, backup, recovery, schedules};
+use super::cnpg_backup::{ARCHIVING, BACKUPS, backup, recovery, schedules, warning};
 use super::cnpg_pods::expand;
 use super::cnpg_restore::{HEALTHY, restored};
 use super::{Evidence, Family, SupportedVersions, VersionSource};
@@ -84,7 +84,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         busy: busy(evidence),
         mending: is_recovering(evidence),
         paused: evidence.annotation("cnpg.io/hibernation") == "on",
-        warning: None,
+        warning: warning(evidence, &backup),
         lag: None,
         backup,
         restored: restored(evidence),

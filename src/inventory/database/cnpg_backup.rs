@@ -1,11 +1,14 @@
 //! Backup state of a CloudNativePG Cluster, from Backup objects, the Cluster status and the
 //! ObjectStores of plugins.
 
+use std::time::Duration;
+
 use jiff::Timestamp;
 use serde_json::Value;
 
 use super::Evidence;
-use super::backup::{CompletedOperation, OperationSchema, newest, oldest};
+use super::backup::{CompletedOperation, OperationSchema, latest, newest, oldest};
+use super::cnpg_archive::{Archive, Store};
 use crate::inventory::kinds::{CNPG_BACKUP, CNPG_SCHEDULE, OBJECT_STORE};
 use crate::inventory::lenient::{condition, is_set, is_true, list, text, timestamp};
 use crate::inventory::{LastBackup, LogArchive, Recovery};
@@ -25,6 +28,9 @@ pub(super) const ARCHIVING: &str = "ContinuousArchiving";
 /// Pointer to the in-tree object store for backups and WAL, which needs no plugin.
 pub(super) const IN_TREE: &str = "/spec/backup/barmanObjectStore";
 
+/// Difference between the times that a Backup and its Cluster report for the same backup.
+const STATUS_TOLERANCE: Duration = Duration::from_secs(1);
+
 /// Whether WAL archiving is configured.
 fn archives_wal(evidence: &Evidence<'_>) -> bool {
     let resource = evidence.value();
@@ -42,62 +48,124 @@ pub(super) fn enabled(plugin: &Value) -> bool {
 /// Returns the facts of point-in-time recovery. Retention removes backups from the store, so the
 /// first recoverability point that it reports overrides the Backup objects.
 pub(super) fn recovery(evidence: &Evidence<'_>, newest: &LastBackup) -> Recovery {
+    let (usable, former) = completed_backups(evidence);
     let log = match condition(evidence.value(), ARCHIVING) {
         _ if !archives_wal(evidence) => LogArchive::Off,
+        _ if *newest == LastBackup::Never && !former.is_empty() => LogArchive::broken(
+            "its backups are not in the archive that it uses now; take a new one",
+        ),
         Some("True") => LogArchive::Working,
         Some(_) => LogArchive::broken("its ContinuousArchiving condition is not True"),
         None => LogArchive::unknown("it has no ContinuousArchiving condition"),
     };
     let first = "/firstRecoverabilityPoint";
-    let reported = reported_times(evidence, first, first).into_iter().min();
-    let earliest = reported.or_else(|| oldest(evidence.created(), &BACKUPS.successes(evidence)));
+    let reported = reported_times(evidence, first, first, &former)
+        .into_iter()
+        .min();
+    let earliest = reported.or_else(|| oldest(evidence.created(), &usable));
     evidence.recovery(log, newest, earliest)
 }
 
 /// Returns the newest backup. It is usable only together with the WAL written while it was taken.
 pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
-    let resource = evidence.value();
-    let mut backups = BACKUPS.successes(evidence);
-    let reported = reported_times(
-        evidence,
-        "/lastSuccessfulBackup",
-        "/lastSuccessfulBackupTime",
-    );
-    backups.extend(reported.into_iter().map(|at| CompletedOperation {
-        description: format!("Cluster {}", evidence.name),
-        finished_at: Some(at),
-    }));
-    let newest = newest(evidence, &backups, &[]);
-    let archived = condition(resource, ARCHIVING) == Some("True") || !archives_wal(evidence);
-    match newest {
-        LastBackup::At(_) if !archived => LastBackup::Unknown(
-            "the WAL that the backup needs is not known to be archived".to_owned(),
-        ),
-        LastBackup::At(_) | LastBackup::Never | LastBackup::Unknown(_) => newest,
+    let (mut backups, former) = completed_backups(evidence);
+    let has_wal = archives_wal(evidence);
+    if has_wal {
+        let (in_status, in_store) = ("/lastSuccessfulBackup", "/lastSuccessfulBackupTime");
+        let reported = reported_times(evidence, in_status, in_store, &former);
+        backups.extend(reported.into_iter().map(|at| CompletedOperation {
+            description: format!("Cluster {}", evidence.name),
+            finished_at: Some(at),
+        }));
     }
+    match newest(evidence, &backups, &[]) {
+        LastBackup::At(_) if has_wal && condition(evidence.value(), ARCHIVING) != Some("True") => {
+            LastBackup::Unknown(
+                "the WAL that the backup needs is not known to be archived".to_owned(),
+            )
+        }
+        newest @ (LastBackup::At(_) | LastBackup::Never | LastBackup::Unknown(_)) => newest,
+    }
+}
+
+/// Returns why a completed Backup does not count, if there is no other.
+pub(super) fn warning(evidence: &Evidence<'_>, newest: &LastBackup) -> Option<String> {
+    if *newest != LastBackup::Never {
+        return None;
+    }
+    let (_, former) = completed_backups(evidence);
+    let backup = former.first()?;
+    let cause = if archives_wal(evidence) {
+        "is not in the archive that the Cluster uses now"
+    } else {
+        "cannot be restored, because the Cluster archives no WAL"
+    };
+    Some(format!("{} {cause}", backup.description))
+}
+
+/// Returns the completed Backups that can be restored with the Cluster's archive, and the others.
+/// Only a volume snapshot needs no WAL from there.
+fn completed_backups(
+    evidence: &Evidence<'_>,
+) -> (Vec<CompletedOperation>, Vec<CompletedOperation>) {
+    let archives = evidence.resource.map(Archive::all_of).unwrap_or_default();
+    let (mut usable, mut former) = (Vec::new(), Vec::new());
+    for backup in BACKUPS.succeeded(evidence) {
+        let mut methods = ["/status/method", "/spec/method"]
+            .map(|field| text(backup.value(), field))
+            .into_iter();
+        let method = methods
+            .find(|method| !method.is_empty())
+            .unwrap_or_default();
+        let is_usable = method == "volumeSnapshot"
+            || evidence.resource.is_none()
+            || archives_wal(evidence) && is_in(&archives, backup, evidence);
+        let list = if is_usable { &mut usable } else { &mut former };
+        list.push(BACKUPS.completed(backup));
+    }
+    (usable, former)
+}
+
+/// Whether a Backup may be in one of these archives. An in-tree Backup names its location. One of
+/// the plugin does not, but the plugin reports the range of the backups of each server.
+fn is_in<'e>(archives: &[Archive<'e>], backup: &'e Object, evidence: &Evidence<'e>) -> bool {
+    let status = &backup.value()["status"];
+    if is_set(status, "/destinationPath") {
+        return Archive::inline(status, evidence.name).is_among(archives, evidence.world);
+    }
+    let has_backups = |archive: &Archive<'_>| {
+        let Store::Object(namespace, name) = archive.store else {
+            return true;
+        };
+        let store = evidence.world.find(OBJECT_STORE, namespace, name);
+        store.is_none_or(|store| is_set(window(store, archive.server), "/lastSuccessfulBackupTime"))
+    };
+    archives.is_empty() || archives.iter().any(has_backups)
+}
+
+fn window<'s>(store: &'s Object, server: &str) -> &'s Value {
+    &store.value()["status"]["serverRecoveryWindow"][server]
 }
 
 /// Returns the time at `in_status` in the status of the Cluster, and those at `in_store` in the
 /// recovery window of each enabled plugin.
-fn reported_times(evidence: &Evidence<'_>, in_status: &str, in_store: &str) -> Vec<Timestamp> {
-    // The status does not report backups taken by a plugin, so with a plugin it refers to earlier
-    // ones.
-    let in_tree = timestamp(&evidence.value()["status"], in_status);
-    let in_tree = in_tree.filter(|_| is_set(evidence.value(), IN_TREE));
-    let plugins = list(evidence.value(), "/spec/plugins").iter();
-    let of_plugin = |plugin: &Value| {
-        let store = text(plugin, "/parameters/barmanObjectName");
-        let world = evidence.world;
-        let store = world.find(OBJECT_STORE, evidence.namespace, store)?;
-        let server = match text(plugin, "/parameters/serverName") {
-            "" => evidence.name,
-            name => name,
-        };
-        let windows = store.value().pointer("/status/serverRecoveryWindow")?;
-        timestamp(windows.get(server)?, in_store)
+fn reported_times(
+    evidence: &Evidence<'_>,
+    in_status: &str,
+    in_store: &str,
+    former: &[CompletedOperation],
+) -> Vec<Timestamp> {
+    let archives = evidence.resource.map(Archive::all_of).unwrap_or_default();
+    let reported = |archive: &Archive<'_>| match archive.store {
+        Store::Object(namespace, name) => {
+            let store = evidence.world.find(OBJECT_STORE, namespace, name)?;
+            timestamp(window(store, archive.server), in_store)
+        }
+        // The status describes the former archive until the first backup into the new one.
+        Store::Inline(_) => timestamp(&evidence.value()["status"], in_status)
+            .filter(|at| latest(former).is_none_or(|left| left + STATUS_TOLERANCE < *at)),
     };
-    let of_plugins = plugins.filter(|it| enabled(it)).filter_map(of_plugin);
-    of_plugins.chain(in_tree).collect()
+    archives.iter().filter_map(reported).collect()
 }
 
 pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<(String, Option<String>)> {

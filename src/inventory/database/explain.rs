@@ -92,8 +92,7 @@ const OPERATORS: &[(&str, [&str; 3])] = &[
     ),
 ];
 
-const OTHER_BACKUPS: &str =
-    "annotated CronJobs, VolumeSnapshots, Velero and the annotation firebreak.dev/last-backup-time";
+const OTHER_BACKUPS: &str = "annotated CronJobs, VolumeSnapshots, Velero, VolSync, K8up and the annotation firebreak.dev/last-backup-time";
 
 impl Inventory {
     /// Returns the sources of the facts about a database.

@@ -1,25 +1,27 @@
-//! Backups of a database without an operator, from any source.
+//! Backups that tools other than a database's operator take.
 
 use jiff::Timestamp;
 
-use super::attest::{LAST_BACKUP, attested};
+use super::Evidence;
+use super::attest::{LAST_BACKUP, attested, attested_by_resource};
 use super::backup::{CompletedOperation, latest, newest_since, unknown_in_manifests};
 use super::cron_job::{BACKS_UP, BackupCronJobs, ChartSelector, namespaced_name};
 use super::engine::SENTINEL;
 use super::pod_set::{NAME_LABELS, PodSet};
 use super::release::DatabaseRelease;
 use super::restore_job::RestoreJobs;
-use super::snapshot;
 use super::velero::VeleroOperations;
+use super::volumes::DataVolumes;
+use crate::inventory::kinds::VOLUME_SNAPSHOT;
 use crate::inventory::world::World;
-use crate::inventory::{LastBackup, Origin};
+use crate::inventory::{Database, LastBackup, Origin};
 
 /// Backup and restore state of a database without an operator.
 pub(super) struct ExternalBackups<'o> {
     cron_jobs: BackupCronJobs<'o>,
     restore_jobs: RestoreJobs<'o>,
     velero: VeleroOperations<'o>,
-    /// All successful backups: from CronJobs, Velero, VolumeSnapshots and user annotations.
+    /// All successful backups: from CronJobs, Velero, copies of volumes and user annotations.
     backups: Vec<CompletedOperation>,
     created: Option<Timestamp>,
     origin: Origin,
@@ -40,10 +42,13 @@ impl<'o> ExternalBackups<'o> {
         let cron_jobs = BackupCronJobs::annotated(world, ns, &names)
             .with_chart(world, &chart_selector(release, all));
         let restore_jobs = RestoreJobs::annotated(world, ns, &names);
-        let velero = VeleroOperations::of(world, release);
+        let volumes = DataVolumes::of_release(release);
+        let velero =
+            VeleroOperations::of(world, &volumes, release.members().map(|member| member.pod));
         let mut backups =
             attested(sets().flat_map(|set| set.annotation_values(world, LAST_BACKUP)));
-        backups.extend(snapshot::backups(world, release));
+        world.unlistable_lookups.record(VOLUME_SNAPSHOT);
+        backups.extend(volumes.copied(world));
         backups.extend(cron_jobs.successes());
         backups.extend(velero.successes());
         Self {
@@ -104,6 +109,30 @@ impl<'o> ExternalBackups<'o> {
     /// Returns the schedules of the backup CronJobs.
     pub(super) fn schedules(&self) -> Vec<(String, Option<String>)> {
         self.cron_jobs.schedules()
+    }
+}
+
+/// Adds the backups that other tools take to what a database's operator reports. They are full
+/// backups: the operator cannot replay its log on them.
+pub(super) fn add_to_operators(evidence: &Evidence<'_>, database: &mut Database) {
+    let (world, volumes) = (evidence.world, DataVolumes::of_operator(evidence));
+    let cron_jobs = BackupCronJobs::annotated(world, evidence.namespace, &[evidence.name]);
+    let velero = VeleroOperations::of(world, &volumes, evidence.members().map(|(_, pod)| pod));
+    let mut backups = attested_by_resource(evidence.resource);
+    backups.extend(volumes.copied(world));
+    backups.extend(cron_jobs.successes());
+    backups.extend(velero.successes());
+    let since = evidence.created().max(database.restored);
+    let is_newer = |at: Timestamp| !matches!(database.backup, LastBackup::At(own) if own >= at);
+    if let Some(LastBackup::At(at)) = newest_since(since, &backups, &velero.restores())
+        && evidence.resource.is_some()
+        && is_newer(at)
+    {
+        database.backup = LastBackup::At(at);
+    }
+    database.backup_schedules.extend(cron_jobs.schedules());
+    if database.backed_up_by.is_none() {
+        database.backed_up_by = cron_jobs.first().map(namespaced_name);
     }
 }
 

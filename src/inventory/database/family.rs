@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::evidence::Evidence;
+use super::external_backups::add_to_operators;
 use super::supported::SupportedVersions;
 use super::{FAMILIES, replicas, reset_stale_primary};
 use crate::inventory::kinds::Kind;
@@ -138,6 +139,8 @@ impl Family {
         let mut database = (self.database)(&evidence);
         if let Some(reason) = world.unlistable_lookups.take() {
             assume_worst_case(&mut database, &reason);
+        } else {
+            add_to_operators(&evidence, &mut database);
         }
         self.supported.check(&evidence, &mut database);
         let is_healthy = |id: PodId| pods.get(id.0 as usize).is_some_and(|pod| pod.healthy);

@@ -13,6 +13,7 @@ mod assumed;
 // PostgreSQL.
 mod cnpg;
 mod cnpg_pods;
+mod cnpg_archive;
 mod cnpg_backup;
 mod cnpg_restore;
 mod crunchy;
@@ -60,7 +61,7 @@ mod attest;
 // Backups and restores, independent of the operator.
 mod backup;
 mod restored_copy;
-mod snapshot;
+mod volumes;
 mod velero;
 
 mod explain;
@@ -74,6 +75,7 @@ use super::workload;
 use super::world::World;
 use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32};
 use crate::object::Object;
+pub(crate) use cnpg_archive::changes_archive;
 pub(super) use container_summary::ContainerSummary;
 pub(super) use engine::SENTINEL;
 pub(crate) use engine::default_ports;
@@ -83,6 +85,7 @@ pub(crate) use explain::Sources;
 use family::Family;
 pub(crate) use supported::parse_major_minor;
 use supported::{SupportedVersions, VersionSource};
+pub(super) use volumes::VolumeCopies;
 
 pub use role::ROLE_LABEL;
 pub(super) use role::is_primary_label;

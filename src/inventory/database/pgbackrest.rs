@@ -41,17 +41,37 @@ fn restore<'e>(evidence: &Evidence<'e>) -> Option<(String, &'e Value)> {
     Some((format!("restore {}", text(restore, "/id")), restore))
 }
 
-/// Returns the successful backups in the status. The initial backup for creating replicas has no
-/// completion time.
+/// Returns the successful backups in the status that are in a repository of the spec. The initial
+/// backup for creating replicas ended when its condition became true.
 pub(super) fn backups(evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
-    let repositories = list(evidence.value(), "/status/pgbackrest/repos").iter();
-    let initial = repositories.filter(|it| is_true(it, "/replicaCreateBackupComplete"));
-    let initial = initial.map(|it| CompletedOperation {
-        description: format!("the initial backup in {}", text(it, "/name")),
-        finished_at: None,
-    });
-    let finished = jobs(evidence).into_iter().filter_map(success);
-    finished.chain(initial).collect()
+    let resource = evidence.value();
+    let reported = list(resource, "/status/pgbackrest/repos");
+    let is_in_use = |name: &str| {
+        let is_named = |repo: &&Value| text(repo, "/name") == name;
+        let mut specified = list(resource, "/spec/backups/pgbackrest/repos").iter();
+        // The operator creates the stanza again after the location of a repository has changed.
+        let status = reported.iter().find(is_named);
+        name.is_empty()
+            || specified.any(|repo| is_named(&repo))
+                && status.is_none_or(|status| status["stanzaCreated"] != false)
+    };
+    let mut conditions = list(resource, "/status/conditions").iter();
+    let created = conditions
+        .find(|found| found["type"] == "PGBackRestReplicaCreate" && found["status"] == "True");
+    let initial = reported
+        .iter()
+        .filter(|repo| is_true(repo, "/replicaCreateBackupComplete"))
+        .filter(|repo| is_in_use(text(repo, "/name")))
+        .map(|repo| CompletedOperation {
+            description: format!("the initial backup in {}", text(repo, "/name")),
+            finished_at: created.and_then(|condition| timestamp(condition, "/lastTransitionTime")),
+        });
+    jobs(evidence)
+        .into_iter()
+        .filter(|(_, job)| is_in_use(text(job, "/repo")))
+        .filter_map(success)
+        .chain(initial)
+        .collect()
 }
 
 /// Returns the restore in the status, if it succeeded. Its start stands in for a missing

@@ -3,7 +3,8 @@
 use serde_json::Value;
 
 use super::backup::{CompletedOperation, kind_and_name};
-use super::release::DatabaseRelease;
+use super::volumes::DataVolumes;
+use crate::inventory::Pod;
 use crate::inventory::kinds::{VELERO_BACKUP, VELERO_RESTORE};
 use crate::inventory::lenient::{count, is_true, list, text, timestamp};
 use crate::inventory::world::World;
@@ -48,70 +49,73 @@ const SELECTORS: &[&str] = &[
     "/spec/resourcePolicy",
 ];
 const COMPLETED_AT: &str = "/status/completionTimestamp";
-/// Pod annotations that list the volumes to add to file system backups, and to leave out of them.
-const FILE_COPY_OPT_IN: &str = "backup.velero.io/backup-volumes";
+/// Pod annotation that lists the volumes to leave out of file system backups.
 const FILE_COPY_OPT_OUT: &str = "backup.velero.io/backup-volumes-excludes";
-
-/// Selection of a database's volumes for file system backups.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum FileCopies {
-    Always,
-    Never,
-    /// Only if the Backup copies all volumes by default.
-    ByDefault,
-}
 
 /// Velero backups and restores that may affect a namespace. A pattern in a namespace list counts as
 /// a possible match.
 pub(super) struct VeleroOperations<'v> {
     namespace: String,
-    file_copies: FileCopies,
     backups: Vec<&'v Object>,
+    /// The completed backups that are certain to include the namespace, each with whether it holds
+    /// the database's volumes.
+    completed: Vec<(&'v Object, bool)>,
     restores: Vec<&'v Object>,
 }
 
 impl<'v> VeleroOperations<'v> {
-    pub(super) fn of(world: &World<'v>, release: &DatabaseRelease<'_>) -> Self {
-        let ns = release.namespace();
+    pub(super) fn of<'p>(
+        world: &World<'v>,
+        volumes: &DataVolumes,
+        mut members: impl Iterator<Item = &'p Pod>,
+    ) -> Self {
+        let ns = volumes.namespace.as_str();
         let touched =
             |it: &&Object| may_include_namespace(it.value(), ns) || is_mapped_to(it.value(), ns);
+        let backups: Vec<&Object> = world
+            .all(VELERO_BACKUP)
+            .filter(|backup| may_include_namespace(backup.value(), ns))
+            .collect();
+        let opts_out = members.any(|pod| pod.annotations.get(FILE_COPY_OPT_OUT).is_some());
+        let completed = backups
+            .iter()
+            .filter(|backup| phase(backup) == "Completed" && !backup.is_terminating())
+            .filter(|backup| includes_namespace(backup.value(), ns))
+            .map(|backup| {
+                let missing = volumes.missing_from(world, &backup.reference().name);
+                let snapshots = snapshots(backup.value(), opts_out);
+                (*backup, missing.is_some_and(|missing| missing <= snapshots))
+            });
         Self {
             namespace: ns.to_owned(),
-            file_copies: file_copies(release),
-            backups: world
-                .all(VELERO_BACKUP)
-                .filter(|it| may_include_namespace(it.value(), ns))
-                .collect(),
+            completed: completed.collect(),
+            backups,
             restores: world.all(VELERO_RESTORE).filter(touched).collect(),
         }
     }
 
-    /// Returns the backups of the namespace that hold volume data.
+    /// Returns the backups that hold the database's volumes.
     pub(super) fn successes(&self) -> Vec<CompletedOperation> {
-        let success = |it: &Object| CompletedOperation {
-            description: format!("Velero {}", kind_and_name(it)),
-            finished_at: timestamp(it.value(), COMPLETED_AT),
-        };
-        let with_data = |it: &&Object| has_volume_data(it.value(), self.file_copies);
-        self.completed().filter(with_data).map(success).collect()
+        self.completed
+            .iter()
+            .filter(|(_, has_data)| *has_data)
+            .map(|(backup, _)| CompletedOperation {
+                description: format!("Velero {}", kind_and_name(backup)),
+                finished_at: timestamp(backup.value(), COMPLETED_AT),
+            })
+            .collect()
     }
 
-    /// Describes a backup of the namespace that completed although it holds no volume data.
+    /// Describes a backup of the namespace that completed without the database's volumes, as Velero
+    /// does if it skips them.
     pub(super) fn without_volume_data(&self) -> Option<String> {
-        let mut completed = self.completed();
-        let backup = completed.find(|it| !has_volume_data(it.value(), self.file_copies))?;
+        let mut completed = self.completed.iter();
+        let (backup, _) =
+            completed.find(|(backup, has_data)| !has_data && includes_volumes(backup.value()))?;
         Some(format!(
-            "Velero {} completed without a volume snapshot or a file system backup",
+            "Velero {} completed without a volume snapshot or a file system backup of each data volume",
             kind_and_name(backup)
         ))
-    }
-
-    /// Returns the completed backups that are certain to include the namespace and its volumes.
-    fn completed(&self) -> impl Iterator<Item = &'v Object> {
-        let certain =
-            |it: &&Object| !it.is_terminating() && includes_namespace(it.value(), &self.namespace);
-        let backups = self.backups.iter().copied().filter(certain);
-        backups.filter(|it| is_completed_with_volumes(it))
     }
 
     /// Returns the restores that may write to the namespace, unlike those that map it to another.
@@ -164,43 +168,20 @@ fn restore(object: &Object) -> CompletedOperation {
     }
 }
 
-/// Reads the pods' annotations. They list volumes, whose names start those of a StatefulSet's PVCs.
-fn file_copies(release: &DatabaseRelease<'_>) -> FileCopies {
-    let listed = |key| {
-        release.members().map(move |member| {
-            let volumes = member.pod.annotations.get(key).unwrap_or_default();
-            let claims = member.workload.set.pvc_names(member.pod);
-            let is_claim_of = |claim: &str, volume: &str| {
-                let rest = claim.strip_prefix(volume.trim());
-                rest.is_some_and(|it| it.is_empty() || it.starts_with('-'))
-            };
-            let mut volumes = volumes.split(',');
-            volumes.any(|volume| claims.iter().any(|claim| is_claim_of(claim, volume)))
-        })
-    };
-    if listed(FILE_COPY_OPT_OUT).min() == Some(true) {
-        FileCopies::Never
-    } else if listed(FILE_COPY_OPT_IN).min() == Some(true) {
-        FileCopies::Always
-    } else {
-        FileCopies::ByDefault
-    }
-}
-
-/// Whether a completed backup holds volume data. Velero also completes if it skips every volume.
-/// The status counts snapshots but not file copies, whose failure makes it `PartiallyFailed`.
-fn has_volume_data(backup: &Value, file_copies: FileCopies) -> bool {
-    let any = |field: &str| count(&backup["status"], field) > Some(0);
+/// Returns the number of a backup's snapshots that may be of the database's volumes. Velero only
+/// counts them, and deletes its VolumeSnapshots. A backup that copies files by default takes
+/// snapshots only of the volumes that `opts_out` of that.
+fn snapshots(backup: &Value, opts_out: bool) -> usize {
     let is_on = |field: &str| is_true(&backup["spec"], field);
-    let copied = match file_copies {
-        FileCopies::Always => true,
-        FileCopies::Never => false,
-        FileCopies::ByDefault => {
-            is_on("/defaultVolumesToFsBackup") || is_on("/defaultVolumesToRestic")
-        }
-    };
-    let moved = is_on("/snapshotMoveData") && any("/backupItemOperationsCompleted");
-    copied || moved || any("/volumeSnapshotsCompleted") || any("/csiVolumeSnapshotsCompleted")
+    let copies_files = is_on("/defaultVolumesToFsBackup") || is_on("/defaultVolumesToRestic");
+    if !includes_volumes(backup) || copies_files && !opts_out {
+        return 0;
+    }
+    let counts = ["/volumeSnapshotsCompleted", "/csiVolumeSnapshotsCompleted"];
+    let counts = counts
+        .iter()
+        .filter_map(|field| count(&backup["status"], field));
+    counts.fold(0, u32::saturating_add) as usize
 }
 
 fn phase(object: &Object) -> &str {

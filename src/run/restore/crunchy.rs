@@ -33,7 +33,13 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let backups = backups.filter(|it| it["succeeded"].as_u64() > Some(0));
     let backups = backups.filter(|it| items(repos).any(|repo| repo["name"] == it["repo"]));
     let latest = backups.max_by_key(|it| time(&it["completionTime"]));
-    let repo = latest.map_or(&repos[0]["name"], |it| &it["repo"]);
+    let mut reported = items(&cluster["status"]["pgbackrest"]["repos"]);
+    let initial =
+        reported.find(|repo| repo["replicaCreateBackupComplete"] == true && repos.is_array());
+    let repo = latest.map_or(
+        &initial.unwrap_or(&repos[0])["name"],
+        |backup| &backup["repo"],
+    );
     if repo.is_null() {
         return Err(restore.no_backup("it has no pgBackRest repository"));
     }

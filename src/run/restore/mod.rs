@@ -16,6 +16,7 @@ pub(crate) mod job;
 pub(crate) mod diagnosis;
 pub(crate) mod progress;
 pub(crate) mod checks;
+pub(crate) mod warnings;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

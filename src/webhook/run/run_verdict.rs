@@ -10,6 +10,7 @@ use crate::judge::{Decision, ImpactSummary, Verdict, merge_violations};
 use crate::k8s::{DEFAULT_NAMESPACE, account};
 use crate::policy::{Enforcement, PolicySet, Reason, Violation};
 use crate::request::Request;
+use crate::run::restore::warnings::warnings as drill_warnings;
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::sanctioned::TargetRole;
 
@@ -65,6 +66,11 @@ pub(crate) fn judge_runs(
             obstacles.retain(|_| !inventory.is_from_manifests());
             Verdict {
                 headline: vec![ImpactSummary::from(RESTORE_DRILL)],
+                warnings: drill_warnings(
+                    &sanctioned.spec,
+                    &sanctioned.namespace,
+                    inventory.referenced_objects(),
+                ),
                 ..validated.clone()
             }
         }

@@ -15,6 +15,7 @@ use crate::object::{Object, Unreadable};
 use crate::policy::PolicyError;
 use crate::policy::spec::GROUP;
 use crate::request::{Operation, Request};
+use crate::run::restore::warnings::warnings as drill_warnings;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 
 /// Time to wait for a target that may have been applied just before. It is shorter than
@@ -107,6 +108,12 @@ async fn validate(
         verdict
             .warnings
             .extend(obstacles.iter().map(Obstacle::warning));
+        let rbac = view.inventory.referenced_objects();
+        verdict.warnings.extend(drill_warnings(
+            &sanctioned.spec,
+            &sanctioned.namespace,
+            rbac,
+        ));
         verdict
             .warnings
             .extend(denied_run_warnings(request, context));

@@ -1,0 +1,134 @@
+//! `firebreak init drill`: prints a restore drill for one database.
+
+use std::io::Write;
+
+use anyhow::anyhow;
+use clap::Args;
+
+use super::database::{DatabaseArgs, parse, write_with_steps};
+use crate::cli::Outcome;
+use crate::cli::yaml_text::{UniqueNames, scalar};
+use crate::inventory::{Group, LastBackup};
+use crate::run::restore::warnings::{login, missing_roles};
+use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
+use crate::run::spec::restore::RestoreMethod;
+
+const POSTGRES_TABLES: &str = "SELECT count(*) FROM pg_stat_user_tables";
+const MYSQL_TABLES: &str = "SELECT count(*) FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')";
+
+const RPO: &str = "      # To fail if the restored data is more than an hour old:
+      # rpo: 1h
+      # dataTimeQuery: SELECT max(created_at) FROM orders
+";
+
+const JOB: &str = r#"      # The pod of this Job is the scratch instance. Mount only backups, and read-only.
+      job:
+        template:
+          spec:
+            containers:
+              # Add a container with a readinessProbe that runs the server. Then `sql` and `assertions` can check its data.
+              - name: restore
+                image: busybox
+                command: [sh, -c, "echo 'replace this with a restore into /data' >/dev/termination-log; exit 1"]
+                volumeMounts: [{name: data, mountPath: /data}]
+            volumes: [{name: data, emptyDir: {}}]
+"#;
+
+/// Arguments of `init drill`.
+#[derive(Debug, Clone, Args)]
+pub(super) struct DrillArgs {
+    #[command(flatten)]
+    database: DatabaseArgs,
+}
+
+impl DrillArgs {
+    pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let inventory = self.database.read()?;
+        let group = self.database.find(&inventory)?;
+        let (namespace, rbac) = (group.namespace.as_str(), inventory.referenced_objects());
+        let text = drill(group);
+        let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
+            let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
+            anyhow!("failed to write a drill for {group}: {}", errors.join("; "))
+        })?;
+        let mut steps = missing_roles(&compiled.spec, namespace, rbac).unwrap_or_else(|| {
+            vec![format!(
+                "check that the chart values runs.restoreNamespaces and runs.probeNamespaces list {namespace}: found no RBAC objects of firebreak"
+            )]
+        });
+        let restore = compiled.spec.restore();
+        match restore.and_then(|restore| login(restore, &compiled.spec, namespace)) {
+            Some(login) => {
+                let username = login
+                    .username
+                    .is_none()
+                    .then_some(login.username_key.as_str());
+                let keys: Vec<&str> = username.into_iter().chain([&*login.password_key]).collect();
+                steps.extend(self.database.secret_gap(namespace, &login.secret, &keys));
+            }
+            None => steps.push(format!(
+                "replace the Job's command: firebreak cannot restore {group} by itself"
+            )),
+        }
+        if group
+            .database
+            .iter()
+            .any(|database| database.backup == LastBackup::Never)
+        {
+            steps.push(format!("take a backup: {group} has none"));
+        }
+        write_with_steps(out, &text, steps)?;
+        Ok(Outcome::Fine)
+    }
+}
+
+/// Returns a SanctionedExperiment as YAML.
+fn drill(group: &Group) -> String {
+    let name = UniqueNames::default().next(&group.name, "restore", MAX_NAME_LEN);
+    let method = RestoreMethod::OPERATORS.into_iter().find(|method| {
+        let first = method.kinds().first();
+        first.is_some_and(|(api_group, _, kind)| {
+            group.api_group == *api_group && group.kind == *kind
+        })
+    });
+    let checks = |query: &str| {
+        format!(
+            "      # Add queries that only complete data can pass. Each returns one value.\n      \
+             assertions:\n        - {{name: has-tables, min: 1, query: {}}}\n{RPO}",
+            scalar(query)
+        )
+    };
+    let body = match method {
+        Some(RestoreMethod::CloudNativePG | RestoreMethod::Crunchy) => checks(POSTGRES_TABLES),
+        Some(RestoreMethod::PerconaXtraDB) => checks(MYSQL_TABLES),
+        Some(RestoreMethod::Job) | None => JOB.to_owned(),
+    };
+    let unit = match group.unit.as_str() {
+        "" => String::new(),
+        unit => format!(", unit: {}", scalar(unit)),
+    };
+    let kind = format!("{}.{}", group.kind, group.api_group);
+    format!(
+        "# Each run restores the latest backup into a scratch instance, checks it, and deletes it. To start one:
+#   firebreak run {namespace}/{name} --wait
+apiVersion: firebreak.dev/v1alpha1
+kind: SanctionedExperiment
+metadata:
+  name: {}
+  namespace: {}
+spec:
+  hypothesis: The latest backup restores within an hour.
+  database: {{kind: {}, name: {}{unit}}}
+  # To run every Monday:
+  # schedules: [{{schedule: \"0 4 * * 1\", timeZone: UTC}}]
+  native:
+    restore:
+      rto: 1h
+{body}",
+        scalar(&name),
+        scalar(&group.namespace),
+        scalar(kind.trim_end_matches('.')),
+        scalar(&group.name),
+        namespace = crate::object::escape_to_one_line(&group.namespace),
+    )
+}

@@ -1,0 +1,103 @@
+//! The archives in which a CloudNativePG Cluster stores its backups and WAL.
+
+use serde_json::Value;
+
+use super::cnpg_backup::{IN_TREE, enabled};
+use crate::inventory::kinds::{CNPG, OBJECT_STORE};
+use crate::inventory::lenient::{list, text};
+use crate::inventory::world::{World, namespace};
+use crate::object::Object;
+
+/// Location of a server's backups and WAL.
+pub(super) struct Archive<'w> {
+    pub(super) server: &'w str,
+    pub(super) store: Store<'w>,
+}
+
+pub(super) enum Store<'w> {
+    /// An ObjectStore of the plugin, by namespace and name.
+    Object(&'w str, &'w str),
+    /// Settings inline in a Cluster, or in the status of a Backup.
+    Inline(&'w Value),
+}
+
+impl<'w> Archive<'w> {
+    /// Returns the archives that a Cluster writes to.
+    pub(super) fn all_of(cluster: &'w Object) -> Vec<Self> {
+        let (resource, name) = (cluster.value(), cluster.reference().name.as_str());
+        let inline = resource.pointer(IN_TREE);
+        list(resource, "/spec/plugins")
+            .iter()
+            .filter(|plugin| enabled(plugin))
+            .filter_map(|plugin| Self::of_plugin(plugin, namespace(cluster), name))
+            .chain(inline.map(|settings| Self::inline(settings, name)))
+            .collect()
+    }
+
+    pub(super) fn of_plugin(plugin: &'w Value, ns: &'w str, default: &'w str) -> Option<Self> {
+        let store = text(plugin, "/parameters/barmanObjectName");
+        let server = text(plugin, "/parameters/serverName");
+        (!store.is_empty()).then_some(Self {
+            server: if server.is_empty() { default } else { server },
+            store: Store::Object(ns, store),
+        })
+    }
+
+    pub(super) fn inline(settings: &'w Value, default: &'w str) -> Self {
+        let server = text(settings, "/serverName");
+        Self {
+            server: if server.is_empty() { default } else { server },
+            store: Store::Inline(settings),
+        }
+    }
+
+    /// Whether one of `archives` has the same server name and location. ObjectStores are looked up
+    /// only if the name matches.
+    pub(super) fn is_among(&self, archives: &[Self], world: &World<'w>) -> bool {
+        let mut same_server = archives.iter().filter(|other| other.server == self.server);
+        same_server.any(|other| {
+            let location = other.location(world);
+            location.is_some() && location == self.location(world)
+        })
+    }
+
+    /// Returns the endpoint and the destination path, if known.
+    fn location(&self, world: &World<'w>) -> Option<[&'w str; 2]> {
+        match self.store {
+            Store::Inline(settings) => location(settings),
+            Store::Object(ns, name) => {
+                let store = world.find(OBJECT_STORE, ns, name)?;
+                location(store.value().pointer("/spec/configuration")?)
+            }
+        }
+    }
+
+    /// Whether another archive may be the same, as far as the Clusters alone show.
+    fn may_be(&self, other: &Self) -> bool {
+        self.server == other.server
+            && match (&self.store, &other.store) {
+                (Store::Object(_, own), Store::Object(_, other)) => own == other,
+                (Store::Inline(own), Store::Inline(other)) => location(own) == location(other),
+                // A migration to the plugin keeps the archive.
+                (Store::Object(..), Store::Inline(_)) | (Store::Inline(_), Store::Object(..)) => {
+                    true
+                }
+            }
+    }
+}
+
+fn location(settings: &Value) -> Option<[&str; 2]> {
+    let location = ["/endpointURL", "/destinationPath"];
+    let location = location.map(|field| text(settings, field).trim_end_matches('/'));
+    (!location[1].is_empty()).then_some(location)
+}
+
+/// Whether an update makes a Cluster archive its WAL apart from its backups so far.
+pub(crate) fn changes_archive(before: &Object, after: &Object) -> bool {
+    if !after.is(CNPG.group(), CNPG.name()) {
+        return false;
+    }
+    let (former, current) = (Archive::all_of(before), Archive::all_of(after));
+    let is_kept = |archive: &Archive<'_>| former.iter().any(|other| archive.may_be(other));
+    !former.is_empty() && !current.is_empty() && !current.iter().any(is_kept)
+}

@@ -1,0 +1,105 @@
+//! What the author of a restore drill should know before its first run.
+
+use super::job::has_server;
+use crate::fault::{Permission, ReferencedObjects, is_granted_on};
+use crate::policy::spec::GROUP;
+use crate::request::User;
+use crate::run::spec::restore::{RestoreMethod, RestoreSpec};
+use crate::run::spec::sanctioned::SanctionedExperimentSpec;
+use crate::run::sql_endpoint::{SqlEndpoint, SqlLogin};
+
+const CLUSTER_ROLE_BINDING: (&str, &str) = ("rbac.authorization.k8s.io", "ClusterRoleBinding");
+/// The ClusterRole that every installation binds to firebreak's ServiceAccount.
+const CORE_ROLE: &str = "firebreak";
+
+/// Whether a drill passes whenever its Job exits with 0.
+pub(crate) fn checks_nothing(spec: &SanctionedExperimentSpec) -> bool {
+    spec.restore().is_some_and(|restore| {
+        restore.job.as_ref().is_some_and(|job| !has_server(job))
+            && restore.assertions.is_empty()
+            && spec.recovery.probes.is_empty()
+    })
+}
+
+/// Returns the warnings about an experiment in `namespace`, which has none unless it is a drill.
+pub(crate) fn warnings(
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+    rbac: &ReferencedObjects,
+) -> Vec<String> {
+    let mut warnings = missing_roles(spec, namespace, rbac).unwrap_or_default();
+    if checks_nothing(spec) {
+        warnings.push(
+            "the drill has no assertion, probe or server, so it proves only that its Job exits with 0".to_owned(),
+        );
+    }
+    let method = spec.restore().zip(spec.database.as_ref());
+    if method.and_then(|(restore, database)| restore.method(database))
+        == Some(RestoreMethod::PerconaXtraDB)
+    {
+        warnings.push(
+            "drills of Percona XtraDB Cluster have never run with a real database; try this one outside production first".to_owned(),
+        );
+    }
+    warnings
+}
+
+/// Describes the roles that firebreak lacks for a drill. Returns `None` if the RBAC objects show no
+/// installation of firebreak.
+pub(crate) fn missing_roles(
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+    rbac: &ReferencedObjects,
+) -> Option<Vec<String>> {
+    let (restore, account) = (spec.restore()?, installed_account(rbac)?);
+    let mut missing = Vec::new();
+    // Only `firebreak-restores` has this permission, so it stands for the role.
+    let record = Permission::new("create", GROUP, "restoretests", Some(namespace));
+    if !is_granted_on(&account, &record, None, rbac)? {
+        missing.push(format!(
+            "the ClusterRole firebreak-restores is not bound in namespace {namespace}; add the namespace to the chart value runs.restoreNamespaces"
+        ));
+    }
+    let login = login(restore, spec, namespace);
+    if let Some(SqlLogin { secret, .. }) = &login
+        && !may_get_secret(namespace, secret, rbac)?
+    {
+        missing.push(format!(
+            "firebreak may not get Secret {secret} for the queries; add namespace {namespace} to the chart value runs.probeNamespaces"
+        ));
+    }
+    Some(missing)
+}
+
+/// Whether firebreak may get a Secret. Returns `None` if the RBAC objects show no installation.
+pub(crate) fn may_get_secret(
+    namespace: &str,
+    name: &str,
+    rbac: &ReferencedObjects,
+) -> Option<bool> {
+    let permission = Permission::new("get", "", "secrets", Some(namespace));
+    is_granted_on(&installed_account(rbac)?, &permission, Some(name), rbac)
+}
+
+/// Returns the login for a drill's queries, if it has any.
+pub(crate) fn login(
+    restore: &RestoreSpec,
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+) -> Option<SqlLogin> {
+    restore.queries().first()?;
+    let endpoint =
+        SqlEndpoint::resolve(&restore.login("scratch"), spec.database.as_ref(), namespace);
+    Some(endpoint.ok()?.login)
+}
+
+fn installed_account(rbac: &ReferencedObjects) -> Option<User> {
+    let mut bindings = rbac
+        .all(CLUSTER_ROLE_BINDING)
+        .map(|binding| binding.value());
+    let subject = &bindings.find(|binding| binding["roleRef"]["name"] == CORE_ROLE)?["subjects"][0];
+    let (namespace, name) = (subject["namespace"].as_str()?, subject["name"].as_str()?);
+    Some(User::named(format!(
+        "system:serviceaccount:{namespace}:{name}"
+    )))
+}
