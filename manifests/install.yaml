@@ -8058,6 +8058,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - khaos.stackzoo.io
   resources:
   - "*"
@@ -8291,7 +8298,16 @@ rules:
   - velero.io
   resources:
   - backups
+  - datauploads
+  - podvolumebackups
   - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
   verbs:
   - list
   - watch
@@ -8669,6 +8685,25 @@ rules:
   verbs:
   - list
 - apiGroups:
+  - ""
+  resources:
+  - pods/log
+  verbs:
+  - get
+- apiGroups:
+  - batch
+  resources:
+  - jobs
+  verbs:
+  - patch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - create
+  - delete
+- apiGroups:
   - firebreak.dev
   resources:
   - restoretests
@@ -9024,6 +9059,13 @@ rules:
   - get
   - list
 - apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - get
+  - list
+- apiGroups:
   - khaos.stackzoo.io
   resources:
   - "*"
@@ -9257,7 +9299,16 @@ rules:
   - velero.io
   resources:
   - backups
+  - datauploads
+  - podvolumebackups
   - restores
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
   verbs:
   - get
   - list
@@ -9486,6 +9537,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - khaos.stackzoo.io
   resources:
   - "*"
@@ -9719,7 +9777,16 @@ rules:
   - velero.io
   resources:
   - backups
+  - datauploads
+  - podvolumebackups
   - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
   verbs:
   - list
   - watch

@@ -211,6 +211,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - khaos.stackzoo.io
   resources:
   - "*"
@@ -444,7 +451,16 @@ rules:
   - velero.io
   resources:
   - backups
+  - datauploads
+  - podvolumebackups
   - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
   verbs:
   - list
   - watch
@@ -822,6 +838,25 @@ rules:
   verbs:
   - list
 - apiGroups:
+  - ""
+  resources:
+  - pods/log
+  verbs:
+  - get
+- apiGroups:
+  - batch
+  resources:
+  - jobs
+  verbs:
+  - patch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - create
+  - delete
+- apiGroups:
   - firebreak.dev
   resources:
   - restoretests
@@ -1177,6 +1212,13 @@ rules:
   - get
   - list
 - apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - get
+  - list
+- apiGroups:
   - khaos.stackzoo.io
   resources:
   - "*"
@@ -1410,7 +1452,16 @@ rules:
   - velero.io
   resources:
   - backups
+  - datauploads
+  - podvolumebackups
   - restores
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
   verbs:
   - get
   - list
@@ -1639,6 +1690,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - khaos.stackzoo.io
   resources:
   - "*"
@@ -1872,7 +1930,16 @@ rules:
   - velero.io
   resources:
   - backups
+  - datauploads
+  - podvolumebackups
   - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
   verbs:
   - list
   - watch

@@ -49,8 +49,7 @@ impl DryRun {
 
 /// Whether the validating webhook responds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
-pub enum WebhookState {
+pub(crate) enum WebhookState {
     /// It denied a dry run, as it must.
     Responding,
     /// It is down, or the API server does not call it.

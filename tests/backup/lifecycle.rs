@@ -182,6 +182,40 @@ fn own_backups_replace_all_injected_settings() {
 }
 
 #[test]
+fn update_that_moves_the_archive_gets_a_warning() {
+    let plugin = |store, server| {
+        format!(
+            "plugins: [{{name: b, parameters: {{barmanObjectName: {store}, serverName: {server}}}}}]"
+        )
+    };
+    let in_tree = |path| {
+        format!("backup: {{barmanObjectStore: {{destinationPath: {path}, serverName: one}}}}")
+    };
+    let cluster = |spec: &str| merged(&manifest("Cluster"), &json!({"spec": parse(spec)}));
+    for (before, after, warns) in [
+        (plugin("a", "one"), plugin("a", "one"), false),
+        (plugin("a", "one"), plugin("a", "two"), true),
+        (plugin("a", "one"), plugin("b", "one"), true),
+        (in_tree("s3://a"), in_tree("s3://a/"), false),
+        (in_tree("s3://a"), in_tree("s3://b"), true),
+        (in_tree("s3://a"), plugin("a", "one"), false),
+        ("instances: 1".to_owned(), in_tree("s3://a"), false),
+    ] {
+        let (_, warnings) = admit(Some(&cluster(&before)), &cluster(&after));
+        assert_eq!(
+            warnings.contains("another archive"),
+            warns,
+            "{before} {after}"
+        );
+    }
+    let (_, warnings) = patch(
+        &create("Cluster"),
+        &json!({"spec": parse(&in_tree("s3://own"))}),
+    );
+    assert!(warnings.contains("another archive"), "{warnings}");
+}
+
+#[test]
 fn own_backups_keep_the_injected_fields_that_they_need() {
     let own = parse(
         "spec: {backup: {storages: {own: {type: s3, s3: {bucket: ours}}}, schedule: [{name: own, storageName: own}]}}",

@@ -268,49 +268,199 @@ fn restore_without_a_completion_time_hides_only_earlier_backups() {
     assert_problem(&world, &[], Some("has no backup"));
 }
 
+/// Returns a completed record of Velero's copy of a claim, for the Backup `shop`.
+fn velero_copy(kind: &str, claim: &str) -> Value {
+    let spec = json!({"pod": {"namespace": "db"}, "sourceNamespace": "db", "sourcePVC": claim});
+    let owner = json!({"kind": "Backup", "name": "shop", "controller": true});
+    let metadata = json!({"name": claim, "namespace": "velero", "ownerReferences": [owner],
+        "annotations": {"velero.io/pvc-name": claim}});
+    with(
+        velero(kind, &spec, &json!({})),
+        &json!({"metadata": metadata}),
+    )
+}
+
 #[test]
-fn velero_backup_counts_only_with_volume_data() {
+fn velero_backup_counts_only_with_each_data_volume() {
     let (none, copies) = (json!({}), json!({"defaultVolumesToFsBackup": true}));
-    let opt_in = |volumes| json!({"backup.velero.io/backup-volumes": volumes});
-    let opt_out = |volumes| json!({"backup.velero.io/backup-volumes-excludes": volumes});
-    let (moves, moved) = (
-        json!({"snapshotMoveData": true}),
-        json!({"backupItemOperationsCompleted": 1}),
+    let snapshots = |count: u8| json!({"csiVolumeSnapshotsCompleted": count});
+    let data = velero_copy("PodVolumeBackup", "data-shop");
+    let logs = velero_copy("DataUpload", "logs-shop");
+    let failed = with(logs.clone(), &json!({"status": {"phase": "Failed"}}));
+    let elsewhere = with(logs.clone(), &json!({"spec": {"sourceNamespace": "other"}}));
+    let earlier = json!([{"kind": "Backup", "name": "earlier", "controller": true}]);
+    let earlier = with(
+        logs.clone(),
+        &json!({"metadata": {"ownerReferences": earlier}}),
     );
-    for (annotations, spec, status, counts) in [
-        (&none, &none, &none, false),
-        (&none, &none, &json!({"volumeSnapshotsCompleted": 1}), true),
+    for (spec, status, records, counts) in [
+        (&none, &none, vec![], false),
+        (&none, &json!({"volumeSnapshotsCompleted": 2}), vec![], true),
+        (&none, &snapshots(1), vec![], false),
+        (&none, &snapshots(1), vec![&data], true),
         (
             &none,
-            &none,
-            &json!({"csiVolumeSnapshotsCompleted": 1}),
-            true,
-        ),
-        (
-            &none,
-            &none,
-            &json!({"csiVolumeSnapshotsAttempted": 1}),
+            &json!({"csiVolumeSnapshotsAttempted": 2}),
+            vec![],
             false,
         ),
-        (&none, &moves, &moved, true),
-        (&none, &moves, &none, false),
-        (&none, &json!({"snapshotVolumes": false}), &none, false),
         (
-            &none,
-            &with(json!({"snapshotVolumes": false}), &copies),
-            &none,
-            true,
+            &json!({"snapshotMoveData": true}),
+            &json!({"backupItemOperationsCompleted": 2}),
+            vec![],
+            false,
         ),
-        (&opt_in("tmp,data"), &none, &none, true),
-        (&opt_in("tmp"), &none, &none, false),
-        (&opt_out("data"), &copies, &none, false),
-        (&opt_out("tmp"), &copies, &none, true),
+        (&copies, &json!({"warnings": 1}), vec![], false),
+        (&copies, &snapshots(2), vec![], false),
+        (&copies, &none, vec![&data], false),
+        (&copies, &none, vec![&data, &logs], true),
+        (&copies, &none, vec![&data, &failed], false),
+        (&copies, &none, vec![&data, &elsewhere], false),
+        (&copies, &none, vec![&data, &earlier], false),
     ] {
-        let world = [plain(annotations), vec![velero("Backup", spec, status)]].concat();
-        assert_problem(
-            &world,
-            &[],
-            (!counts).then_some("completed without a volume snapshot"),
+        let mut world = plain(&none);
+        world[0]["spec"]["volumeClaimTemplates"] =
+            json!([{"metadata": {"name": "data"}}, {"metadata": {"name": "logs"}}]);
+        world.push(velero("Backup", spec, status));
+        world.extend(records.into_iter().cloned());
+        assert_problem(&world, &[], (!counts).then_some("of each data volume"));
+    }
+}
+
+/// Returns a CloudNativePG Cluster and its member, whose claim is `data-shop`.
+fn cnpg(spec: &Value) -> Vec<Value> {
+    let status = json!({"conditions": [{"type": "ContinuousArchiving", "status": "True"}]});
+    let labels = json!({"cnpg.io/cluster": "shop", "cnpg.io/podRole": "instance"});
+    let volumes = json!([{"name": "pgdata", "persistentVolumeClaim": {"claimName": "data-shop"}}]);
+    vec![
+        object("postgresql.cnpg.io/v1", "Cluster", spec, &status),
+        with(pod(&labels, "True"), &json!({"spec": {"volumes": volumes}})),
+    ]
+}
+
+#[test]
+fn copy_by_another_tool_counts_as_a_full_backup_with_or_without_an_operator() {
+    let dump = object(
+        "batch/v1",
+        "CronJob",
+        &json!({"schedule": "0 2 * * *"}),
+        &json!({"lastSuccessfulTime": LAST_NIGHT}),
+    );
+    let dump = with(
+        dump,
+        &json!({"metadata": {"annotations": {"firebreak.dev/backs-up": "db/shop"}}}),
+    );
+    let copies = |claim: &str| {
+        let source = json!({"source": {"persistentVolumeClaimName": claim}});
+        let ready = json!({"readyToUse": true, "creationTime": LAST_NIGHT});
+        let restic = json!({"paths": [format!("/data/{claim}")], "date": LAST_NIGHT});
+        [
+            vec![object(
+                "snapshot.storage.k8s.io/v1",
+                "VolumeSnapshot",
+                &source,
+                &ready,
+            )],
+            vec![object(
+                "volsync.backube/v1alpha1",
+                "ReplicationSource",
+                &json!({"sourcePVC": claim}),
+                &json!({"lastSyncTime": LAST_NIGHT}),
+            )],
+            vec![object("k8up.io/v1", "Snapshot", &restic, &json!({}))],
+            vec![
+                velero("Backup", &json!({}), &json!({})),
+                velero_copy("DataUpload", claim),
+            ],
+        ]
+    };
+    for database in [plain(&json!({})), cnpg(&json!({}))] {
+        for evidence in copies("data-shop").into_iter().chain([vec![dump.clone()]]) {
+            let world = [database.clone(), evidence].concat();
+            assert_problem(&world, &[], None);
+            assert_problem(&world, POINT_IN_TIME, Some("Backup"));
+        }
+        for evidence in copies("other") {
+            assert_problem(&[database.clone(), evidence].concat(), &[], Some("Backup"));
+        }
+    }
+}
+
+#[test]
+fn cloudnative_pg_backup_counts_only_with_wal_in_the_archive_in_use() {
+    let backup = |status: Value| {
+        let status = with(
+            json!({"phase": "completed", "stoppedAt": LAST_NIGHT}),
+            &status,
+        );
+        object(
+            "postgresql.cnpg.io/v1",
+            "Backup",
+            &json!({"cluster": {"name": "shop"}}),
+            &status,
+        )
+    };
+    let in_tree = |path: &str, server: &str| json!({"backup": {"barmanObjectStore": {"destinationPath": path, "serverName": server}}});
+    let plugin = |server: &str| {
+        let parameters = json!({"barmanObjectName": "shop", "serverName": server});
+        json!({"plugins": [{"name": "barman", "isWALArchiver": true, "parameters": parameters}]})
+    };
+    let store = object(
+        "barmancloud.cnpg.io/v1",
+        "ObjectStore",
+        &json!({"configuration": {"destinationPath": "s3://a/"}}),
+        &json!({"serverRecoveryWindow": {"first": {"lastSuccessfulBackupTime": LAST_NIGHT}}}),
+    );
+    let of_tree = backup(
+        json!({"method": "barmanObjectStore", "destinationPath": "s3://a", "serverName": "shop"}),
+    );
+    let [of_plugin, snapshot] =
+        ["plugin", "volumeSnapshot"].map(|method| backup(json!({"method": method})));
+    for (spec, skips_wal, backup, counts) in [
+        (in_tree("s3://a", ""), false, &of_tree, true),
+        (in_tree("s3://b", ""), false, &of_tree, false),
+        (in_tree("s3://a", "second"), false, &of_tree, false),
+        (in_tree("s3://a", ""), true, &of_tree, false),
+        (json!({}), false, &of_tree, false),
+        (plugin(""), false, &of_tree, true),
+        (plugin("first"), false, &of_plugin, true),
+        (plugin("second"), false, &of_plugin, false),
+        (plugin("first"), true, &of_plugin, false),
+        (json!({}), false, &snapshot, true),
+    ] {
+        let mut world = [cnpg(&spec), vec![store.clone(), backup.clone()]].concat();
+        world[0]["status"]["lastSuccessfulBackup"] = json!(LAST_NIGHT);
+        if skips_wal {
+            world[0]["metadata"]["annotations"] = json!({"cnpg.io/skipWalArchiving": "enabled"});
+        }
+        let found = &report(&world, &["--allow-unknown"])["databases"][0];
+        assert_eq!(found["backedUp"], counts, "{spec} {backup}");
+        assert!(
+            counts || found["recoveryWindow"]["state"] != "Open",
+            "{found}"
+        );
+    }
+}
+
+#[test]
+fn crunchy_initial_backup_counts_and_one_in_a_former_repository_does_not() {
+    let repo = json!({"name": "repo1", "stanzaCreated": true, "replicaCreateBackupComplete": true});
+    let created = json!({"type": "PGBackRestReplicaCreate", "status": "True", "lastTransitionTime": RECENTLY});
+    let initial = with(
+        crunchy(&json!({"repos": [repo]})),
+        &json!({"status": {"conditions": [created]}}),
+    );
+    assert_problem(&[initial], POINT_IN_TIME, None);
+    for (repo, has_stanza, counts) in [
+        ("repo1", true, true),
+        ("repo1", false, false),
+        ("repo2", true, false),
+    ] {
+        let status = json!({"repos": [{"name": "repo1", "stanzaCreated": has_stanza}],
+            "scheduledBackups": [{"repo": repo, "succeeded": 1, "completionTime": RECENTLY}]});
+        assert_eq!(
+            report(&[crunchy(&status)], &[])["databases"][0]["backedUp"],
+            counts
         );
     }
 }

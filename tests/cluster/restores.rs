@@ -120,8 +120,10 @@ impl Drills<'_> {
             let scratch = &self.wait_for_objects(name, 1)[0];
             let opt_out = json!({"firebreak.dev/backup-defaults": "ignore"});
             assert_eq!(scratch["metadata"]["annotations"], opt_out);
+            let repo = scratch["spec"].pointer("/backups/pgbackrest/repos/0/s3/endpoint");
+            assert!(repo.is_none_or(|endpoint| endpoint == "none.invalid"));
             for archiver in [
-                "/backups",
+                "/backups/pgbackrest/configuration",
                 "/plugins",
                 "/backup/barmanObjectStore",
                 "/backup/schedule",
@@ -266,8 +268,15 @@ pub(crate) fn drills_respect_crds_rbac_and_quotas_and_leave_nothing(cluster: &Te
     assert!(drills.ends("no-pods", "QuotaExceeded").contains("pods=0"));
     let message = drills.ends("no-storage", "QuotaExceeded");
     assert!(message.contains("requests.storage"), "{message}");
+    let policies = drills.kubectl(&["get", "networkpolicies"]).json();
+    assert_eq!(policies["items"], json!([]));
+
+    // The RoleBinding is deleted with the namespace, here before the run.
+    drills.kubectl(&["delete", "quota", "small"]).succeeds();
+    drills.start("deleted", "Cluster/orders", &json!({}));
+    drills.wait_for_objects("deleted", 1);
     drills
-        .kubectl(&["delete", "sanctionedexperiments,experimentruns", "--all"])
+        .kubectl(&["delete", "rolebinding", "restores"])
         .succeeds();
     cluster.delete_namespace(NAMESPACE);
 }

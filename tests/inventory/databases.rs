@@ -123,7 +123,7 @@ fn synchronous_replication_sets_the_required_standbys() {
 fn backup(name: &str, phase: &str, stopped: &str) -> Value {
     json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup",
         "metadata": {"name": name, "namespace": "db"}, "spec": {"cluster": {"name": "pg"}},
-        "status": {"phase": phase, "stoppedAt": stopped}})
+        "status": {"phase": phase, "method": "volumeSnapshot", "stoppedAt": stopped}})
 }
 
 #[test]

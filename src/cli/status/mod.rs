@@ -29,9 +29,9 @@ use crate::run::spec::{EmergencyStop, ExperimentRun};
 use chaos::ChaosOverview;
 use table::{Screen, Table};
 
-pub use super::webhook_state::WebhookState;
+use super::webhook_state::WebhookState;
 pub use chaos::ChaosRow;
-pub use paused::PausedRow;
+use paused::PausedRow;
 
 pub use crate::compat::cli_paths::cli_status::*;
 
@@ -87,16 +87,41 @@ pub struct StatusReport {
     pub chaos: Vec<ChaosRow>,
     /// Errors that leave `chaos` incomplete.
     pub chaos_errors: Vec<String>,
-    /// Chaos objects that firebreak has paused.
-    pub paused: Vec<PausedRow>,
-    /// Whether the validating webhook responds. Nothing is enforced unless it does.
-    pub webhook: WebhookState,
 }
 
-impl StatusReport {
+/// Everything that `status` prints. Callers construct a `StatusReport`, so that cannot gain fields.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+struct FullStatus {
+    #[serde(flatten)]
+    report: StatusReport,
+    /// Chaos objects that firebreak has paused.
+    paused: Vec<PausedRow>,
+    /// Whether the validating webhook responds. Nothing is enforced unless it does.
+    webhook: WebhookState,
+}
+
+impl From<StatusReport> for FullStatus {
+    fn from(report: StatusReport) -> Self {
+        Self {
+            report,
+            paused: Vec::new(),
+            webhook: WebhookState::NotVerified,
+        }
+    }
+}
+
+impl std::ops::Deref for FullStatus {
+    type Target = StatusReport;
+
+    fn deref(&self) -> &StatusReport {
+        &self.report
+    }
+}
+
+impl FullStatus {
     fn set_chaos(&mut self, (chaos, webhook): (ChaosOverview, WebhookState)) {
-        (self.chaos, self.paused, self.chaos_errors) = (chaos.live, chaos.paused, chaos.errors);
-        self.webhook = webhook;
+        (self.report.chaos, self.report.chaos_errors) = (chaos.live, chaos.errors);
+        (self.paused, self.webhook) = (chaos.paused, webhook);
     }
 }
 
@@ -249,7 +274,7 @@ impl StatusArgs {
 
     /// Lists emergency stops and runs. With `allow_partial`, a user who may not list EmergencyStops
     /// still gets the runs.
-    async fn fetch(&self, client: &Client, allow_partial: bool) -> anyhow::Result<StatusReport> {
+    async fn fetch(&self, client: &Client, allow_partial: bool) -> anyhow::Result<FullStatus> {
         let stops: Api<EmergencyStop> = Api::all(client.clone());
         let selected = self.namespace.as_ref().filter(|_| !self.all_namespaces);
         let runs: Api<ExperimentRun> = match selected {
@@ -269,7 +294,7 @@ impl StatusArgs {
             let finished = it.phase == RunPhase::Closed;
             (finished, std::cmp::Reverse(it.created), it.name.clone())
         });
-        Ok(StatusReport {
+        Ok(FullStatus::from(StatusReport {
             version: VERSION,
             unseen: stops
                 .is_none()
@@ -280,18 +305,16 @@ impl StatusArgs {
             runs,
             chaos: Vec::new(),
             chaos_errors: Vec::new(),
-            paused: Vec::new(),
-            webhook: WebhookState::NotVerified,
-        })
+        }))
     }
 
-    fn write_once(&self, report: &StatusReport, out: &mut dyn Write) -> anyhow::Result<()> {
+    fn write_once(&self, report: &FullStatus, out: &mut dyn Write) -> anyhow::Result<()> {
         match self.format {
             Format::Json => report::write(out, report)?,
             Format::Text => write!(
                 out,
                 "{}",
-                sanitize_text(&Table::render(report, Timestamp::now()))
+                sanitize_text(&Table::render_full(report, Timestamp::now()))
             )?,
         }
         Ok(())
@@ -302,7 +325,7 @@ impl StatusArgs {
     async fn follow(
         &self,
         client: &Client,
-        first: StatusReport,
+        first: FullStatus,
         mut chaos: (ChaosOverview, WebhookState),
         out: &mut dyn Write,
     ) -> anyhow::Result<()> {
@@ -317,14 +340,20 @@ impl StatusArgs {
         loop {
             match (current, &screen) {
                 (Ok(current), Some(screen)) => {
-                    screen.show(&sanitize_text(&Table::render(&current, Timestamp::now())));
+                    screen.show(&sanitize_text(&Table::render_full(
+                        &current,
+                        Timestamp::now(),
+                    )));
                 }
                 (Ok(current), None) if previous.as_ref() != Some(&current) => {
                     match self.format {
                         Format::Json => report::write(out, &current)?,
                         Format::Text => {
-                            let changes =
-                                table.render_changes(previous.as_ref(), &current, Timestamp::now());
+                            let changes = table.render_full_changes(
+                                previous.as_ref(),
+                                &current,
+                                Timestamp::now(),
+                            );
                             write!(out, "{}", sanitize_text(&changes))?;
                         }
                     }

@@ -10,7 +10,7 @@ use crate::supervise::stop::{STOPPED_BY, StopMethod, restart_command};
 /// A chaos object that a policy, an EmergencyStop or `firebreak stop` has paused.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct PausedRow {
+pub(super) struct PausedRow {
     api_version: String,
     kind: String,
     namespace: String,

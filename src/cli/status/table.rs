@@ -9,7 +9,7 @@ use anstream::adapter::strip_str;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use jiff::Timestamp;
 
-use super::{RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
+use super::{FullStatus, RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
 use crate::cli::lookup::elapsed;
 use crate::cli::runs::render_objects;
 use crate::cli::style::Paint;
@@ -54,6 +54,20 @@ impl Table {
         report: &StatusReport,
         now: Timestamp,
     ) -> String {
+        let before = before.cloned().map(FullStatus::from);
+        self.render_full_changes(before.as_ref(), &report.clone().into(), now)
+    }
+
+    pub(super) fn render_full(report: &FullStatus, now: Timestamp) -> String {
+        Self::default().render_full_changes(None, report, now)
+    }
+
+    pub(super) fn render_full_changes(
+        &mut self,
+        before: Option<&FullStatus>,
+        report: &FullStatus,
+        now: Timestamp,
+    ) -> String {
         let mut text = render_stop_changes(before, report) + &render_chaos(before, report, now);
         let unchanged = |row: &&RunRow| before.is_some_and(|before| before.runs.contains(row));
         let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !unchanged(row)).collect();
@@ -95,7 +109,7 @@ impl Table {
 }
 
 /// Renders the emergency stops that are new, changed or deleted.
-fn render_stop_changes(before: Option<&StatusReport>, report: &StatusReport) -> String {
+fn render_stop_changes(before: Option<&FullStatus>, report: &FullStatus) -> String {
     let mut text = String::new();
     let before_webhook = before.map(|before| before.webhook);
     let is_same_webhook = before_webhook == Some(report.webhook);
@@ -143,7 +157,7 @@ fn render_stop_changes(before: Option<&StatusReport>, report: &StatusReport) -> 
 }
 
 /// Renders all chaos if any of it has changed.
-fn render_chaos(before: Option<&StatusReport>, report: &StatusReport, now: Timestamp) -> String {
+fn render_chaos(before: Option<&FullStatus>, report: &FullStatus, now: Timestamp) -> String {
     let current = (&report.chaos, &report.paused, &report.chaos_errors);
     if before.is_some_and(|it| (&it.chaos, &it.paused, &it.chaos_errors) == current) {
         return String::new();
@@ -289,8 +303,6 @@ mod tests {
         StatusReport {
             chaos: Vec::new(),
             chaos_errors: Vec::new(),
-            paused: Vec::new(),
-            webhook: WebhookState::Responding,
             version: "1",
             unseen: Vec::new(),
             emergency_stops: stops,
@@ -322,9 +334,12 @@ mod tests {
             stopping: 1,
             stopped: 2,
         };
-        let status = report(vec![stop], vec![row("drill-2"), finished_row("drill-1")]);
+        let status = FullStatus {
+            webhook: WebhookState::Responding,
+            ..report(vec![stop], vec![row("drill-2"), finished_row("drill-1")]).into()
+        };
         assert_eq!(
-            plain(&Table::render(&status, now())),
+            plain(&Table::render_full(&status, now())),
             "EMERGENCY STOP incident: a fire\n\
              \x20 new chaos is denied until you run `firebreak resume --stop incident`; stopping: 1, stopped: 2\n\
              no chaos is live\n\

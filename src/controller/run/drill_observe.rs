@@ -1,7 +1,5 @@
 //! Gathers what the current phase of a restore drill depends on, from the API server.
 
-use std::collections::BTreeSet;
-
 use futures::future::try_join_all;
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::{Event, Pod};
@@ -11,39 +9,28 @@ use serde_json::Value;
 
 use super::drill_network::review_isolation;
 use super::{ReplicaRole, Scheduler};
-use crate::inventory::{DatabaseIdentity, Inventory, LastBackup, RESTORE_TEST};
-use crate::k8s::dynamic::{ApiError, Consistency, kind_ref, named_ref, with_timeout};
-use crate::k8s::run_target;
+use crate::inventory::RESTORE_TEST;
+use crate::k8s::dynamic::{ApiError, Consistency, kind_ref, with_timeout};
 use crate::k8s::stored_runs::{LoadedRun, firebreak_ref};
 use crate::object::{Object, ObjectRef};
-use crate::policy::spec::values::Rfc3339Time;
 use crate::probe::RunProbes;
 use crate::run::advance::DrillObserved;
 use crate::run::observed::{Member, ProbeResult};
 use crate::run::restore::checks::Answer;
 use crate::run::restore::diagnosis::diagnose;
-use crate::run::restore::network::{
-    Direction, ISOLATION_CHECK, Isolation, NETWORK_POLICY, NamespacePolicies,
-};
+use crate::run::restore::network::{Direction, ISOLATION_CHECK, NETWORK_POLICY, NamespacePolicies};
 use crate::run::restore::progress::{Instance, Progress};
-use crate::run::restore::reason::{DENIED, Ending, TARGET_NOT_FOUND, UNSUPPORTED};
-use crate::run::restore::{CLAIM, Kind, Manifests, Restore, Scratch, Source};
-use crate::run::spec::restore::{RestoreMethod, RestoreSource, RestoreSpec, RestoreStatus};
+use crate::run::restore::reason::Ending;
+use crate::run::restore::{CLAIM, Kind, Scratch};
+use crate::run::spec::restore::{RestoreMethod, RestoreSource, RestoreSpec};
 use crate::run::spec::status::{CheckOutcome, RunPhase};
 use crate::run::sql_endpoint::SqlEndpoint;
 
 const POD: Kind = ("", "v1", "Pod");
-const SERVICE: Kind = ("", "v1", "Service");
 
 /// Limits of the end of a log that is searched for the cause of a failure.
 const LOG_LINES: i64 = 500;
 const LOG_BYTES: i64 = 1 << 20;
-
-/// Hint appended to the error when the ServiceAccount may not create a scratch instance.
-const RBAC_HINT: &str =
-    "bind the ClusterRole firebreak-restores in this namespace to allow restore drills";
-
-type Prepared = Result<(RestoreStatus, Manifests), Ending>;
 
 pub(super) fn scratch_of(loaded: &LoadedRun) -> Scratch<'_> {
     Scratch {
@@ -121,7 +108,7 @@ impl Scheduler {
         Ok((observed, probes))
     }
 
-    async fn list(
+    pub(super) async fn list(
         &self,
         (group, version, kind): Kind,
         scratch: Scratch<'_>,
@@ -171,9 +158,9 @@ impl Scheduler {
         Ok(remains)
     }
 
-    /// Reads why the restore failed from the log of the container that failed last.
+    /// Reads why the restore failed from the log of its container.
     async fn diagnosis(&self, scratch: Scratch<'_>, instance: &Instance) -> Option<Ending> {
-        let (pod, container) = instance.last_failure()?;
+        let (pod, container) = instance.suspect((self.now)())?;
         let pods: Api<Pod> = Api::namespaced(self.client.client(), scratch.namespace);
         let params = LogParams {
             container: Some(container.to_owned()),
@@ -226,113 +213,6 @@ impl Scheduler {
         Ok(events.into_iter().filter_map(refusal).collect())
     }
 
-    /// Builds the instance's objects, and tries those after the first `existing` in a dry run.
-    async fn prepare(
-        &self,
-        loaded: &LoadedRun,
-        spec: &RestoreSpec,
-        existing: usize,
-    ) -> Result<Prepared, ApiError> {
-        let mut prepared = self.build(loaded, spec).await?;
-        let Ok((_, manifests)) = &mut prepared else {
-            return Ok(prepared);
-        };
-        // A policy that comes after the first pods could not vouch for them.
-        if existing > 0 {
-            manifests.policies.clear();
-        }
-        let dry_runs = manifests
-            .policies
-            .iter()
-            .map(|policy| self.client.create(policy, true));
-        match try_join_all(dry_runs).await {
-            Err(refusal) if refusal.is_permanent() => {
-                manifests.policies.clear();
-                manifests.isolation =
-                    Isolation::NotInForce(format!("failed to create a NetworkPolicy: {refusal}"));
-            }
-            admitted => drop(admitted?),
-        }
-        for object in manifests.objects.iter().skip(existing) {
-            let refusal = match self.client.create(object, true).await {
-                Ok(_) => continue,
-                Err(refusal) if refusal.is_permanent() => refusal,
-                Err(other) => return Err(other),
-            };
-            let hint = refusal.lacks_permission().then(|| format!("; {RBAC_HINT}"));
-            let message = format!("{refusal}{}", hint.unwrap_or_default());
-            return Ok(Err(
-                Ending::of_quota(&message).unwrap_or_else(|| Ending::new(DENIED, message))
-            ));
-        }
-        // Operators do not all report a claim that was refused.
-        for claim in manifests.claims.iter().filter(|_| existing == 0) {
-            let refusal = self.client.create(claim, true).await.err();
-            if let Some(ending) = refusal.and_then(|it| Ending::of_quota(&it.to_string())) {
-                return Ok(Err(ending));
-            }
-        }
-        Ok(prepared)
-    }
-
-    async fn build(&self, loaded: &LoadedRun, spec: &RestoreSpec) -> Result<Prepared, ApiError> {
-        let (scratch, now) = (scratch_of(loaded), (self.now)());
-        let inventory = self.views.view(now).inventory;
-        let group = match run_target::find(&loaded.spec, scratch.namespace, &inventory) {
-            Ok(id) => inventory.group(id),
-            Err(error) if inventory.unavailable().is_some() => {
-                return Err(ApiError::Unavailable(error));
-            }
-            Err(error) => return Ok(Err(Ending::new(TARGET_NOT_FOUND, error))),
-        };
-        let method = loaded.spec.database.as_ref().and_then(|it| spec.method(it));
-        let Some(method) = method.filter(|_| group.namespace == scratch.namespace) else {
-            return Ok(Err(Ending::new(
-                UNSUPPORTED,
-                format!("{group} cannot be restored"),
-            )));
-        };
-        let mut resource = None;
-        if let Some((api_group, version, kind)) =
-            method.kinds().first().filter(|_| spec.job.is_none())
-        {
-            let it = named_ref(api_group, version, kind, scratch.namespace, &group.name);
-            resource = self.client.find(&it).await?;
-            if resource.is_none() {
-                return Ok(Err(Ending::new(
-                    TARGET_NOT_FOUND,
-                    format!("{it} does not exist"),
-                )));
-            }
-        }
-        let backups = match method.backup_kind() {
-            Some(kind) => self.list(kind, scratch, "").await?,
-            None => Vec::new(),
-        };
-        let started = loaded.run.status.restore.as_ref().map(|it| it.started_at.0);
-        let restore = Restore {
-            scratch,
-            spec,
-            source: Source {
-                name: &group.name,
-                resource: resource.as_ref().map_or(&Value::Null, Object::value),
-                members: group.members.iter().map(|id| inventory.pod(*id)).collect(),
-                never_backed_up: group
-                    .database
-                    .iter()
-                    .any(|it| it.backup == LastBackup::Never),
-                backups: &backups,
-                services: &self.list(SERVICE, scratch, "").await?,
-                network_policies: &self.all_network_policies(scratch.namespace).await?,
-                database_ports: database_ports(&inventory),
-            },
-            started_at: started.unwrap_or(now),
-            time_to_check: loaded.run.plan.recovery,
-        };
-        let manifests = restore.manifests(method);
-        Ok(manifests.map(|it| (first_status(&restore, method, &it, group.identity()), it)))
-    }
-
     fn answers(
         &self,
         loaded: &LoadedRun,
@@ -381,41 +261,5 @@ impl Scheduler {
         let at = found.and_then(|it| it.at(&["spec", "restoredAt"])?.as_str()?.parse().ok());
         let valid = revert.requested_at.0.as_second()..=(self.now)().as_second();
         Ok(at.is_some_and(|it: Timestamp| valid.contains(&it.as_second())))
-    }
-}
-
-fn database_ports(inventory: &Inventory) -> BTreeSet<u32> {
-    inventory
-        .groups()
-        .filter(|(_, group)| group.database.is_some())
-        .flat_map(|(_, group)| &group.members)
-        .flat_map(|member| &inventory.pod(*member).ports)
-        .map(|port| port.number)
-        .collect()
-}
-
-fn first_status(
-    restore: &Restore<'_>,
-    method: RestoreMethod,
-    manifests: &Manifests,
-    identity: Option<&DatabaseIdentity>,
-) -> RestoreStatus {
-    RestoreStatus {
-        method,
-        instance: restore.scratch.name(),
-        source: identity.cloned().map(|it| RestoreSource {
-            api_version: it.api_version,
-            kind: it.kind,
-            name: it.name,
-            uid: it.uid,
-        }),
-        started_at: Rfc3339Time(restore.started_at),
-        point_in_time: restore.target_time().map(Rfc3339Time),
-        backup_finished_at: manifests.backup_finished_at.map(Rfc3339Time),
-        created: false,
-        waiting_for: None,
-        restore_seconds: None,
-        data_time: None,
-        data_age_seconds: None,
     }
 }

@@ -23,6 +23,7 @@ mod sweep;
 mod drill;
 mod drill_network;
 mod drill_observe;
+mod drill_prepare;
 
 // Inputs of the state machine.
 mod evidence;

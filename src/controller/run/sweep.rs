@@ -49,10 +49,7 @@ impl Scheduler {
                 let is_created =
                     is_in(&CREATED_KINDS) || pin::kinds().any(|kind| object.is(kind.0, kind.1));
                 if let Some((restore, patch)) = orphaned_job(object) {
-                    if let Err(failure) = self.release_job(it, &restore, &patch).await {
-                        *leftovers.entry(it.kind.clone()).or_default() += 1;
-                        tracing::warn!(object = %it, %failure, "failed to remove the finalizer of a scratch restore's Job");
-                    }
+                    self.release_job(it, &restore, &patch, &mut leftovers).await;
                 } else if is_created && object.label(RUN_UID_LABEL).is_some() {
                     self.sweep_one(object, RUN_UID_LABEL, &snapshot, &mut leftovers)
                         .await;
@@ -134,10 +131,15 @@ impl Scheduler {
         job: &ObjectRef,
         restore: &ObjectRef,
         patch: &Value,
-    ) -> Result<(), ApiError> {
-        match self.client.get(restore).await? {
-            Some(_) => Ok(()),
-            None => self.client.patch(job, patch).await,
+        leftovers: &mut LeftoverCounts,
+    ) {
+        let released = match self.client.get(restore).await {
+            Ok(None) => self.client.patch(job, patch).await,
+            other => other.map(drop),
+        };
+        if let Err(failure) = released {
+            *leftovers.entry(job.kind.clone()).or_default() += 1;
+            tracing::warn!(object = %job, %failure, "failed to remove the finalizer of a scratch restore's Job");
         }
     }
 

@@ -37,7 +37,17 @@ fn archives_wal(evidence: &Evidence<'_>) -> bool {
     let plugins = list(resource, "/spec/plugins").iter();
     let mut archivers = plugins.filter(|it| enabled(it) && is_true(it, "/isWALArchiver"));
     let configured = archivers.next().is_some() || is_set(resource, IN_TREE);
-    configured && evidence.annotation("cnpg.io/skipWalArchiving") != "enabled"
+    configured && !skips_wal(evidence)
+}
+
+fn skips_wal(evidence: &Evidence<'_>) -> bool {
+    evidence.annotation("cnpg.io/skipWalArchiving") == "enabled"
+}
+
+/// Whether WAL goes to an archive. The operator also gives it to a plugin without `isWALArchiver`.
+fn has_wal(evidence: &Evidence<'_>) -> bool {
+    let has_archive = |cluster| !Archive::all_of(cluster).is_empty();
+    archives_wal(evidence) || evidence.resource.is_some_and(has_archive) && !skips_wal(evidence)
 }
 
 /// Whether a plugin is enabled, which is the default.
@@ -69,8 +79,7 @@ pub(super) fn recovery(evidence: &Evidence<'_>, newest: &LastBackup) -> Recovery
 /// Returns the newest backup. It is usable only together with the WAL written while it was taken.
 pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
     let (mut backups, former) = completed_backups(evidence);
-    let has_wal = archives_wal(evidence);
-    if has_wal {
+    if has_wal(evidence) {
         let (in_status, in_store) = ("/lastSuccessfulBackup", "/lastSuccessfulBackupTime");
         let reported = reported_times(evidence, in_status, in_store, &former);
         backups.extend(reported.into_iter().map(|at| CompletedOperation {
@@ -79,7 +88,9 @@ pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
         }));
     }
     match newest(evidence, &backups, &[]) {
-        LastBackup::At(_) if has_wal && condition(evidence.value(), ARCHIVING) != Some("True") => {
+        LastBackup::At(_)
+            if archives_wal(evidence) && condition(evidence.value(), ARCHIVING) != Some("True") =>
+        {
             LastBackup::Unknown(
                 "the WAL that the backup needs is not known to be archived".to_owned(),
             )
@@ -95,7 +106,7 @@ pub(super) fn warning(evidence: &Evidence<'_>, newest: &LastBackup) -> Option<St
     }
     let (_, former) = completed_backups(evidence);
     let backup = former.first()?;
-    let cause = if archives_wal(evidence) {
+    let cause = if has_wal(evidence) {
         "is not in the archive that the Cluster uses now"
     } else {
         "cannot be restored, because the Cluster archives no WAL"
@@ -119,7 +130,7 @@ fn completed_backups(
             .unwrap_or_default();
         let is_usable = method == "volumeSnapshot"
             || evidence.resource.is_none()
-            || archives_wal(evidence) && is_in(&archives, backup, evidence);
+            || has_wal(evidence) && is_in(&archives, backup, evidence);
         let list = if is_usable { &mut usable } else { &mut former };
         list.push(BACKUPS.completed(backup));
     }

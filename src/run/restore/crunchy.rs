@@ -13,6 +13,7 @@ pub(super) const CLUSTER: Kind = (
 );
 pub(super) const CLUSTER_LABEL: &str = "postgres-operator.crunchydata.com/cluster";
 pub(super) const ROLE_LABEL: &str = "postgres-operator.crunchydata.com/role";
+pub(super) const RESTORE_LABEL: &str = "postgres-operator.crunchydata.com/pgbackrest-restore";
 
 const COPIED: [&str; 8] = [
     "image",
@@ -83,7 +84,7 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
             "postgres-operator.crunchydata.com/patroni": format!("{name}-ha"),
         }),
         job_labels: Some(json!({
-            CLUSTER_LABEL: name, "postgres-operator.crunchydata.com/pgbackrest-restore": "",
+            CLUSTER_LABEL: name, RESTORE_LABEL: "",
         })),
         backup_finished_at: latest.and_then(|it| time(&it["completionTime"])),
     })

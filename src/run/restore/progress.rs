@@ -1,10 +1,14 @@
 //! Reads from the objects and pods of a scratch instance how far its restore is.
 
+use std::time::Duration;
+
 use jiff::Timestamp;
 use serde_json::Value;
 
 use super::fields::{condition, items, time};
-use super::reason::{Ending, POD_NOT_STARTED, RESTORE_FAILED, UNSCHEDULABLE, one_line};
+use super::reason::{
+    Ending, POD_NOT_STARTED, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED, UNSCHEDULABLE, one_line,
+};
 use super::{crunchy, job, pxc};
 use crate::object::Object;
 use crate::run::observed::Member;
@@ -15,6 +19,9 @@ use crate::run::spec::restore::{RestoreMethod, RestoreSpec};
 const MAX_FAILED_PODS: usize = 7;
 /// Number of failed pods after which a cause that their log shows is taken to be permanent.
 const MAX_DIAGNOSED_PODS: usize = 3;
+
+/// Time within which Crunchy archives a commit, by default after a minute.
+const ARCHIVE_DELAY: Duration = Duration::from_secs(90);
 
 /// Reasons for which a container waits until someone acts.
 const START_ERRORS: [&str; 6] = [
@@ -37,7 +44,7 @@ pub(crate) struct Instance {
     /// The first time and the message of each Event in which a controller failed to create a pod
     /// or volume. Listed only while no pod is running.
     pub(crate) refusals: Vec<(Timestamp, String)>,
-    /// The cause that the log of `last_failure` shows.
+    /// The cause that the log of `suspect` shows.
     pub(crate) diagnosis: Option<Ending>,
     /// Its NetworkPolicies. Listed only while the instance is deleted.
     pub(crate) policies: Vec<Object>,
@@ -90,6 +97,11 @@ impl Instance {
             (Progress::Waiting(_), Some(cause)) if failed.len() >= MAX_DIAGNOSED_PODS => {
                 return Progress::Ended(cause.clone());
             }
+            (Progress::Waiting(_), Some(cause))
+                if cause.reason == POINT_IN_TIME_NOT_REACHED && self.retrying(now).is_some() =>
+            {
+                return Progress::Ended(cause.clone());
+            }
             (Progress::Waiting(detail), _) => detail,
             (other, _) => return other,
         };
@@ -109,15 +121,29 @@ impl Instance {
         }
     }
 
-    /// Returns the names of the pod and the container that failed last.
-    pub(crate) fn last_failure(&self) -> Option<(&str, &str)> {
+    /// Returns the names of the pod and the container whose log may show why the restore fails.
+    pub(crate) fn suspect(&self, now: Timestamp) -> Option<(&str, &str)> {
         let failed = self
             .pods()
             .filter_map(|pod| Some((pod, failed_status(pod)?)));
-        let (pod, container) = failed.max_by_key(|(pod, _)| last_exit(pod))?;
+        let last_failed = failed.max_by_key(|(pod, _)| last_exit(pod));
+        let (pod, container) = self.retrying(now).or(last_failed)?;
         pod["metadata"]["name"]
             .as_str()
             .zip(container["name"].as_str())
+    }
+
+    /// Returns the pod and container of Crunchy's restore Job, once that has run for a while. If it
+    /// cannot reach its point in time, it restarts PostgreSQL forever and never fails.
+    fn retrying(&self, now: Timestamp) -> Option<(&Value, &Value)> {
+        let mut pods = self.pods();
+        let pod = pods.find(|pod| {
+            pod["metadata"]["labels"][crunchy::RESTORE_LABEL].is_string()
+                && pod["status"]["phase"] == "Running"
+        })?;
+        let container = &pod["status"]["containerStatuses"][0];
+        let started = time(&container["state"]["running"]["startedAt"])?;
+        (started + ARCHIVE_DELAY < now).then_some((pod, container))
     }
 
     fn pods(&self) -> impl Iterator<Item = &Value> {

@@ -2,6 +2,7 @@
 
 use super::job::has_server;
 use crate::fault::{Permission, ReferencedObjects, is_granted_on};
+use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::request::User;
 use crate::run::spec::restore::{RestoreMethod, RestoreSpec};
@@ -94,9 +95,7 @@ pub(crate) fn login(
 }
 
 fn installed_account(rbac: &ReferencedObjects) -> Option<User> {
-    let mut bindings = rbac
-        .all(CLUSTER_ROLE_BINDING)
-        .map(|binding| binding.value());
+    let mut bindings = rbac.all(CLUSTER_ROLE_BINDING).map(Object::value);
     let subject = &bindings.find(|binding| binding["roleRef"]["name"] == CORE_ROLE)?["subjects"][0];
     let (namespace, name) = (subject["namespace"].as_str()?, subject["name"].as_str()?);
     Some(User::named(format!(

@@ -14,8 +14,16 @@ from harness.node import Node, Object
 from harness.system import Argument, attempt, run, until
 
 CHAOS_MESH, LITMUS, ARGO = "chaos-mesh", "litmus", "argo"
+CRUNCHY, CLOUDNATIVE_PG, PERCONA, S3 = "postgres-operator", "cnpg-system", "pxc-operator", "s3"
 # The Deployment of each tool's controller. A tool's name is also its namespace.
-CONTROLLERS = {CHAOS_MESH: "chaos-controller-manager", LITMUS: "litmus", ARGO: "workflow-controller"}
+CONTROLLERS = {
+    CHAOS_MESH: "chaos-controller-manager",
+    LITMUS: "litmus",
+    ARGO: "workflow-controller",
+    CRUNCHY: "pgo",
+    CLOUDNATIVE_PG: "cnpg-controller-manager",
+    PERCONA: "percona-xtradb-cluster-operator",
+}
 # Permission to inject faults includes some of what stopping needs, and so could hide that the latter is missing.
 # Only the scenarios that start a run grant it, in their own namespace.
 CHART_SETTINGS = ["runs.enabled=true", "runs.namespaces={firebreak}"]
@@ -92,7 +100,7 @@ def of_node(node: Node, tools: Path) -> Cluster:
     """Installs firebreak, and each tool that has a directory in `tools`."""
     for database in ("postgres", "mariadb"):
         node.load(images.database(database))
-    for tool in CONTROLLERS:
+    for tool in [*CONTROLLERS, S3]:
         if (tools / tool).is_dir():
             install(node, tools / tool)
     installation = Firebreak(node)

@@ -49,6 +49,10 @@ pub(crate) struct Store {
     pub(crate) rejected_writes: Option<(&'static str, u16)>,
     /// Reasons to include in the rejection, to simulate a denial by the validating webhook.
     pub(crate) denial_reasons: &'static [&'static str],
+    /// Requests whose path contains one of these strings lack an RBAC permission.
+    pub(crate) forbidden: &'static [&'static str],
+    /// The logs of pods, by path.
+    pub(crate) logs: BTreeMap<String, String>,
     /// Path of each GET or LIST request. Watches are not included.
     pub(crate) reads: Vec<String>,
     /// Number of upcoming lists of all ExperimentRuns that fail.
@@ -179,6 +183,9 @@ impl FakeCluster {
         sleep(Duration::from_millis(if slow { 3_000 } else { 5 })).await;
         if parameter(query, "watch") == Some("true") {
             return Response::new(Watch::open(self, path, query).into_body());
+        }
+        if let Some(log) = self.store().logs.get(path) {
+            return Response::new(Body::from(log.clone()));
         }
         let is_dropped = self.store().drops_response(path, &body);
         let starting = self.store().ready_at.clone();
@@ -503,6 +510,11 @@ impl Store {
         }
         if self.fails_run_list(path) {
             return failure(500);
+        }
+        if self.forbidden.iter().any(|part| path.contains(part)) {
+            let (status, mut body) = failure(403);
+            body["message"] = json!(r#"User "a" cannot get resource "b" in API group "c""#);
+            return (status, body);
         }
         let rejected = self.rejected_writes.filter(|_| *method != Method::GET);
         if let Some((_, status)) = rejected.filter(|(end, _)| path.ends_with(end)) {

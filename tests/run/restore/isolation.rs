@@ -96,9 +96,12 @@ async fn cloudnative_pg_reads_the_archive_and_writes_to_none() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn crunchy_reads_the_repository_with_the_newest_backup_and_has_none() {
+async fn crunchy_reads_the_repository_with_the_newest_backup_and_can_write_to_none() {
     let spec = &created(CRUNCHY, &at_a_point()).await["PostgresCluster"]["spec"];
-    assert_eq!(spec["backups"], Value::Null);
+    // Without a repository, the operator would restore a second time.
+    let nowhere = json!({"bucket": "none", "endpoint": "none.invalid", "region": "none"});
+    let repos = json!({"repos": [{"name": "repo1", "s3": nowhere}]});
+    assert_eq!(spec["backups"], json!({"pgbackrest": repos}));
     assert_eq!(spec["instances"][0]["replicas"], 1);
     // The restore Job starts PostgreSQL before Patroni's parameters apply.
     let options = [

@@ -1,8 +1,10 @@
 //! Tests restore drills against the in-memory API server. The tests play the operators, the kubelet
 //! and the garbage collector.
 
+mod failures;
 mod isolation;
 mod lifecycle;
+mod network;
 mod queries;
 mod validation;
 
@@ -62,7 +64,7 @@ fn path(object: &Value) -> String {
     let object = Object::new(object.clone()).unwrap();
     let it = object.reference();
     let root = if it.group.is_empty() { "api" } else { "apis" };
-    let plural = it.kind.to_lowercase();
+    let plural = it.kind.to_lowercase().replace("policy", "policie");
     format!(
         "/{root}/{}/namespaces/db/{plural}s/{}",
         it.api_version(),
@@ -206,6 +208,7 @@ impl Drill {
         .await;
         assert_eq!(self.scratch(), Vec::<Value>::new());
         assert_eq!(self.cluster.get(CLAIM), None);
+        assert_eq!(self.policies(), Vec::<Value>::new());
     }
 
     /// Runs a scenario under a leader.

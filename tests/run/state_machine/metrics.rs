@@ -226,8 +226,8 @@ fn every_outcome_and_reason_has_a_scenario() {
     let covered = ends(&counted);
     missing.retain(|it| !covered.contains(it));
     // Restore drills have their own scenarios, which compare the reason with a string.
-    let drills =
-        ["isolation", "lifecycle", "queries"].map(|it| format!("tests/run/restore/{it}.rs"));
+    let drills = ["failures", "isolation", "lifecycle", "queries"]
+        .map(|it| format!("tests/run/restore/{it}.rs"));
     let drills = drills
         .iter()
         .map(String::as_str)

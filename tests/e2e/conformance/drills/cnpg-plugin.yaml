@@ -1,0 +1,24 @@
+apiVersion: barmancloud.cnpg.io/v1
+kind: ObjectStore
+metadata: {name: store}
+spec:
+  configuration:
+    destinationPath: s3://backups/NAMESPACE
+    endpointURL: http://s3.s3.svc.cluster.local:8333
+    s3Credentials:
+      accessKeyId: {name: s3, key: AWS_ACCESS_KEY_ID}
+      secretAccessKey: {name: s3, key: AWS_SECRET_ACCESS_KEY}
+    data: {compression: gzip, immediateCheckpoint: true}
+    wal: {compression: gzip}
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata: {name: source}
+spec:
+  instances: 1
+  storage: {size: 1Gi}
+  postgresql:
+    shared_preload_libraries: [pg_cron]
+    parameters: {cron.database_name: app, cron.use_background_workers: "on"}
+  plugins:
+    - {name: barman-cloud.cloudnative-pg.io, isWALArchiver: true, parameters: {barmanObjectName: store}}

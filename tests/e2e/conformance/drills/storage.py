@@ -1,0 +1,52 @@
+"""The S3 server and the volumes of the databases."""
+
+from pathlib import Path
+from xml.etree import ElementTree
+
+import yaml
+
+from conformance.cluster import S3, Cluster
+from harness.node import Node
+from harness.system import until
+
+HERE = Path(__file__).parent
+BUCKET = f"/api/v1/namespaces/{S3}/services/s3:http/proxy/backups"
+# Each drill uses one up, because nothing cleans them.
+VOLUMES = 80
+POSTGRES_USER = 26
+
+
+def install(node: Node) -> None:
+    scope = f"--namespace={S3}"
+    # pgBackRest needs TLS, and is told to accept any certificate.
+    certificate = [f"--cert={node.state}/apiserver.crt", f"--key={node.state}/apiserver.key"]
+    node.kubectl("create", "secret", "tls", "s3", scope, *certificate)
+    until("the S3 server to be created", lambda: node.kubectl("apply", scope, f"--filename={HERE}/storage.yaml"))
+    paths = [f"/shared/volume-{index}" for index in range(VOLUMES)]
+    node.run("install", "--directory", f"--owner={POSTGRES_USER}", f"--group={POSTGRES_USER}", *paths)
+    common = {"storageClassName": "local", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}}
+    head = {"apiVersion": "v1", "kind": "PersistentVolume"}
+    volumes = (head | {"metadata": {"name": Path(p).name}, "spec": common | {"hostPath": {"path": p}}} for p in paths)
+    node.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volumes))
+    node.kubectl("wait", scope, "--for=condition=Ready", "pod/s3", "--timeout=3m")
+    node.kubectl("replace", f"--raw={BUCKET}", "--validate=false", "--filename=-")
+
+
+def files(cluster: Cluster, prefix: str) -> dict[str, str]:
+    """Returns the checksum of each file under a prefix."""
+    found: dict[str, str] = {}
+    while True:
+        query = f"prefix={prefix}/&marker={max(found, default='')}"
+        page = ElementTree.fromstring(cluster.kubectl("get", f"--raw={BUCKET}?{query}"))
+        for entry in page.findall("{*}Contents"):
+            found[entry.findtext("{*}Key", "")] = entry.findtext("{*}ETag", "")
+        if page.findtext("{*}IsTruncated") != "true":
+            return found
+
+
+def write(cluster: Cluster, key: str, text: str) -> None:
+    cluster.kubectl("replace", f"--raw={BUCKET}/{key}", "--validate=false", "--filename=-", stdin=text)
+
+
+def delete(cluster: Cluster, key: str) -> None:
+    cluster.kubectl("delete", f"--raw={BUCKET}/{key}")
