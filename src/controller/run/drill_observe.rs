@@ -158,23 +158,26 @@ impl Scheduler {
         Ok(remains)
     }
 
-    /// Reads why the restore failed from the log of its container.
+    /// Reads why the restore failed from the logs of its containers.
     async fn diagnosis(&self, scratch: Scratch<'_>, instance: &Instance) -> Option<Ending> {
-        let (pod, container) = instance.suspect((self.now)())?;
+        let (pod, containers) = instance.suspect((self.now)())?;
         let pods: Api<Pod> = Api::namespaced(self.client.client(), scratch.namespace);
-        let params = LogParams {
-            container: Some(container.to_owned()),
-            tail_lines: Some(LOG_LINES),
-            limit_bytes: Some(LOG_BYTES),
-            ..LogParams::default()
-        };
-        match with_timeout(pods.logs(pod, &params)).await {
-            Ok(log) => diagnose(&log),
-            Err(error) => {
-                tracing::warn!(namespace = scratch.namespace, pod, %error, "failed to get the log of a scratch Pod");
-                None
+        let mut logs = String::new();
+        for container in containers {
+            let params = LogParams {
+                container: Some(container.to_owned()),
+                tail_lines: Some(LOG_LINES),
+                limit_bytes: Some(LOG_BYTES),
+                ..LogParams::default()
+            };
+            match with_timeout(pods.logs(pod, &params)).await {
+                Ok(log) => logs.push_str(&log),
+                Err(error) => {
+                    tracing::warn!(namespace = scratch.namespace, pod, container, %error, "failed to get the log of a scratch Pod");
+                }
             }
         }
+        diagnose(&logs)
     }
 
     /// Lists why controllers failed to create the instance's pods, if it has none that runs. A

@@ -121,16 +121,17 @@ impl Instance {
         }
     }
 
-    /// Returns the names of the pod and the container whose log may show why the restore fails.
-    pub(crate) fn suspect(&self, now: Timestamp) -> Option<(&str, &str)> {
+    /// Returns the names of the pod and the containers whose logs may show why the restore fails.
+    /// The Barman Cloud plugin restores in a sidecar.
+    pub(crate) fn suspect(&self, now: Timestamp) -> Option<(&str, Vec<&str>)> {
         let failed = self
             .pods()
             .filter_map(|pod| Some((pod, failed_status(pod)?)));
         let last_failed = failed.max_by_key(|(pod, _)| last_exit(pod));
         let (pod, container) = self.retrying(now).or(last_failed)?;
-        pod["metadata"]["name"]
-            .as_str()
-            .zip(container["name"].as_str())
+        let containers = sidecars(pod).chain([container]);
+        let names = containers.filter_map(|container| container["name"].as_str());
+        Some((pod["metadata"]["name"].as_str()?, names.collect()))
     }
 
     /// Returns the pod and container of Crunchy's restore Job, once that has run for a while. If it
@@ -307,13 +308,14 @@ fn last_exit(pod: &Value) -> Option<Timestamp> {
     exits.max()
 }
 
+fn sidecars(pod: &Value) -> impl Iterator<Item = &Value> {
+    items(&pod["spec"]["initContainers"]).filter(|container| container["restartPolicy"] == "Always")
+}
+
 /// Returns the status of the first container of a pod that failed. Sidecars are killed when the pod
 /// ends, so their exit codes do not count.
 fn failed_status(pod: &Value) -> Option<&Value> {
-    let is_sidecar = |name: &Value| {
-        let mut all = items(&pod["spec"]["initContainers"]);
-        all.any(|container| container["name"] == *name && container["restartPolicy"] == "Always")
-    };
+    let is_sidecar = |name: &Value| sidecars(pod).any(|sidecar| sidecar["name"] == *name);
     statuses(pod).find(|status| {
         let code = status["state"]["terminated"]["exitCode"].as_i64();
         !is_sidecar(&status["name"]) && code.is_some_and(|code| code != 0)

@@ -7,7 +7,7 @@ import pytest
 
 from conformance.drills import storage
 from conformance.drills.drill import Drill
-from conformance.drills.source import PEER, Source
+from conformance.drills.source import OWN_FILE, PEER, Source
 from harness.node import Object
 from harness.system import CommandError, until
 
@@ -94,18 +94,24 @@ def point_in_time_is_after_the_last_commit(source: Source) -> Result:
     return reported, source.check_unharmed()
 
 
-def backup_is_missing_or_damaged(source: Source) -> Result:
-    """Damages the backup for good."""
-    cluster, prefix = source.namespace.cluster, source.namespace.name
+def wal_is_missing(source: Source) -> Result:
+    """Deletes the archived WAL for good."""
+    cluster = source.namespace.cluster
     early = source.start(pointInTime="2020-01-01T00:00:00Z")
-    keys = storage.files(cluster, prefix)
-    data = [key for key in keys if key.endswith(("/data.tar.gz", "/global/1262.gz"))]
-    assert data
-    for key in data:
-        storage.write(cluster, key, "not what was backed up")
-    damaged = source.start()
-    reported = [early.ends("Failed (NoBackup)", "no base backup"), damaged.ends("Failed (RestoreFailed)", "damaged")]
-    return "; ".join(reported), "a target before the first backup; an overwritten file; nothing left"
+    for key in filter(OWN_FILE.search, storage.files(cluster, source.namespace.name)):
+        storage.delete(cluster, key)
+    gap = source.start()
+    reported = [early.ends("Failed (NoBackup)", "no base backup"), gap.ends("Failed (RestoreFailed)", "WAL segment")]
+    return "; ".join(reported), "a target before the first backup; the WAL was deleted; nothing left"
+
+
+def backup_is_damaged(source: Source) -> Result:
+    """Damages the backup, and repairs it afterwards."""
+    cluster = source.namespace.cluster
+    keys = storage.files(cluster, source.namespace.name)
+    [data] = (key for key in keys if key.endswith(("/data.tar.gz", "/global/1262.gz")))
+    with storage.damaged(cluster, data):
+        return source.start().ends("Failed (RestoreFailed)", "damaged"), "a file was overwritten; nothing left"
 
 
 def backups_agree_with_the_archive(source: Source) -> Result:

@@ -1,6 +1,10 @@
 """The S3 server and the volumes of the databases."""
 
+import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
+from tempfile import NamedTemporaryFile
 from xml.etree import ElementTree
 
 import yaml
@@ -50,3 +54,15 @@ def write(cluster: Cluster, key: str, text: str) -> None:
 
 def delete(cluster: Cluster, key: str) -> None:
     cluster.kubectl("delete", f"--raw={BUCKET}/{key}")
+
+
+@contextmanager
+def damaged(cluster: Cluster, key: str) -> Iterator[None]:
+    """Overwrites a file for a while."""
+    with NamedTemporaryFile() as copy:
+        subprocess.run([*cluster.enter, "kubectl", "get", f"--raw={BUCKET}/{key}"], stdout=copy, check=True)
+        write(cluster, key, "not what was backed up")
+        try:
+            yield
+        finally:
+            cluster.kubectl("replace", f"--raw={BUCKET}/{key}", "--validate=false", f"--filename={copy.name}")

@@ -23,7 +23,8 @@ STEPS: list[Step] = [
     steps.role_is_unbound,
     *CRUNCHY_ONLY,
     steps.point_in_time_is_after_the_last_commit,
-    steps.backup_is_missing_or_damaged,
+    steps.backup_is_damaged,
+    steps.wal_is_missing,
     steps.backups_agree_with_the_archive,
     steps.namespace_is_deleted,
 ]
