@@ -131,6 +131,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/controller/",
             "src/cel/functions/patterns/tests.rs",
             "src/cel/functions/quantity/tests.rs",
+            "src/run/restore/diagnosis.rs",
         ],
     ),
     (

@@ -4,6 +4,7 @@ use std::io::Write;
 
 use anyhow::{anyhow, bail};
 use clap::Args;
+use clap::builder::NonEmptyStringValueParser;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
 use crate::backup::{Defaults, Prerequisites};
@@ -18,7 +19,7 @@ pub(super) struct BackupDefaultsArgs {
     #[command(flatten)]
     database: DatabaseArgs,
     /// Name of the S3 bucket
-    #[arg(long)]
+    #[arg(long, value_parser = NonEmptyStringValueParser::new())]
     bucket: String,
     /// URL of an S3-compatible server. Defaults to Amazon S3
     #[arg(long, value_name = "URL")]
