@@ -72,16 +72,28 @@ pub mod backup;
 pub mod ledger;
 pub mod run;
 mod supervise;
-// The shell: cluster, network, terminal and files.
+mod admit;
+// The shell: the cluster and the network.
 pub mod config;
 pub mod k8s;
 pub mod tls;
 pub mod telemetry;
 pub mod probe;
+mod listener;
+mod recording;
 pub mod webhook;
 pub mod controller;
 pub mod manifests;
 pub mod server;
+// The tools: files and the terminal.
+mod terminal;
+mod inputs;
+mod report;
+mod review;
+mod policy_test;
+mod operate;
+mod doctor;
+mod console;
 pub mod cli;
 
 mod compat;

@@ -7,30 +7,30 @@ use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
 
-use super::Outcome;
 use super::check::{JudgeInput, VerdictArgs};
-use super::inputs::cluster::{read_world, split_with_profiles};
-use super::inputs::databases::BackupContextSource;
-use super::inputs::live::{
+use crate::admit::account;
+use crate::admit::audit::{AuditContext, is_database, select_chaos};
+use crate::inputs::cluster::{read_world, split_with_profiles};
+use crate::inputs::databases::BackupContextSource;
+use crate::inputs::live::{
     LiveClusterArgs, LiveClusterState, experiments_list_failure, list_failures,
 };
-use super::inputs::manifest::{Manifest, ManifestReader};
-use super::inputs::manifest_lookup::ManifestLookup;
-use super::inputs::overlays::OverlayInventories;
-use super::inputs::policies::{PolicyOverride, ReadOptions};
-use super::inputs::{FieldPositions, InputRequest, LoadedInputs};
-use super::report::SourceLocation;
-use crate::controller::audit::{AuditContext, is_database, select_chaos};
-use crate::controller::run::list_experiments;
+use crate::inputs::location::SourceLocation;
+use crate::inputs::manifest::{Manifest, ManifestReader};
+use crate::inputs::manifest_lookup::ManifestLookup;
+use crate::inputs::policies::{PolicyOverride, ReadOptions};
+use crate::inputs::repository::overlays::OverlayInventories;
+use crate::inputs::{FieldPositions, InputRequest, LoadedInputs};
 use crate::inventory::Origin;
 use crate::judge::judge;
-use crate::k8s::account;
+use crate::k8s::stored_runs::list_experiments;
 use crate::manifests::NAMESPACE;
 use crate::object::Object;
 use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
 use crate::request::{Request, User};
 use crate::run::sanctioned::KIND;
+use crate::terminal::Outcome;
 
 pub use crate::compat::cli_paths::cli_audit::*;
 

@@ -8,23 +8,26 @@ use std::time::Duration;
 use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 
-use super::backups::{self, BackupPreview};
-use super::formats::arguments::{VerdictFormat, parse_base_url};
-use super::formats::location::RepoRoot;
-use super::formats::{Findings, ReportEntry, ReportFormat};
-use super::inputs::overlays::OverlayInventories;
-use super::inputs::policies::{ActivePolicies, PolicyOverride};
-use super::inputs::project::ProjectArgs;
-use super::inputs::repository::RepositoryArgs;
-use super::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
-use super::report::{self, CheckReport, InputFailure, SourceLocation, Summary, VERSION};
-use super::sanitize::write_sanitized;
-use super::style::Paint;
-use super::{Format, Outcome, footer, own_kinds};
+use super::own_kinds;
+use crate::admit::run_verdict::judge_runs;
+use crate::inputs::location::{InputFailure, SourceLocation};
+use crate::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::inputs::project::ProjectArgs;
+use crate::inputs::repository::RepositoryArgs;
+use crate::inputs::repository::overlays::OverlayInventories;
+use crate::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
 use crate::judge::{PODS_NOT_IN_FILES, Verdict, judge_again};
 use crate::policy::PolicySet;
+use crate::report::backups::{self, BackupPreview};
+use crate::report::footer;
+use crate::report::formats::arguments::{VerdictFormat, parse_base_url};
+use crate::report::formats::location::RepoRoot;
+use crate::report::formats::{Findings, ReportEntry, ReportFormat};
+use crate::report::{self, CheckReport, Summary, VERSION};
 use crate::request::User;
-use crate::webhook::run::judge_runs;
+use crate::terminal::sanitize::write_sanitized;
+use crate::terminal::style::Paint;
+use crate::terminal::{Format, Outcome};
 
 pub use crate::compat::cli_paths::cli_check::*;
 
@@ -134,7 +137,7 @@ impl CheckArgs {
 /// runs. As in the webhook, BackupDefaults have their own validation.
 fn webhook_verdict(subject: &InputRequest, loaded: &LoadedInputs, policies: &PolicySet) -> Verdict {
     let request = &subject.request;
-    let verdict = crate::webhook::backup::verdict(request, Arc::default);
+    let verdict = crate::webhook::backup_defaults::verdict(request, Arc::default);
     let verdict = verdict.or_else(|| judge_runs(request, &loaded.inventory, policies, loaded.now));
     verdict.unwrap_or_else(|| judge_again(&loaded.inventory, policies, request, loaded.now))
 }

@@ -2,8 +2,8 @@
 
 use std::io::Write;
 
-use super::Outcome;
 use crate::policy::spec::crds::CRD_FILES;
+use crate::terminal::Outcome;
 
 /// Writes each CRD as a YAML document.
 ///

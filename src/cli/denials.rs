@@ -8,14 +8,15 @@ use clap::Args;
 use jiff::Timestamp;
 use serde_json::json;
 
-use super::columns::{columns, qualified};
-use super::inputs::cluster::ClusterArgs;
-use super::records::{DenialFilter, Records};
-use super::sanitize::{print_diagnostic, sanitize_text};
-use super::{Format, Outcome, report};
 use crate::calendar::{format_duration, parse_own_duration};
+use crate::inputs::cluster::ClusterArgs;
+use crate::inputs::records::{DenialFilter, Records};
+use crate::report;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::spec::history::DenialRecord;
+use crate::terminal::columns::{columns, qualified};
+use crate::terminal::sanitize::{print_diagnostic, sanitize_text};
+use crate::terminal::{Format, Outcome};
 
 /// Arguments of `denials`.
 #[derive(Debug, Clone, Args)]

@@ -9,16 +9,14 @@ use anyhow::{Context as _, anyhow, bail};
 use clap::Args;
 use jiff::Timestamp;
 
-use super::Outcome;
-use super::inputs::policies::{ActivePolicies, PolicyOverride};
-use super::inputs::repository::RepositoryArgs;
-use super::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
-use super::sanitize::print_diagnostic;
-use super::yaml_text::{UniqueNames, comment, list, scalar};
+use crate::admit::account;
+use crate::admit::policy_preview::preview_policies;
 use crate::calendar::parse_own_duration;
 use crate::fault::{Experiment, Lifetime};
+use crate::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::inputs::repository::RepositoryArgs;
+use crate::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
 use crate::judge::judge_again;
-use crate::k8s::account;
 use crate::manifests::NAMESPACE;
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::{GROUP, VERSION};
@@ -26,7 +24,9 @@ use crate::policy::{
     Enforcement, MAX_VALIDITY, PolicySet, Reason, Violation, permit, schema_errors,
 };
 use crate::run::sanctioned::{self, CompiledExperiment};
-use crate::webhook::run::preview_policies;
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
+use crate::terminal::yaml_text::{UniqueNames, comment, list, scalar};
 use crate::yaml;
 
 /// Value of `approvedBy` without `--approved-by`.

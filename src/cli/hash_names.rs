@@ -6,13 +6,14 @@ use std::io::Write;
 use anyhow::bail;
 use clap::Args;
 
-use super::Outcome;
-use super::inputs::manifest::{Manifest, ManifestReader};
-use super::sanitize::print_diagnostic;
-use super::snapshot::{empty_list, to_yaml};
+use super::snapshot::empty_list;
+use crate::inputs::manifest::{Manifest, ManifestReader};
 use crate::object::Object;
 use crate::pseudonymize::Pseudonymizer;
-use crate::webhook::record::salt;
+use crate::recording::salt;
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
+use crate::terminal::yaml_text::to_yaml;
 
 pub use crate::compat::cli_paths::cli_hash_names::*;
 

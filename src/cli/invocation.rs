@@ -10,7 +10,8 @@ use anyhow::Context as _;
 use clap::{Args, CommandFactory, FromArgMatches};
 use clap_complete::Shell;
 
-use super::{Cli, Outcome, with_grouped_help};
+use super::{Cli, with_grouped_help};
+use crate::terminal::Outcome;
 
 /// File name under which kubectl finds the plugin, and the command that users type.
 const PLUGIN: (&str, &str) = ("kubectl-firebreak", "kubectl firebreak");

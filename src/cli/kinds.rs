@@ -6,10 +6,10 @@ use std::io::Write;
 use clap::Args;
 use serde::Serialize;
 
-use super::report::{self, VERSION};
-use super::{Format, Outcome};
 use crate::fault;
 use crate::inventory;
+use crate::report::{self, VERSION};
+use crate::terminal::{Format, Outcome};
 
 pub use crate::compat::cli_paths::cli_kinds::*;
 

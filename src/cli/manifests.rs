@@ -6,12 +6,12 @@ use std::io::Write;
 use clap::{Args, Subcommand};
 use serde_json::Value;
 
-use super::Outcome;
 use crate::manifests::backups::mutating_configuration;
 use crate::manifests::rbac::roles_and_bindings;
 use crate::manifests::webhooks::{
     MatchConditionSupport, deletion_configuration, validating_configuration,
 };
+use crate::terminal::Outcome;
 
 pub use crate::compat::cli_paths::cli_manifests::*;
 

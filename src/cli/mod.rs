@@ -6,46 +6,20 @@
     reason = "the CLI is the I/O layer, so it may use files and the clock"
 )]
 
-// ── input ────────────────────────────────────────────────────────────────────────────────────
 pub mod invocation;
-pub mod inputs;
-pub mod examples;
-pub mod lookup;
-pub mod windows;
-mod records;
-mod webhook_state;
-// ── output ───────────────────────────────────────────────────────────────────────────────────
-pub mod report;
-pub mod formats;
-pub mod backups;
-pub mod footer;
-mod columns;
-pub mod sanitize;
-pub mod style;
-mod yaml_text;
 mod own_kinds;
-mod templates;
-// ── subcommands ──────────────────────────────────────────────────────────────────────────────
+// Subcommands.
 pub mod check;
 pub mod audit;
 pub mod plan;
-mod databases;
-mod freshness;
-pub mod review;
-pub mod test;
 mod init;
 mod exempt;
 mod schema;
 pub mod replay;
 pub mod demo;
 pub mod serve;
-pub mod runs;
-pub mod status;
 mod denials;
-mod reports;
-mod console;
 mod notify;
-mod doctor;
 pub mod schedule;
 pub mod dr;
 pub mod snapshot;
@@ -58,18 +32,25 @@ pub mod manifests;
 use std::fmt::Write as _;
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand, ValueEnum};
+use clap::{Parser, Subcommand};
 
+use crate::console::UiArgs;
+use crate::doctor::DoctorArgs;
+use crate::operate::runs::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
+use crate::operate::status::StatusArgs;
+use crate::policy_test::TestArgs;
+use crate::report::databases::DatabasesArgs;
+use crate::report::freshness::BackupsArgs;
+use crate::report::runs::ReportArgs;
+use crate::review::ReviewArgs;
+use crate::terminal::is_broken_pipe;
+use crate::terminal::sanitize::print_diagnostic;
 use audit::AuditArgs;
 use check::CheckArgs;
-use console::UiArgs;
-use databases::DatabasesArgs;
 use demo::DemoArgs;
 use denials::DenialsArgs;
-use doctor::DoctorArgs;
 use dr::DrArgs;
 use exempt::ExemptArgs;
-use freshness::BackupsArgs;
 use hash_names::HashNamesArgs;
 use init::InitArgs;
 use invocation::{CompletionsArgs, ManArgs};
@@ -78,18 +59,14 @@ use manifests::ManifestsArgs;
 use notify::NotifyArgs;
 use plan::PlanArgs;
 use replay::ReplayArgs;
-use reports::ReportArgs;
-use review::ReviewArgs;
 use rules::RulesArgs;
-use runs::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
 use schedule::ScheduleArgs;
 use schema::SchemaArgs;
 use serve::ServeArgs;
 use snapshot::SnapshotArgs;
-use status::StatusArgs;
-use test::TestArgs;
 
 pub use crate::compat::cli_paths::cli::*;
+pub use crate::terminal::{Format, Outcome};
 
 /// Computes the worst case of chaos experiments and denies those that violate policy.
 #[derive(Debug, Parser)]
@@ -259,41 +236,6 @@ fn with_grouped_help(command: clap::Command) -> clap::Command {
     command.help_template(template)
 }
 
-/// Output format.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-pub enum Format {
-    /// Human-readable text.
-    #[default]
-    Text,
-    /// JSON with a versioned schema.
-    Json,
-}
-
-/// Result of a command. Determines the exit code.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Outcome {
-    /// Nothing was denied.
-    Fine,
-    /// An object was denied, or a result did not match its expectation.
-    Denied,
-    /// An input could not be read.
-    Failed,
-    /// Exit code of `run --wait`, which has its own set of codes.
-    Ended(u8),
-}
-
-impl Outcome {
-    /// Returns the outcome for the given numbers of denials and unreadable inputs.
-    #[must_use]
-    pub fn from_counts(denied: usize, failed: usize) -> Self {
-        match (denied, failed) {
-            (_, 1..) => Self::Failed,
-            (1.., 0) => Self::Denied,
-            (0, 0) => Self::Fine,
-        }
-    }
-}
-
 /// Parses the process arguments and runs the command.
 ///
 /// The exit code is 0 if nothing was denied, 1 if something was, and 2 for a usage error or
@@ -344,19 +286,10 @@ pub fn run() -> ExitCode {
         Ok(Outcome::Ended(code)) => ExitCode::from(code),
         Err(error) if is_broken_pipe(&error) => ExitCode::from(2),
         Err(error) => {
-            sanitize::print_diagnostic(&format!("{error:#}"));
+            print_diagnostic(&format!("{error:#}"));
             ExitCode::from(2)
         }
     }
-}
-
-/// Whether the reader closed our output. This needs no error message, but it is not a success
-/// either, because a denial may not have been written.
-fn is_broken_pipe(error: &anyhow::Error) -> bool {
-    let broken = |error: &std::io::Error| error.kind() == std::io::ErrorKind::BrokenPipe;
-    error
-        .chain()
-        .any(|cause| cause.downcast_ref::<std::io::Error>().is_some_and(broken))
 }
 
 #[cfg(test)]

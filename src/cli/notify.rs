@@ -11,14 +11,14 @@ use kube::api::{ListParams, Patch, PatchParams};
 use kube::{Api, ResourceExt};
 use serde_json::json;
 
-use super::Outcome;
-use super::inputs::live::LiveClusterArgs;
-use super::lookup::{explain_not_installed, with_timeout};
-use super::sanitize::sanitize_text;
 use crate::calendar::{format_duration, parse_own_duration};
-use crate::controller::notify::TEST_ANNOTATION;
+use crate::inputs::live::LiveClusterArgs;
+use crate::inputs::lookup::{explain_not_installed, with_timeout};
 use crate::policy::{did_you_mean, nearest};
 use crate::run::spec::notification::NotificationRoute;
+use crate::run::spec::notification::TEST_ANNOTATION;
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::sanitize_text;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 

@@ -1,15 +1,15 @@
 //! What `check` reports about firebreak's own resources: likely mistakes in policies and Exemptions,
 //! and the positions of errors.
 
-use super::inputs::policies::{ActivePolicies, PolicyOverride};
-use super::inputs::policy_files::PolicyFiles;
-use super::inputs::{InputRequest, LoadedInputs};
-use super::sanitize::print_diagnostic;
+use crate::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::inputs::policy_files::PolicyFiles;
+use crate::inputs::{InputRequest, LoadedInputs};
 use crate::inventory::Inventory;
 use crate::judge::{Verdict, compilation_verdict};
 use crate::object::{Object, escape_to_one_line};
 use crate::policy::spec::{GROUP, POLICY};
 use crate::policy::{PolicyError, PolicySet, Reason, lint, schema_errors};
+use crate::terminal::sanitize::print_diagnostic;
 
 /// The additions to each verdict that concern firebreak's own resources.
 #[derive(Clone, Copy)]

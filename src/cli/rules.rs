@@ -6,15 +6,16 @@ use anyhow::Context as _;
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 
-use super::inputs::cluster::read_world_inventory;
-use super::inputs::manifest::ManifestReader;
-use super::{Outcome, inputs, report};
 use crate::blast;
 use crate::fault;
+use crate::inputs::cluster::read_world_inventory;
+use crate::inputs::manifest::ManifestReader;
 use crate::inventory::Inventory;
 use crate::object::Object;
 use crate::policy::rules::{MaybeKnown, RuleInputs, evaluate_expression};
 use crate::request::{Operation, Request, User};
+use crate::terminal::Outcome;
+use crate::{inputs, report};
 
 pub use crate::compat::cli_paths::cli_rules::*;
 

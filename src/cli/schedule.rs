@@ -9,19 +9,19 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::Serialize;
 
-use super::inputs::manifest::{ManifestReader, ManifestSet};
-use super::report::{self, VERSION};
-use super::sanitize::write_sanitized;
-use super::style::Paint;
-use super::windows::{BlockingWindow, ClusterPolicies, ClusterPolicyArgs, describe_closed};
-use super::{Format, Outcome};
 use crate::calendar::{Dialect, Schedule, zone};
-use crate::fault::ReferencedObjects;
+use crate::inputs::manifest::{ManifestReader, ManifestSet};
+use crate::inputs::windows::{BlockingWindow, ClusterPolicies, ClusterPolicyArgs, describe_closed};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
+use crate::report::{self, VERSION};
 use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::terminal::sanitize::write_sanitized;
+use crate::terminal::style::Paint;
+use crate::terminal::{Format, Outcome};
 
 pub use crate::compat::cli_paths::cli_schedule::*;
+pub use crate::inputs::records::compile_experiment;
 
 /// Arguments of `schedule`.
 #[derive(Debug, Clone, Args)]
@@ -220,17 +220,6 @@ fn filter_experiments(read: &ManifestSet) -> Vec<Object> {
 /// Fails if an input cannot be read.
 pub fn read_experiments(paths: &[String]) -> anyhow::Result<Vec<Object>> {
     Ok(filter_experiments(&read(paths)?))
-}
-
-/// Validates and compiles a SanctionedExperiment.
-///
-/// # Errors
-/// Returns all validation errors in one message.
-pub fn compile_experiment(object: &Object) -> anyhow::Result<CompiledExperiment> {
-    CompiledExperiment::compile(object, ReferencedObjects::NONE).map_err(|errors| {
-        let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
-        anyhow::anyhow!("{}: {}", object.reference(), errors.join("; "))
-    })
 }
 
 /// Returns the ticks, merged with those that a Kubernetes CronJob would fire but firebreak drops.

@@ -8,10 +8,10 @@ use anyhow::{Context as _, bail};
 use clap::Args;
 use serde_json::{Value, json};
 
-use super::Outcome;
 use crate::policy::spec::crds::schemas;
 use crate::policy::spec::{GROUP, VERSION};
 use crate::policy::{did_you_mean, nearest};
+use crate::terminal::Outcome;
 
 /// The newest dialect that both kubeconform and the YAML language server support.
 const DIALECT: &str = "http://json-schema.org/draft-07/schema#";

@@ -9,12 +9,12 @@ use anyhow::Context as _;
 use clap::{Arg, ArgMatches, Args, Command, FromArgMatches};
 use jiff::Timestamp;
 
-use super::Outcome;
 use crate::config;
 use crate::config::{Config, ConfigSources, SETTINGS};
 use crate::server::serve::{Server, ServerDeps};
 use crate::server::signals::shutdown_signals;
 use crate::telemetry::logging;
+use crate::terminal::Outcome;
 
 pub use crate::compat::cli_paths::cli_serve::*;
 

@@ -8,18 +8,19 @@ use anyhow::{Context as _, bail};
 use clap::Args;
 use jiff::Timestamp;
 
-use super::Outcome;
 use super::hash_names::{PseudonymizeArgs, print_warnings, pseudonymize};
-use super::inputs::files;
-use super::inputs::live::LiveClusterArgs;
-use super::sanitize::print_diagnostic;
 use crate::fault::ReferencedObjects;
+use crate::inputs::files;
+use crate::inputs::live::LiveClusterArgs;
 use crate::inventory::{RESTORE_TEST, trim_for_recording};
 use crate::k8s::watch::{ListedKind, ServedKind};
 use crate::object::Object;
 use crate::pseudonymize::Pseudonymizer;
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
 
 pub use crate::compat::cli_paths::cli_snapshot::*;
+pub use crate::terminal::yaml_text::to_yaml;
 
 /// Arguments of `snapshot`.
 #[derive(Debug, Clone, Args)]
@@ -92,15 +93,6 @@ fn record(
         None => (to_yaml(&trimmed)?, Vec::new()),
     };
     Ok(Some(recorded))
-}
-
-/// Serializes an object as a YAML document.
-///
-/// # Errors
-/// Fails if the object cannot be serialized.
-pub fn to_yaml(object: &Object) -> anyhow::Result<String> {
-    let text = serde_saphyr::to_string(object.value());
-    text.with_context(|| format!("failed to serialize {}", object.reference()))
 }
 
 fn require_all_kinds(lists: Vec<ListedKind<RecordedObjects>>) -> anyhow::Result<Vec<KindSnapshot>> {

@@ -1,6 +1,20 @@
 //! Old paths below `server`, which was split into top-level modules.
 
 aliases! {
+    controller_run {
+        pub use crate::admit::windows::closed_windows;
+        pub use crate::k8s::stored_runs::list_experiments;
+    }
+    webhook {
+        pub use crate::k8s::review;
+        pub mod backup { pub use crate::k8s::backup::*; pub use crate::webhook::backup_defaults::verdict; }
+        pub mod listener { pub use crate::listener::*; }
+        pub mod record { pub use crate::recording::*; }
+    }
+    webhook_run {
+        pub use crate::admit::experiment::offline_verdict;
+        pub use crate::admit::policy_preview::{PolicyPreview, preview_policies};
+    }
     server {
         pub use crate::k8s::{Clock, Task};
         pub mod admission {
@@ -12,12 +26,8 @@ aliases! {
         }
         pub mod audit {
             deprecated! {
-                pub use crate::controller::audit::{Auditor, AuditContext as Court,
-                    REPORT_APIS as DIALECTS, ReportApi as Dialect, AuditVerdict as Judged,
-                    MAX_REPORTS as MOST, PolicyResult, MAX_RESULTS as RESULTS,
-                    AuditReport as Report, AuditStatus as Told, ResultKind as Word,
-                    limit_reports as bounded, select_chaos as chaos, has_open_run, is_database,
-                    report_name as name, backup_result as of_backups, results};
+                pub use crate::controller::audit::{Auditor, REPORT_APIS as DIALECTS, ReportApi as Dialect, AuditVerdict as Judged, MAX_REPORTS as MOST, PolicyResult, MAX_RESULTS as RESULTS, AuditReport as Report, AuditStatus as Told, ResultKind as Word, limit_reports as bounded, has_open_run, report_name as name, backup_result as of_backups, results};
+                pub use crate::admit::audit::{AuditContext as Court, select_chaos as chaos, is_database};
             }
         }
         pub mod backup {
@@ -25,9 +35,8 @@ aliases! {
                 pub use crate::controller::backup::{S3Credentials as Keys,
                     BucketError as Unreachable, run as keep, probe, verify};
                 pub use crate::k8s::backup_cache::BackupCache as Beside;
-                pub use crate::webhook::backup::{QueryResult as Answer, QueryFuture as Awaited,
-                    BackupCoverage as Backed, Injector, BackupQuery as Question,
-                    QuerySource as Source, backup_coverage as lacking, verdict};
+                pub use crate::k8s::backup::{QueryResult as Answer, QueryFuture as Awaited, BackupCoverage as Backed, Injector, BackupQuery as Question, QuerySource as Source, backup_coverage as lacking};
+                pub use crate::webhook::backup_defaults::verdict;
             }
         }
         pub mod certs {
@@ -135,13 +144,12 @@ aliases! {
                     VersionedLedger as Page, StoreError as Refused, LedgerStore as Store};
                 pub use crate::webhook::reservations::{JudgedRequest as Admitted,
                     ViolationsFn as Instead, Ledgers};
-                pub fn judge_beside(view: &crate::k8s::view::View, (request, now): (&crate::request::Request, jiff::Timestamp), others: &[crate::ledger::Reservation]) -> crate::judge::Verdict { crate::webhook::reservations::judge_with_reservations(view, request, now, others) }
+                pub fn judge_beside(view: &crate::admit::view::View, (request, now): (&crate::request::Request, jiff::Timestamp), others: &[crate::ledger::Reservation]) -> crate::judge::Verdict { crate::admit::view::judge_with_reservations(view, request, now, others) }
             }
         }
         pub mod listener {
             deprecated! {
-                pub use crate::webhook::listener::{ConnectionLimits as Bounds, Listener,
-                    ListenerPhase as Phase};
+                pub use crate::listener::{ConnectionLimits as Bounds, Listener, ListenerPhase as Phase};
             }
         }
         pub mod metrics {
@@ -191,8 +199,7 @@ aliases! {
         }
         pub mod record {
             deprecated! {
-                pub use crate::webhook::record::{VerdictInputs as Basis, JudgeInputs as Judged,
-                    RecordedReview as Page, Recorder, ReplayInputs as Scene, salt};
+                pub use crate::recording::{VerdictInputs as Basis, JudgeInputs as Judged, RecordedReview as Page, Recorder, ReplayInputs as Scene, salt};
             }
         }
         pub mod registration {
@@ -237,20 +244,19 @@ aliases! {
         }
         pub mod review {
             deprecated! {
-                pub use crate::webhook::review::{ReviewResponse as Answer,
-                    ReviewError as NotAReview, verdict_response as answer,
-                    injection_response as injected, patch, read, uid, deny_unparsed as unread,
-                    allow_unparsed as untouched};
+                pub use crate::k8s::review::{ReviewResponse as Answer, ReviewError as NotAReview, verdict_response as answer, injection_response as injected, patch, read, uid, deny_unparsed as unread, allow_unparsed as untouched};
             }
         }
         pub mod scheduler {
             deprecated! {
-                pub use crate::controller::run::{Scheduler, list_experiments as experiments};
-                pub use crate::k8s::account;
-                pub use crate::webhook::run::{Fence, PolicyPreview as Foreseen,
-                    offline_verdict as in_itself};
-                pub fn foreseen((sanctioned, user): (&crate::run::sanctioned::CompiledExperiment, &str), (inventory, policies): (&crate::inventory::Inventory, &crate::policy::PolicySet), now: jiff::Timestamp) -> Result<crate::webhook::run::PolicyPreview, String> { crate::webhook::run::preview_policies(sanctioned, user, inventory, policies, now) }
-                pub fn shut((sanctioned, account): (&crate::run::sanctioned::CompiledExperiment, &str), (inventory, policies): (&crate::inventory::Inventory, &crate::policy::PolicySet), at: jiff::Timestamp) -> Result<Vec<crate::policy::ClosedWindow>, String> { crate::controller::run::closed_windows(sanctioned, account, inventory, policies, at) }
+                pub use crate::controller::run::Scheduler;
+                pub use crate::k8s::stored_runs::list_experiments as experiments;
+                pub use crate::admit::account;
+                pub use crate::webhook::run::Fence;
+                pub use crate::admit::policy_preview::PolicyPreview as Foreseen;
+                pub use crate::admit::experiment::offline_verdict as in_itself;
+                pub fn foreseen((sanctioned, user): (&crate::run::sanctioned::CompiledExperiment, &str), (inventory, policies): (&crate::inventory::Inventory, &crate::policy::PolicySet), now: jiff::Timestamp) -> Result<crate::admit::policy_preview::PolicyPreview, String> { crate::admit::policy_preview::preview_policies(sanctioned, user, inventory, policies, now) }
+                pub fn shut((sanctioned, account): (&crate::run::sanctioned::CompiledExperiment, &str), (inventory, policies): (&crate::inventory::Inventory, &crate::policy::PolicySet), at: jiff::Timestamp) -> Result<Vec<crate::policy::ClosedWindow>, String> { crate::admit::windows::closed_windows(sanctioned, account, inventory, policies, at) }
                 pub async fn verdict(request: &crate::request::Request, (views, now): (&dyn crate::k8s::view::ViewSource, &crate::k8s::Clock)) -> Option<crate::judge::Verdict> { crate::webhook::run::verdict(request, views, now).await }
             }
         }
@@ -280,7 +286,8 @@ aliases! {
         }
         pub mod view {
             deprecated! {
-                pub use crate::k8s::view::{ViewSource as Outlook, View};
+                pub use crate::k8s::view::ViewSource as Outlook;
+                pub use crate::admit::view::View;
             }
         }
         pub mod watch {

@@ -18,8 +18,8 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use crate::k8s::{Clock, Task};
+use crate::listener::ListenerPhase;
 use crate::telemetry::metrics::{Family, metrics};
-use crate::webhook::listener::ListenerPhase;
 
 /// A leader-only task. Started on acquiring leadership and cancelled on losing it.
 pub type LeaderTask = Box<dyn Fn() -> Task + Send + Sync>;

@@ -11,6 +11,7 @@ mod oidc;
 pub mod client;
 pub(crate) mod strip_managed_fields;
 mod unguarded;
+pub mod review;
 pub mod resources;
 pub mod backup_cache;
 pub mod changes;
@@ -22,8 +23,7 @@ pub(crate) mod events;
 pub(crate) mod stored_runs;
 pub(crate) mod history;
 pub(crate) mod chaos;
-mod unrelated_failures;
-mod target_lookup;
+pub(crate) mod backup;
 pub(crate) mod run_target;
 
 use std::future::Future;
@@ -32,17 +32,10 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
+pub use crate::admit::account;
+
 /// Source of the current time. Tests pass their own.
 pub type Clock = Arc<dyn Fn() -> Timestamp + Send + Sync>;
 
 /// A background task of the server.
 pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
-
-/// The namespace that firebreak is installed in by default.
-pub(crate) const DEFAULT_NAMESPACE: &str = "firebreak";
-
-/// Returns the user name of firebreak's own ServiceAccount in `namespace`.
-#[must_use]
-pub fn account(namespace: &str) -> String {
-    format!("system:serviceaccount:{namespace}:firebreak")
-}

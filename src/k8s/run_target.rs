@@ -8,13 +8,13 @@ use serde_json::Value;
 
 use super::backup_cache::BackupCache;
 use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref, named_ref};
-pub(crate) use super::target_lookup::{find, find_for_run, scaled_members};
-use super::unrelated_failures::unrelated_failure;
-use crate::inventory::{Database, Group, GroupId, Inventory, PodId, Quorum, Writer};
+use crate::inventory::{Group, GroupId, Inventory, PodId, Writer};
 use crate::object::Object;
 use crate::run::observed::{Member, Observation, RunSubject};
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::spec::status::PinnedPod;
+use crate::run::target::{is_primary, min_healthy};
+use crate::run::unrelated_failures::unrelated_failure;
 
 /// Above this number of members, pods are listed instead of fetched one by one.
 pub(crate) const MAX_POD_GETS: usize = 16;
@@ -85,27 +85,6 @@ pub(crate) fn generation(group: &Group, backups: &BackupCache) -> Option<i64> {
     let all = backups.objects_of_kind(&group.api_group, &group.kind, &group.namespace)?;
     let named = |it: &&Object| group.name == it.reference().name.as_str();
     all.iter().find(named)?.generation()
-}
-
-/// Returns the minimum number of healthy members.
-pub(crate) fn min_healthy(spec: &SanctionedExperimentSpec, group: &Group) -> u32 {
-    if let Some(count) = spec.safety.min_healthy {
-        return count.of(group.size);
-    }
-    match group.database.as_deref().map(|it| it.quorum) {
-        Some(Quorum::None) | None => 1,
-        Some(quorum) => quorum.needs(),
-    }
-}
-
-/// Whether a member is or may be the primary. If the primary is unknown, every member counts as
-/// one.
-pub(crate) fn is_primary(database: &Database, pod: PodId) -> bool {
-    match &database.writer {
-        Writer::Known(writers) => writers.contains(&pod),
-        Writer::Any { probable } => *probable == Some(pod),
-        Writer::Untold { .. } => true,
-    }
 }
 
 /// Fetches the current state of these pods, omitting those that are gone.

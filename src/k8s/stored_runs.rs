@@ -1,6 +1,7 @@
 //! Parses stored ExperimentRuns and SanctionedExperiments into the types of the run state machine.
 
 use jiff::Timestamp;
+use kube::Client;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
@@ -263,6 +264,15 @@ fn compile_frozen(
 /// Returns an experiment without faults.
 fn empty_experiment(stored: &StoredRun) -> crate::fault::Experiment {
     native::experiment(&NativeSpec::default(), stored.object.reference(), &[])
+}
+
+/// Lists all SanctionedExperiments.
+///
+/// # Errors
+/// Returns the API server's message if the list fails.
+pub async fn list_experiments(client: Client) -> Result<Vec<Object>, String> {
+    let found = list_all(&DynamicClient::new(client), KIND).await;
+    found.map_err(|failure| failure.to_string())
 }
 
 #[cfg(test)]

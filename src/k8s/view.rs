@@ -1,4 +1,4 @@
-//! Snapshot of the inputs of a verdict, and the trait that provides it.
+//! The trait that provides the current inputs of a verdict.
 
 use std::sync::Arc;
 
@@ -6,18 +6,8 @@ use jiff::Timestamp;
 
 use super::backup_cache::BackupCache;
 use super::changes::Changes;
-use crate::inventory::Inventory;
+pub use crate::admit::view::View;
 use crate::object::Object;
-use crate::policy::PolicySet;
-
-/// Snapshot of the cluster state and the policies.
-#[derive(Debug, Clone)]
-pub struct View {
-    /// The cluster state. If it is unavailable, the inventory holds the reason.
-    pub inventory: Arc<Inventory>,
-    /// The policies and exemptions in force.
-    pub policies: Arc<PolicySet>,
-}
 
 /// Source of the current view. Calls are cheap.
 pub trait ViewSource: Send + Sync {

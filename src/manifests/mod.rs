@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 /// Name of most of firebreak's objects in a cluster.
 pub const NAME: &str = "firebreak";
 /// Namespace that firebreak runs in.
-pub const NAMESPACE: &str = crate::k8s::DEFAULT_NAMESPACE;
+pub const NAMESPACE: &str = crate::admit::DEFAULT_NAMESPACE;
 
 /// Returns the labels common to all of firebreak's objects.
 fn labels() -> Value {

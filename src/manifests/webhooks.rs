@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 use super::conditions::MatchCondition;
 use super::entries::{DELETIONS, ENTRIES, WebhookEntry};
 use super::{NAME, NAMESPACE, annotations, labels};
+use crate::admit::ping;
 use crate::fault::NEGATIVE_VALUES;
 use crate::k8s::resources::{ANY, AdmissionClass, Resource, Scope, resources};
 use crate::policy::spec::GROUP;
-use crate::webhook::ping;
 
 /// Suffix of all webhook names, which must be fully qualified.
 pub const DOMAIN: &str = "firebreak.dev";

@@ -18,6 +18,8 @@ pub mod native;
 pub mod tool;
 pub(crate) mod restore;
 pub mod sanctioned;
+pub(crate) mod target;
+pub(crate) mod unrelated_failures;
 pub mod disaster;
 pub(crate) mod history;
 pub(crate) mod series;

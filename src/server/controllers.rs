@@ -11,7 +11,7 @@ use crate::controller::notify::{Announcements, Notifier};
 use crate::controller::run::Scheduler;
 use crate::controller::supervisor::Supervisor;
 use crate::controller::{backup, leader};
-use crate::webhook::backup::Injector;
+use crate::k8s::backup::Injector;
 
 /// Name of the leader election Lease.
 const LEASE_NAME: &str = "firebreak";

@@ -11,8 +11,8 @@ use axum::routing::get;
 use jiff::Timestamp;
 use tokio::sync::watch;
 
+use crate::listener::ListenerPhase;
 use crate::telemetry::metrics::{ExpositionFormat, Family, Metrics, metrics};
-use crate::webhook::listener::ListenerPhase;
 
 pub use crate::compat::server_paths::server_ops::*;
 

@@ -7,7 +7,7 @@ use tokio::task::{JoinHandle, JoinSet};
 use tokio::time::sleep;
 
 use crate::config::DrainConfig;
-use crate::webhook::listener::ListenerPhase;
+use crate::listener::ListenerPhase;
 
 /// Reason for a shutdown that no signal requested.
 const TASK_EXITED: &str = "a background task exited unexpectedly";

@@ -13,22 +13,22 @@ use axum::routing::post;
 use axum::{Extension, Router};
 use tokio::time::Instant;
 
-use super::backup::Injector;
 use super::denials::Denials;
 use super::exemption_usage::ExemptionUsage;
 use super::middleware::{Deadline, MAX_BODY_BYTES, TRUNCATED_BODY_BYTES};
 use super::recognition::ControllerRecognizer;
-use super::record::{JudgeInputs, Recorder, VerdictInputs};
 use super::reservations::{JudgedRequest, Ledgers};
-use super::review;
-use super::review::ReviewError;
 use super::run::Fence;
 use super::stops::StopCheck;
 use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
 use crate::judge::Decision;
 use crate::judge::{Verdict, judge};
 use crate::k8s::Clock;
+use crate::k8s::backup::Injector;
+use crate::k8s::review;
+use crate::k8s::review::ReviewError;
 use crate::k8s::view::ViewSource;
+use crate::recording::{JudgeInputs, Recorder, VerdictInputs};
 use crate::request::Request;
 use crate::telemetry::metrics::{Family, metrics};
 use crate::telemetry::traces::SpanContext;
@@ -104,13 +104,13 @@ impl ValidatingWebhook {
         request: &Request,
         lookups: Option<&ClusterLookups>,
     ) -> Option<(Verdict, &'static str)> {
-        if let Some(verdict) = super::ping::verdict(request) {
+        if let Some(verdict) = crate::admit::ping::verdict(request) {
             return Some((
                 verdict,
                 "the request only checked that the webhook responds",
             ));
         }
-        if let Some(verdict) = super::backup::verdict(request, || self.outlook.beside()) {
+        if let Some(verdict) = super::backup_defaults::verdict(request, || self.outlook.beside()) {
             return Some((
                 verdict,
                 "the request was validated against the schemas of databases",

@@ -17,8 +17,8 @@ use http_body_util::BodyExt as _;
 use tokio::sync::{Semaphore, watch};
 use tokio::time::{Instant, timeout};
 
-use super::listener::{ClientNames, ListenerPhase};
 use crate::calendar::{format_duration, parse_duration};
+use crate::listener::{ClientNames, ListenerPhase};
 use crate::telemetry::metrics::{Family, metrics};
 
 /// Maximum size of a request body, in bytes. An update holds two objects of up to 1.5 MiB each in

@@ -15,11 +15,13 @@ use futures::future::try_join_all;
 use jiff::Timestamp;
 use tokio::sync::{Mutex, MutexGuard};
 
+use crate::admit::view::View;
+pub use crate::admit::view::judge_with_reservations;
+use crate::admit::view::warn_of_reservations;
 use crate::fault;
 use crate::inventory::Inventory;
-use crate::judge::{Decision, Verdict, judge, refuse};
+use crate::judge::{Decision, Verdict, refuse};
 use crate::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
-use crate::k8s::view::View;
 use crate::ledger::{
     Reservation, build_reservation, ledgers_for_verdict, pod_health, with_reservations,
 };
@@ -324,28 +326,6 @@ impl JudgedRequest<'_> {
         let reason = Reason::ReservationFailed;
         refuse(&self.view.policies, self.request, reason, message)
     }
-}
-
-/// Judges a request with these reservations counted as live.
-#[must_use]
-pub fn judge_with_reservations(
-    view: &View,
-    request: &Request,
-    now: Timestamp,
-    others: &[Reservation],
-) -> Verdict {
-    let inventory = with_reservations(&view.inventory, others);
-    warn_of_reservations(judge(&inventory, &view.policies, request, now), others)
-}
-
-/// Adds the other reservations to a denial as warnings, since they may be its cause.
-fn warn_of_reservations(mut verdict: Verdict, others: &[Reservation]) -> Verdict {
-    if verdict.decision == Decision::Deny {
-        verdict
-            .warnings
-            .extend(others.iter().map(ToString::to_string));
-    }
-    verdict
 }
 
 /// Returns the index of the lock for a ledger.

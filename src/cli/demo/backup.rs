@@ -9,21 +9,22 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::client::Client;
+use crate::admit::view::View;
 use crate::backup::{ClusterLookup as _, applied};
-use crate::cli::backups::{title, write_object_diff};
-use crate::cli::examples::{backup_default_objects, databases, review};
-use crate::cli::inputs::manifest_lookup::ManifestLookup;
-use crate::cli::report::ReportedObject;
-use crate::cli::style::Paint;
 use crate::fault::Accounts;
+use crate::inputs::examples::{backup_default_objects, databases, review};
+use crate::inputs::manifest_lookup::ManifestLookup;
 use crate::inventory::{ClusterCache, Inventory};
+use crate::k8s::backup::{BackupQuery, Injector, QueryFuture, QueryResult, QuerySource};
 use crate::k8s::backup_cache::BackupCache;
-use crate::k8s::view::{View, ViewSource};
+use crate::k8s::review;
+use crate::k8s::view::ViewSource;
 use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
-use crate::webhook::backup::{BackupQuery, Injector, QueryFuture, QueryResult, QuerySource};
+use crate::report::ReportedObject;
+use crate::report::backups::{title, write_object_diff};
+use crate::terminal::style::Paint;
 use crate::webhook::handlers::MutatingWebhook;
-use crate::webhook::review;
 
 pub use crate::compat::cli_paths::cli_demo_backup::*;
 

@@ -5,18 +5,18 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::cli::console::Source;
-use crate::cli::examples::{examples, now, world};
-use crate::cli::inputs::DEFAULT_POLICIES;
-use crate::cli::inputs::manifest::{ManifestReader, ManifestSet};
-use crate::cli::templates::asset;
+use crate::console::Source;
+use crate::inputs::DEFAULT_POLICIES;
+use crate::inputs::examples::{examples, now, world};
+use crate::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::inventory::{Inventory, Origin};
 use crate::judge::judge;
+use crate::k8s::review;
 use crate::object::Object;
 use crate::policy::PolicySet;
+use crate::report::templates::asset;
 use crate::run::spec::history::{HistoryPage, HistoryPageSpec};
 use crate::webhook::denials::denial_record;
-use crate::webhook::review;
 
 const USERS: [&str; 3] = [
     "example-engineer",

@@ -14,20 +14,20 @@ use clap::Args;
 use serde_json::Value;
 use tokio::sync::watch;
 
-use super::Outcome;
-use super::examples::{Example, Expectation, NOW, examples, now, require_all, world};
-use super::inputs::DEFAULT_POLICIES;
-use super::inputs::manifest::ManifestReader;
-use super::style::Paint;
+use crate::admit::view::View;
+use crate::inputs::DEFAULT_POLICIES;
+use crate::inputs::examples::{Example, Expectation, NOW, examples, now, require_all, world};
+use crate::inputs::manifest::ManifestReader;
 use crate::inventory::{Inventory, Origin};
 use crate::judge::Decision;
-use crate::k8s::view::View;
+use crate::listener::{ConnectionLimits, Listener, ListenerPhase};
 use crate::object::Object;
 use crate::policy::PolicySet;
+use crate::terminal::Outcome;
+use crate::terminal::style::Paint;
 use crate::tls::EphemeralCa;
 use crate::webhook::handlers;
 use crate::webhook::handlers::ValidatingWebhook;
-use crate::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
 use backup::{mutating_webhook, show_database};
 use client::Client;
 
@@ -67,7 +67,7 @@ impl DemoArgs {
     /// Fails if the webhook cannot be started or reached.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         if self.ui {
-            return super::console::serve(async || console::source(), self.port.unwrap_or(0), out);
+            return crate::console::serve(async || console::source(), self.port.unwrap_or(0), out);
         }
         let runtime =
             tokio::runtime::Runtime::new().context("failed to start the async runtime")?;

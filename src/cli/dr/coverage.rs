@@ -10,11 +10,11 @@ use clap::Args;
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::read_scenarios;
-use crate::cli::Outcome;
-use crate::cli::inputs::cluster::read_world;
-use crate::cli::inputs::manifest::ManifestReader;
-use crate::cli::windows::{ClusterPolicies, ClusterPolicyArgs};
+use crate::admit::run_verdict::judge_runs;
+use crate::inputs::cluster::read_world;
+use crate::inputs::manifest::ManifestReader;
+use crate::inputs::scenarios::read_scenarios;
+use crate::inputs::windows::{ClusterPolicies, ClusterPolicyArgs};
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::list_all;
 use crate::object::{Object, escape_to_one_line};
@@ -24,7 +24,7 @@ use crate::request::{Request, User};
 use crate::run::disaster::{SCENARIO, Scenario};
 use crate::run::sanctioned::KIND;
 use crate::run::sanctioned::is_restore_drill;
-use crate::webhook::run::judge_runs;
+use crate::terminal::Outcome;
 
 const RUN_KIND: &str = "ExperimentRun";
 

@@ -9,13 +9,15 @@ use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
 
-use super::{preview, read_scenarios};
-use crate::cli::inputs::manifest::ManifestSet;
-use crate::cli::windows::{ClusterPolicies, ClusterPolicyArgs};
-use crate::cli::{Outcome, schedule};
+use super::preview;
+use crate::cli::schedule;
+use crate::inputs::manifest::ManifestSet;
+use crate::inputs::scenarios::read_scenarios;
+use crate::inputs::windows::{ClusterPolicies, ClusterPolicyArgs};
 use crate::object::{Object, escape_to_one_line};
 use crate::run::disaster::{PROBE_SECRET, Scenario, ScenarioList};
 use crate::run::spec::probe::ProbeSpec;
+use crate::terminal::Outcome;
 
 pub use crate::compat::cli_paths::cli_dr_import::*;
 

@@ -9,19 +9,19 @@ use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, bail};
+use anyhow::Context as _;
 use clap::{Args, Subcommand};
 
-use super::Outcome;
-use super::inputs::files;
-use super::sanitize::write_sanitized;
 use crate::run::disaster;
-use crate::run::disaster::{FindingLevel, ScenarioFinding, ScenarioList};
-use crate::yaml::{self, Document};
+use crate::run::disaster::{FindingLevel, ScenarioFinding};
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::write_sanitized;
+use crate::yaml::Document;
 use coverage::CoverageArgs;
 use import::DrImportArgs;
 
 pub use crate::compat::cli_paths::cli_dr::*;
+pub use crate::inputs::scenarios::{read_document, read_scenarios};
 
 /// Arguments of `dr`.
 #[derive(Debug, Clone, Args)]
@@ -67,37 +67,6 @@ impl DrArgs {
             Command::Coverage(args) => write_sanitized(out, |out| args.run(out)),
         }
     }
-}
-
-/// Reads a file that must contain exactly one document.
-///
-/// # Errors
-/// Fails if the file cannot be read, or has no document or more than one.
-pub fn read_document(file: &Path) -> anyhow::Result<Document> {
-    let text =
-        files::read_file(file).map_err(|cause| anyhow::anyhow!("{}: {cause}", file.display()))?;
-    let mut documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
-    let (first, rest) = (documents.next(), documents.next());
-    match (first, rest) {
-        (Some(Ok(document)), None) => Ok(document),
-        (Some(Err(error)), _) => bail!("{}:{error}", file.display()),
-        _ => bail!("{}: expected one document", file.display()),
-    }
-}
-
-/// Reads the scenario list from a file.
-///
-/// # Errors
-/// Fails if the file cannot be read or contains no scenarios.
-pub fn read_scenarios(file: &Path) -> anyhow::Result<ScenarioList> {
-    let list = disaster::read(&read_document(file)?.value, None);
-    if list.scenarios.is_empty() {
-        bail!(
-            "{}: expected a list with at least one scenario",
-            file.display()
-        );
-    }
-    Ok(list)
 }
 
 fn validate(out: &mut dyn Write, file: &Path, tests: Option<&Path>) -> anyhow::Result<Outcome> {

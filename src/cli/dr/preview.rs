@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::cli::windows::ClusterPolicies;
-use crate::k8s::account;
+use crate::admit::account;
+use crate::admit::policy_preview::preview_policies;
+use crate::inputs::windows::ClusterPolicies;
 use crate::manifests::NAMESPACE;
 use crate::policy::Enforcement;
 use crate::run::sanctioned::CompiledExperiment;
-use crate::webhook::run::preview_policies;
 
 /// Maximum number of denial reasons to report.
 const MAX_REASONS: usize = 4;

@@ -8,10 +8,10 @@ use clap::builder::NonEmptyStringValueParser;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
 use crate::backup::{Defaults, Prerequisites};
-use crate::cli::Outcome;
-use crate::cli::yaml_text::{UniqueNames, scalar};
 use crate::inventory::Group;
 use crate::run::sanctioned::MAX_NAME_LEN;
+use crate::terminal::Outcome;
+use crate::terminal::yaml_text::{UniqueNames, scalar};
 
 /// Arguments of `init backup-defaults`.
 #[derive(Debug, Clone, Args)]

@@ -10,14 +10,14 @@ use k8s_openapi::api::core::v1::Secret;
 use kube::Api;
 
 use super::{ScopeArgs, comment_list};
-use crate::cli::inputs::cluster::read_world;
-use crate::cli::inputs::manifest::ManifestReader;
-use crate::cli::inputs::policies::ReadOptions;
-use crate::cli::sanitize::print_diagnostic;
+use crate::inputs::cluster::read_world;
+use crate::inputs::manifest::ManifestReader;
+use crate::inputs::policies::ReadOptions;
 use crate::inventory::{Group, Inventory};
 use crate::k8s::dynamic::with_timeout;
 use crate::object::Object;
 use crate::policy::{did_you_mean, nearest};
+use crate::terminal::sanitize::print_diagnostic;
 use crate::yaml;
 
 /// Arguments that select one database.

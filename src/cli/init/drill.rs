@@ -6,12 +6,12 @@ use anyhow::anyhow;
 use clap::Args;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
-use crate::cli::Outcome;
-use crate::cli::yaml_text::{UniqueNames, scalar};
 use crate::inventory::{Group, LastBackup};
 use crate::run::restore::warnings::{login, missing_roles};
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
 use crate::run::spec::restore::RestoreMethod;
+use crate::terminal::Outcome;
+use crate::terminal::yaml_text::{UniqueNames, scalar};
 
 const POSTGRES_TABLES: &str = "SELECT count(*) FROM pg_stat_user_tables";
 const MYSQL_TABLES: &str = "SELECT count(*) FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')";

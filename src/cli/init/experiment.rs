@@ -8,16 +8,16 @@ use clap::Args;
 use jiff::Timestamp;
 
 use super::{ScopeArgs, comment_list};
-use crate::cli::Outcome;
-use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride};
-use crate::cli::sanitize::print_diagnostic;
-use crate::cli::yaml_text::{UniqueNames, scalar};
+use crate::admit::account;
+use crate::admit::policy_preview::preview_policies;
+use crate::inputs::policies::{ActivePolicies, PolicyOverride};
 use crate::inventory::{Group, Inventory};
-use crate::k8s::account;
 use crate::manifests::NAMESPACE;
 use crate::policy::{PolicySet, Violation, did_you_mean, nearest};
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
-use crate::webhook::run::preview_policies;
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
+use crate::terminal::yaml_text::{UniqueNames, scalar};
 
 const INTRODUCTION: &str = "\
 # No run of these experiments violates a policy, even one in Audit mode. Windows and intervals are

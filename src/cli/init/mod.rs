@@ -12,12 +12,12 @@ use std::io::Write;
 use anyhow::bail;
 use clap::{Args, Subcommand};
 
-use super::Outcome;
-use super::inputs::cluster::ClusterArgs;
-use super::inputs::manifest::ManifestSet;
-use super::inputs::policies::{ReadOptions, WorldPolicies};
+use crate::inputs::cluster::ClusterArgs;
+use crate::inputs::manifest::ManifestSet;
+use crate::inputs::policies::{ReadOptions, WorldPolicies};
 use crate::inventory::{Group, Inventory};
 use crate::policy::{did_you_mean, nearest};
+use crate::terminal::Outcome;
 
 /// Namespaces of Kubernetes, firebreak, the chaos tools and the infrastructure that databases depend
 /// on, as in the built-in policies. Those that start with `kube-` or `openshift-` count too.
@@ -126,6 +126,6 @@ fn comment_list(items: impl ExactSizeIterator<Item = String>) -> String {
     let rest = (omitted > 0).then(|| format!("and {omitted} more"));
     let lines = items.take(MAX_LINES).chain(rest);
     lines
-        .map(|it| super::yaml_text::comment(&format!("  {it}")))
+        .map(|it| crate::terminal::yaml_text::comment(&format!("  {it}")))
         .collect()
 }

@@ -6,10 +6,10 @@ use std::io::Write;
 use clap::Args;
 
 use super::{ScopeArgs, comment_list, is_system};
-use crate::cli::Outcome;
-use crate::cli::yaml_text::{list, scalar};
 use crate::inventory::{Database, Group, Inventory, LastBackup, Writer};
 use crate::selector_text::is_dns_label;
+use crate::terminal::Outcome;
+use crate::terminal::yaml_text::{list, scalar};
 
 const INTRODUCTION: &str = "\
 # These policies are in Audit mode: they record violations and deny nothing. To roll them out:

@@ -7,11 +7,11 @@ use std::io::Write;
 use anyhow::bail;
 use clap::Args;
 
-use crate::cli::Outcome;
-use crate::cli::inputs::cluster::ClusterArgs;
-use crate::cli::yaml_text::{UniqueNames, comment, list, scalar};
+use crate::inputs::cluster::ClusterArgs;
 use crate::inventory::{Inventory, Pod, shipped_profiles};
 use crate::policy::{did_you_mean, nearest};
+use crate::terminal::Outcome;
+use crate::terminal::yaml_text::{UniqueNames, comment, list, scalar};
 
 /// Ends of label keys that identify a pod, a revision, a version or a failure domain.
 const VOLATILE_KEYS: [&str; 10] = [

@@ -9,18 +9,20 @@ use std::io::Write;
 use clap::Args;
 use jiff::Timestamp;
 
-use super::inputs::policies::{ActivePolicies, PolicyOverride, ReadOptions};
-use super::inputs::repository::RepositoryArgs;
-use super::inputs::{InputArgs, LoadedInputs};
-use super::report::{SourceLocation, VERSION};
-use super::sanitize::write_sanitized;
-use super::{Format, Outcome, footer};
+use crate::admit::run_verdict::judge_runs;
+use crate::inputs::location::SourceLocation;
+use crate::inputs::policies::{ActivePolicies, PolicyOverride, ReadOptions};
+use crate::inputs::repository::RepositoryArgs;
+use crate::inputs::{InputArgs, LoadedInputs};
 use crate::inventory::Inventory;
 use crate::judge::{NO_MATCHING_PODS, Verdict, judge_again};
 use crate::policy::PolicySet;
+use crate::report::VERSION;
+use crate::report::footer;
 use crate::request::{Request, User};
 use crate::run::sanctioned::is_restore_drill;
-use crate::webhook::run::judge_runs;
+use crate::terminal::sanitize::write_sanitized;
+use crate::terminal::{Format, Outcome};
 use report::{GroupPlan, Plan, PlanReport, PlanSummary};
 
 pub use crate::compat::cli_paths::cli_plan::*;
@@ -92,7 +94,7 @@ impl PlanArgs {
             let unmeasured = verdict.assessment.is_none() && verdict.warnings.is_empty();
             if verdict.passed.is_some() || unmeasured {
                 let reason = verdict.passed.unwrap_or("no chaos object");
-                super::report::count_not_judged(
+                crate::report::count_not_judged(
                     &mut summary.not_judged,
                     reason,
                     &verdict.subject.kind,
@@ -112,7 +114,7 @@ impl PlanArgs {
         };
         match self.format {
             Format::Text => write_sanitized(out, |out| write_text(out, &report))?,
-            Format::Json => super::report::write(out, &report)?,
+            Format::Json => crate::report::write(out, &report)?,
         }
         Ok(Outcome::from_counts(0, report.summary.failed))
     }

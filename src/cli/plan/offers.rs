@@ -11,15 +11,17 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::backup::{self, BackupSkipReason, ClusterLookup, Companions, merge_patch};
-use crate::cli::backups::{missing_crd_hint, title};
-use crate::cli::inputs::LoadedInputs;
-use crate::cli::inputs::databases::DatabaseQuery;
-use crate::cli::inputs::manifest_lookup::database_kind;
-use crate::cli::report::{self, InputFailure, ReportedObject, SourceLocation, VERSION};
-use crate::cli::sanitize::write_sanitized;
-use crate::cli::style::Paint;
-use crate::cli::{Format, footer};
+use crate::inputs::LoadedInputs;
+use crate::inputs::databases::DatabaseQuery;
+use crate::inputs::location::{InputFailure, SourceLocation};
+use crate::inputs::manifest_lookup::database_kind;
 use crate::object::Object;
+use crate::report::backups::{missing_crd_hint, title};
+use crate::report::footer;
+use crate::report::{self, ReportedObject, VERSION};
+use crate::terminal::Format;
+use crate::terminal::sanitize::write_sanitized;
+use crate::terminal::style::Paint;
 
 pub use crate::compat::cli_paths::cli_plan_offers::*;
 

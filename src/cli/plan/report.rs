@@ -2,10 +2,11 @@
 
 use serde::Serialize;
 
-use crate::cli::report::{InputFailure, NotJudged, ReportedObject, SourceLocation};
+use crate::inputs::location::{InputFailure, SourceLocation};
 use crate::inventory::{Inventory, LastBackup, PodId};
 use crate::judge::Assessment;
 use crate::object::ObjectRef;
+use crate::report::{NotJudged, ReportedObject};
 
 /// Output of `plan --format json`.
 #[derive(Debug, Serialize)]

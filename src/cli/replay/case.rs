@@ -6,20 +6,21 @@ use std::path::PathBuf;
 use anyhow::{anyhow, bail};
 use serde_json::Value;
 
-use crate::cli::inputs::cluster::is_cluster_state;
-use crate::cli::inputs::manifest::ManifestReader;
-use crate::cli::snapshot::{empty_list, to_yaml};
-use crate::cli::test::case::{PolicyTest, TestFile};
-use crate::cli::test::coverage::Coverage;
-use crate::cli::test::expected::{ActualVerdict, ExpectedVerdict};
-use crate::cli::test::fixture::{Fixture, FixtureWorld, ManifestCache};
-use crate::cli::test::markdown;
+use crate::cli::snapshot::empty_list;
+use crate::inputs::cluster::is_cluster_state;
+use crate::inputs::manifest::ManifestReader;
 use crate::inventory::ClusterCache;
 use crate::judge::judge;
 use crate::object::{LAST_APPLIED, Object};
 use crate::policy::spec::{EXEMPTION, POLICY};
+use crate::policy_test::case::{PolicyTest, TestFile};
+use crate::policy_test::coverage::Coverage;
+use crate::policy_test::expected::{ActualVerdict, ExpectedVerdict};
+use crate::policy_test::fixture::{Fixture, FixtureWorld, ManifestCache};
+use crate::policy_test::markdown;
+use crate::recording::{RecordedReview, ReplayInputs as Recorded};
 use crate::request::{Operation, User};
-use crate::webhook::record::{RecordedReview, ReplayInputs as Recorded};
+use crate::terminal::yaml_text::to_yaml;
 
 pub use crate::compat::cli_paths::cli_replay_case::*;
 

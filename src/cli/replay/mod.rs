@@ -10,13 +10,13 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, bail};
 use clap::Args;
 
-use super::inputs::files;
-use super::inputs::policies::{ActivePolicies, PolicyOverride, WorldPolicies};
-use super::report::{InputFailure, SourceLocation};
-use super::sanitize::write_sanitized;
-use super::{Format, Outcome};
+use crate::inputs::files;
+use crate::inputs::location::{InputFailure, SourceLocation};
+use crate::inputs::policies::{ActivePolicies, PolicyOverride, WorldPolicies};
 use crate::policy::PolicySet;
-use crate::webhook::record::RecordedReview;
+use crate::recording::RecordedReview;
+use crate::terminal::sanitize::write_sanitized;
+use crate::terminal::{Format, Outcome};
 use report::{ReplayReport, ReplayResult, ReplaySummary};
 
 pub use crate::compat::cli_paths::cli_replay::*;
@@ -76,7 +76,7 @@ impl ReplayArgs {
         }
         match self.format {
             Format::Text => write_sanitized(out, |out| report.write_text(out))?,
-            Format::Json => super::report::write(out, &report)?,
+            Format::Json => crate::report::write(out, &report)?,
         }
         let ReplaySummary {
             same, different, ..

@@ -5,11 +5,12 @@ use std::io::{self, Write};
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::cli::report::{InputFailure, VERSION};
-use crate::cli::style::Paint;
+use crate::inputs::location::InputFailure;
 use crate::object::escape_to_one_line;
 use crate::policy::PolicySet;
-use crate::webhook::record::RecordedReview;
+use crate::recording::RecordedReview;
+use crate::report::VERSION;
+use crate::terminal::style::Paint;
 
 pub use crate::compat::cli_paths::cli_replay_report::*;
 

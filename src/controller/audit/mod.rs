@@ -1,17 +1,18 @@
 //! Background audit. Judges existing objects again after policies change, and periodically.
 //!
-//! Only the leader audits. `evaluate` selects the objects and judges them with the webhook's judge;
+//! Only the leader audits. `admit::audit` selects the objects and judges them with the webhook's judge;
 //! the CLI uses it too. The `results` are rendered as a `report` per object, and `sync` writes the
 //! reports that have changed.
 
 mod timer;
-mod evaluate;
 mod sync;
 mod report;
 mod results;
 mod status;
 
-pub use evaluate::{AuditContext, AuditVerdict, has_open_run, is_database, select_chaos};
+pub use crate::admit::audit::{
+    AuditContext, AuditVerdict, has_open_run, is_database, select_chaos,
+};
 pub use report::{
     AuditReport, MAX_REPORTS, MAX_RESULTS, REPORT_APIS, ReportApi, limit_reports, report_name,
 };
@@ -26,15 +27,17 @@ use kube::Client;
 use tokio::time::{Instant, sleep};
 
 use super::leader::LeaderTask;
-use super::run::list_experiments;
+use crate::admit::account;
+use crate::admit::view::View;
 use crate::config::Config;
 use crate::inventory::RESTORE_DRILL_LABEL;
-use crate::k8s::view::{View, ViewSource};
-use crate::k8s::{Clock, account};
+use crate::k8s::Clock;
+use crate::k8s::backup::{BackupCoverage, Injector, backup_coverage};
+use crate::k8s::stored_runs::list_experiments;
+use crate::k8s::view::ViewSource;
 use crate::object::{Object, ObjectRef};
 use crate::policy::Violation;
 use crate::request::User;
-use crate::webhook::backup::{BackupCoverage, Injector, backup_coverage};
 use status::LastAudit;
 use sync::DesiredReports;
 use timer::AuditTimer;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::evaluate::AuditVerdict;
+use crate::admit::audit::AuditVerdict;
+use crate::k8s::backup::BackupCoverage;
 use crate::policy::{Enforcement, Reason, Violation};
-use crate::webhook::backup::BackupCoverage;
 
 /// Policy name under which the backup coverage of a database is reported.
 const BACKUPS_POLICY: &str = "backups";

@@ -11,10 +11,10 @@ use crate::backup::{
     ANNOTATION, BackupSkip, BackupSkipReason, COMPANIONS, ClusterLookup as _, CompiledDefaults,
     InjectionContext, companions, is_companion_name,
 };
+use crate::k8s::backup::coverage::{BackupCoverage, coverage_of};
+use crate::k8s::backup::queries::{BackupQuery, QueryContext, QueryResults};
 use crate::k8s::backup_cache::BackupCache;
 use crate::object::Object;
-use crate::webhook::backup::coverage::{BackupCoverage, coverage_of};
-use crate::webhook::backup::queries::{BackupQuery, QueryContext, QueryResults};
 
 /// Reconcile plan for one database.
 #[derive(Debug, Default)]
@@ -158,7 +158,7 @@ mod tests {
 
     use super::*;
     use crate::inventory::ClusterCache;
-    use crate::webhook::backup::QueryResult;
+    use crate::k8s::backup::QueryResult;
 
     fn object(value: Value) -> Object {
         Object::new(value).unwrap()

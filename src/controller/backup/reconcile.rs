@@ -19,12 +19,12 @@ use super::plan::plan_database;
 use super::status::{DefaultsCoverage, status};
 use super::steps::Step;
 use crate::backup::spec::{BackupDefaults, BackupDefaultsStatus};
+use crate::k8s::backup::injector::Injector;
+use crate::k8s::backup::queries::{QueryResult, QueryResults};
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::resources::of_kind;
 use crate::object::{Object, ObjectRef};
 use crate::telemetry::metrics::{Family, Sample, metrics};
-use crate::webhook::backup::injector::Injector;
-use crate::webhook::backup::queries::{QueryResult, QueryResults};
 
 /// Interval between reconcile passes.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(15);

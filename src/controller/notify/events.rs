@@ -11,9 +11,9 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use jiff::Timestamp;
 use ring::digest::{SHA256, digest};
 
+use crate::admit::view::View;
 use crate::inventory::ActiveStop;
 use crate::k8s::stored_runs::{self, StoredRun, created};
-use crate::k8s::view::View;
 use crate::object::Object;
 use crate::policy::spec::limits::BackupRule;
 use crate::policy::spec::values::{DurationString, Rfc3339Time};

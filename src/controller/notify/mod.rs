@@ -23,6 +23,7 @@ use crate::k8s::stored_runs::{self, created};
 use crate::k8s::view::ViewSource;
 use crate::k8s::watch::Mirror;
 use crate::object::Object;
+use crate::run::spec::notification::TEST_ANNOTATION;
 use crate::run::spec::notification::{
     Notification, NotificationEvent, NotificationRouteSpec, NotificationRouteStatus, SecretKeySpec,
 };
@@ -33,8 +34,6 @@ use events::Sources;
 use request::DeliveryError;
 
 pub(crate) const ROUTE: &str = "NotificationRoute";
-/// Annotation of a route whose every new value asks for a test.
-pub(crate) const TEST_ANNOTATION: &str = "firebreak.dev/test";
 /// The Secret that firebreak may read by default.
 pub(crate) const DEFAULT_SECRET: &str = "firebreak-notifications";
 

@@ -5,10 +5,10 @@ use jiff::SignedDuration;
 
 use super::skew::MAX_SKEW;
 use crate::inventory::{Inventory, Pod};
-use crate::k8s::run_target;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::run::observed::Check;
 use crate::run::spec::status::CheckOutcome;
+use crate::run::target;
 
 /// API group of a chaos tool, and a predicate that matches its controller pods.
 type Tool = (&'static str, fn(&Pod) -> bool);
@@ -73,7 +73,7 @@ fn check_daemons(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
     if template.reference().group != "chaos-mesh.org" || !needs_daemon {
         return None;
     }
-    let group = run_target::find(&loaded.spec, &loaded.run.namespace, inventory).ok()?;
+    let group = target::find(&loaded.spec, &loaded.run.namespace, inventory).ok()?;
     let members = inventory.group(group).members.iter();
     let nodes = inventory.nodes_without_chaos_daemon(members.map(|id| inventory.pod(*id)));
     Some(Check {

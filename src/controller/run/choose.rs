@@ -7,12 +7,11 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use super::native_fault::NativeFault;
 use super::policy_recheck::policy_set_hash;
 use super::{changes, evidence, native, removal};
+use crate::admit::view::View;
 use crate::fault::Experiment;
 use crate::inventory::{Group, GroupId, Inventory, Owner, PodId};
 use crate::k8s::dynamic::DynamicClient;
-use crate::k8s::run_target::scaled_members;
 use crate::k8s::stored_runs::LoadedRun;
-use crate::k8s::view::View;
 use crate::object::{Object, ObjectRef};
 use crate::policy::Enforcement;
 use crate::run::observed::{
@@ -23,6 +22,7 @@ use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::native::NativeSpec;
 use crate::run::spec::sanctioned::TargetRole;
 use crate::run::spec::status::{ChaosObject, UndoStatus};
+use crate::run::target::scaled_members;
 use crate::run::{native as core, pin};
 
 /// Inputs of target selection.

@@ -9,7 +9,6 @@ use super::Scheduler;
 use super::drill_observe::scratch_of;
 use crate::inventory::{DatabaseIdentity, Inventory, LastBackup};
 use crate::k8s::dynamic::{ApiError, named_ref};
-use crate::k8s::run_target;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::object::Object;
 use crate::policy::spec::values::Rfc3339Time;
@@ -17,6 +16,7 @@ use crate::run::restore::network::Isolation;
 use crate::run::restore::reason::{DENIED, Ending, TARGET_NOT_FOUND, UNSUPPORTED};
 use crate::run::restore::{Kind, Manifests, Restore, Source};
 use crate::run::spec::restore::{RestoreMethod, RestoreSource, RestoreSpec, RestoreStatus};
+use crate::run::target;
 
 const SERVICE: Kind = ("", "v1", "Service");
 
@@ -79,7 +79,7 @@ impl Scheduler {
     async fn build(&self, loaded: &LoadedRun, spec: &RestoreSpec) -> Result<Prepared, ApiError> {
         let (scratch, now) = (scratch_of(loaded), (self.now)());
         let inventory = self.views.view(now).inventory;
-        let group = match run_target::find(&loaded.spec, scratch.namespace, &inventory) {
+        let group = match target::find(&loaded.spec, scratch.namespace, &inventory) {
             Ok(id) => inventory.group(id),
             Err(error) if inventory.unavailable().is_some() => {
                 return Err(ApiError::Unavailable(error));

@@ -6,13 +6,14 @@ use serde_json::{Value, json};
 use super::{Scheduler, backups, changes, pending_rules, removal};
 use crate::inventory::Inventory;
 use crate::k8s::dynamic::ApiError;
+use crate::k8s::stored_runs;
 use crate::k8s::stored_runs::{LoadedRun, StoredRun, chaos_object_ref, firebreak_ref};
-use crate::k8s::{run_target, stored_runs};
 use crate::object::Object;
 use crate::run::effect::RunEffect;
 use crate::run::spec::sanctioned::SubjectSpec;
 use crate::run::spec::status::ChaosObject;
 use crate::run::state::FINALIZER;
+use crate::run::target;
 use crate::run::tool;
 
 /// Annotation of a run with the name of the EmergencyStop that it created.
@@ -128,7 +129,7 @@ impl Scheduler {
 
     async fn back_up(&self, loaded: &LoadedRun, name: &str) -> Result<(), ApiError> {
         let view = self.views.view((self.now)());
-        let found = run_target::find(&loaded.spec, &loaded.run.namespace, &view.inventory);
+        let found = target::find(&loaded.spec, &loaded.run.namespace, &view.inventory);
         let id = found.map_err(ApiError::Unavailable)?;
         let group = view.inventory.group(id);
         let cache = self.views.beside();
@@ -245,7 +246,7 @@ fn stop_scope(loaded: &LoadedRun, inventory: &Inventory) -> Option<SubjectSpec> 
     let (mut scope, run) = (loaded.spec.subject()?.clone(), &loaded.run);
     scope.namespace.get_or_insert_with(|| run.namespace.clone());
     let before = &run.status.before;
-    let found = run_target::find_for_run(&loaded.spec, &run.namespace, before, inventory);
+    let found = target::find_for_run(&loaded.spec, &run.namespace, before, inventory);
     let group = found.ok().map(|id| inventory.group(id));
     let (kind, _) = scope.kind_and_group();
     if let Some(group) = group.filter(|it| it.kind != kind || it.name != scope.name.as_str()) {

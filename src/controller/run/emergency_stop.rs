@@ -1,12 +1,10 @@
 //! EmergencyStops. While one exists, no run in its scope starts and those in progress end.
 
-use crate::inventory::Inventory;
-use crate::inventory::{ActiveStop, StopTarget};
-use crate::k8s::run_target;
+use crate::inventory::{ActiveStop, Inventory};
 use crate::k8s::watch::Objects;
-use crate::object::Object;
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::spec::status::MemberStatus;
+use crate::run::target::stop_covers;
 
 /// The existing EmergencyStops, or the error from listing them.
 pub(crate) type Stops = Result<Objects, String>;
@@ -26,35 +24,8 @@ pub(super) fn stop_reason(
     };
     let found = stops
         .iter()
-        .find(|stop| covers(stop, spec, namespace, before, inventory))?;
+        .find(|stop| stop_covers(stop, spec, namespace, before, inventory))?;
     Some(ActiveStop::read(found).to_string())
-}
-
-/// Whether an experiment is in the scope of an EmergencyStop, under any name of its target. `before`
-/// holds the members that its run has recorded.
-pub(crate) fn covers(
-    stop: &Object,
-    spec: &SanctionedExperimentSpec,
-    namespace: &str,
-    before: &[MemberStatus],
-    inventory: &Inventory,
-) -> bool {
-    let stop = ActiveStop::read(stop);
-    let found = run_target::find_for_run(spec, namespace, before, inventory);
-    if found.is_ok_and(|id| stop.covers_group(inventory.group(id), inventory)) {
-        return true;
-    }
-    spec.subject().is_none_or(|subject| {
-        let (kind, api_group) = subject.kind_and_group();
-        let target = StopTarget {
-            api_group,
-            kind,
-            namespace: subject.namespace.as_deref().unwrap_or(namespace),
-            name: &subject.name,
-            unit: subject.unit.as_deref().unwrap_or_default(),
-        };
-        stop.covers(target, inventory)
-    })
 }
 
 #[cfg(test)]
@@ -63,6 +34,7 @@ mod tests {
 
     use super::*;
     use crate::inventory::Origin;
+    use crate::object::Object;
 
     fn stop(spec: &Value) -> Object {
         let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "EmergencyStop",
@@ -101,11 +73,11 @@ mod tests {
             (in_namespaces("staging, test"), true),
         ];
         for (scope, expected) in cases {
-            let found = covers(&stop(&scope), &spec(), "db", &[], &world());
+            let found = stop_covers(&stop(&scope), &spec(), "db", &[], &world());
             assert_eq!(found, expected, "{scope}");
         }
         // An unknown namespace may have any labels.
-        let elsewhere = covers(
+        let elsewhere = stop_covers(
             &stop(&in_namespaces("staging")),
             &spec(),
             "new",

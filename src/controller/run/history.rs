@@ -11,15 +11,12 @@ use crate::object::{LAST_APPLIED, Object};
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::outcome::{EXTERNAL_ABORTS, INTENDED_ABORTS};
 use crate::run::sanctioned::CompiledExperiment;
+use crate::run::sanctioned::RESUMED_AFTER;
 use crate::run::spec::sanctioned::HistorySpec;
 use crate::run::spec::status::{ExperimentRunStatus, RunOutcome};
 
 /// Default number of passed runs, and of failed runs, to retain.
 const DEFAULT_HISTORY_LIMIT: u32 = 10;
-
-/// Annotation of an experiment that restarts its schedule. Runs that were created up to this time
-/// no longer count as failures.
-pub(crate) const RESUMED_AFTER: &str = "firebreak.dev/resumed-after";
 
 /// Effect of a finished run on the count of consecutive failures. A run that never injected is
 /// neutral.

@@ -6,13 +6,13 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::Scheduler;
-use crate::k8s::run_target;
+use crate::admit::view::View;
 use crate::k8s::stored_runs::LoadedRun;
-use crate::k8s::view::View;
 use crate::run::observed::Observed;
 use crate::run::spec::recovery::ResilienceMetrics;
 use crate::run::spec::series::RunSeries;
 use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
+use crate::run::target;
 use crate::telemetry::metrics::probes::ProbeTraffic;
 
 impl Scheduler {
@@ -39,7 +39,7 @@ pub(super) fn annotate(
         next.series = series;
     }
     if next.policies != run.status.policies
-        && let Ok(group) = run_target::find(&loaded.spec, &run.namespace, inventory)
+        && let Ok(group) = target::find(&loaded.spec, &run.namespace, inventory)
     {
         let all = view.policies.policies().iter();
         let protecting =

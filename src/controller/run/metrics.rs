@@ -8,13 +8,14 @@ use super::caches::RunSnapshot;
 use super::sweep::LeftoverCounts;
 use super::{ReplicaRole, Scheduler};
 use crate::inventory::{Inventory, LastBackup};
+use crate::k8s::stored_runs;
 use crate::k8s::stored_runs::{LoadedRun, StoredRun, created};
-use crate::k8s::{run_target, stored_runs};
 use crate::object::Object;
 use crate::run::disaster::SCENARIO;
 use crate::run::observed::Observed;
 use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SanctionedExperimentStatus};
 use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
+use crate::run::target;
 use crate::telemetry::metrics::gauges::{
     ExperimentGaugeInput, RunGaugeInput, TargetGaugeInput, emergency_stop_gauges, experiment_gauges,
 };
@@ -151,14 +152,14 @@ fn target(
     namespace: &str,
     inventory: &Inventory,
 ) -> Option<TargetGaugeInput> {
-    let id = run_target::find(spec, namespace, inventory).ok()?;
+    let id = target::find(spec, namespace, inventory).ok()?;
     let group = inventory.group(id);
     let members = group.members.iter();
     let healthy = members.filter(|id| inventory.pod(**id).healthy).count();
     let database = group.database.as_deref();
     Some(TargetGaugeInput {
         healthy: u32::try_from(healthy).unwrap_or(u32::MAX),
-        minimum: run_target::min_healthy(spec, group),
+        minimum: target::min_healthy(spec, group),
         desired: group.size,
         lag: database.and_then(|it| it.lag).map(|it| it.as_secs_f64()),
         backup: database.and_then(|it| match it.backup {

@@ -12,7 +12,6 @@ mod caches;
 mod control_loop;
 mod triggers;
 mod ticks;
-mod windows;
 mod history;
 mod reconcile;
 mod recovery;
@@ -58,18 +57,16 @@ use std::sync::Arc;
 use kube::Client;
 
 pub(crate) use caches::{RunCaches, STOP_POLL_INTERVAL};
-pub(crate) use emergency_stop::covers as stop_covers;
-pub(crate) use history::RESUMED_AFTER;
-pub use windows::closed_windows;
 
+pub use crate::compat::server_paths::controller_run::*;
+
+use crate::admit::account;
+use crate::k8s::Clock;
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::events::OnceEmitter;
 use crate::k8s::ledger_store::LedgerStore;
 use crate::k8s::view::ViewSource;
-use crate::k8s::{Clock, account};
-use crate::object::Object;
 use crate::probe::Prober;
-use crate::run::sanctioned::KIND;
 use reconcile::UnackedWrites;
 use reservation::RunReservations;
 use run_errors::RunErrors;
@@ -117,15 +114,6 @@ impl Drop for ProbeGuard<'_> {
 /// Returns the group and kind of the backup objects that are created before runs.
 pub(crate) fn backup_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     backups::kinds()
-}
-
-/// Lists all SanctionedExperiments.
-///
-/// # Errors
-/// Returns the API server's message if the list fails.
-pub async fn list_experiments(client: Client) -> Result<Vec<Object>, String> {
-    let found = crate::k8s::stored_runs::list_all(&DynamicClient::new(client), KIND).await;
-    found.map_err(|failure| failure.to_string())
 }
 
 impl Scheduler {

@@ -11,12 +11,12 @@ use super::choose::{self, SelectionContext};
 use super::emergency_stop::{Stops, stop_reason};
 use super::policy_recheck::current_denial;
 use super::{ReplicaRole, Scheduler, backups, changes, evidence, pending_rules};
+use crate::admit::view::View;
 use crate::inventory::{Group, GroupId};
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::dynamic::{ApiError, Consistency, kind_ref};
 use crate::k8s::run_target;
 use crate::k8s::stored_runs::{LoadedRun, chaos_object_ref};
-use crate::k8s::view::View;
 use crate::object::{Object, ObjectRef};
 use crate::policy::{Requester, closed_windows};
 use crate::probe::{FaultStage, RunProbes};
@@ -29,6 +29,7 @@ use crate::run::observed::{
 use crate::run::pin::RUN_UID_LABEL;
 use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
 use crate::run::spec::status::{RunPhase, UndoAction};
+use crate::run::target;
 use crate::run::tool;
 
 /// Kinds that a run may create, directly or indirectly, in addition to the objects of chaos tools.
@@ -55,7 +56,7 @@ impl Scheduler {
         let view = self.views.view(now);
         let inventory = &view.inventory;
         let (namespace, before) = (&loaded.run.namespace, &loaded.run.status.before);
-        let group = run_target::find_for_run(spec, namespace, before, inventory);
+        let group = target::find_for_run(spec, namespace, before, inventory);
         let id = group.clone().ok();
         let pinned = loaded.run.status.pinned.as_deref().unwrap_or_default();
         let cache = self.views.beside();

@@ -6,9 +6,9 @@ use jiff::Timestamp;
 
 use super::native_fault::NativeFault;
 use super::reservation::ledger_object;
+use crate::admit::view::View;
 use crate::judge::judge_again;
 use crate::k8s::stored_runs::LoadedRun;
-use crate::k8s::view::View;
 use crate::object::Object;
 use crate::policy::{Enforcement, PolicySet, Reason};
 use crate::request::{Request, User};

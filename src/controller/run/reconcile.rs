@@ -23,7 +23,6 @@ use super::{ReplicaRole, Scheduler};
 use crate::controller::queue::Requeue;
 use crate::inventory::Inventory;
 use crate::k8s::dynamic::ApiError;
-use crate::k8s::run_target;
 use crate::k8s::stored_runs::{
     GENERATION, LoadedRun, REQUESTED_AT, RUN_KIND, StoredRun, compile, firebreak_ref,
 };
@@ -36,6 +35,7 @@ use crate::run::observed::Observed;
 use crate::run::plan::InjectionEvidence;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
+use crate::run::target;
 use crate::run::{Step, advance};
 
 /// Phases in which a fault may be in effect. Every replica checks whether a run in one of them must
@@ -166,7 +166,7 @@ impl Scheduler {
             self.execute(&loaded, effect).await;
         }
         let before = &loaded.run.status.before;
-        let group = run_target::find_for_run(&loaded.spec, namespace, before, &view.inventory);
+        let group = target::find_for_run(&loaded.spec, namespace, before, &view.inventory);
         if let (Ok(group), ReplicaRole::Leader) = (group, role) {
             let now = (self.now)();
             self.reservations.renew(&loaded, &view, group, now).await;

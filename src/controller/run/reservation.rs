@@ -12,12 +12,12 @@ use tokio::time::{Instant, timeout};
 use super::native::stand_in;
 use super::native_fault::NativeFault;
 use super::run_errors::RunErrors;
+use crate::admit::view::View;
 use crate::inventory::{GroupId, Inventory};
 use crate::judge::{Decision, Verdict, judge};
 use crate::k8s::dynamic::REQUEST_TIMEOUT;
 use crate::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
 use crate::k8s::stored_runs::LoadedRun;
-use crate::k8s::view::View;
 use crate::ledger::{
     Reservation, State, TENTATIVE_TIMEOUT, ledgers_for_groups, ledgers_for_verdict,
 };

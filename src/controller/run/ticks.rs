@@ -12,29 +12,31 @@ use tokio::time::sleep;
 use super::Scheduler;
 use super::caches::RunSnapshot;
 use super::emergency_stop::stop_reason;
-use super::history::{RESUMED_AFTER, since_resume};
+use super::history::since_resume;
 use super::history::{consecutive_failures, last_outcome};
 use super::metrics::record_ticks;
 use super::triggers;
-use super::windows::closed_windows;
+use crate::admit::obstacles::obstacles;
+use crate::admit::view::View;
+use crate::admit::windows::closed_windows;
 use crate::controller::queue::{Requeue, WorkQueue};
 use crate::inventory::Inventory;
 use crate::k8s::dynamic::ApiError;
+use crate::k8s::stored_runs;
 use crate::k8s::stored_runs::{GENERATION, RUN_KIND, StoredRun, firebreak_ref};
-use crate::k8s::view::View;
 use crate::k8s::watch::Mirror;
-use crate::k8s::{run_target, stored_runs};
 use crate::object::Object;
 use crate::policy::spec::condition::Condition;
 use crate::policy::spec::values::Rfc3339Time;
+use crate::run::sanctioned::RESUMED_AFTER;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
 use crate::run::spec::status::RunPhase;
 use crate::run::state::due;
+use crate::run::target;
 use crate::run::tick::STOPPED_AFTER_FAILURES;
 use crate::run::tick::{TickAction, TickContext};
-use crate::webhook::run::obstacles;
 
 /// Resync interval of an unchanged experiment and of the gauges. A resync only reads the caches.
 const RESYNC_INTERVAL: Duration = Duration::from_secs(15);
@@ -270,7 +272,7 @@ fn build_tick_context(
 ) -> TickContext {
     let inventory = &*view.inventory;
     let namespace = sanctioned.namespace.as_str();
-    let group = run_target::find(&sanctioned.spec, namespace, inventory).ok();
+    let group = target::find(&sanctioned.spec, namespace, inventory).ok();
     let windows =
         closed_windows(sanctioned, account, inventory, &view.policies, now).unwrap_or_default();
     let open = runs
@@ -281,7 +283,7 @@ fn build_tick_context(
     let is_drill = sanctioned.spec.restore().is_some();
     let on_same_target = snapshot.runs.iter().filter(|run| {
         let other = (run.experiment()).filter(|it| it.restore().is_some() == is_drill);
-        let other = other.and_then(|it| run_target::find(it, run.namespace(), inventory).ok());
+        let other = other.and_then(|it| target::find(it, run.namespace(), inventory).ok());
         !run.spec.dry_run
             && (other.is_some() && other == group
                 || (run.namespace(), run.spec.experiment.as_str())
@@ -311,7 +313,7 @@ fn can_run(sanctioned: &CompiledExperiment, inventory: &Inventory) -> Readiness 
 /// Returns the display name of an experiment's target, or the reason why it was not found.
 fn target_name(sanctioned: &CompiledExperiment, inventory: &Inventory) -> String {
     let namespace = sanctioned.namespace.as_str();
-    match run_target::find(&sanctioned.spec, namespace, inventory) {
+    match target::find(&sanctioned.spec, namespace, inventory) {
         Ok(id) => inventory.group_name(id),
         Err(message) => message,
     }

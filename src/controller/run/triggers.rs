@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use super::emergency_stop::Stops;
+use crate::admit::view::View;
 use crate::controller::queue::hash_of;
 use crate::inventory::{Group, Inventory, PodId};
-use crate::k8s::run_target::{self, is_primary};
 use crate::k8s::stored_runs::{StoredRun, chaos_object_ref, resource_version};
-use crate::k8s::view::View;
 use crate::object::Object;
+use crate::run::target::{self, is_primary};
 
 /// Hashes what a run reacts to: its spec and phase, the stops and policies, its target, and its
 /// chaos object. The rest of its status is left out, because every observation changes that.
@@ -26,7 +26,7 @@ pub(super) fn of_run(run: &StoredRun, stops: &Stops, view: &View, objects: &[Arc
     });
     let inventory = &*view.inventory;
     let target = run.experiment().and_then(|spec| {
-        run_target::find_for_run(spec, run.namespace(), &run.status.before, inventory).ok()
+        target::find_for_run(spec, run.namespace(), &run.status.before, inventory).ok()
     });
     let target = target.map(|id| of_group(inventory.group(id), inventory));
     let chaos_object = run.status.chaos_object.as_ref().map(chaos_object_ref);

@@ -7,9 +7,9 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::Supervisor;
+use crate::admit::view::View;
 use crate::controller::audit::Findings;
 use crate::k8s::chaos;
-use crate::k8s::view::View;
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::BreachAction;
 use crate::run::spec::notification::{Notification, NotificationEvent};

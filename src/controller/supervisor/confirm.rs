@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::Supervisor;
+use crate::admit::view::View;
 use crate::inventory::{GroupId, Inventory};
 use crate::k8s::dynamic::{ApiError, Consistency, kind_ref};
-use crate::k8s::view::View;
 use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY, VERSION};

@@ -7,7 +7,7 @@ use tokio::time::sleep;
 
 use super::Supervisor;
 use crate::controller::queue::{Requeue, WorkQueue, hash_of};
-use crate::controller::run::{STOP_POLL_INTERVAL, stop_covers};
+use crate::controller::run::STOP_POLL_INTERVAL;
 use crate::fault;
 use crate::inventory::{ActiveStop, Inventory};
 use crate::k8s::chaos::{self, ChaosListing};
@@ -16,6 +16,7 @@ use crate::object::Object;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::spec::status::RunPhase;
 use crate::run::spec::stop::{EmergencyStopStatus, StopState, StoppedObject};
+use crate::run::target::stop_covers;
 use crate::supervise::existing::ExistingChaos;
 use crate::supervise::runs;
 use crate::supervise::stop::StopCause;

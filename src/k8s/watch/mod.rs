@@ -37,7 +37,8 @@ use kube::Client;
 use tokio::sync::{Notify, Semaphore, mpsc, watch};
 
 use super::backup_cache::BackupCache;
-use super::view::{View, ViewSource};
+use super::view::ViewSource;
+use crate::admit::view::View;
 use crate::fault::Accounts;
 use crate::inventory::Inventory;
 use crate::object::Object;

@@ -418,6 +418,10 @@ fn timetable(
     }
 }
 
+/// Annotation of an experiment that restarts its schedule. Runs that were created up to this time
+/// no longer count as failures.
+pub(crate) const RESUMED_AFTER: &str = "firebreak.dev/resumed-after";
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;

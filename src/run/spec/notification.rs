@@ -162,3 +162,6 @@ pub struct Notification {
     /// Human-readable description.
     pub message: String,
 }
+
+/// Annotation of a route whose every new value asks for a test.
+pub(crate) const TEST_ANNOTATION: &str = "firebreak.dev/test";

@@ -15,10 +15,10 @@ use kube::Client;
 use tokio::time::Instant;
 
 use super::denials::Denials;
+use crate::admit::view::View;
 use crate::fault::{self, DATABASE_RESOURCES, Recognition};
 use crate::judge::controller::{self, Check};
 use crate::judge::{Decision, Verdict, judge};
-use crate::k8s::view::View;
 use crate::request::{Request, User};
 use crate::telemetry::metrics::{Family, metrics};
 pub(crate) use authorizer::Authorizer;

@@ -20,7 +20,8 @@ const SENSITIVE_FIELDS: [&str; 3] = ["database", "native", "recovery"];
 
 /// Returns a denial if a request writes a drill that its user may not write, or if that is unknown.
 pub(crate) async fn drill_denial(request: &Request, authorizer: &Authorizer) -> Option<Verdict> {
-    let object = super::validate::written_experiment(request).filter(|it| is_restore_drill(it))?;
+    let object =
+        crate::admit::experiment::written_experiment(request).filter(|it| is_restore_drill(it))?;
     let is_same = |field: &&str| {
         let path = ["spec", *field];
         request

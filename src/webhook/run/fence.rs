@@ -43,7 +43,7 @@ impl Fence {
     pub fn new(client: Client, namespace: &str) -> Self {
         Self {
             client: DynamicClient::new(client),
-            service_account: crate::k8s::account(namespace),
+            service_account: crate::admit::account(namespace),
         }
     }
 

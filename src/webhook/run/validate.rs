@@ -4,26 +4,25 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
-use super::obstacles::{Obstacle, obstacles};
-use super::policy_preview::PreviewContext;
-use super::run_verdict::denied_run_warnings;
+use crate::admit::experiment::{BEING_DELETED, verdict_from_errors, written_experiment};
+use crate::admit::obstacles::{Obstacle, obstacles};
+use crate::admit::policy_preview::PreviewContext;
+use crate::admit::run_verdict::denied_run_warnings;
+use crate::admit::{DEFAULT_NAMESPACE, account};
 use crate::fault::ReferencedObjects;
-use crate::judge::{self, Verdict};
+use crate::judge::Verdict;
+use crate::k8s::Clock;
 use crate::k8s::view::ViewSource;
-use crate::k8s::{Clock, DEFAULT_NAMESPACE, account, run_target};
 use crate::object::{Object, Unreadable};
-use crate::policy::PolicyError;
-use crate::policy::spec::GROUP;
-use crate::request::{Operation, Request};
+use crate::request::Request;
 use crate::run::restore::warnings::warnings as drill_warnings;
-use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::run::sanctioned::CompiledExperiment;
+use crate::run::target;
 
 /// Time to wait for a target that may have been applied just before. It is shorter than
 /// the webhook timeout.
 const TARGET_TIMEOUT: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// Reason for passing an experiment that is being deleted.
-const BEING_DELETED: &str = "it is being deleted";
 
 /// Returns the verdict on a SanctionedExperiment, or `None` if the request writes none. Objects
 /// that its templates refer to may be applied later, so missing ones are only detected when a run
@@ -32,41 +31,6 @@ pub async fn verdict(request: &Request, views: &dyn ViewSource, now: &Clock) -> 
     let object = written_experiment(request)?;
     // Boxed, so that this rare case does not enlarge the future of every review.
     Some(Box::pin(validate(request, object, views, now)).await)
-}
-
-/// Validates a SanctionedExperiment without cluster state, since its target may be applied along
-/// with it.
-#[must_use]
-pub fn offline_verdict(request: &Request) -> Option<Verdict> {
-    let object = written_experiment(request)?;
-    if object.is_terminating() {
-        return Some(Verdict::passed(request, BEING_DELETED));
-    }
-    let problems = CompiledExperiment::compile(object, ReferencedObjects::NONE).err();
-    Some(verdict_from_errors(
-        request,
-        object,
-        problems.unwrap_or_default(),
-    ))
-}
-
-/// Returns the SanctionedExperiment that a request creates or updates.
-pub(super) fn written_experiment(request: &Request) -> Option<&Object> {
-    let writes = match request.operation {
-        Operation::Create | Operation::Update => request.subresource.is_empty(),
-        Operation::Delete | Operation::Connect => false,
-    };
-    let object = request.object.as_ref().filter(|_| writes);
-    object.filter(|it| it.is(GROUP, KIND))
-}
-
-/// Returns the verdict for these validation errors.
-fn verdict_from_errors(request: &Request, object: &Object, problems: Vec<Unreadable>) -> Verdict {
-    let errors = problems.into_iter().map(|problem| PolicyError {
-        object: object.reference().clone(),
-        problem,
-    });
-    judge::compilation_verdict(request, errors.collect())
 }
 
 async fn validate(
@@ -143,7 +107,7 @@ async fn wait_for_target(
         if view.inventory.unavailable().is_some() {
             return None;
         }
-        let problem = run_target::find(&sanctioned.spec, namespace, &view.inventory).err()?;
+        let problem = target::find(&sanctioned.spec, namespace, &view.inventory).err()?;
         if started.elapsed() >= TARGET_TIMEOUT {
             return Some(problem);
         }
@@ -159,9 +123,9 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
+    use crate::admit::view::View;
     use crate::inventory::{Inventory, Origin};
     use crate::judge::Decision;
-    use crate::k8s::view::View;
     use crate::policy::PolicySet;
     use crate::request::User;
 

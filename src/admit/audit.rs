@@ -1,0 +1,211 @@
+//! Selects the objects to audit and judges each with the webhook's judge, as if it were being
+//! created now.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+
+use super::policy_preview::preview_policies;
+use crate::inventory::{Group, Inventory, is_audited, may_inject};
+use crate::judge::{
+    self, Verdict, evaluate_experiment, judge_again, partition_owned, without_status,
+};
+use crate::object::Object;
+use crate::policy::spec::GROUP;
+use crate::policy::{Enforcement, PolicySet, Reason, Violation};
+use crate::request::{Request, User};
+use crate::run::native;
+use crate::run::pin::{RUN_UID_LABEL, Victim};
+use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::run::spec::native::{NativeSpec, PodDeleteSpec};
+use crate::{backup, fault};
+
+/// Violations that concern the backups of a database, regardless of the fault.
+const BACKUP_REASONS: [Reason; 3] = [
+    Reason::BackupStale,
+    Reason::BackupUnknown,
+    Reason::RestoreTestStale,
+];
+
+/// Inputs for judging existing objects.
+#[derive(Debug, Clone, Copy)]
+pub struct AuditContext<'a> {
+    /// Inventory of the cluster.
+    pub inventory: &'a Inventory,
+    /// Policies and exemptions to evaluate.
+    pub policies: &'a PolicySet,
+    /// ServiceAccount that creates the runs of sanctioned experiments.
+    pub account: &'a str,
+    /// Time of the evaluation.
+    pub now: Timestamp,
+}
+
+/// Outcome of judging one existing object.
+#[derive(Debug, Clone)]
+pub struct AuditVerdict {
+    /// The verdict.
+    pub verdict: Verdict,
+    /// Names of the policies that applied to the object.
+    pub asked: BTreeSet<String>,
+}
+
+/// Selects the chaos objects that may still inject, and the objects suspected of injecting. Leaves
+/// out those created by another selected object or by an ExperimentRun, because their parent is
+/// judged instead.
+pub fn select_chaos<T>(
+    objects: impl Iterator<Item = T>,
+    as_object: impl Fn(&T) -> &Object,
+    inventory: &Inventory,
+) -> Vec<T> {
+    let has_parent = |it: &Object| it.label(RUN_UID_LABEL).is_some() || fault::is_internal(it);
+    let is_candidate = |it: &Object| {
+        !it.is_terminating()
+            && !has_parent(it)
+            && (may_inject(it, inventory) || is_audited(it, inventory))
+    };
+    let candidates = objects.filter(|it| is_candidate(as_object(it)));
+    let (_, others) = partition_owned(candidates.collect(), as_object);
+    others
+}
+
+/// Whether a sanctioned experiment has an open run, during which its database is not in its usual
+/// state.
+#[must_use]
+pub fn has_open_run(experiment: &Object) -> bool {
+    let active = experiment.at(&["status", "active"]);
+    active
+        .and_then(serde_json::Value::as_array)
+        .is_some_and(|it| !it.is_empty())
+}
+
+/// Whether the object is a kind of database to which backup defaults can be added.
+#[must_use]
+pub fn is_database(object: &Object) -> bool {
+    backup::kinds().any(|it| object.is(it.group, it.kind))
+}
+
+impl AuditContext<'_> {
+    /// Judges an object as if `user` created it. The creator of most objects is unknown, so
+    /// `AccountDenied` violations are dropped if `user` has neither a name nor groups.
+    #[must_use]
+    pub fn judge(self, object: &Object, user: &User) -> AuditVerdict {
+        if object.is(GROUP, KIND) {
+            self.judge_sanctioned(object)
+        } else if is_database(object) {
+            self.judge_database(object)
+        } else {
+            self.judge_chaos(object, user)
+        }
+    }
+
+    fn judge_chaos(self, object: &Object, user: &User) -> AuditVerdict {
+        let (inventory, policies) = (&self.inventory.without_stops(), self.policies);
+        let request = Request::create(without_status(object.clone()), user.clone());
+        let verdict = judge_again(inventory, policies, &request, self.now);
+        let applied = judge::applied_policies(&verdict, &request, inventory, policies, self.now);
+        let user_is_known = !user.name.is_empty() || !user.groups.is_empty();
+        let applies = |it: &Violation| user_is_known || it.reason != Reason::AccountDenied;
+        let violations: Vec<Violation> = verdict
+            .violations
+            .iter()
+            .filter(|it| applies(it))
+            .cloned()
+            .collect();
+        AuditVerdict {
+            verdict: Verdict {
+                decision: Verdict::of(&request, violations.clone()).decision,
+                violations,
+                // The assessment is large and no longer needed.
+                assessment: None,
+                ..verdict
+            },
+            asked: applied,
+        }
+    }
+
+    /// Judges the future runs of a sanctioned experiment, whichever members they target.
+    fn judge_sanctioned(self, object: &Object) -> AuditVerdict {
+        let request = Request::create(without_status(object.clone()), User::named(self.account));
+        let reject = |field: &str, message: &str| AuditVerdict {
+            verdict: judge::forbid(&request, Reason::Unreadable, field, message),
+            asked: BTreeSet::new(),
+        };
+        let referenced = self.inventory.referenced_objects();
+        let sanctioned = match CompiledExperiment::compile(object, referenced) {
+            Ok(sanctioned) => sanctioned,
+            Err(problems) => {
+                let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
+                return reject("spec", &problems.join("; "));
+            }
+        };
+        match preview_policies(
+            &sanctioned,
+            self.account,
+            self.inventory,
+            self.policies,
+            self.now,
+        ) {
+            Err(message) => reject("spec", &message),
+            Ok(preview) => AuditVerdict {
+                verdict: Verdict::of(&request, preview.violations),
+                asked: preview.asked,
+            },
+        }
+    }
+
+    /// Checks the backups of a database against what the policies require before chaos may target
+    /// it. Missing backups block only chaos and never the database itself, so violations are at
+    /// most warnings.
+    fn judge_database(self, object: &Object) -> AuditVerdict {
+        let it = object.reference();
+        let request = Request::create(without_status(object.clone()), User::default());
+        let names = [&it.group, &it.kind, &it.namespace, &it.name].map(String::as_str);
+        let units = self.inventory.groups_in(&it.namespace);
+        let units = units.filter(|(_, group)| group.resource() == names);
+        let violations = units.flat_map(|(_, unit)| self.backup_violations(unit, &request));
+        let violations: Vec<Violation> = violations.collect();
+        let verdict = if violations.is_empty() {
+            Verdict::passed(&request, "no chaos object")
+        } else {
+            Verdict::of(&request, violations)
+        };
+        AuditVerdict {
+            verdict,
+            asked: BTreeSet::new(),
+        }
+    }
+
+    fn backup_violations(self, unit: &Group, request: &Request) -> Vec<Violation> {
+        let Some(member) = unit.members.first() else {
+            return Vec::new();
+        };
+        let pod = self.inventory.pod(*member);
+        let victim = Victim {
+            namespace: &pod.namespace,
+            name: &pod.name,
+            node: &pod.node_name,
+        };
+        let kill = NativeSpec {
+            pod_delete: Some(PodDeleteSpec::default()),
+            ..NativeSpec::default()
+        };
+        let experiment = native::experiment(&kill, &request.target, &[victim]);
+        let (violations, _) = evaluate_experiment(
+            &experiment,
+            request,
+            self.inventory,
+            self.policies,
+            self.now,
+        );
+        let about_backups = violations.into_iter();
+        let about_backups = about_backups.filter(|it| BACKUP_REASONS.contains(&it.reason));
+        about_backups
+            .map(|it| Violation {
+                enforcement: it.enforcement.min(Enforcement::Warn),
+                remedy: String::new(),
+                field: String::new(),
+                ..it
+            })
+            .collect()
+    }
+}

@@ -1,0 +1,184 @@
+//! Previews the policy verdicts on future runs of an experiment. Each candidate is pinned as a run
+//! would pin it, and the result goes through the same `judge`.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+use serde_json::json;
+
+use super::obstacles::{candidates, obstacles, pin_preview, victims};
+use crate::inventory::Inventory;
+use crate::judge::{Verdict, applied_policies, judge, judge_without_object};
+use crate::object::Object;
+use crate::policy::{PolicySet, Reason, Violation};
+use crate::request::{Request, User};
+use crate::run::native;
+use crate::run::pin::Victim;
+use crate::run::sanctioned::CompiledExperiment;
+use crate::run::spec::native::NativeSpec;
+use crate::run::spec::sanctioned::PreRunBackup;
+use crate::run::target::find;
+
+const NO_TEMPLATE: &str = "the experiment has no chaos object";
+
+/// Reasons that depend only on the time. They are ignored, because the schedules of an experiment
+/// determine when it runs, not the time of the preview.
+const TIME_DEPENDENT: [Reason; 3] = [
+    Reason::Blackout,
+    Reason::IntervalTooShort,
+    Reason::OutsideWindow,
+];
+
+/// Whether a violation of a run that is judged now also holds when a run starts. One that takes its
+/// own backup is judged after that.
+pub(crate) fn holds_at_run_time(violation: &Violation, sanctioned: &CompiledExperiment) -> bool {
+    let takes_backup = sanctioned.spec.backup.before != PreRunBackup::Never;
+    let is_about_backup = [Reason::BackupStale, Reason::BackupUnknown].contains(&violation.reason);
+    !(TIME_DEPENDENT.contains(&violation.reason) || takes_backup && is_about_backup)
+}
+
+/// Policy verdicts on the possible runs of an experiment.
+#[derive(Debug, Default)]
+pub struct PolicyPreview {
+    /// Violations of any possible run, except those that depend only on the time, or on a backup that
+    /// the run takes itself.
+    pub violations: Vec<Violation>,
+    /// Names of the policies that would apply.
+    pub asked: BTreeSet<String>,
+}
+
+/// Inputs for judging the runs of an experiment.
+#[derive(Clone, Copy)]
+pub(crate) struct PreviewContext<'a> {
+    pub(crate) sanctioned: &'a CompiledExperiment,
+    pub(crate) inventory: &'a Inventory,
+    pub(crate) policies: &'a PolicySet,
+    pub(crate) user: &'a str,
+    pub(crate) now: Timestamp,
+}
+
+/// Previews the policy verdicts on the runs of an experiment, as created by `user`.
+///
+/// # Errors
+/// Returns a message if the experiment has no eligible target, or its targets cannot be determined.
+pub fn preview_policies(
+    sanctioned: &CompiledExperiment,
+    user: &str,
+    inventory: &Inventory,
+    policies: &PolicySet,
+    now: Timestamp,
+) -> Result<PolicyPreview, String> {
+    let context = PreviewContext {
+        sanctioned,
+        inventory,
+        policies,
+        user,
+        now,
+    };
+    let mut preview = PolicyPreview::default();
+    for run in context.runs(usize::MAX)? {
+        let (verdict, request) = run?;
+        let applicable = applied_policies(&verdict, &request, inventory, policies, now);
+        preview.asked.extend(applicable);
+        for violation in verdict.violations {
+            if holds_at_run_time(&violation, sanctioned) && !preview.violations.contains(&violation)
+            {
+                preview.violations.push(violation);
+            }
+        }
+    }
+    Ok(preview)
+}
+
+/// The verdict on one possible run, and the request that it would make.
+pub(crate) type JudgedRun = Result<(Verdict, Request), String>;
+
+impl<'a> PreviewContext<'a> {
+    /// Judges up to `limit` possible runs, which together target every eligible member.
+    pub(crate) fn runs(self, limit: usize) -> Result<impl Iterator<Item = JudgedRun> + 'a, String> {
+        let inventory = self.inventory;
+        let group = find(&self.sanctioned.spec, &self.sanctioned.namespace, inventory)?;
+        let group = inventory.group(group);
+        let (mut candidates, count) = candidates(self.sanctioned, group, inventory)?;
+        if self.sanctioned.spec.restore().is_some() {
+            // A restore drill hits nothing, so policies have nothing to judge.
+            candidates.clear();
+        } else if candidates.is_empty() || count == 0 {
+            let cause = obstacles(self.sanctioned, inventory).pop();
+            let unexplained = || format!("the experiment matches no eligible member of {group}");
+            return Err(cause.map_or_else(unexplained, |it| it.message));
+        }
+        Ok((0..candidates.len().min(limit)).map(move |_| {
+            candidates.rotate_left(1);
+            let targets = &candidates[..count.min(candidates.len())];
+            self.judge_run(&victims(targets, inventory))
+        }))
+    }
+
+    /// Judges a run whose target is not in the inventory: a template as it is written, and a native
+    /// fault on a placeholder pod in the target's namespace.
+    pub(crate) fn run_without_target(self) -> Result<Verdict, String> {
+        let CompiledExperiment {
+            spec, namespace, ..
+        } = self.sanctioned;
+        let Some(native) = &spec.native else {
+            return Ok(self.judge_object(self.template()?.clone()).0);
+        };
+        let own = spec.subject().and_then(|it| it.namespace.as_deref());
+        let placeholder = Victim {
+            namespace: own.unwrap_or(namespace),
+            name: "",
+            node: "",
+        };
+        let (mut verdict, _) = self.judge_native_run(native, &[placeholder])?;
+        // The intensity of a native fault depends on the size of the node.
+        verdict
+            .violations
+            .retain(|it| it.reason != Reason::IntensityExceeded);
+        Ok(verdict)
+    }
+
+    fn template(&self) -> Result<&Object, String> {
+        let template = self.sanctioned.template.as_ref();
+        template.ok_or_else(|| NO_TEMPLATE.to_owned())
+    }
+
+    /// Judges a run with these targets.
+    fn judge_run(self, targets: &[Victim<'_>]) -> JudgedRun {
+        if let Some(spec) = &self.sanctioned.spec.native {
+            return self.judge_native_run(spec, targets);
+        }
+        let pinned = pin_preview(self.sanctioned, targets, self.inventory).ok_or(NO_TEMPLATE)?;
+        Ok(self.judge_object(pinned.map_err(|error| error.to_string())?))
+    }
+
+    fn judge_object(self, object: Object) -> (Verdict, Request) {
+        let request = Request::create(object, User::named(self.user));
+        let inventory = self.inventory.without_stops();
+        (
+            judge(&inventory, self.policies, &request, self.now),
+            request,
+        )
+    }
+
+    /// Like `judge_run`, for a native fault.
+    fn judge_native_run(self, spec: &NativeSpec, targets: &[Victim<'_>]) -> JudgedRun {
+        let run = self
+            .sanctioned
+            .judged_object(&self.sanctioned.namespace, &self.sanctioned.name);
+        let mut experiment = native::experiment(spec, &run, targets);
+        native::size_stress(&mut experiment, spec, self.inventory);
+        let value = json!({"apiVersion": run.api_version(), "kind": run.kind,
+            "metadata": {"namespace": run.namespace, "name": run.name}});
+        let object = Object::new(value).map_err(|error| error.to_string())?;
+        let request = Request::create(object, User::named(self.user));
+        let verdict = judge_without_object(
+            experiment,
+            &request,
+            self.inventory,
+            self.policies,
+            self.now,
+        );
+        Ok((verdict, request))
+    }
+}

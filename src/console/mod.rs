@@ -1,0 +1,87 @@
+//! `firebreak ui`: a console in the browser, served from the user's machine.
+//!
+//! `server` checks each request, and `routes` renders a template of `assets/console` from a snapshot of
+//! the `source`. Verdicts, reports and actions come from the code of the other commands.
+
+#![allow(
+    clippy::disallowed_methods,
+    reason = "this module does I/O and reads the clock"
+)]
+
+mod params;
+mod source;
+mod calendar;
+mod databases;
+mod pages;
+mod what_if;
+mod actions;
+mod routes;
+mod server;
+
+use std::io::Write;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use clap::Args;
+use jiff::Timestamp;
+use tokio::runtime::Runtime;
+use tokio::sync::watch;
+
+use crate::inputs::cluster::{ClusterArgs, read_world};
+use crate::inputs::manifest::ManifestReader;
+use crate::listener::{ConnectionLimits, Listener, ListenerPhase};
+use crate::terminal::Outcome;
+use server::Console;
+pub(crate) use source::Source;
+
+/// Arguments of `ui`.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct UiArgs {
+    #[command(flatten)]
+    cluster: ClusterArgs,
+    /// Port on 127.0.0.1. Defaults to a free one
+    #[arg(long, default_value_t = 0, hide_default_value = true)]
+    port: u16,
+    /// Time at which to show the world, in RFC 3339 format. Defaults to the current time
+    #[arg(long, requires = "world")]
+    now: Option<Timestamp>,
+}
+
+impl UiArgs {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let ClusterArgs { world, live } = &self.cluster;
+        if !self.cluster.is_live()? && !world.is_empty() {
+            let manifests = read_world(&ManifestReader::default(), world)?;
+            let source = Source::world(manifests, world.join(", "), self.now)?;
+            return serve(async || Ok(source), self.port, out);
+        }
+        let source = async || {
+            let (client, name) = (live.client().await?, live.describe().await?);
+            Ok(Source::live(live.clone(), &client, name))
+        };
+        serve(source, self.port, out)
+    }
+}
+
+/// Serves the console on loopback until the user interrupts it.
+pub(crate) fn serve(
+    source: impl AsyncFnOnce() -> anyhow::Result<Source>,
+    port: u16,
+    out: &mut dyn Write,
+) -> anyhow::Result<Outcome> {
+    let runtime = Runtime::new().context("failed to start the async runtime")?;
+    runtime.block_on(async {
+        let listener = Listener::bind(&format!("127.0.0.1:{port}"), None, ConnectionLimits::default())?;
+        let address = listener.address()?;
+        let console = Console::new(source().await?, address.port())?;
+        let link = format!("http://{address}/{}/", console.token);
+        writeln!(out, "Open {link}\nAnyone on this machine who has the link acts as you. Press Ctrl-C to stop.")?;
+        out.flush()?;
+        let (_phase, phases) = watch::channel(ListenerPhase::Serving);
+        tokio::select! {
+            result = listener.serve(console.into_router(), phases, Duration::ZERO) => result?,
+            result = tokio::signal::ctrl_c() => result.context("failed to wait for Ctrl-C")?,
+        }
+        Ok(Outcome::Fine)
+    })
+}

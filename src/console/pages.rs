@@ -1,0 +1,212 @@
+//! The data of the pages that list live chaos, runs, experiments, denials and policies.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use super::params::Params;
+use super::source::Snapshot;
+use super::{calendar, databases};
+use crate::inputs::records::{DenialFilter, ExperimentRecord};
+use crate::inventory::Group;
+use crate::operate::status::chaos;
+use crate::policy::Policy;
+use crate::policy::spec::{EXEMPTION, POLICY};
+use crate::report::runs::chart;
+use crate::report::runs::period::{exemption, requests, totals};
+use crate::report::runs::run::run_report;
+use crate::review::clauses::clauses;
+use crate::run::history::first_action;
+use crate::run::sanctioned::approval_command;
+use crate::run::spec::status::RunPhase;
+use crate::run::tick::STOPPED_AFTER_FAILURES;
+
+const PAGE_SIZE: usize = 50;
+const WEEK: Duration = Duration::from_hours(7 * 24);
+/// Number of a policy's databases that are named.
+const MAX_NAMED: usize = 12;
+
+pub(super) fn now(snapshot: &Snapshot, params: &Params) -> Value {
+    let Snapshot {
+        view, records, now, ..
+    } = snapshot;
+    let policies = Some(&*view.policies).filter(|_| view.inventory.unavailable().is_none());
+    let chaos = chaos::rows(
+        snapshot.objects.iter().map(AsRef::as_ref),
+        &view.inventory,
+        policies,
+        *now,
+    );
+    let open = records
+        .runs
+        .iter()
+        .filter(|it| it.stored.status.phase != RunPhase::Closed);
+    let (waiting, open): (Vec<_>, Vec<_>) = open.partition(|it| it.stored.awaits_approval());
+    let [waiting, open] = [waiting, open].map(|all| {
+        let rows = all.iter().map(|it| {
+            let (run, status) = (&it.stored, &it.stored.status);
+            json!({"run": it.summary, "phase": status.phase, "stopping": run.spec.abort,
+                "hypothesis": run.experiment().map(|it| &it.hypothesis),
+                "breaches": status.watch.as_ref().map(|it| &it.breaches)})
+        });
+        rows.collect::<Vec<_>>()
+    });
+    let blocked = records
+        .experiments
+        .iter()
+        .filter(|it| is_stopped(it) || approval_command(&it.object).is_some());
+    let filter = DenialFilter {
+        since: now.checked_sub(WEEK).ok(),
+        ..DenialFilter::default()
+    };
+    let all = || databases::all(&view.inventory);
+    json!({
+        "chaos": params.page(&chaos, PAGE_SIZE, |it| json!(it)),
+        "breached": chaos.iter().filter(|it| it.has_breaches()).count(),
+        "open": open, "waiting": waiting,
+        "blocked": blocked.map(|it| experiment(it)).collect::<Vec<_>>(),
+        "databases": all().count(),
+        "degraded": all().filter(|it| databases::is_degraded(it.1, &view.inventory)).count(),
+        "denials": requests(&records.denials(&filter).0),
+        "days": calendar::days(snapshot),
+    })
+}
+
+fn is_stopped(it: &ExperimentRecord) -> bool {
+    it.status
+        .conditions
+        .iter()
+        .any(|it| it.reason == STOPPED_AFTER_FAILURES)
+}
+
+pub(super) fn experiment(it: &ExperimentRecord) -> Value {
+    let (reference, spec) = (it.object.reference(), &it.object.value()["spec"]);
+    json!({
+        "namespace": reference.namespace, "name": reference.name, "hypothesis": spec["hypothesis"],
+        "target": it.compiled.as_ref().and_then(|it| it.spec.subject()),
+        "fault": it.compiled.as_ref().and_then(|it| first_action(&it.spec)),
+        "schedules": spec["schedules"], "suspended": spec["suspend"], "status": it.status,
+        "stopped": is_stopped(it), "approve": approval_command(&it.object),
+    })
+}
+
+pub(super) fn experiments(snapshot: &Snapshot, params: &Params) -> Value {
+    let mut all: Vec<_> = snapshot.records.experiments.iter().collect();
+    all.retain(|it| {
+        params.finds(&[
+            &it.object.reference().namespace,
+            &it.object.reference().name,
+        ])
+    });
+    all.sort_by_key(|it| it.object.reference());
+    json!({"list": params.page(&all, PAGE_SIZE, |it| experiment(it))})
+}
+
+pub(super) fn runs(snapshot: &Snapshot, params: &Params) -> Value {
+    let (mut all, since) = (snapshot.records.history(), params.since(snapshot.now));
+    let faults: BTreeSet<&str> = all
+        .iter()
+        .map(|it| it.0.fault.as_str())
+        .filter(|it| !it.is_empty())
+        .collect();
+    all.retain(|(it, _)| {
+        let target = it.target.as_ref().map_or("", |it| &it.name);
+        let is_found =
+            params.finds(&[&it.namespace, &it.name]) || params.finds(&[&it.namespace, target]);
+        let outcome = it.outcome.map(|it| format!("{it:?}")).unwrap_or_default();
+        is_found
+            && params.allows("outcome", &outcome)
+            && params.allows("fault", &it.fault)
+            && since.is_none_or(|since| it.time.0 >= since)
+    });
+    let summaries: Vec<_> = all.iter().map(|it| it.0).collect();
+    json!({
+        "faults": faults, "totals": totals(&summaries), "trend": chart::trend(summaries.into_iter()),
+        "list": params.page(&all, PAGE_SIZE, |(run, record)| {
+            json!({"run": run, "phase": record.map(|it| it.stored.status.phase)})
+        }),
+    })
+}
+
+pub(super) fn run(snapshot: &Snapshot, params: &Params) -> Option<Value> {
+    let record = snapshot.records.run(params.get("name"))?;
+    let (run, own) = (&record.stored, &record.summary);
+    let siblings = snapshot.records.history().into_iter().map(|it| it.0);
+    let siblings =
+        siblings.filter(|it| it.namespace == own.namespace && it.experiment == own.experiment);
+    Some(json!({
+        "report": run_report(run, snapshot.now), "chart": chart::timeline(&run.status, snapshot.now),
+        "trend": chart::trend(siblings), "waiting": run.awaits_approval(), "stopping": run.spec.abort,
+    }))
+}
+
+pub(super) fn denials(snapshot: &Snapshot, params: &Params) -> Value {
+    let records = &snapshot.records;
+    let (all, dropped) = records.denials(&DenialFilter {
+        since: params.since(snapshot.now),
+        user: params.get("user").trim(),
+        namespace: params.get("namespace"),
+        reason: params.get("reason"),
+        policy: params.get("policy"),
+        audit: params.get("audit").parse().ok(),
+    });
+    let known = || records.pages.iter().flat_map(|it| &it.denials);
+    json!({
+        "list": params.page(&all, PAGE_SIZE / 2, |it| json!(it)), "requests": requests(&all),
+        "dropped": dropped, "oldest": records.first_denial(),
+        "namespaces": known().map(|it| &it.namespace).filter(|it| !it.is_empty()).collect::<BTreeSet<_>>(),
+        "reasons": known().flat_map(|it| &it.reasons).collect::<BTreeSet<_>>(),
+        "policies": known().flat_map(|it| &it.policies).collect::<BTreeSet<_>>(),
+    })
+}
+
+pub(super) fn policies(snapshot: &Snapshot, params: &Params) -> Value {
+    let (set, inventory) = (&snapshot.view.policies, &*snapshot.view.inventory);
+    let describe = |policy: &Policy| {
+        let groups = inventory
+            .groups()
+            .map(|it| it.1)
+            .filter(|it| policy.protects.covers(it, &[], inventory));
+        let (databases, workloads): (Vec<&Group>, Vec<_>) =
+            groups.partition(|it| it.database.is_some());
+        let named = databases
+            .iter()
+            .take(MAX_NAMED)
+            .map(|it| format!("{}/{}", it.namespace, it.name));
+        let object = snapshot
+            .policy_objects(POLICY)
+            .find(|it| it.reference().name == policy.name);
+        let clauses = object.map(clauses).unwrap_or_default();
+        let filter = DenialFilter {
+            policy: &policy.name,
+            ..DenialFilter::default()
+        };
+        json!({"name": policy.name, "enforcement": format!("{:?}", policy.enforcement),
+            "databases": databases.len(), "workloads": workloads.len(), "named": named.collect::<BTreeSet<_>>(),
+            "limits": clauses.iter().map(|it| json!({"name": it.name, "value": it.value})).collect::<Vec<_>>(),
+            "requests": requests(&snapshot.records.denials(&filter).0)})
+    };
+    let mut exemptions: Vec<_> = set
+        .exemptions()
+        .iter()
+        .filter(|it| it.spec().until.0 > snapshot.now)
+        .collect();
+    exemptions.sort_by_key(|it| it.spec().until);
+    let exemptions = exemptions.iter().filter_map(|it| {
+        let object = snapshot.policy_objects(EXEMPTION).find(|object| object.reference().name == it.name)?;
+        let left = it.spec().until.0.duration_since(snapshot.now);
+        Some(json!({"it": exemption(object), "active": it.is_active(snapshot.now), "soon": left.as_hours() < 72}))
+    });
+    let is_unprotected = |group: &Group| {
+        set.policies()
+            .iter()
+            .all(|it| !it.protects.covers(group, &[], inventory))
+    };
+    json!({
+        "list": params.page(set.policies(), PAGE_SIZE / 2, describe),
+        "broken": set.broken().iter().map(ToString::to_string).collect::<Vec<_>>(),
+        "unprotected": databases::all(inventory).filter(|it| is_unprotected(it.1)).count(),
+        "exemptions": exemptions.collect::<Vec<_>>(),
+    })
+}

@@ -1,0 +1,284 @@
+//! The data that the console shows: watches of a live cluster, or the objects of a world.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use jiff::Timestamp;
+use kube::Client;
+use serde::Serialize;
+use tokio::sync::watch::{Receiver, channel};
+
+use crate::admit::view::View;
+use crate::inputs::DEFAULT_POLICIES;
+use crate::inputs::cluster::split_policies;
+use crate::inputs::live::LiveClusterArgs;
+use crate::inputs::location::PolicyOrigin;
+use crate::inputs::manifest::{ManifestReader, ManifestSet};
+use crate::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::inputs::records::{RecordParser, Records, not_installed};
+use crate::inputs::webhook_state::WebhookState;
+use crate::inventory::Origin;
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::stored_runs::{EMERGENCY_STOP, RUN_KIND};
+use crate::k8s::view::ViewSource as _;
+use crate::k8s::watch::{Mirror, Watch, WatchSettings};
+use crate::object::Object;
+use crate::policy::spec::GROUP;
+use crate::run::history::HISTORY_PAGE;
+use crate::run::sanctioned::KIND;
+use crate::run::spec::EmergencyStop;
+use crate::run::spec::stop::EmergencyStopSpec;
+use crate::supervise::existing::ExistingChaos;
+
+/// Interval between the dry runs that check whether the webhook responds.
+const PING_INTERVAL: Duration = Duration::from_secs(5);
+
+const MIRRORED: [(&str, &str); 4] = [
+    (EMERGENCY_STOP, "emergencystops"),
+    (RUN_KIND, "experimentruns"),
+    (KIND, "sanctionedexperiments"),
+    (HISTORY_PAGE, "historypages"),
+];
+
+pub(crate) struct Source {
+    /// Name of the cluster or world.
+    pub(super) name: String,
+    /// Chaos objects that stand for what users submit. Only the demo has any.
+    pub(super) examples: Vec<Object>,
+    data: Data,
+    parser: Mutex<RecordParser>,
+}
+
+enum Data {
+    Live {
+        access: LiveClusterArgs,
+        watch: Arc<Watch>,
+        mirrors: Vec<Arc<Mirror>>,
+        webhook: Receiver<WebhookState>,
+    },
+    World {
+        view: View,
+        /// Chaos objects, and firebreak's own.
+        objects: Arc<Vec<Arc<Object>>>,
+        now: Option<Timestamp>,
+    },
+}
+
+/// Everything that one page is rendered from.
+pub(super) struct Snapshot {
+    pub(super) now: Timestamp,
+    pub(super) view: View,
+    /// Objects that include all chaos objects, policies and Exemptions.
+    pub(super) objects: Arc<Vec<Arc<Object>>>,
+    pub(super) records: Records,
+    pub(super) stops: Vec<EmergencyStop>,
+    /// Reasons for which the data is incomplete, at most one of each kind.
+    pub(super) problems: Vec<Problem>,
+}
+
+#[derive(Serialize)]
+pub(super) struct Problem {
+    kind: ProblemKind,
+    message: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+enum ProblemKind {
+    Disconnected,
+    Forbidden,
+    NotInstalled,
+    Unreadable,
+    Loading,
+}
+
+impl Source {
+    /// Starts to watch a cluster, on the current runtime.
+    pub(super) fn live(access: LiveClusterArgs, client: &Client, name: String) -> Self {
+        let (watch, running) = Watch::new(client.clone(), WatchSettings::default());
+        tokio::spawn(running);
+        let mirrors =
+            MIRRORED.map(|(kind, plural)| Arc::new(Mirror::new(client.clone(), kind, plural)));
+        for mirror in mirrors.clone() {
+            tokio::spawn(async move { mirror.run().await });
+        }
+        let mirrors = mirrors.into();
+        let (sender, webhook) = channel(WebhookState::NotVerified);
+        let client = DynamicClient::new(client.clone());
+        tokio::spawn(async move {
+            while sender.send(WebhookState::check(&client).await).is_ok() {
+                tokio::time::sleep(PING_INTERVAL).await;
+            }
+        });
+        Self::new(
+            name,
+            Data::Live {
+                access,
+                watch,
+                mirrors,
+                webhook,
+            },
+        )
+    }
+
+    /// Loads a world. Like `check`, it uses the built-in policies if the world has none.
+    pub(crate) fn world(
+        mut world: ManifestSet,
+        name: String,
+        now: Option<Timestamp>,
+    ) -> anyhow::Result<Self> {
+        let (inventory, policies) = split_policies(&mut world, Origin::Recorded);
+        let mut objects = policies.found.clone();
+        let active = ActivePolicies::choose(PolicyOverride::default(), policies)?;
+        if active.origin == PolicyOrigin::Shipped {
+            let shipped = ManifestReader::default().read_text("default.yaml", DEFAULT_POLICIES);
+            objects.extend(shipped.manifests.into_iter().map(|it| it.object));
+        }
+        let chaos = ExistingChaos::find(world.manifests.iter().map(|it| &it.object), &inventory);
+        let chaos: BTreeSet<_> = chaos.iter().map(|it| it.reference().clone()).collect();
+        let others = world.manifests.into_iter().map(|it| it.object);
+        objects.extend(
+            others.filter(|it| it.reference().group == GROUP || chaos.contains(it.reference())),
+        );
+        let view = View {
+            inventory: Arc::new(inventory),
+            policies: Arc::new(active.set),
+        };
+        let objects = Arc::new(objects.into_iter().map(Arc::new).collect());
+        Ok(Self::new(name, Data::World { view, objects, now }))
+    }
+
+    fn new(name: String, data: Data) -> Self {
+        Self {
+            name,
+            examples: Vec::new(),
+            data,
+            parser: Mutex::default(),
+        }
+    }
+
+    /// Marks the source as the demo's.
+    pub(crate) fn with_examples(self, examples: Vec<Object>) -> Self {
+        Self { examples, ..self }
+    }
+
+    /// Returns the cluster to act on, unless the source is a world.
+    pub(super) fn access(&self) -> Option<&LiveClusterArgs> {
+        match &self.data {
+            Data::Live { access, .. } => Some(access),
+            Data::World { .. } => None,
+        }
+    }
+
+    /// Returns whether the cluster's webhook responds, unless the source is a world.
+    pub(super) fn webhook(&self) -> Option<WebhookState> {
+        match &self.data {
+            Data::Live { webhook, .. } => Some(*webhook.borrow()),
+            Data::World { .. } => None,
+        }
+    }
+
+    pub(super) fn snapshot(&self) -> Snapshot {
+        let (now, view, objects, own, mut problems) = match &self.data {
+            Data::World { view, objects, now } => {
+                let now = now.unwrap_or_else(Timestamp::now);
+                (
+                    now,
+                    view.clone(),
+                    Arc::clone(objects),
+                    objects.to_vec(),
+                    Vec::new(),
+                )
+            }
+            Data::Live { watch, mirrors, .. } => {
+                let (now, own) = (
+                    Timestamp::now(),
+                    mirrors.iter().filter_map(|it| it.last_known()),
+                );
+                let view = watch.view(now);
+                let problems = live_problems(watch, &view, mirrors);
+                (now, view, watch.whole(), own.flatten().collect(), problems)
+            }
+        };
+        let stops = own.iter().filter(|it| it.is(GROUP, EMERGENCY_STOP));
+        let stops = stops.map(|it| {
+            let unreadable =
+                || EmergencyStop::new(&it.reference().name, EmergencyStopSpec::default());
+            serde_json::from_value(it.value().clone()).unwrap_or_else(|_| unreadable())
+        });
+        let stops = stops.collect();
+        let records = self
+            .parser
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .parse(own);
+        problems.extend(
+            records
+                .gaps
+                .iter()
+                .map(|it| (ProblemKind::Unreadable, it.clone())),
+        );
+        problems.sort_by_key(|it| it.0);
+        problems.dedup_by_key(|it| it.0);
+        // What cannot be read is not loading.
+        if problems.len() > 1 {
+            problems.retain(|it| it.0 != ProblemKind::Loading);
+        }
+        let problems = problems
+            .into_iter()
+            .map(|(kind, message)| Problem { kind, message });
+        Snapshot {
+            now,
+            view,
+            objects,
+            records,
+            stops,
+            problems: problems.collect(),
+        }
+    }
+}
+
+fn live_problems(
+    watch: &Watch,
+    view: &View,
+    mirrors: &[Arc<Mirror>],
+) -> Vec<(ProblemKind, String)> {
+    let failure = |message: String| {
+        let is_forbidden = message.to_lowercase().contains("forbidden");
+        (
+            if is_forbidden {
+                ProblemKind::Forbidden
+            } else {
+                ProblemKind::Disconnected
+            },
+            message,
+        )
+    };
+    let of_mirror = |(mirror, (kind, _)): (&Arc<Mirror>, (&str, &str))| match mirror.error() {
+        Some(error) => Some(failure(format!("failed to list {kind}s: {error}"))),
+        None if !mirror.is_listed() => Some((ProblemKind::Loading, format!("listing {kind}s"))),
+        None => mirror
+            .lacks_crd()
+            .then(|| (ProblemKind::NotInstalled, not_installed(kind))),
+    };
+    let mut problems: Vec<_> = mirrors.iter().zip(MIRRORED).filter_map(of_mirror).collect();
+    problems.extend(view.inventory.list_errors().values().cloned().map(failure));
+    problems.extend(watch.not_ready_reason().map(|reason| {
+        if watch.is_synced() {
+            failure(reason)
+        } else {
+            (ProblemKind::Loading, reason)
+        }
+    }));
+    problems
+}
+
+impl Snapshot {
+    /// Returns the objects of one of the kinds that other objects are judged by.
+    pub(super) fn policy_objects(&self, kind: &'static str) -> impl Iterator<Item = &Object> {
+        self.objects
+            .iter()
+            .map(Arc::as_ref)
+            .filter(move |it| it.is(GROUP, kind))
+    }
+}

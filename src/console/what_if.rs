@@ -1,0 +1,271 @@
+//! Judges the chaos objects and policies that a user types. Nothing is sent to the cluster.
+
+use serde_json::{Value, json};
+
+use super::databases::{self, Marks, drawing};
+use super::params::Params;
+use super::source::Snapshot;
+use crate::admit::run_verdict::judge_runs;
+use crate::inputs::InputRequest;
+use crate::inputs::location::SourceLocation;
+use crate::inputs::manifest::{ManifestReader, ManifestSet};
+use crate::inputs::policies::is_policy_kind;
+use crate::inputs::policy_files::PolicyFiles;
+use crate::inventory::{Group, Inventory, PodId, Writer};
+use crate::judge::{self, Verdict, judge_again, partition_owned, without_status};
+use crate::object::Object;
+use crate::policy::PolicySet;
+use crate::policy::spec::{EXEMPTION, POLICY};
+use crate::report::databases::select;
+use crate::report::{NotJudged, build_check_result};
+use crate::request::{Request, User};
+use crate::review::compare::{VerdictChange, VerdictPair, judge_both};
+use crate::review::objects::{ReviewInputs, is_chaos};
+use crate::terminal::yaml_text::to_yaml;
+use crate::terminal::yaml_text::{list, scalar};
+
+const MAX_OBJECTS: usize = 10;
+const MAX_DRAWINGS: usize = 6;
+/// Limits on what an edited policy is compared on.
+const MAX_COMPARED: usize = 200;
+const MAX_PROBED_DATABASES: usize = 50;
+
+fn read(text: &str) -> anyhow::Result<ManifestSet> {
+    Ok(ManifestReader::default()
+        .read_text("editor", text)
+        .into_result()?)
+}
+
+fn judge(snapshot: &Snapshot, object: &Object, user: &str) -> Verdict {
+    let (view, request) = (
+        &snapshot.view,
+        Request::create(object.clone(), User::named(user)),
+    );
+    let verdict = judge_runs(&request, &view.inventory, &view.policies, snapshot.now);
+    verdict.unwrap_or_else(|| judge_again(&view.inventory, &view.policies, &request, snapshot.now))
+}
+
+/// Returns the page for a chaos object. Without one, it starts with a pod kill on a database.
+pub(super) fn chaos(snapshot: &Snapshot, params: &Params) -> Value {
+    let (inventory, user) = (&*snapshot.view.inventory, params.get("user").trim());
+    let mut text = params.get("object").replace("\r\n", "\n");
+    if !params.has("object") {
+        let named = select(inventory, None, Some(params.get("database"))).unwrap_or_default();
+        let group = named
+            .into_iter()
+            .chain(databases::all(inventory).map(|it| it.1))
+            .next();
+        text = group
+            .map(|it| pod_kill(it, inventory, &it.members))
+            .unwrap_or_default();
+    }
+    if params.has("fix") {
+        text = fixed(snapshot, &text, user).unwrap_or(text);
+    }
+    match read(&text) {
+        Err(error) => json!({"text": text, "error": format!("{error:#}")}),
+        Ok(set) => {
+            let shown = set.manifests.iter().take(MAX_OBJECTS);
+            let results = shown.map(|it| describe(&judge(snapshot, &it.object, user), inventory));
+            json!({"text": text, "results": results.collect::<Vec<_>>(), "objects": set.manifests.len()})
+        }
+    }
+}
+
+/// Applies the suggestion for the only object in `text`.
+fn fixed(snapshot: &Snapshot, text: &str, user: &str) -> Option<String> {
+    let [only] = <[_; 1]>::try_from(read(text).ok()?.manifests).ok()?;
+    let suggestion = judge(snapshot, &only.object, user).suggestion?;
+    to_yaml(&judge::apply(&only.object, &suggestion.changes)?).ok()
+}
+
+fn describe(verdict: &Verdict, inventory: &Inventory) -> Value {
+    let blast = verdict.assessment.as_ref().map(|it| &it.blast);
+    let mut impacts: Vec<_> = blast
+        .iter()
+        .flat_map(|it| it.impacts.iter().map(move |impact| (it, impact)))
+        .collect();
+    impacts.sort_by_key(|(_, it)| (!it.primary, inventory.group(it.group).database.is_none()));
+    let drawings = impacts.iter().take(MAX_DRAWINGS).map(|(blast, impact)| {
+        let marks = Marks {
+            candidates: &blast.candidates,
+            worst: if impact.witness.is_empty() { &blast.witness } else { &impact.witness },
+        };
+        json!({"drawing": drawing(inventory.group(impact.group), inventory, marks), "hits": impact.hits,
+            "remaining": impact.remaining, "primary": impact.primary, "quorumKept": impact.quorum_kept})
+    });
+    json!({
+        "check": build_check_result(SourceLocation::without_line(""), verdict, inventory.assumed()),
+        "notJudged": verdict.passed, "wouldBeDenied": verdict.would_be_denied(),
+        "impacts": drawings.collect::<Vec<_>>(), "moreImpacts": impacts.len().saturating_sub(MAX_DRAWINGS),
+    })
+}
+
+/// Writes a PodChaos that kills one of these members, selected by a label if they are all.
+fn pod_kill(group: &Group, inventory: &Inventory, members: &[PodId]) -> String {
+    let pods = || members.iter().map(|id| inventory.pod(*id));
+    let namespace = scalar(&group.namespace);
+    let labels = pods().take(1).flat_map(|it| it.labels.iter());
+    let mut shared = labels
+        .filter(|(key, value)| *value == &*group.name && pods().all(|it| it.label(key) == *value));
+    let selector = match shared.next().filter(|_| members.len() > 1) {
+        Some((key, value)) => format!(
+            "namespaces: [{namespace}]\n    labelSelectors:\n      {}: {}",
+            scalar(key),
+            scalar(value)
+        ),
+        None => format!(
+            "pods:\n      {namespace}: {}",
+            list(pods().map(|it| &*it.name))
+        ),
+    };
+    format!(
+        "apiVersion: chaos-mesh.org/v1alpha1\nkind: PodChaos\nmetadata:\n  name: kill-one\n  namespace: {namespace}\n\
+         spec:\n  action: pod-kill\n  mode: one\n  selector:\n    {selector}\n"
+    )
+}
+
+/// Returns the page on which the policy `name` is edited.
+pub(super) fn policy(snapshot: &Snapshot, params: &Params, examples: &[Object]) -> Value {
+    let all = || snapshot.policy_objects(POLICY);
+    let named = all().find(|it| it.reference().name == params.get("name"));
+    let edited = named.or_else(|| all().min_by_key(|it| &it.reference().name));
+    let current = edited.and_then(|it| {
+        let (value, name) = (it.value(), &it.reference().name);
+        let value = json!({"apiVersion": value["apiVersion"], "kind": POLICY, "metadata": {"name": name}, "spec": value["spec"]});
+        to_yaml(&Object::new(value).ok()?).ok()
+    });
+    let typed = params
+        .has("policy")
+        .then(|| params.get("policy").replace("\r\n", "\n"));
+    let text = typed.or(current).unwrap_or_default();
+    let mut page = match with_edit(snapshot, edited, &text) {
+        Ok(after) => compare(snapshot, &after, examples),
+        Err(error) => json!({"error": format!("{error:#}")}),
+    };
+    page["text"] = json!(text);
+    page["name"] = json!(edited.map(|it| &it.reference().name));
+    page["names"] = snapshot
+        .view
+        .policies
+        .policies()
+        .iter()
+        .map(|it| it.name.clone())
+        .collect();
+    page
+}
+
+/// Compiles the policies and Exemptions, with those in `text` instead of `edited` and their namesakes.
+fn with_edit(
+    snapshot: &Snapshot,
+    edited: Option<&Object>,
+    text: &str,
+) -> anyhow::Result<PolicySet> {
+    let set = read(text)?;
+    let typed = || set.manifests.iter().map(|it| &it.object);
+    if let Some(other) = typed().find(|it| !is_policy_kind(it)) {
+        anyhow::bail!(
+            "{} is not a BlastRadiusPolicy or an Exemption",
+            other.reference()
+        );
+    }
+    PolicyFiles::of(&set).validate()?;
+    let is_same = |a: &Object, b: &Object| {
+        (&a.reference().kind, &a.reference().name) == (&b.reference().kind, &b.reference().name)
+    };
+    let existing = snapshot
+        .policy_objects(POLICY)
+        .chain(snapshot.policy_objects(EXEMPTION));
+    let kept = existing.filter(|it| !typed().chain(edited).any(|other| is_same(it, other)));
+    Ok(PolicySet::in_force(kept.chain(typed())))
+}
+
+fn compare(snapshot: &Snapshot, after: &PolicySet, examples: &[Object]) -> Value {
+    let (inventory, before) = (&*snapshot.view.inventory, &*snapshot.view.policies);
+    let chaos = snapshot
+        .objects
+        .iter()
+        .filter(|it| it.reference().group != crate::policy::spec::GROUP && is_chaos(it));
+    let (_, chaos) = partition_owned(chaos.collect(), |it| it.as_ref());
+    let experiments = snapshot.records.experiments.iter().map(|it| &*it.object);
+    let existing = chaos
+        .into_iter()
+        .map(AsRef::as_ref)
+        .chain(experiments)
+        .chain(examples);
+    let existing: Vec<&Object> = existing.collect();
+    let objects = existing
+        .iter()
+        .take(MAX_COMPARED)
+        .map(|it| (it.reference().to_string(), without_status((*it).clone())));
+    let subjects = probes(inventory)
+        .chain(objects)
+        .filter_map(|(name, object)| {
+            InputRequest::from_object(SourceLocation::without_line(name), object, &User::default())
+                .ok()
+        });
+    let mut inputs = ReviewInputs {
+        subjects: subjects.collect(),
+        inventory: inventory.clone(),
+        now: snapshot.now,
+        not_judged: NotJudged::new(),
+        skipped: Vec::new(),
+        failures: Vec::new(),
+    };
+    let mut pairs = judge_both(&mut inputs, before, after);
+    let compared = pairs.len();
+    pairs.retain(|it| it.change() != VerdictChange::Same);
+    pairs.sort_by_key(VerdictPair::change);
+    let changes = pairs.iter().map(|it| {
+        let [before, after] = [&it.before, &it.after].map(|verdict| build_check_result(it.source.clone(), verdict, false));
+        json!({"name": it.source.file, "change": format!("{:?}", it.change()), "before": before, "after": after})
+    });
+    let is_protected = |set: &PolicySet, group: &Group| {
+        set.policies()
+            .iter()
+            .any(|it| it.protects.covers(group, &[], inventory))
+    };
+    let exposed = databases::all(inventory)
+        .filter(|(_, it)| is_protected(before, it) && !is_protected(after, it));
+    json!({"changes": changes.collect::<Vec<_>>(), "compared": compared,
+        "partial": existing.len() > MAX_COMPARED || databases::all(inventory).count() > MAX_PROBED_DATABASES,
+        "exposed": exposed.map(|it| it.1.to_string()).collect::<Vec<_>>()})
+}
+
+/// Returns a kill of the primary and of another member of each database, with descriptions.
+fn probes(inventory: &Inventory) -> impl Iterator<Item = (String, Object)> {
+    databases::all(inventory)
+        .take(MAX_PROBED_DATABASES)
+        .flat_map(move |(_, group)| {
+            let is_primary = |id: &&PodId| {
+                group
+                    .database
+                    .iter()
+                    .any(|it| matches!(&it.writer, Writer::Known(all) if all.contains(id)))
+            };
+            let primary = group.members.iter().find(is_primary);
+            let other = group.members.iter().find(|it| !is_primary(it));
+            let kills = [
+                ("the primary", primary),
+                (
+                    if primary.is_some() {
+                        "a replica"
+                    } else {
+                        "a member"
+                    },
+                    other,
+                ),
+            ];
+            kills.into_iter().filter_map(move |(role, id)| {
+                let object = read(&pod_kill(group, inventory, &[*id?]))
+                    .ok()?
+                    .manifests
+                    .pop()?
+                    .object;
+                Some((
+                    format!("Killing {role} of {}/{}", group.namespace, group.name),
+                    object,
+                ))
+            })
+        })
+}

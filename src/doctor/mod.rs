@@ -1,0 +1,73 @@
+//! `firebreak doctor`: checks the installation in a live cluster, and prints a fix for each finding.
+//!
+//! `observe` sends the requests, none of which stores anything. The checks are functions of its
+//! result.
+
+#![allow(
+    clippy::disallowed_methods,
+    reason = "this module does I/O and reads the clock"
+)]
+
+mod report;
+mod access;
+mod observation;
+mod observe;
+mod webhook;
+mod coverage;
+mod controllers;
+mod permissions;
+mod stops;
+
+use std::io::Write;
+
+use clap::Args;
+
+use crate::inputs::live::LiveClusterArgs;
+use crate::terminal::sanitize::sanitize_text;
+use crate::terminal::{Format, Outcome};
+use observation::Observation;
+use report::{DoctorReport, Finding};
+
+/// Arguments of `doctor`.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct DoctorArgs {
+    /// Namespace that firebreak is installed in. Defaults to that of its webhook's Service
+    #[arg(short, long)]
+    namespace: Option<String>,
+    /// Output format
+    #[arg(
+        long,
+        short = 'o',
+        visible_alias = "output",
+        value_enum,
+        default_value_t
+    )]
+    format: Format,
+    #[command(flatten)]
+    live: LiveClusterArgs,
+}
+
+impl DoctorArgs {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let observed = observe::observe(&self.live, self.namespace.as_deref())?;
+        let report = DoctorReport::new(observed.namespace.clone(), diagnose(&observed));
+        match self.format {
+            Format::Text => write!(out, "{}", sanitize_text(&report.text()))?,
+            Format::Json => crate::report::write(out, &report)?,
+        }
+        Ok(report.outcome())
+    }
+}
+
+fn diagnose(observed: &Observation) -> Vec<Finding> {
+    let inventory = observed.cluster.inventory();
+    let mut findings = webhook::check(observed, &inventory);
+    findings.extend(coverage::check(observed, &inventory));
+    findings.extend(controllers::check(observed, &inventory));
+    findings.extend(stops::check_daemons(&inventory));
+    if observed.is_installed() {
+        findings.extend(permissions::check(observed, &inventory));
+        findings.push(webhook::check_deletions(observed));
+    }
+    findings
+}

@@ -1,0 +1,244 @@
+//! Reads a live cluster for a command: once, with the caller's RBAC permissions, and using only
+//! list requests.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+use std::pin::Pin;
+use std::sync::OnceLock;
+
+use anyhow::{Context as _, bail};
+use kube::{Client, Config};
+use tokio::runtime::Runtime;
+use tokio::time::error::Elapsed;
+
+use super::cluster::is_cluster_state_kind;
+use super::location::{InputFailure, SourceLocation};
+use super::policies::{ReadOptions, WorldPolicies};
+use crate::fault;
+use crate::inventory::{ClusterCache, RESTORE_TEST};
+use crate::k8s::client::{ClientOptions, ConfigSource, client, config};
+use crate::k8s::watch::{ListedKind, ServedKind, read_with_profiles};
+use crate::object::Object;
+use crate::policy::spec::{GROUP, POLICY};
+use crate::terminal::sanitize::print_diagnostic;
+
+pub use crate::compat::cli_paths::cli_inputs_live::*;
+
+/// Arguments that select a live cluster and the user to read it as.
+#[derive(Debug, Clone, Default, clap::Args)]
+pub struct LiveClusterArgs {
+    /// Name of the kubeconfig context whose live cluster to read instead of recorded files. Without
+    /// a name, the current context is used
+    #[arg(long, value_name = "NAME", num_args = 0..=1, default_missing_value = "")]
+    pub context: Option<String>,
+    /// Path to the kubeconfig file of the live cluster, instead of the one that kubectl uses.
+    /// Without --context, its current context is used
+    #[arg(long, value_name = "FILE")]
+    pub kubeconfig: Option<PathBuf>,
+    /// Username to impersonate when reading the live cluster, like `kubectl --as`
+    #[arg(long, value_name = "USER")]
+    pub read_as: Option<String>,
+    /// Group to impersonate when reading the live cluster. Can be repeated
+    #[arg(long, value_name = "GROUP", requires = "read_as")]
+    pub read_as_group: Vec<String>,
+    /// Cached kubeconfig. A pipe, as in `--kubeconfig <(...)`, can be read only once.
+    #[arg(skip)]
+    known: OnceLock<Box<Config>>,
+}
+
+/// State read from a live cluster.
+#[derive(Default)]
+pub struct LiveClusterState {
+    /// The objects that verdicts depend on.
+    pub cluster: ClusterCache,
+    /// Policies and Exemptions of the cluster.
+    pub permitted: WorldPolicies,
+}
+
+impl LiveClusterArgs {
+    /// Whether a live cluster is selected.
+    ///
+    /// # Errors
+    /// Fails if `--read-as` is given without `--context` or `--kubeconfig`.
+    pub fn is_selected(&self) -> anyhow::Result<bool> {
+        let selected = self.context.is_some() || self.kubeconfig.is_some();
+        if let (false, Some(user)) = (selected, &self.read_as) {
+            bail!("--read-as {user:?} requires a live cluster, expected --context or --kubeconfig");
+        }
+        Ok(selected)
+    }
+
+    /// Reads the cluster, including its policies if `with_policies` is set. A kind that cannot be
+    /// listed is reported on standard error, and every verdict assumes the worst case for it.
+    ///
+    /// # Errors
+    /// Fails if the API server does not respond.
+    pub fn read(&self, with_policies: bool) -> anyhow::Result<LiveClusterState> {
+        self.read_with(ReadOptions::new(with_policies))
+    }
+
+    /// Like [`Self::read`], with additional profiles.
+    pub(crate) fn read_with(&self, options: ReadOptions<'_>) -> anyhow::Result<LiveClusterState> {
+        let is_wanted =
+            |it: &ServedKind| options.with_policies || is_cluster_state_kind(&it.group, &it.kind);
+        let put = |list: &mut ClusterCache, object| list.put(object);
+        let mut state = LiveClusterState::default();
+        for ListedKind { served, objects } in self.lists_for(options.profiles, is_wanted, put)? {
+            let (group, kind) = (served.group.as_str(), served.kind.as_str());
+            match objects {
+                Ok(list) if group == GROUP => {
+                    state.permitted.found.extend(list.all(group, kind).cloned());
+                    state.cluster.replace_kind(group, kind, list);
+                }
+                Ok(list) => state.cluster.replace_kind(group, kind, list),
+                // Only one limit depends on these, and its violation gives the reason.
+                Err(reason) if (group, kind) == (GROUP, RESTORE_TEST) => {
+                    state.cluster.set_list_error(group, kind, Some(reason));
+                }
+                Err(reason) => {
+                    print_diagnostic(&format!(
+                        "{reason}; verdicts assume the worst case for this kind"
+                    ));
+                    if (group, kind) == (GROUP, POLICY) {
+                        state.permitted.untold = Some(reason.clone());
+                    }
+                    state.cluster.set_list_error(group, kind, Some(reason));
+                }
+            }
+        }
+        for profile in options.profiles {
+            state.cluster.put_borrowed(profile);
+        }
+        Ok(state)
+    }
+
+    /// Lists each kind that verdicts depend on and that `filter` accepts. `put` adds each object to
+    /// its list as soon as it is read.
+    ///
+    /// # Errors
+    /// Fails if the API server does not respond.
+    pub fn lists<T: Default>(
+        &self,
+        filter: impl Fn(&ServedKind) -> bool,
+        put: impl Fn(&mut T, Object),
+    ) -> anyhow::Result<Vec<ListedKind<T>>> {
+        self.lists_for(&[], filter, put)
+    }
+
+    /// Like [`Self::lists`], and also lists the custom resources that these profiles read.
+    fn lists_for<T: Default>(
+        &self,
+        profiles: &[Object],
+        filter: impl Fn(&ServedKind) -> bool,
+        put: impl Fn(&mut T, Object),
+    ) -> anyhow::Result<Vec<ListedKind<T>>> {
+        let read = async |client| read_with_profiles(&client, profiles, filter, put).await;
+        let lists = self.with_client(read)?;
+        lists.with_context(|| format!("no response from the API server of {}", self.access().place))
+    }
+
+    /// Runs `call` with an API client and blocks until it completes.
+    ///
+    /// # Errors
+    /// Fails if no client can be created.
+    pub fn with_client<T>(&self, call: impl AsyncFnOnce(Client) -> T) -> anyhow::Result<T> {
+        // Boxing the future instantiates `block_on` once per result type instead of once per
+        // caller.
+        let future: Pin<Box<dyn Future<Output = anyhow::Result<T>> + '_>> =
+            Box::pin(async { Ok(call(self.client().await?).await) });
+        runtime()?.block_on(future)
+    }
+
+    /// Returns the namespace of the context, which kubectl uses for objects that do not specify
+    /// one.
+    ///
+    /// # Errors
+    /// Fails if the kubeconfig cannot be read or has no such context.
+    pub fn default_namespace(&self) -> anyhow::Result<String> {
+        let config = runtime()?.block_on(self.config())?;
+        Ok(config.default_namespace)
+    }
+
+    /// Returns the name of the context, if one was given, and the address of its API server.
+    pub(crate) async fn describe(&self) -> anyhow::Result<String> {
+        let url = self.config().await?.cluster_url;
+        let address = format!(
+            "{}:{}",
+            url.host().unwrap_or_default(),
+            url.port_u16().unwrap_or(443)
+        );
+        let context = self.context.as_ref().filter(|it| !it.is_empty());
+        Ok(context.map_or(address.clone(), |name| format!("{name} ({address})")))
+    }
+
+    pub(crate) async fn client(&self) -> anyhow::Result<Client> {
+        client(self.config().await?, &self.access())
+    }
+
+    async fn config(&self) -> anyhow::Result<Config> {
+        if let Some(cached) = self.known.get() {
+            return Ok(Config::clone(cached));
+        }
+        let loaded = config(&self.access().place).await?;
+        Ok(Config::clone(self.known.get_or_init(|| Box::new(loaded))))
+    }
+
+    /// Runs a fallible `call` with an API client and blocks until it completes.
+    ///
+    /// # Errors
+    /// Fails if no client can be created or `call` fails. Client errors and timeouts name the
+    /// cluster.
+    pub fn try_with_client<T>(
+        &self,
+        call: impl AsyncFnOnce(Client) -> anyhow::Result<T>,
+    ) -> anyhow::Result<T> {
+        self.with_client(call)?.map_err(|error| {
+            if error.is::<kube::Error>() || error.is::<Elapsed>() {
+                let config_source = self.access().place;
+                error.context(format!(
+                    "no response from the API server of {config_source}"
+                ))
+            } else {
+                error
+            }
+        })
+    }
+
+    fn access(&self) -> ClientOptions {
+        let context = self.context.clone().filter(|name| !name.is_empty());
+        let path = self.kubeconfig.clone();
+        ClientOptions {
+            place: ConfigSource::Kubeconfig { path, context },
+            user: self.read_as.clone(),
+            groups: self.read_as_group.clone(),
+        }
+    }
+}
+
+fn runtime() -> anyhow::Result<Runtime> {
+    let mut runtime = tokio::runtime::Builder::new_current_thread();
+    runtime.enable_all().build().context("runtime")
+}
+
+/// Returns a failure for each chaos kind that could not be listed. `missed` names what was not done
+/// to its objects, such as `judged`.
+#[must_use]
+pub fn list_failures(cluster: &ClusterCache, missed: &str) -> Vec<InputFailure> {
+    let kinds: BTreeSet<(&str, &str)> = fault::kinds().collect();
+    let reason = kinds
+        .into_iter()
+        .filter_map(|(group, kind)| cluster.list_error(group, kind));
+    let failure = |reason: &str| {
+        let message = format!("{reason}; objects of this kind were not {missed}");
+        InputFailure::at(SourceLocation::without_line("the live cluster"), message)
+    };
+    reason.map(failure).collect()
+}
+
+/// Returns the failure for SanctionedExperiments that could not be listed.
+pub(crate) fn experiments_list_failure(error: &str) -> InputFailure {
+    InputFailure::at(
+        SourceLocation::without_line("the live cluster"),
+        format!("skipped SanctionedExperiments: {error}"),
+    )
+}

@@ -1,0 +1,257 @@
+//! Selects the policies to judge with: those given as arguments, those of the cluster, or the
+//! built-in default.
+
+use anyhow::{Context as _, anyhow, bail};
+
+use super::DEFAULT_POLICIES;
+use super::location::PolicyOrigin;
+use super::manifest::{ManifestReader, ManifestSet};
+use super::policy_files::{PolicyFiles, unknown_kind, valid_profiles};
+use crate::backup::{self, Defaults};
+use crate::object::Object;
+use crate::policy::PolicySet;
+use crate::policy::spec::GROUP;
+
+pub use crate::compat::cli_paths::cli_inputs_policies::*;
+
+/// The firebreak kinds that other objects are judged by.
+pub(super) const POLICY_KINDS: [&str; 3] = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
+/// All other firebreak kinds.
+const OTHER_KINDS: [&str; 8] = [
+    "BlastLedger",
+    "DatabaseProfile",
+    "EmergencyStop",
+    "ExperimentRun",
+    "HistoryPage",
+    "NotificationRoute",
+    "RestoreTest",
+    "SanctionedExperiment",
+];
+
+/// Policies and Exemptions of a world.
+#[derive(Debug, Default)]
+pub struct WorldPolicies {
+    /// The objects found in the world.
+    pub found: Vec<Object>,
+    /// Reason why the policies could not be listed, if so.
+    pub untold: Option<String>,
+}
+
+impl WorldPolicies {
+    /// Validates the objects, even if others override them. Each is compiled separately, so
+    /// duplicate names, such as from several clusters, are not an error.
+    ///
+    /// # Errors
+    /// Returns all problems of the first invalid object.
+    pub fn validate(&self) -> anyhow::Result<()> {
+        for object in self.found.chunks(1) {
+            compile(object)?;
+            compile_defaults(object)?;
+        }
+        Ok(())
+    }
+}
+
+/// Policies and BackupDefaults given as arguments, which override those of the cluster.
+#[derive(Default)]
+pub struct PolicyOverride {
+    /// Policies and Exemptions.
+    set: PolicySet,
+    /// BackupDefaults, or `None` if no paths were given.
+    defaults: Option<Vec<Object>>,
+    /// DatabaseProfiles, which are used in addition to those of the cluster.
+    profiles: Vec<Object>,
+    /// The manifests of these and of other policies to warn about.
+    pub(crate) files: PolicyFiles,
+}
+
+impl PolicyOverride {
+    /// Reads the objects at these paths.
+    ///
+    /// # Errors
+    /// Fails if an input cannot be read or does not compile, listing every problem. Also fails if
+    /// the paths contain neither policies nor BackupDefaults, because nothing would be protected.
+    pub fn read(paths: &[String]) -> anyhow::Result<Self> {
+        if paths.is_empty() {
+            return Ok(Self::default());
+        }
+        let manifests = ManifestReader::default().read(paths, &mut std::io::stdin().lock());
+        let files = PolicyFiles::of(&manifests);
+        let profiles = valid_profiles(&manifests);
+        let objects = into_objects(manifests)?;
+        let profiles = profiles?;
+        files.validate()?;
+        let (set, defaults) = (compile(&objects)?, backup_defaults(&objects));
+        let has_only_profiles = set.is_empty() && defaults.is_empty();
+        if has_only_profiles && profiles.is_empty() {
+            bail!(
+                "no BlastRadiusPolicy in {}, expected at least one",
+                paths.join(", ")
+            );
+        }
+        Ok(Self {
+            set,
+            defaults: (!has_only_profiles).then_some(defaults),
+            profiles,
+            files,
+        })
+    }
+
+    /// Whether there is at least one policy. With only BackupDefaults, the policies of the cluster
+    /// stay in force.
+    #[must_use]
+    pub fn has_policies(&self) -> bool {
+        !self.set.is_empty()
+    }
+
+    pub(crate) fn profiles(&self) -> &[Object] {
+        &self.profiles
+    }
+
+    /// Returns how the cluster is read with these overrides.
+    pub(crate) fn read_options(&self) -> ReadOptions<'_> {
+        ReadOptions {
+            with_policies: !self.has_policies(),
+            profiles: &self.profiles,
+        }
+    }
+}
+
+/// Options for reading a cluster.
+#[derive(Clone, Copy)]
+pub(crate) struct ReadOptions<'o> {
+    /// Whether the policies of the cluster are in force.
+    pub(crate) with_policies: bool,
+    /// DatabaseProfiles to use in addition to those of the cluster.
+    pub(crate) profiles: &'o [Object],
+}
+
+impl ReadOptions<'_> {
+    pub(crate) fn new(with_policies: bool) -> Self {
+        Self {
+            with_policies,
+            profiles: &[],
+        }
+    }
+}
+
+/// The policies to judge with, and their origin.
+pub struct ActivePolicies {
+    /// The policies.
+    pub set: PolicySet,
+    /// Origin of the policies.
+    pub origin: PolicyOrigin,
+    /// The BackupDefaults in force.
+    pub defaults: Vec<Object>,
+}
+
+impl ActivePolicies {
+    /// Selects the given policies, or else those of the world, or else the built-in default. If the
+    /// policies of a live cluster cannot be listed, the resulting set permits nothing. Exemptions
+    /// of the world also apply to the built-in default.
+    ///
+    /// # Errors
+    /// Fails if an object of the world does not compile, listing every problem.
+    pub fn choose(overrides: PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
+        if overrides.has_policies() {
+            return Ok(Self {
+                set: overrides.set,
+                origin: PolicyOrigin::Given,
+                defaults: overrides.defaults.unwrap_or_default(),
+            });
+        }
+        let WorldPolicies {
+            found,
+            untold: list_error,
+        } = world;
+        let defaults = overrides.defaults;
+        let defaults = defaults.unwrap_or_else(|| backup_defaults(&found));
+        let set = match list_error {
+            Some(reason) => PolicySet::unknown(&reason),
+            None => compile(&found)?,
+        };
+        if !set.is_empty() {
+            let origin = PolicyOrigin::World;
+            return Ok(Self {
+                set,
+                origin,
+                defaults,
+            });
+        }
+        let builtin =
+            ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
+        let mut objects = into_objects(builtin)?;
+        objects.extend(found);
+        Ok(Self {
+            set: compile(&objects)?,
+            origin: PolicyOrigin::Shipped,
+            defaults,
+        })
+    }
+
+    /// Compiles the BackupDefaults.
+    ///
+    /// # Errors
+    /// Fails if one does not compile, listing every problem.
+    pub fn backup_defaults(&self) -> anyhow::Result<Defaults> {
+        compile_defaults(&self.defaults)
+    }
+}
+
+fn compile_defaults(objects: &[Object]) -> anyhow::Result<Defaults> {
+    let defaults = Defaults::compile(objects);
+    defaults.map_err(|problems| error_list("invalid BackupDefaults", &problems))
+}
+
+fn backup_defaults(objects: &[Object]) -> Vec<Object> {
+    let all = objects.iter().filter(|it| it.is(GROUP, backup::KIND));
+    all.cloned().collect()
+}
+
+fn into_objects(manifest_set: ManifestSet) -> anyhow::Result<Vec<Object>> {
+    let manifest_set = manifest_set
+        .into_result()
+        .context("failed to read policy")?;
+    let manifests = manifest_set.manifests.into_iter();
+    Ok(manifests.map(|manifest| manifest.object).collect())
+}
+
+/// Whether other objects are judged by this one. An unknown kind in firebreak's API group is
+/// assumed to be meant as a policy.
+#[must_use]
+pub fn is_policy_kind(object: &Object) -> bool {
+    let it = object.reference();
+    it.group == GROUP && !OTHER_KINDS.contains(&it.kind.as_str())
+}
+
+fn compile(objects: &[Object]) -> anyhow::Result<PolicySet> {
+    let unknown = objects.iter().filter(|it| is_policy_kind(it));
+    let unknown =
+        unknown.filter_map(|it| Some(format!("{}: {}", it.reference(), unknown_kind(it)?)));
+    let unknown: Vec<String> = unknown.collect();
+    if !unknown.is_empty() {
+        return Err(error_list("invalid policy", &unknown));
+    }
+    PolicySet::compile(objects).map_err(|problems| error_list("invalid policy", &problems))
+}
+
+/// Builds an error from a summary, followed by one line per problem.
+fn error_list(summary: &str, problems: &[impl ToString]) -> anyhow::Error {
+    let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
+    anyhow!("{summary}:\n  {}", lines.join("\n  "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn kind_tables_cover_every_crd() {
+        let defined = crate::run::crds().into_iter();
+        let mut defined: Vec<String> = defined.map(|it| it.spec.names.kind).collect();
+        let mut known = [&POLICY_KINDS[..], &OTHER_KINDS[..]].concat();
+        defined.sort_unstable();
+        known.sort_unstable();
+        assert_eq!(defined, known);
+    }
+}

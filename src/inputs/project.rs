@@ -1,0 +1,241 @@
+//! The project file, `.firebreak.yaml`: default arguments of `check` for a repository.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{anyhow, bail, ensure};
+use serde_json::Value;
+
+use super::InputArgs;
+use super::files::read_file;
+use super::repository::RepositoryArgs;
+use super::repository::walk::normalize;
+use crate::yaml::{self, Document};
+
+const FILE_NAMES: [&str; 2] = [".firebreak.yaml", ".firebreak.yml"];
+const KEYS: [&str; 8] = [
+    "paths",
+    "world",
+    "policies",
+    "exclude",
+    "values",
+    "release",
+    "namespace",
+    "requireWorld",
+];
+
+/// Arguments that select the project file.
+#[derive(Debug, Clone, clap::Args)]
+pub(crate) struct ProjectArgs {
+    /// Project file, or a directory that is checked as its .firebreak.yaml says, or else as a whole.
+    /// Defaults to the nearest .firebreak.yaml from the working directory up to the repository root
+    #[arg(long, value_name = "PATH")]
+    project: Option<PathBuf>,
+    /// Ignore the project file
+    #[arg(long, conflicts_with = "project")]
+    no_project: bool,
+}
+
+/// Settings of a project. Paths are relative to the working directory.
+#[derive(Debug, Default)]
+pub(crate) struct Project {
+    /// Directory that the exclude patterns are relative to.
+    dir: PathBuf,
+    paths: Vec<String>,
+    world: Vec<String>,
+    policies: Vec<String>,
+    exclude: Vec<String>,
+    values: Vec<String>,
+    release: Option<String>,
+    namespace: Option<String>,
+    pub(crate) require_world: bool,
+}
+
+impl ProjectArgs {
+    /// Reads the project. Without one, all settings are empty.
+    ///
+    /// # Errors
+    /// Fails if the project file is invalid, listing every problem.
+    pub(crate) fn load(&self) -> anyhow::Result<Project> {
+        let file = match &self.project {
+            Some(dir) if dir.is_dir() => match file_in(dir) {
+                Some(file) => Some(file),
+                None => return Ok(Project::whole(dir)),
+            },
+            Some(file) => Some(file.clone()),
+            None if self.no_project => None,
+            None => discover(),
+        };
+        file.map_or_else(|| Ok(Project::default()), |it| Project::read(&it))
+    }
+}
+
+fn file_in(dir: &Path) -> Option<PathBuf> {
+    FILE_NAMES
+        .iter()
+        .map(|it| normalize(&dir.join(it)))
+        .find(|it| it.exists())
+}
+
+/// Searches the working directory, and its parents within the same repository.
+fn discover() -> Option<PathBuf> {
+    let working_dir = std::env::current_dir().ok()?;
+    let depth = working_dir
+        .ancestors()
+        .position(|it| it.join(".git").exists());
+    (0..=depth.unwrap_or(0)).find_map(|levels| file_in(Path::new(&"../".repeat(levels))))
+}
+
+impl Project {
+    /// Supplies the arguments that were not given. Exclude patterns add up.
+    ///
+    /// # Errors
+    /// Fails if there are no paths even then.
+    pub(crate) fn fill(
+        self,
+        paths: &mut Vec<String>,
+        policies: &mut Vec<String>,
+        inputs: &mut InputArgs,
+        repository: &mut RepositoryArgs,
+    ) -> anyhow::Result<()> {
+        fn fill<T: From<String>>(given: &mut Vec<T>, default: Vec<String>) {
+            if given.is_empty() {
+                given.extend(default.into_iter().map(T::from));
+            }
+        }
+        if !inputs.meant.is_live()? {
+            fill(&mut inputs.meant.world, self.world);
+        }
+        fill(paths, self.paths);
+        fill(policies, self.policies);
+        fill(&mut repository.values, self.values);
+        inputs.namespace = inputs.namespace.take().or(self.namespace);
+        repository.release = repository.release.take().or(self.release);
+        repository.project_excludes = (self.dir, self.exclude);
+        ensure!(
+            !paths.is_empty(),
+            "nothing to check, expected PATHS or a project file (.firebreak.yaml)"
+        );
+        Ok(())
+    }
+
+    /// Returns the project that checks all of a directory.
+    fn whole(dir: &Path) -> Self {
+        let mut project = Self {
+            dir: dir.to_owned(),
+            ..Self::default()
+        };
+        project.paths.push(project.resolve("."));
+        project
+    }
+
+    fn read(file: &Path) -> anyhow::Result<Self> {
+        let name = file.display();
+        let text = read_file(file).map_err(|error| anyhow!("{name}: {error}"))?;
+        let documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
+        let documents: Result<Vec<Document>, _> = documents.collect();
+        let documents = documents.map_err(|error| anyhow!("{name}:{error}"))?;
+        let mut project = Self::whole(file.parent().unwrap_or(Path::new(".")));
+        let (fields, positions) = match documents.as_slice() {
+            [] => return Ok(project),
+            [
+                Document {
+                    value: Value::Object(fields),
+                    positions,
+                    ..
+                },
+            ] => (fields, positions),
+            _ => bail!("{name}: expected one map with the keys {}", KEYS.join(", ")),
+        };
+        let mut problems = Vec::new();
+        for (key, value) in fields {
+            if let Err(problem) = project.set(key, value) {
+                problems.push((positions.locate(key), format!("{key}: {problem}")));
+            }
+        }
+        problems.sort();
+        let lines = problems
+            .iter()
+            .map(|(at, problem)| format!("\n  {name}:{at}: {problem}"));
+        ensure!(
+            problems.is_empty(),
+            "invalid project file:{}",
+            lines.collect::<Vec<_>>().concat()
+        );
+        Ok(project)
+    }
+
+    fn set(&mut self, key: &str, value: &Value) -> Result<(), String> {
+        let string = || {
+            value
+                .as_str()
+                .map(str::to_owned)
+                .ok_or_else(|| format!("{value}, expected a string"))
+        };
+        match key {
+            _ if value.is_null() && KEYS.contains(&key) => {}
+            "paths" if value.as_array().is_some_and(Vec::is_empty) => {
+                return Err("empty list, expected at least one path".to_owned());
+            }
+            "paths" => self.paths = self.existing_paths(value)?,
+            "world" => self.world = self.resolve_all(value)?,
+            "policies" => self.policies = self.existing_paths(value)?,
+            "values" => self.values = self.existing_paths(value)?,
+            "exclude" => self.exclude = strings(value)?,
+            "release" => self.release = Some(string()?),
+            "namespace" => self.namespace = Some(string()?),
+            "requireWorld" => {
+                let invalid = || format!("{value}, expected true or false");
+                self.require_world = value.as_bool().ok_or_else(invalid)?;
+            }
+            _ => {
+                let similarity = |it: &str| strsim::jaro_winkler(key, it);
+                let nearest = KEYS
+                    .iter()
+                    .max_by(|a, b| similarity(a).total_cmp(&similarity(b)));
+                return Err(match nearest.filter(|it| similarity(it) > 0.8) {
+                    Some(nearest) => format!("unknown key, did you mean {nearest}?"),
+                    None => format!("unknown key, expected one of {}", KEYS.join(", ")),
+                });
+            }
+        }
+        Ok(())
+    }
+
+    /// Resolves paths that need not exist: a snapshot is often taken only in CI.
+    fn resolve_all(&self, value: &Value) -> Result<Vec<String>, String> {
+        Ok(strings(value)?.iter().map(|it| self.resolve(it)).collect())
+    }
+
+    fn existing_paths(&self, value: &Value) -> Result<Vec<String>, String> {
+        let paths = self.resolve_all(value)?;
+        match paths.iter().find(|it| !Path::new(it).exists()) {
+            Some(path) => Err(format!(
+                "{path:?} does not exist, expected a file or directory"
+            )),
+            None => Ok(paths),
+        }
+    }
+
+    fn resolve(&self, path: &str) -> String {
+        match normalize(&self.dir.join(path)).display().to_string() {
+            path if path.is_empty() => ".".to_owned(),
+            // `-` would mean standard input.
+            path if path == "-" => "./-".to_owned(),
+            path => path,
+        }
+    }
+}
+
+/// Reads a list of strings, or a single string.
+fn strings(value: &Value) -> Result<Vec<String>, String> {
+    let items = value
+        .as_array()
+        .map_or(std::slice::from_ref(value), Vec::as_slice);
+    let string = |item: &Value| match item.as_str() {
+        Some(text) if !text.trim().is_empty() => Ok(text.to_owned()),
+        _ => Err(format!(
+            "{item}, expected a non-empty string or a list of them"
+        )),
+    };
+    items.iter().map(string).collect()
+}

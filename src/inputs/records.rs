@@ -1,0 +1,238 @@
+//! The runs, experiments and history of a cluster, as reports and the console read them.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use anyhow::{Context as _, anyhow};
+use jiff::Timestamp;
+use kube::Client;
+use kube::api::ListParams;
+
+use super::cluster::{ClusterArgs, read_world};
+use super::lookup::{has_status, with_timeout};
+use super::manifest::ManifestReader;
+use crate::fault::ReferencedObjects;
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::stored_runs::{self, RUN_KIND, StoredRun, firebreak_ref};
+use crate::object::Object;
+use crate::policy::spec::GROUP;
+use crate::run::history::HISTORY_PAGE;
+use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::run::spec::history::{DenialRecord, HistoryPageSpec, RunSummary};
+use crate::run::spec::sanctioned::SanctionedExperimentStatus;
+
+/// Number of objects in one response to a list.
+const LIST_LIMIT: u32 = 250;
+
+pub(crate) struct RunRecord {
+    pub(crate) stored: StoredRun,
+    pub(crate) summary: RunSummary,
+}
+
+pub(crate) struct ExperimentRecord {
+    pub(crate) object: Arc<Object>,
+    pub(crate) status: SanctionedExperimentStatus,
+    /// `None` if the experiment is invalid.
+    pub(crate) compiled: Option<CompiledExperiment>,
+}
+
+#[derive(Default)]
+pub(crate) struct Records {
+    pub(crate) runs: Vec<Arc<RunRecord>>,
+    pub(crate) experiments: Vec<Arc<ExperimentRecord>>,
+    pub(crate) pages: Vec<Arc<HistoryPageSpec>>,
+    /// A message for each kind or object that could not be read.
+    pub(crate) gaps: Vec<String>,
+}
+
+#[derive(Clone)]
+enum Record {
+    Run(Arc<RunRecord>),
+    Experiment(Arc<ExperimentRecord>),
+    Page(Arc<HistoryPageSpec>),
+    Invalid(String),
+}
+
+/// Parses objects, each only once. They are identified by their addresses, and so are retained.
+#[derive(Default)]
+pub(crate) struct RecordParser(BTreeMap<usize, (Arc<Object>, Option<Record>)>);
+
+/// Selects denials. An empty string matches all.
+#[derive(Default)]
+pub(crate) struct DenialFilter<'a> {
+    pub(crate) since: Option<Timestamp>,
+    /// A part of the user's name.
+    pub(crate) user: &'a str,
+    pub(crate) namespace: &'a str,
+    pub(crate) reason: &'a str,
+    pub(crate) policy: &'a str,
+    pub(crate) audit: Option<bool>,
+}
+
+impl RecordParser {
+    pub(crate) fn parse(&mut self, objects: impl IntoIterator<Item = Arc<Object>>) -> Records {
+        let (mut known, mut records) = (std::mem::take(&mut self.0), Records::default());
+        for object in objects {
+            let address = Arc::as_ptr(&object).addr();
+            let record = known
+                .remove(&address)
+                .map_or_else(|| parse(&object), |it| it.1);
+            match record.clone() {
+                Some(Record::Run(it)) => records.runs.push(it),
+                Some(Record::Experiment(it)) => records.experiments.push(it),
+                Some(Record::Page(it)) => records.pages.push(it),
+                Some(Record::Invalid(error)) => records.gaps.push(error),
+                None => {}
+            }
+            self.0.insert(address, (object, record));
+        }
+        records
+    }
+}
+
+fn parse(object: &Arc<Object>) -> Option<Record> {
+    let it = Some(object.reference()).filter(|it| it.group == GROUP)?;
+    let record = match it.kind.as_str() {
+        RUN_KIND => {
+            StoredRun::read(object.as_ref().clone().without_managed_fields()).map(|stored| {
+                let summary = stored.summary();
+                Record::Run(Arc::new(RunRecord { stored, summary }))
+            })
+        }
+        KIND => Ok(Record::Experiment(Arc::new(ExperimentRecord {
+            object: Arc::clone(object),
+            status: stored_runs::status(object),
+            compiled: compile_experiment(object).ok(),
+        }))),
+        HISTORY_PAGE => serde_json::from_value(object.value()["spec"].clone())
+            .map(|page| Record::Page(Arc::new(page)))
+            .map_err(|error| error.to_string()),
+        _ => return None,
+    };
+    Some(record.unwrap_or_else(|error| Record::Invalid(format!("failed to read {it}: {error}"))))
+}
+
+impl Records {
+    /// Reads these kinds from the world, or else from the live cluster. A kind that is forbidden or
+    /// not installed is a gap.
+    pub(crate) fn read(
+        cluster: &ClusterArgs,
+        kinds: &[&str],
+        namespace: &str,
+    ) -> anyhow::Result<Self> {
+        if !cluster.is_live()? && !cluster.world.is_empty() {
+            let world = read_world(&ManifestReader::default(), &cluster.world)?.manifests;
+            let objects = world.into_iter().map(|it| it.object).filter(|it| {
+                let it = it.reference();
+                namespace.is_empty() || it.namespace.is_empty() || it.namespace == namespace
+            });
+            return Ok(RecordParser::default().parse(objects.map(Arc::new)));
+        }
+        cluster.live.try_with_client(async |client| {
+            let (mut objects, mut gaps) = (Vec::new(), Vec::new());
+            for kind in kinds {
+                let namespace = if *kind == HISTORY_PAGE { "" } else { namespace };
+                match list(&client, kind, namespace).await {
+                    Ok(listed) => objects.extend(listed),
+                    Err(error) if has_status(&error, &[403]) => gaps.push(format!(
+                        "failed to list {kind}s: {error}; ask for the ClusterRole firebreak-console"
+                    )),
+                    Err(error) if has_status(&error, &[404]) => gaps.push(not_installed(kind)),
+                    Err(error) => return Err(error),
+                }
+            }
+            let mut records = RecordParser::default().parse(objects);
+            records.gaps.append(&mut gaps);
+            Ok(records)
+        })
+    }
+
+    /// Returns all runs other than dry runs, newest first, each with its details if it still exists.
+    pub(crate) fn history(&self) -> Vec<(&RunSummary, Option<&RunRecord>)> {
+        let existing = self.runs.iter().filter(|it| !it.stored.spec.dry_run);
+        let mut all: Vec<_> = existing.map(|it| (&it.summary, Some(&**it))).collect();
+        let known: BTreeSet<_> = all.iter().map(|it| it.0.key()).collect();
+        let archived = self.pages.iter().flat_map(|it| &it.runs);
+        all.extend(
+            archived
+                .filter(|it| !known.contains(&it.key()))
+                .map(|it| (it, None)),
+        );
+        all.sort_by_key(|it| Reverse(it.0.key()));
+        all
+    }
+
+    pub(crate) fn run(&self, name: &str) -> Option<&RunRecord> {
+        let name = name.split_once('/')?;
+        let mut runs = self.runs.iter().map(Arc::as_ref);
+        runs.find(|it| (it.stored.namespace(), it.stored.name()) == name)
+    }
+
+    /// Returns the matching denials, newest first, and the number of requests that the pages of
+    /// that time had no room for.
+    pub(crate) fn denials(&self, filter: &DenialFilter<'_>) -> (Vec<&DenialRecord>, u64) {
+        let is_recent = |it: &DenialRecord| filter.since.is_none_or(|since| it.last.0 >= since);
+        let has = |all: &[String], one: &str| one.is_empty() || all.iter().any(|it| it == one);
+        let matches = |it: &&DenialRecord| {
+            is_recent(it)
+                && it.user.contains(filter.user)
+                && (filter.namespace.is_empty() || it.namespace == filter.namespace)
+                && has(&it.reasons, filter.reason)
+                && has(&it.policies, filter.policy)
+                && filter.audit.is_none_or(|audit| audit == it.audit)
+        };
+        let mut all: Vec<_> = self
+            .pages
+            .iter()
+            .flat_map(|it| &it.denials)
+            .filter(matches)
+            .collect();
+        all.sort_by_key(|it| Reverse(it.last));
+        let pages = self
+            .pages
+            .iter()
+            .filter(|it| it.denials.iter().any(is_recent));
+        (all, pages.map(|it| it.dropped).fold(0, u64::saturating_add))
+    }
+
+    /// Returns the time of the oldest denial on record.
+    pub(crate) fn first_denial(&self) -> Option<Timestamp> {
+        let all = self.pages.iter().flat_map(|it| &it.denials);
+        all.map(|it| it.first.0).min()
+    }
+}
+
+pub(crate) fn not_installed(kind: &str) -> String {
+    format!("the CRD of {kind} is not installed; install or upgrade firebreak in this cluster")
+}
+
+async fn list(client: &Client, kind: &str, namespace: &str) -> anyhow::Result<Vec<Arc<Object>>> {
+    let api = DynamicClient::new(client.clone()).api(&firebreak_ref(kind, namespace, ""));
+    let api = api.map_err(|error| anyhow!("{error}"))?;
+    let (mut params, mut objects) = (ListParams::default().limit(LIST_LIMIT), Vec::new());
+    loop {
+        let list = with_timeout(api.list(&params)).await?;
+        for item in &list.items {
+            let object = Object::new(serde_json::to_value(item)?);
+            objects.push(Arc::new(
+                object.with_context(|| format!("failed to read a {kind}"))?,
+            ));
+        }
+        params.continue_token = list.metadata.continue_.filter(|it| !it.is_empty());
+        if params.continue_token.is_none() {
+            return Ok(objects);
+        }
+    }
+}
+
+/// Validates and compiles a SanctionedExperiment.
+///
+/// # Errors
+/// Returns all validation errors in one message.
+pub fn compile_experiment(object: &Object) -> anyhow::Result<CompiledExperiment> {
+    CompiledExperiment::compile(object, ReferencedObjects::NONE).map_err(|errors| {
+        let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
+        anyhow::anyhow!("{}: {}", object.reference(), errors.join("; "))
+    })
+}

@@ -1,0 +1,322 @@
+//! Reads the objects to judge from a repository, which also holds other files, kustomizations and
+//! Helm charts.
+//!
+//! An input that cannot be read is a failure if it was named on the command line or looks like
+//! chaos, and a warning if it looks like another manifest. Anything else is skipped.
+
+mod chart;
+mod kustomization;
+pub(crate) mod overlays;
+pub(super) mod recognize;
+mod rendering;
+mod tools;
+pub(super) mod walk;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs::File;
+use std::io::Read as _;
+use std::path::{Path, PathBuf};
+
+use anyhow::ensure;
+
+use super::cluster::exclude_world;
+use super::files::{self, MAX_FILE_BYTES};
+use super::manifest::{ManifestReader, ManifestSet, NO_FILES, ReadFailure, SkippedDocument};
+use crate::terminal::sanitize::print_diagnostic;
+use chart::Chart;
+use kustomization::{Kustomization, directory, identity};
+use recognize::{looks_like_chaos, looks_like_manifest, may_contain_objects};
+use walk::{Excludes, PathFilter, normalize};
+
+/// Number of bytes that decide whether an oversized file is a manifest.
+const SAMPLE_BYTES: u64 = 64 << 10;
+
+/// Arguments that select and render the files in directories.
+#[derive(Debug, Clone, Default, clap::Args)]
+pub(crate) struct RepositoryArgs {
+    /// Skip the files and directories that match this pattern, in .gitignore syntax. Can be repeated
+    #[arg(long, value_name = "PATTERN")]
+    pub(crate) exclude: Vec<String>,
+    /// Also read the files that .gitignore excludes
+    #[arg(long)]
+    no_ignore: bool,
+    /// Values file for Helm charts. Can be repeated; later files take precedence
+    #[arg(long, value_name = "FILE")]
+    pub(crate) values: Vec<PathBuf>,
+    /// Release name for Helm charts. Defaults to Helm's `release-name`
+    #[arg(long, value_name = "NAME")]
+    pub(crate) release: Option<String>,
+    /// Let kustomize download remote bases, and Helm remote values schemas
+    #[arg(long)]
+    pub(super) remote_bases: bool,
+    /// Directory of the project file, and its exclude patterns.
+    #[arg(skip)]
+    pub(crate) project_excludes: (PathBuf, Vec<String>),
+}
+
+/// The objects of a repository.
+#[derive(Default)]
+pub(crate) struct RepositoryObjects {
+    pub(crate) set: ManifestSet,
+    /// For each file of a rendered object, the kustomization or chart that it belongs to.
+    pub(super) rendered_by: BTreeMap<String, PathBuf>,
+}
+
+impl RepositoryArgs {
+    /// Reads files, directories and standard input, without the files of `world`.
+    ///
+    /// # Errors
+    /// Fails if an argument is invalid. Unreadable inputs are part of the result.
+    pub(crate) fn read(
+        &self,
+        reader: &ManifestReader<'_>,
+        paths: &[String],
+        world: &[String],
+    ) -> anyhow::Result<RepositoryObjects> {
+        for file in &self.values {
+            ensure!(file.is_file(), "{}: values file not found", file.display());
+        }
+        let lists = [
+            (Path::new("."), &self.exclude),
+            (&self.project_excludes.0, &self.project_excludes.1),
+        ];
+        let lists = lists
+            .into_iter()
+            .filter(|(_, patterns)| !patterns.is_empty());
+        let filter = PathFilter {
+            working_dir: std::env::current_dir().unwrap_or_default(),
+            excludes: lists
+                .map(|(base, patterns)| Excludes::new(base, patterns))
+                .collect::<Result<_, _>>()?,
+            world: world
+                .iter()
+                .filter_map(|it| Path::new(it).canonicalize().ok())
+                .collect(),
+            use_gitignore: !self.no_ignore,
+        };
+        let named = paths
+            .iter()
+            .map(Path::new)
+            .filter(|it| it.is_file() && !is_entry_point(it));
+        let mut scan = Scan {
+            args: self,
+            reader,
+            filter,
+            done: named.map(identity).collect(),
+            patches: BTreeMap::new(),
+            searched: BTreeSet::new(),
+            consumed: BTreeSet::new(),
+            output: RepositoryObjects::default(),
+        };
+        for path in paths {
+            scan.argument(path, world);
+        }
+        Ok(scan.output)
+    }
+}
+
+fn is_entry_point(file: &Path) -> bool {
+    kustomization::is_kustomization(file) || chart::is_chart(file)
+}
+
+/// State of reading all arguments. Its sets hold the [`identity`] of files.
+pub(super) struct Scan<'a> {
+    pub(super) args: &'a RepositoryArgs,
+    pub(super) reader: &'a ManifestReader<'a>,
+    pub(super) filter: PathFilter,
+    /// Files that are named or already read, including kustomizations and charts.
+    pub(super) done: BTreeSet<PathBuf>,
+    /// The kustomization of each patch.
+    patches: BTreeMap<PathBuf, PathBuf>,
+    /// Directories whose kustomization has been searched for patches.
+    searched: BTreeSet<PathBuf>,
+    /// Files of the current argument that a kustomization or chart accounts for.
+    pub(super) consumed: BTreeSet<PathBuf>,
+    pub(super) output: RepositoryObjects,
+}
+
+impl Scan<'_> {
+    fn argument(&mut self, argument: &str, world: &[String]) {
+        let path = Path::new(argument);
+        let first = self.output.set.manifests.len();
+        self.consumed.clear();
+        if self.filter.is_in_world(path) {
+            exclude_world(&mut self.output.set, &[argument.to_owned()], world);
+        } else if argument != "-" && path.is_dir() {
+            self.find_enclosing_patches(path);
+            let listing = self.filter.walk(path);
+            if listing.files.is_empty() && listing.failures.is_empty() {
+                self.report_empty(argument, world);
+            }
+            self.read_files(&listing.files, path);
+            for (path, error) in listing.failures {
+                self.fail(&path, error.to_string());
+            }
+        } else if argument != "-" && (is_entry_point(path) || self.is_patch(path)) {
+            self.read_files(&[path.to_owned()], directory(path));
+        } else {
+            let named = self
+                .reader
+                .read(&[argument.to_owned()], &mut std::io::stdin().lock());
+            self.output.set.append(named);
+        }
+        if let Some(added) = self.output.set.manifests.get_mut(first..) {
+            added.sort_by(|a, b| Path::new(&a.file).cmp(Path::new(&b.file)));
+        }
+    }
+
+    fn report_empty(&mut self, dir: &str, world: &[String]) {
+        let mut only_world = ManifestSet::default();
+        exclude_world(&mut only_world, &[dir.to_owned()], world);
+        let dir = Path::new(dir);
+        if !only_world.failures.is_empty() {
+            self.output.set.append(only_world);
+        } else if files::find_manifests(dir).files.is_empty() {
+            self.fail(dir, NO_FILES.to_owned());
+        } else {
+            let message = "every manifest in the directory is ignored or excluded; check .gitignore \
+                           and the exclude patterns, or specify --no-ignore";
+            self.fail(dir, message.to_owned());
+        }
+    }
+
+    fn is_patch(&mut self, file: &Path) -> bool {
+        self.find_enclosing_patches(directory(file));
+        !self.patches.is_empty() && self.patches.contains_key(&identity(file))
+    }
+
+    /// Records the patches of the kustomizations in `dir` and above it in its repository.
+    fn find_enclosing_patches(&mut self, dir: &Path) {
+        for dir in dir
+            .ancestors()
+            .map(Path::to_owned)
+            .chain(parents_of_working_dir(dir))
+        {
+            if !self.searched.insert(dir.clone()) {
+                break;
+            }
+            if let Some(file) = kustomization::find_in(&dir) {
+                self.record_patches(&Kustomization::read(&file));
+            }
+            if dir.join(".git").exists() {
+                break;
+            }
+        }
+    }
+
+    pub(super) fn record_patches(&mut self, kustomization: &Kustomization) {
+        let patches = kustomization.patches.iter();
+        self.patches
+            .extend(patches.map(|it| (identity(it), kustomization.file.clone())));
+    }
+
+    /// Reads the files that were found from the directory `root`.
+    fn read_files(&mut self, files: &[PathBuf], root: &Path) {
+        let mut dir: (&Path, PathBuf) = (Path::new(""), PathBuf::new());
+        let identities = files.iter().map(|file| {
+            if dir.0.as_os_str() != directory(file).as_os_str() {
+                dir = (directory(file), directory(&identity(file)).to_owned());
+            }
+            dir.1.join(file.file_name().unwrap_or_default())
+        });
+        let identities: Vec<PathBuf> = identities.collect();
+        // A chart comes before its subcharts.
+        let mut charts: Vec<&PathBuf> = files.iter().filter(|it| chart::is_chart(it)).collect();
+        charts.sort_by_key(|it| it.components().count());
+        for file in charts {
+            if !self.consumed.contains(&identity(file)) && self.done.insert(identity(file)) {
+                self.chart(&Chart { file }, root);
+            }
+        }
+        let found = files
+            .iter()
+            .zip(&identities)
+            .filter(|(_, id)| !self.consumed.contains(*id));
+        let found = found.filter_map(|(file, id)| match self.patches.get(id) {
+            Some(owner) => Some(owner.clone()),
+            None => kustomization::is_kustomization(file).then(|| file.clone()),
+        });
+        let listed = self.kustomizations(&found.collect::<Vec<_>>());
+        let mut listed: BTreeMap<_, _> = listed.into_iter().map(|it| (identity(&it), it)).collect();
+        for (file, id) in files.iter().zip(identities) {
+            let is_listed = listed.remove(&id).is_some();
+            let is_consumed = self.consumed.contains(&id) || self.patches.contains_key(&id);
+            if (is_listed || !is_consumed) && self.done.insert(id) {
+                self.plain_file(file);
+            }
+        }
+        for (id, file) in listed {
+            let is_rejected =
+                self.filter.rejects(&file, root, false) || self.filter.is_in_world(&file);
+            if !is_rejected && self.done.insert(id) {
+                self.plain_file(&file);
+            }
+        }
+    }
+
+    pub(super) fn plain_file(&mut self, path: &Path) {
+        let file = path.display().to_string();
+        let text = match files::read_file(path) {
+            Ok(text) => text,
+            Err(reason) if is_oversized_data(path) => return self.not_judged(path, &reason, false),
+            Err(reason) => return self.fail(path, reason),
+        };
+        if !may_contain_objects(&text) {
+            return self
+                .output
+                .set
+                .skipped
+                .push(SkippedDocument { file, line: 1 });
+        }
+        let mut set = self.reader.read_with_warnings(&file, &text);
+        let is_incomplete = !set.failures.is_empty();
+        if is_incomplete && !looks_like_chaos(&text) {
+            let first = std::mem::take(&mut set.failures).into_iter().next();
+            if let Some(failure) = first.filter(|_| looks_like_manifest(&text)) {
+                print_diagnostic(&format!("warning: not judged: {failure}"));
+            }
+            set.skipped.push(SkippedDocument { file, line: 1 });
+        }
+        self.output.set.append(set);
+    }
+
+    /// Reports an input that was not judged: as a failure if it has chaos, else as a warning.
+    pub(super) fn not_judged(&mut self, path: &Path, reason: &str, has_chaos: bool) {
+        if has_chaos {
+            self.fail(
+                path,
+                format!("contains chaos that was not judged: {reason}"),
+            );
+        } else {
+            print_diagnostic(&format!(
+                "warning: not judged: {}: {reason}",
+                path.display()
+            ));
+        }
+    }
+
+    fn fail(&mut self, path: &Path, message: String) {
+        let (file, position) = (path.display().to_string(), None);
+        self.output.set.failures.push(ReadFailure {
+            file,
+            position,
+            message,
+        });
+    }
+}
+
+/// Returns the parents of the working directory as relative paths, if `dir` is below it.
+fn parents_of_working_dir(dir: &Path) -> impl Iterator<Item = PathBuf> + use<> {
+    let is_below = dir.is_relative() && !normalize(dir).starts_with("..");
+    let working_dir = std::env::current_dir().ok().filter(|_| is_below);
+    let depth = working_dir.map_or(0, |it| it.components().count());
+    (1..depth).map(|levels| PathBuf::from("../".repeat(levels)))
+}
+
+/// Whether a file is too large to read, and does not start like a manifest.
+fn is_oversized_data(path: &Path) -> bool {
+    let file = File::open(path).ok();
+    let file = file.filter(|it| it.metadata().is_ok_and(|it| it.len() > MAX_FILE_BYTES));
+    let sample = file.and_then(|it| files::read_stream(it.take(SAMPLE_BYTES)).ok());
+    sample.is_some_and(|it| !it.contains("apiVersion") && !looks_like_chaos(&it))
+}

@@ -1,0 +1,160 @@
+//! Finds the files in a repository that may be manifests, without ignored and excluded ones.
+
+use std::collections::BTreeSet;
+use std::io;
+use std::path::{Component, Path, PathBuf};
+use std::sync::{Arc, Mutex};
+
+use anyhow::Context as _;
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use ignore::{DirEntry, WalkBuilder};
+
+use super::kustomization;
+use crate::inputs::files::{DirListing, MANIFEST_EXTENSIONS, has_extension};
+
+/// Patterns in `.gitignore` syntax, and the directory that they are relative to.
+#[derive(Debug, Clone)]
+pub(crate) struct Excludes {
+    base: PathBuf,
+    patterns: Gitignore,
+}
+
+impl Excludes {
+    /// Compiles patterns that are relative to the directory `base`.
+    pub(crate) fn new(base: &Path, patterns: &[String]) -> anyhow::Result<Self> {
+        let base = normalize(&std::path::absolute(base.join("."))?);
+        let mut builder = GitignoreBuilder::new(".");
+        for pattern in patterns {
+            // Shells complete directories as `./name/` or as absolute paths.
+            let anchored = pattern.strip_prefix("./").map(Path::new);
+            let anchored = anchored.or_else(|| Path::new(pattern).strip_prefix(&base).ok());
+            let line = anchored.map_or_else(|| pattern.clone(), |it| format!("/{}", it.display()));
+            let added = builder.add_line(None, &line);
+            added.with_context(|| format!("invalid exclude pattern {pattern:?}"))?;
+        }
+        let patterns = builder.build()?;
+        Ok(Self { base, patterns })
+    }
+
+    /// Whether a path is excluded. One outside the base directory is taken relative to `root`.
+    fn matches(&self, path: &Path, root: &Path, is_dir: bool) -> bool {
+        let relative = path
+            .strip_prefix(&self.base)
+            .or_else(|_| path.strip_prefix(root));
+        relative.is_ok_and(|it| {
+            self.patterns
+                .matched_path_or_any_parents(it, is_dir)
+                .is_ignore()
+        })
+    }
+}
+
+/// Decides which paths of a directory are read.
+#[derive(Debug, Clone)]
+pub(crate) struct PathFilter {
+    pub(crate) working_dir: PathBuf,
+    pub(crate) excludes: Vec<Excludes>,
+    /// Canonical paths of the world, which is not judged.
+    pub(crate) world: Vec<PathBuf>,
+    pub(crate) use_gitignore: bool,
+}
+
+impl PathFilter {
+    /// Whether a path that was found from the directory `root` is excluded or part of the world.
+    pub(crate) fn rejects(&self, path: &Path, root: &Path, is_dir: bool) -> bool {
+        let absolute = |path: &Path| normalize(&self.working_dir.join(path));
+        let is_excluded = !self.excludes.is_empty() && {
+            let (path, root) = (absolute(path), absolute(root));
+            self.excludes
+                .iter()
+                .any(|it| it.matches(&path, &root, is_dir))
+        };
+        is_excluded || ((is_dir || self.may_be_world_file(path)) && self.is_in_world(path))
+    }
+
+    /// Whether a path is part of the world.
+    pub(crate) fn is_in_world(&self, path: &Path) -> bool {
+        let is_inside = |path: PathBuf| self.world.iter().any(|it| path.starts_with(it));
+        !self.world.is_empty() && path.canonicalize().is_ok_and(is_inside)
+    }
+
+    /// Saves resolving the path of every file in a directory that is not part of the world.
+    fn may_be_world_file(&self, path: &Path) -> bool {
+        let has_same_name = self
+            .world
+            .iter()
+            .any(|it| it.file_name() == path.file_name());
+        has_same_name || (!self.world.is_empty() && path.is_symlink())
+    }
+
+    /// Lists the manifests and kustomizations below `root`, following symlinks. Each directory is
+    /// visited once. Hidden files and directories are skipped.
+    pub(crate) fn walk(&self, root: &Path) -> DirListing {
+        let canonical = root.canonicalize().unwrap_or_default();
+        let in_repository = canonical.ancestors().any(|it| it.join(".git").exists());
+        let visited = Arc::new(Mutex::new(BTreeSet::from([canonical])));
+        let (filter, start) = (self.clone(), root.to_owned());
+        let is_wanted = move |entry: &DirEntry| {
+            let (path, is_dir) = (
+                entry.path(),
+                entry.file_type().is_some_and(|it| it.is_dir()),
+            );
+            let is_new = || match (path.canonicalize(), visited.lock()) {
+                (Ok(path), Ok(mut visited)) => visited.insert(path),
+                _ => true,
+            };
+            (is_dir || is_candidate(path))
+                && !filter.rejects(path, &start, is_dir)
+                && (!is_dir || is_new())
+        };
+        // A user's global rules do not apply, so that a commit gives the same result everywhere.
+        let walk = WalkBuilder::new(root)
+            .standard_filters(false)
+            .hidden(true)
+            .git_ignore(self.use_gitignore)
+            .parents(self.use_gitignore && in_repository)
+            .require_git(in_repository)
+            .follow_links(true)
+            .sort_by_file_path(|a, b| a.as_os_str().cmp(b.as_os_str()))
+            .filter_entry(is_wanted)
+            .build();
+        let mut listing = DirListing::default();
+        for entry in walk {
+            match entry {
+                Ok(entry) if entry.file_type().is_some_and(|it| it.is_file()) => {
+                    listing.files.push(entry.into_path());
+                }
+                Ok(_) => {}
+                Err(error) => listing.failures.extend(self.failure(error, root)),
+            }
+        }
+        listing
+    }
+
+    /// Returns an error that may hide manifests. Symlink loops and invalid ignore rules hide none.
+    fn failure(&self, error: ignore::Error, root: &Path) -> Option<(PathBuf, io::Error)> {
+        let ignore::Error::WithPath { path, err } = error else {
+            return None;
+        };
+        let is_dir = path.is_dir();
+        let matters = (is_dir || is_candidate(&path)) && !self.rejects(&path, root, is_dir);
+        Some((path, err.into_io_error()?)).filter(|_| matters)
+    }
+}
+
+fn is_candidate(path: &Path) -> bool {
+    has_extension(path, MANIFEST_EXTENSIONS) || kustomization::has_reserved_name(path)
+}
+
+/// Removes `.` and `..` from a path, without resolving symlinks.
+pub(crate) fn normalize(path: &Path) -> PathBuf {
+    let mut normal = PathBuf::new();
+    for component in path.components() {
+        if component == Component::ParentDir && normal.file_name().is_some() {
+            normal.pop();
+        } else if component != Component::CurDir {
+            normal.push(component);
+        }
+    }
+    normal
+}

@@ -1,0 +1,104 @@
+//! Finds out whether the validating webhook responds. Policies and EmergencyStops deny nothing
+//! otherwise: updates fail open, and the webhook configuration may be gone.
+
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::admit::ping;
+use crate::k8s::dynamic::DynamicClient;
+use crate::object::Object;
+use crate::policy::spec::{GROUP, POLICY, VERSION};
+
+/// Name of the objects in the dry runs.
+pub(crate) const DRY_RUN_NAME: &str = "firebreak-doctor-dry-run";
+
+/// Result of a dry run that the webhook must deny.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum DryRun {
+    Denied,
+    /// The webhook denied it for another reason than its annotation, which older releases ignore.
+    DeniedWithoutPing,
+    /// It passed admission.
+    Admitted,
+    /// The API server failed to call the webhook.
+    CallFailed(String),
+    /// It was rejected before it could reach the webhook.
+    NotSent(String),
+}
+
+impl DryRun {
+    /// Interprets the error of a dry run. Only the message shows which webhook it is about.
+    pub(crate) fn classify(error: Option<String>) -> Self {
+        let Some(error) = error else {
+            return Self::Admitted;
+        };
+        let is_ours = error.contains(".firebreak.dev\"");
+        if error.contains(ping::RESPONSE) {
+            Self::Denied
+        } else if is_ours && error.contains("failed calling webhook") {
+            Self::CallFailed(error)
+        } else if is_ours && error.contains("denied the request") {
+            Self::DeniedWithoutPing
+        } else if error == format!("pods \"{DRY_RUN_NAME}\" not found") {
+            Self::Admitted
+        } else {
+            Self::NotSent(error)
+        }
+    }
+}
+
+/// Whether the validating webhook responds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub(crate) enum WebhookState {
+    /// It denied a dry run, as it must.
+    Responding,
+    /// It is down, or the API server does not call it.
+    NotResponding,
+    /// The user may create neither EmergencyStops nor policies, so no dry run reached it.
+    NotVerified,
+}
+
+impl WebhookState {
+    /// Sends dry runs until one is denied. On-call users may create stops, but the webhook
+    /// configuration of an earlier release passes on only the policy.
+    pub(crate) async fn check(client: &DynamicClient) -> Self {
+        let mut state = Self::NotVerified;
+        for object in [ping_object("EmergencyStop", &json!({})), policy_ping()] {
+            let Ok(object) = Object::new(object) else {
+                continue;
+            };
+            let error = client.create(&object, true).await.err();
+            match DryRun::classify(error.map(|error| error.to_string())) {
+                DryRun::Denied | DryRun::DeniedWithoutPing => return Self::Responding,
+                DryRun::Admitted | DryRun::CallFailed(_) => state = Self::NotResponding,
+                DryRun::NotSent(_) => {}
+            }
+        }
+        state
+    }
+
+    /// Returns the warning for every state but `Responding`.
+    pub(crate) fn warning(self) -> Option<&'static str> {
+        match self {
+            Self::Responding => None,
+            Self::NotResponding => Some(
+                "nothing is enforced, because firebreak's webhook does not respond: a GitOps sync can restart the chaos; run `firebreak doctor`",
+            ),
+            Self::NotVerified => Some(
+                "it is not verified that firebreak's webhook responds; if not, nothing is enforced and a GitOps sync can restart the chaos",
+            ),
+        }
+    }
+}
+
+/// Returns a policy for a dry run. It is also invalid, so that a release that ignores the annotation
+/// denies it too.
+pub(crate) fn policy_ping() -> Value {
+    ping_object(POLICY, &json!({"protects": {"databases": [POLICY]}}))
+}
+
+fn ping_object(kind: &str, spec: &Value) -> Value {
+    let marks = json!({ping::ANNOTATION: "true"});
+    json!({"apiVersion": format!("{GROUP}/{VERSION}"), "kind": kind, "spec": spec,
+        "metadata": {"name": DRY_RUN_NAME, "labels": marks, "annotations": marks}})
+}

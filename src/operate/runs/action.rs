@@ -1,0 +1,71 @@
+//! The commands that the console can execute.
+
+use std::io::Write;
+use std::time::Duration;
+
+use super::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
+use crate::inputs::live::LiveClusterArgs;
+use crate::terminal::Outcome;
+
+/// Time for which an emergency stop is followed. The console then shows its progress.
+const STOP_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// A command. Experiments and runs are named as `NAMESPACE/NAME`.
+pub(crate) enum Action {
+    Run {
+        name: String,
+        dry_run: bool,
+    },
+    Approve(String),
+    /// Stop a run, or else all chaos.
+    Stop {
+        run: Option<String>,
+        reason: String,
+    },
+    /// Restart the schedule of an experiment.
+    Resume(String),
+    /// Release an EmergencyStop.
+    Release(String),
+}
+
+impl Action {
+    /// Blocks until the command has finished.
+    pub(crate) fn execute(
+        self,
+        live: LiveClusterArgs,
+        out: &mut dyn Write,
+    ) -> anyhow::Result<Outcome> {
+        let namespace = None;
+        match self {
+            Self::Run { name, dry_run } => RunArgs {
+                experiment: name,
+                namespace,
+                wait: false,
+                timeout: None,
+                reports: Vec::new(),
+                dry_run,
+                live,
+            }
+            .run(out),
+            Self::Approve(run) => ApproveArgs {
+                run,
+                namespace,
+                by: None,
+                live,
+            }
+            .run(out),
+            Self::Stop { run, reason } => StopArgs {
+                all: run.is_none(),
+                database: None,
+                run,
+                namespace,
+                timeout: STOP_TIMEOUT,
+                reason,
+                live,
+            }
+            .run(out),
+            Self::Resume(name) => ResumeArgs::new(Some(name), None, live).run(out),
+            Self::Release(name) => ResumeArgs::new(None, Some(name), live).run(out),
+        }
+    }
+}

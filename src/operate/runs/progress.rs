@@ -1,0 +1,211 @@
+//! Ends chaos with the caller's credentials, and follows how far it has stopped.
+
+use std::collections::BTreeSet;
+use std::io::Write;
+use std::time::Duration;
+
+use crate::inventory::{ActiveStop, Inventory, Origin};
+use crate::k8s::chaos;
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::stored_runs::{RUN_KIND, StoredRun, list_all};
+use crate::object::{Object, ObjectRef};
+use crate::run::spec::status::RunPhase;
+use crate::run::spec::stop::{EmergencyStopStatus, StopState, StoppedObject};
+use crate::run::target::stop_covers;
+use crate::supervise::attempt::Attempt;
+use crate::supervise::existing::{ChaosObject, ExistingChaos};
+use crate::supervise::runs;
+use crate::supervise::stop::StopCause;
+use crate::terminal::Outcome;
+use crate::terminal::columns::{columns, qualified};
+use crate::terminal::sanitize::sanitize_text;
+
+pub(super) const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The chaos to end.
+pub(super) enum Selection {
+    All,
+    /// What this EmergencyStop covers in this cluster.
+    Scope(Object, Box<Inventory>),
+    /// The scope of a stop in a cluster that the caller failed to read, with the error.
+    Unknown(String),
+    /// These objects, with their families.
+    Objects(BTreeSet<ObjectRef>),
+}
+
+impl Selection {
+    fn targets<'c, 'a>(&self, existing: &'c ExistingChaos<'a>) -> Vec<&'c ChaosObject<'a>> {
+        match self {
+            Self::All => existing.active_families(|_| true),
+            Self::Scope(stop, inventory) => existing.covered_by(&ActiveStop::read(stop), inventory),
+            Self::Unknown(_) => Vec::new(),
+            Self::Objects(objects) => existing.active_families(|chaos| {
+                let mut lineage = existing.lineage(chaos);
+                lineage.any(|ancestor| objects.contains(ancestor.reference()))
+            }),
+        }
+    }
+
+    fn has_run(&self, run: &StoredRun) -> bool {
+        match self {
+            Self::All => true,
+            Self::Scope(stop, inventory) => run.experiment().is_some_and(|spec| {
+                stop_covers(stop, spec, run.namespace(), &run.status.before, inventory)
+            }),
+            Self::Unknown(_) | Self::Objects(_) => false,
+        }
+    }
+}
+
+/// What is known about the selected chaos.
+#[derive(Default)]
+pub(super) struct Progress {
+    objects: Vec<StoppedObject>,
+    /// Errors from listing kinds that neither the caller nor the server could list.
+    unlisted: Vec<String>,
+    /// Objects that the caller was not allowed to stop.
+    refused: Vec<ObjectRef>,
+    /// Whether only some of the cluster's chaos is selected.
+    is_partial: bool,
+}
+
+impl Progress {
+    /// Lists all chaos again, and asks for what is selected and active to be stopped.
+    pub(super) async fn advance(
+        &mut self,
+        client: &DynamicClient,
+        selection: &Selection,
+        cause: &StopCause,
+    ) {
+        let (listing, all_runs) = tokio::join!(chaos::list(client), list_all(client, RUN_KIND));
+        let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
+        let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
+        let current = chaos::stop(client, &existing, &selection.targets(&existing), cause).await;
+        self.refused = current
+            .iter()
+            .filter(|(progress, attempt)| {
+                progress.state == StopState::NotStoppable && matches!(attempt, Attempt::Failed(_))
+            })
+            .map(|(progress, _)| progress.reference())
+            .collect();
+        let current = current.into_iter().map(|(progress, _)| progress).collect();
+        let (earlier_runs, mut earlier): (Vec<_>, Vec<_>) =
+            self.objects.drain(..).partition(|it| it.kind == RUN_KIND);
+        earlier.extend(
+            cause
+                .stop
+                .iter()
+                .flat_map(|stop| chaos::stopped_by(&existing, stop)),
+        );
+        self.objects = chaos::with_earlier(current, earlier, &existing, listing.errors.is_empty());
+        self.is_partial = !matches!(selection, Selection::All);
+        self.unlisted.clone_from(&listing.errors);
+        match (selection, &all_runs) {
+            (Selection::Unknown(error), _) => self.unlisted.push(error.clone()),
+            (Selection::All | Selection::Scope(..), Err(error)) => {
+                self.unlisted
+                    .push(format!("failed to list ExperimentRuns: {error}"));
+            }
+            (Selection::Objects(_), _) | (_, Ok(_)) => {}
+        }
+        let all_runs = all_runs.into_iter().flatten();
+        for run in all_runs.filter_map(|it| StoredRun::read(it).ok()) {
+            let it = run.object.reference();
+            if run.status.phase != RunPhase::Closed && selection.has_run(&run)
+                || earlier_runs.iter().any(|run| run.reference() == *it)
+            {
+                self.objects
+                    .push(runs::progress(it, &run.status, &self.objects));
+            }
+        }
+    }
+
+    /// Adds what the server reports about the objects that the caller cannot see. Returns whether the
+    /// server may yet stop or list something that the caller cannot.
+    pub(super) fn merge(&mut self, server: EmergencyStopStatus) -> bool {
+        let is_settled = |it: &ObjectRef| {
+            let mut reported = server.objects.iter();
+            reported.any(|other| other.state == StopState::NotStoppable && other.reference() == *it)
+        };
+        let mut needs_server = !self.refused.iter().all(is_settled);
+        if !self.unlisted.is_empty() {
+            needs_server |= server.complete.is_none();
+            for reported in server.objects {
+                self.objects
+                    .retain(|it| it.reference() != reported.reference());
+                self.objects.push(reported);
+            }
+            if server.complete.is_some() {
+                self.unlisted = server.unlisted;
+            }
+        }
+        self.objects.sort_by_key(|it| (it.state, it.reference()));
+        needs_server
+    }
+
+    pub(super) fn is_stopping(&self) -> bool {
+        self.objects
+            .iter()
+            .any(|it| it.state == StopState::Stopping)
+    }
+
+    /// Prints the result. It is a failure if any chaos may be left.
+    pub(super) fn report(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        write!(out, "{}", sanitize_text(&self.render()))?;
+        Ok(Outcome::from_counts(
+            self.remaining() + self.unlisted.len(),
+            0,
+        ))
+    }
+
+    fn remaining(&self) -> usize {
+        let objects = self.objects.iter();
+        objects.filter(|it| it.state != StopState::Stopped).count()
+    }
+
+    fn render(&self) -> String {
+        let mut lines = Vec::new();
+        if !self.objects.is_empty() {
+            lines.push(render_objects(&self.objects).trim_end().to_owned());
+        }
+        lines.extend(self.unlisted.iter().map(|it| format!("not verified: {it}")));
+        let (remaining, all) = (self.remaining(), self.objects.len());
+        lines.push(match remaining {
+            0 if !self.unlisted.is_empty() => {
+                "chaos of the kinds that could not be listed may still be live".to_owned()
+            }
+            0 if self.is_partial && all == 0 => "none of the selected chaos is live".to_owned(),
+            0 if self.is_partial => "the selected chaos has stopped".to_owned(),
+            0 if all == 0 => "no chaos is live".to_owned(),
+            0 => "all chaos has stopped".to_owned(),
+            _ => format!("{remaining} of {all} objects may still be live"),
+        });
+        lines.join("\n") + "\n"
+    }
+}
+
+/// Renders the objects of a stop as a table, followed by the commands that stop the rest.
+pub(crate) fn render_objects(objects: &[StoppedObject]) -> String {
+    let row = |it: &StoppedObject| {
+        let name = qualified(&it.namespace, &it.name);
+        [
+            format!("{:?}", it.state),
+            it.kind.clone(),
+            name,
+            it.message.clone(),
+        ]
+    };
+    let header = ["STATE", "KIND", "NAMESPACE/NAME", "MESSAGE"].map(str::to_owned);
+    let rows: Vec<_> = [header]
+        .into_iter()
+        .chain(objects.iter().map(row))
+        .collect();
+    let commands = objects.iter().filter_map(|it| it.command.as_ref());
+    let commands: Vec<_> = commands.map(|it| [String::new(), it.clone()]).collect();
+    let heading = if commands.is_empty() {
+        ""
+    } else {
+        "to stop the rest:\n"
+    };
+    format!("{}{heading}{}", columns(&rows), columns(&commands))
+}

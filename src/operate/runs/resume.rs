@@ -1,0 +1,270 @@
+//! `firebreak resume`: releases an EmergencyStop, restarts a paused chaos object, or restarts a
+//! schedule that failures have stopped.
+
+use std::io::Write;
+use std::time::Duration;
+
+use anyhow::bail;
+use clap::Args;
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
+use kube::{Api, Client, ResourceExt as _};
+use serde_json::{Value, json};
+use tokio::time::sleep;
+
+use super::stop_all::STOP_ALL_NAME;
+use super::stop_object::ChaosName;
+use crate::admit::ping;
+use crate::inputs::live::LiveClusterArgs;
+use crate::inputs::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
+use crate::inventory::{Inventory, Origin};
+use crate::k8s::chaos;
+use crate::k8s::dynamic::{ApiError, DynamicClient};
+use crate::object::Object;
+use crate::run::sanctioned::RESUMED_AFTER;
+use crate::run::spec::{EmergencyStop, ExperimentRun, SanctionedExperiment};
+use crate::supervise::existing::{ChaosObject, ExistingChaos};
+use crate::supervise::stop::{STOPPED_BY_STOP, StopMethod, restart_command};
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::{print_diagnostic, sanitize_text};
+
+/// Delay before the first object is resumed, so that the webhook has seen the stop go.
+const RELEASE_DELAY: Duration = Duration::from_secs(1);
+
+/// Arguments of `resume`.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct ResumeArgs {
+    /// SanctionedExperiment whose schedule to restart after failures, as NAME or NAMESPACE/NAME, or a
+    /// paused chaos object, as KIND/NAMESPACE/NAME. If omitted, releases the EmergencyStop of
+    /// `stop --all`
+    #[arg(conflicts_with_all = ["stop", "unpause"])]
+    experiment: Option<String>,
+    /// Namespace of the experiment. Defaults to the namespace of the kubeconfig context
+    #[arg(short, long, requires = "experiment")]
+    namespace: Option<String>,
+    /// Release this EmergencyStop instead
+    #[arg(long, value_name = "NAME")]
+    stop: Option<String>,
+    /// Also resume the chaos that the stop has paused. Each object is judged again, and the exit
+    /// code is 1 if any stays paused
+    #[arg(long)]
+    unpause: bool,
+    #[command(flatten)]
+    live: LiveClusterArgs,
+}
+
+impl ResumeArgs {
+    pub(super) fn new(
+        experiment: Option<String>,
+        stop: Option<String>,
+        live: LiveClusterArgs,
+    ) -> Self {
+        Self {
+            experiment,
+            namespace: None,
+            stop,
+            unpause: false,
+            live,
+        }
+    }
+
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        self.live.try_with_client(async |client| {
+            if let Some(name) = &self.experiment {
+                let name = ChaosName::parse(name, self.namespace.as_deref(), &client)?;
+                if name.kind.is_some() {
+                    return Box::pin(restart_object(&DynamicClient::new(client), &name, out)).await;
+                }
+                return restart_schedule(&client, &name.name, out).await;
+            }
+            self.release(Api::all(client.clone()), out).await?;
+            Box::pin(self.handle_paused(&DynamicClient::new(client), out)).await
+        })
+    }
+
+    fn selects(&self, stop: &str) -> bool {
+        let suffix = stop.strip_prefix(STOP_ALL_NAME);
+        let is_time = |it: &str| {
+            it.strip_prefix('-')
+                .is_some_and(|it| it.parse::<u64>().is_ok())
+        };
+        match &self.stop {
+            Some(name) => name == stop,
+            None => suffix.is_some_and(|it| it.is_empty() || is_time(it)),
+        }
+    }
+
+    /// Deletes the selected stops. Others may guard a damaged database, so they are only listed.
+    async fn release(&self, stops: Api<EmergencyStop>, out: &mut dyn Write) -> anyhow::Result<()> {
+        let all = with_timeout(stops.list(&ListParams::default())).await;
+        let all = all.map_err(explain_not_installed)?.items;
+        let (selected, others): (Vec<_>, Vec<_>) =
+            all.iter().partition(|it| self.selects(&it.name_any()));
+        match &self.stop {
+            Some(name) if selected.is_empty() && !self.unpause => {
+                bail!("EmergencyStop {name} not found")
+            }
+            None if all.is_empty() => writeln!(out, "no EmergencyStop is in force")?,
+            Some(_) | None => {}
+        }
+        for name in selected.iter().map(|it| it.name_any()) {
+            with_timeout(stops.delete(&name, &DeleteParams::default())).await?;
+            writeln!(out, "EmergencyStop {name} released")?;
+        }
+        for name in others.iter().map(|it| it.name_any()) {
+            writeln!(
+                out,
+                "EmergencyStop {name} is still in force; release it with `firebreak resume --stop {name}`"
+            )?;
+        }
+        Ok(())
+    }
+
+    /// Lists or resumes what the selected stops have paused. A child resumes with its parent.
+    async fn handle_paused(
+        &self,
+        client: &DynamicClient,
+        out: &mut dyn Write,
+    ) -> anyhow::Result<Outcome> {
+        let listing = chaos::list(client).await;
+        let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
+        let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
+        let paused = existing.iter().filter_map(|it| {
+            let stop = it.object.annotation(STOPPED_BY_STOP)?;
+            let patch = restart_patch(it, &existing)?;
+            self.selects(stop).then_some((it.object, patch))
+        });
+        let paused: Vec<(&Object, Value)> = paused.collect();
+        if !self.unpause {
+            for (object, _) in &paused {
+                writeln!(out, "{} stays paused", object.reference())?;
+            }
+            if !paused.is_empty() {
+                writeln!(
+                    out,
+                    "to resume what is paused, run this command again with --unpause"
+                )?;
+            }
+            return Ok(Outcome::Fine);
+        }
+        listing.errors.iter().for_each(|it| print_diagnostic(it));
+        sleep(RELEASE_DELAY).await;
+        let mut remaining = listing.errors.len();
+        for (object, patch) in &paused {
+            remaining += usize::from(!restart(client, object, patch, out).await?);
+        }
+        Ok(Outcome::from_counts(remaining, 0))
+    }
+}
+
+/// Returns the merge patch that restarts an object, if it is paused and can be restarted by itself.
+fn restart_patch(chaos: &ChaosObject<'_>, existing: &ExistingChaos<'_>) -> Option<Value> {
+    let method = StopMethod::of(chaos);
+    restart_command(chaos, existing)?;
+    method
+        .is_requested(chaos.object)
+        .then(|| method.resume_patch(chaos.object))?
+}
+
+async fn restart_object(
+    client: &DynamicClient,
+    name: &ChaosName,
+    out: &mut dyn Write,
+) -> anyhow::Result<Outcome> {
+    let listing = chaos::list(client).await;
+    let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
+    let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
+    let Some(named) = name.find(&existing)? else {
+        return Err(name.not_found(&existing, &listing.errors));
+    };
+    let root = existing.root(named);
+    let Some(patch) = restart_patch(root, &existing) else {
+        bail!("{} is not paused, or cannot be restarted", root.reference());
+    };
+    let is_resumed = restart(client, root.object, &patch, out).await?;
+    Ok(Outcome::from_counts(usize::from(!is_resumed), 0))
+}
+
+/// Resumes an object and prints the result. Returns whether it was resumed.
+async fn restart(
+    client: &DynamicClient,
+    object: &Object,
+    patch: &Value,
+    out: &mut dyn Write,
+) -> anyhow::Result<bool> {
+    let result = unpause(client, object, patch).await;
+    let state = match &result {
+        Err(error) => format!("stays paused: {error}"),
+        Ok(()) if object.reference().kind == "ChaosEngine" => {
+            "resumed: Litmus runs it again in full".to_owned()
+        }
+        Ok(()) => "resumed".to_owned(),
+    };
+    writeln!(
+        out,
+        "{}",
+        sanitize_text(&format!("{} {state}", object.reference()))
+    )?;
+    Ok(result.is_ok())
+}
+
+/// Resumes an object. An update is admitted unjudged while the webhook is down, so a dry run that the
+/// webhook must deny comes first.
+async fn unpause(client: &DynamicClient, object: &Object, patch: &Value) -> Result<(), ApiError> {
+    let mut dry_run = patch.clone();
+    dry_run["metadata"]["annotations"][ping::ANNOTATION] = json!("true");
+    match client.dry_run_patch(object.reference(), &dry_run).await {
+        Err(error) if error.to_string().contains(ping::RESPONSE) => {
+            client.patch(object.reference(), patch).await
+        }
+        Err(error) => Err(error),
+        Ok(()) => {
+            let message = "it cannot be judged now: firebreak's webhook does not respond";
+            Err(ApiError::Unavailable(message.to_owned()))
+        }
+    }
+}
+
+/// Makes the controller disregard the runs of an experiment that exist now.
+async fn restart_schedule(
+    client: &Client,
+    name: &NamespacedName,
+    out: &mut dyn Write,
+) -> anyhow::Result<Outcome> {
+    let experiments: Api<SanctionedExperiment> = Api::namespaced(client.clone(), &name.namespace);
+    let found = with_timeout(experiments.get_opt(&name.name)).await;
+    let Some(found) = found.map_err(explain_not_installed)? else {
+        let existing: Vec<SanctionedExperiment> = list_visible(client, &name.namespace).await?;
+        let error = name.not_found(
+            "SanctionedExperiment",
+            existing.iter().map(NamespacedName::from_object),
+        );
+        bail!("{error}; to release an EmergencyStop, use --stop");
+    };
+    let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
+    let runs = with_timeout(runs.list(&ListParams::default())).await?;
+    let finished = runs
+        .iter()
+        .filter(|it| it.spec.experiment == name.name && super::is_finished(it));
+    let latest = finished
+        .filter_map(|it| it.metadata.creation_timestamp.as_ref())
+        .map(|it| it.0)
+        .max();
+    let has_failures = found.status.iter().any(|it| it.consecutive_failures > 0);
+    if let Some(latest) = latest.filter(|_| has_failures) {
+        let patch = Patch::Merge(json!({"metadata": {"annotations": {RESUMED_AFTER: latest}}}));
+        with_timeout(experiments.patch(&name.name, &PatchParams::default(), &patch)).await?;
+        writeln!(
+            out,
+            "{name} resumed: its failed runs no longer stop its schedule"
+        )?;
+    } else {
+        writeln!(out, "{name} is not stopped by failures")?;
+    }
+    if found.spec.suspend {
+        writeln!(
+            out,
+            "{name} is suspended: set spec.suspend to false for its ticks to start runs"
+        )?;
+    }
+    Ok(Outcome::Fine)
+}

@@ -1,0 +1,216 @@
+//! `firebreak stop --all` and `--database`: creates an EmergencyStop, ends the chaos in its scope with
+//! the caller's credentials, and waits until the tools confirm it. The server does the same, so either
+//! one is enough.
+
+use std::io::Write;
+use std::time::Duration;
+
+use anyhow::{Context as _, bail};
+use jiff::Timestamp;
+use kube::api::{ListParams, PostParams};
+use kube::{Api, Client, ResourceExt as _};
+use serde_json::json;
+use tokio::time::{Instant, sleep};
+
+use super::progress::{POLL_INTERVAL, Progress, Selection};
+use super::whoami;
+use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, with_timeout};
+use crate::inputs::webhook_state::WebhookState;
+use crate::inventory::Inventory;
+use crate::k8s::dynamic::DynamicClient;
+use crate::object::Object;
+use crate::operate::status::chaos::read_cluster;
+use crate::run::spec::stop::{EmergencyStop, EmergencyStopSpec, ScopeSpec};
+use crate::supervise::stop::{CREATED_BY, StopCause};
+use crate::terminal::Outcome;
+
+/// Name of the EmergencyStop without a scope. A name that a different stop has taken gets a suffix.
+pub(super) const STOP_ALL_NAME: &str = "stop-all";
+/// Time for which the server is awaited to do what the caller may not.
+const SERVER_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The chaos that an EmergencyStop covers.
+pub(super) enum Scope {
+    All,
+    Namespace(String),
+    Database(NamespacedName),
+}
+
+impl Scope {
+    /// Returns the name and the scope of the stop. A misspelt target would stop nothing, so it must
+    /// exist.
+    fn resolve(
+        &self,
+        inventory: Result<&Inventory, &String>,
+    ) -> anyhow::Result<(String, Option<ScopeSpec>)> {
+        let (name, scope) = match self {
+            Self::All => return Ok((STOP_ALL_NAME.to_owned(), None)),
+            Self::Namespace(name) => {
+                if inventory.is_ok_and(|inventory| inventory.namespace(name).is_none()) {
+                    bail!("namespace {name:?} not found; nothing was stopped");
+                }
+                (
+                    format!("stop-namespace-{name}"),
+                    json!({"namespaces": [name]}),
+                )
+            }
+            Self::Database(database) => {
+                let inventory = inventory.map_err(|error| anyhow::anyhow!("{error}"));
+                let inventory = inventory
+                    .context("failed to look up the database; use --all --namespace instead")?;
+                let (kind, name) = find_database(database, inventory)?;
+                let namespace = &database.namespace;
+                let subject = json!({"kind": kind, "namespace": namespace, "name": name});
+                (
+                    format!("stop-database-{namespace}-{name}"),
+                    json!({"database": subject}),
+                )
+            }
+        };
+        Ok((name, Some(serde_json::from_value(scope)?)))
+    }
+}
+
+/// Returns the kind and name of the database, or else of the workload, that has this name.
+fn find_database<'i>(
+    wanted: &NamespacedName,
+    inventory: &'i Inventory,
+) -> anyhow::Result<(&'i str, &'i str)> {
+    let groups = || {
+        inventory
+            .groups_in(&wanted.namespace)
+            .map(|(_, group)| group)
+    };
+    let mut found: Vec<_> = groups()
+        .filter_map(|group| {
+            let closeness = group.name_match(None, Some(&wanted.name), inventory)?;
+            Some((
+                (group.database.is_none(), closeness),
+                group.kind.as_str(),
+                group.name.as_str(),
+            ))
+        })
+        .collect();
+    found.sort_unstable();
+    found.dedup();
+    match found.as_slice() {
+        [] => {
+            let databases = groups().filter(|group| group.database.is_some());
+            Err(wanted.not_found(
+                "database",
+                databases.map(|group| NamespacedName {
+                    namespace: wanted.namespace.clone(),
+                    name: group.name.to_string(),
+                }),
+            ))
+        }
+        [first, second, ..] if first.0 == second.0 => {
+            bail!(
+                "{wanted} names both a {} and a {}; use --all --namespace instead",
+                first.1,
+                second.1
+            )
+        }
+        [(_, kind, name), ..] => Ok((kind, name)),
+    }
+}
+
+/// Stops all chaos in a scope, and waits for at most `timeout`.
+pub(super) async fn stop_all(
+    client: Client,
+    scope: &Scope,
+    reason: &str,
+    timeout: Duration,
+    out: &mut dyn Write,
+) -> anyhow::Result<Outcome> {
+    let stops: Api<EmergencyStop> = Api::all(client.clone());
+    let inventory = match scope {
+        Scope::All => Ok(Inventory::default()),
+        Scope::Namespace(_) | Scope::Database(_) => {
+            read_cluster(&client).await.map(|cluster| cluster.0)
+        }
+    };
+    let (name, spec_scope) = scope.resolve(inventory.as_ref())?;
+    let spec = EmergencyStopSpec {
+        reason: reason.to_owned(),
+        scope: spec_scope,
+    };
+    let stop = create(&stops, &name, &spec, whoami(client.clone()).await.ok()).await?;
+    let (name, stop) = (stop.name_any(), Object::new(serde_json::to_value(&stop)?)?);
+    let cause = StopCause::of_stop(&stop);
+    let selection = match (scope, inventory) {
+        (Scope::All, _) => Selection::All,
+        (_, Ok(inventory)) => Selection::Scope(stop, Box::new(inventory)),
+        (_, Err(error)) => Selection::Unknown(error),
+    };
+    let (client, started) = (DynamicClient::new(client), Instant::now());
+    let mut progress = Progress::default();
+    let (webhook, ()) = tokio::join!(
+        Box::pin(WebhookState::check(&client)),
+        Box::pin(progress.advance(&client, &selection, &cause))
+    );
+    // Chaos must be stopped even if the output is closed.
+    let announced =
+        writeln!(out, "{}", announcement(&name, scope, webhook)).and_then(|()| out.flush());
+    loop {
+        let server = find(&stops, &name).await.and_then(|it| it.status);
+        let needs_server = progress.merge(server.unwrap_or_default());
+        let awaits_server = needs_server && started.elapsed() < SERVER_TIMEOUT;
+        if !progress.is_stopping() && !awaits_server || started.elapsed() >= timeout {
+            break;
+        }
+        sleep(POLL_INTERVAL).await;
+        Box::pin(progress.advance(&client, &selection, &cause)).await;
+    }
+    announced?;
+    progress.report(out)
+}
+
+fn announcement(name: &str, scope: &Scope, webhook: WebhookState) -> String {
+    let (chaos, flag) = match scope {
+        Scope::All => ("new chaos", String::new()),
+        Scope::Namespace(_) | Scope::Database(_) => {
+            ("new chaos in its scope", format!(" --stop {name}"))
+        }
+    };
+    let until = format!("until you run `firebreak resume{flag}`");
+    match webhook.warning() {
+        None => format!("EmergencyStop {name} is in force: {chaos} is denied {until}"),
+        Some(warning) => format!("EmergencyStop {name} exists {until}, but {warning}"),
+    }
+}
+
+/// Creates an EmergencyStop, unless one with this name and scope exists.
+async fn create(
+    stops: &Api<EmergencyStop>,
+    name: &str,
+    spec: &EmergencyStopSpec,
+    user: Option<String>,
+) -> anyhow::Result<EmergencyStop> {
+    let fallback = format!("{name}-{}", Timestamp::now().as_second());
+    for name in [name, &fallback] {
+        let mut stop = EmergencyStop::new(name, spec.clone());
+        stop.metadata.annotations = user.clone().map(|it| [(CREATED_BY.to_owned(), it)].into());
+        match with_timeout(stops.create(&PostParams::default(), &stop)).await {
+            Ok(_) => return Ok(stop),
+            Err(error) if !has_status(&error, &[409]) => return Err(explain_not_installed(error)),
+            Err(_) => {}
+        }
+        let existing = find(stops, name).await;
+        if existing.is_some_and(|it| {
+            it.spec.scope == spec.scope && it.metadata.deletion_timestamp.is_none()
+        }) {
+            return Ok(stop);
+        }
+    }
+    bail!(
+        "failed to stop all chaos: EmergencyStop {fallback} already exists and may not cover all of it"
+    )
+}
+
+/// Finds a stop with a list, because that is the RBAC permission that users have.
+async fn find(stops: &Api<EmergencyStop>, name: &str) -> Option<EmergencyStop> {
+    let params = ListParams::default().fields(&format!("metadata.name={name}"));
+    let listed = with_timeout(stops.list(&params)).await.ok()?;
+    listed.into_iter().find(|it| it.name_any() == name)
+}

@@ -1,0 +1,150 @@
+//! `firebreak stop` for one chaos object. It ends the object's family with the caller's credentials,
+//! and creates no EmergencyStop.
+
+use std::collections::BTreeSet;
+use std::io::Write;
+use std::time::Duration;
+
+use anyhow::bail;
+use tokio::time::{Instant, sleep};
+
+use super::progress::{POLL_INTERVAL, Progress, Selection};
+use super::whoami;
+use crate::inputs::lookup::NamespacedName;
+use crate::inventory::{Inventory, Origin};
+use crate::k8s::chaos;
+use crate::k8s::dynamic::DynamicClient;
+use crate::object::ObjectRef;
+use crate::supervise::existing::{ChaosObject, ExistingChaos, pod_rules};
+use crate::supervise::stop::StopCause;
+use crate::terminal::Outcome;
+
+/// The name of a chaos object, as `NAME`, `NAMESPACE/NAME` or `KIND/NAMESPACE/NAME`.
+pub(super) struct ChaosName {
+    /// Kind in any case, optionally with its API group.
+    pub(super) kind: Option<String>,
+    pub(super) name: NamespacedName,
+    /// Whether the text has no namespace, so that it may name a cluster-scoped object.
+    is_bare: bool,
+}
+
+impl ChaosName {
+    pub(super) fn parse(
+        text: &str,
+        namespace: Option<&str>,
+        client: &kube::Client,
+    ) -> anyhow::Result<Self> {
+        let (kind, rest) = match text.split_once('/') {
+            Some((kind, rest)) if rest.contains('/') => (Some(kind.to_owned()), rest),
+            Some(_) | None => (None, text),
+        };
+        Ok(Self {
+            kind,
+            name: NamespacedName::parse(rest, namespace, client)?,
+            is_bare: !text.contains('/'),
+        })
+    }
+
+    /// Returns the object with this name, if there is one.
+    pub(super) fn find<'c, 'a>(
+        &self,
+        existing: &'c ExistingChaos<'a>,
+    ) -> anyhow::Result<Option<&'c ChaosObject<'a>>> {
+        let full_kind = |object: &ObjectRef| format!("{}.{}", object.kind, object.group);
+        let is_named = |chaos: &&ChaosObject<'_>| {
+            let object = chaos.reference();
+            let is_kind = |kind: &String| {
+                kind.eq_ignore_ascii_case(&object.kind)
+                    || kind.eq_ignore_ascii_case(&full_kind(object))
+            };
+            object.name == self.name.name
+                && (object.namespace == self.name.namespace
+                    || object.namespace.is_empty() && self.is_bare)
+                && self.kind.as_ref().is_none_or(is_kind)
+        };
+        let mut found: Vec<_> = existing.iter().filter(is_named).collect();
+        if found.iter().any(|chaos| chaos.is_active) {
+            found.retain(|chaos| chaos.is_active);
+        }
+        let [first, rest @ ..] = found.as_slice() else {
+            return Ok(None);
+        };
+        if rest
+            .iter()
+            .all(|other| existing.root(other).reference() == existing.root(first).reference())
+        {
+            return Ok(Some(first));
+        }
+        let names: Vec<String> = found
+            .iter()
+            .map(|chaos| format!("{}/{}", full_kind(chaos.reference()), self.name))
+            .collect();
+        bail!(
+            "{} is ambiguous; specify one of {}",
+            self.name,
+            names.join(", ")
+        )
+    }
+
+    /// Returns the error for a name that no listed object has.
+    pub(super) fn not_found(
+        &self,
+        existing: &ExistingChaos<'_>,
+        list_errors: &[String],
+    ) -> anyhow::Error {
+        let names = existing.iter().map(|chaos| NamespacedName {
+            namespace: chaos.reference().namespace.clone(),
+            name: chaos.reference().name.clone(),
+        });
+        let error = self
+            .name
+            .not_found(self.kind.as_deref().unwrap_or("chaos object"), names);
+        match list_errors.first() {
+            Some(cause) => anyhow::anyhow!("{error}; {cause}"),
+            None => error,
+        }
+    }
+}
+
+/// Stops a chaos object with its family, and waits for at most `timeout`. `as_run` is the error from
+/// taking its name for that of a run, which is returned if no such object exists either.
+pub(super) async fn stop_object(
+    client: kube::Client,
+    name: &ChaosName,
+    as_run: Option<anyhow::Error>,
+    reason: &str,
+    timeout: Duration,
+    out: &mut dyn Write,
+) -> anyhow::Result<Outcome> {
+    let (client, started) = (DynamicClient::new(client), Instant::now());
+    let listing = chaos::list(&client).await;
+    let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
+    let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
+    let Some(named) = name.find(&existing)? else {
+        return Err(as_run.unwrap_or_else(|| name.not_found(&existing, &listing.errors)));
+    };
+    let root = existing.root(named).reference();
+    let mut objects = BTreeSet::new();
+    for member in existing
+        .iter()
+        .filter(|chaos| existing.root(chaos).reference() == root)
+    {
+        objects.extend(pod_rules(member.object).chain([member.reference().clone()]));
+    }
+    let user = whoami(client.client())
+        .await
+        .unwrap_or_else(|_| "a user".to_owned());
+    let cause = StopCause {
+        by: format!("firebreak stop, run by {user}"),
+        reason: reason.to_owned(),
+        stop: None,
+    };
+    let (selection, mut progress) = (Selection::Objects(objects), Progress::default());
+    loop {
+        Box::pin(progress.advance(&client, &selection, &cause)).await;
+        if !progress.is_stopping() || started.elapsed() >= timeout {
+            return progress.report(out);
+        }
+        sleep(POLL_INTERVAL).await;
+    }
+}

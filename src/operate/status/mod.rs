@@ -1,0 +1,377 @@
+//! `firebreak status`: shows emergency stops, live chaos and the progress of experiment runs.
+
+pub(crate) mod chaos;
+mod paused;
+#[cfg(test)]
+mod replay;
+mod run;
+pub mod table;
+
+use std::io::Write;
+use std::time::{Duration, Instant};
+
+use clap::Args;
+use jiff::Timestamp;
+use kube::api::ListParams;
+use kube::{Api, Client, ResourceExt as _};
+use serde::Serialize;
+
+use crate::inputs::live::LiveClusterArgs;
+use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, with_timeout};
+use crate::k8s::dynamic::DynamicClient;
+use crate::report::{self, VERSION};
+use crate::run::spec::recovery::BoundsStatus;
+use crate::run::spec::status::{RunOutcome, RunPhase};
+use crate::run::spec::stop::StoppedObject;
+use crate::run::spec::{EmergencyStop, ExperimentRun};
+use crate::terminal::sanitize::{print_diagnostic, sanitize_text};
+use crate::terminal::{Format, Outcome};
+use chaos::ChaosOverview;
+use table::{Screen, Table};
+
+use crate::inputs::webhook_state::WebhookState;
+pub use chaos::ChaosRow;
+use paused::PausedRow;
+
+pub use crate::compat::cli_paths::cli_status::*;
+
+const EMERGENCY_STOP_KIND: &str = "EmergencyStop";
+
+/// Interval between polls with `--watch`.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Interval between reads of the chaos with `--watch`, which list the whole cluster.
+const CHAOS_POLL_INTERVAL: Duration = Duration::from_secs(5);
+
+/// Arguments of `status`.
+#[derive(Debug, Clone, Args)]
+pub struct StatusArgs {
+    /// Run to show in full, as NAME or NAMESPACE/NAME
+    #[arg(conflicts_with_all = ["watch", "all_namespaces"])]
+    run: Option<String>,
+    /// Show only the runs in this namespace, and the chaos that is in it or targets it
+    #[arg(short, long)]
+    namespace: Option<String>,
+    /// Show runs in all namespaces. This is the default without --namespace
+    #[arg(short = 'A', long)]
+    all_namespaces: bool,
+    /// Watch for changes
+    #[arg(short, long)]
+    watch: bool,
+    /// Output format
+    #[arg(
+        long,
+        short = 'o',
+        visible_alias = "output",
+        value_enum,
+        default_value_t
+    )]
+    format: Format,
+    #[command(flatten)]
+    live: LiveClusterArgs,
+}
+
+/// Output of `status --format json`.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct StatusReport {
+    /// Schema version.
+    pub version: &'static str,
+    /// Kinds that the user is forbidden to list. The report says nothing about their objects.
+    pub unseen: Vec<&'static str>,
+    /// EmergencyStops, sorted by name.
+    pub emergency_stops: Vec<StopRow>,
+    /// Runs, unfinished ones first, then newest first.
+    pub runs: Vec<RunRow>,
+    /// Chaos objects that have a fault in effect or can still start one.
+    pub chaos: Vec<ChaosRow>,
+    /// Errors that leave `chaos` incomplete.
+    pub chaos_errors: Vec<String>,
+}
+
+/// Everything that `status` prints. Callers construct a `StatusReport`, so that cannot gain fields.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+struct FullStatus {
+    #[serde(flatten)]
+    report: StatusReport,
+    /// Chaos objects that firebreak has paused.
+    paused: Vec<PausedRow>,
+    /// Whether the validating webhook responds. Nothing is enforced unless it does.
+    webhook: WebhookState,
+}
+
+impl From<StatusReport> for FullStatus {
+    fn from(report: StatusReport) -> Self {
+        Self {
+            report,
+            paused: Vec::new(),
+            webhook: WebhookState::NotVerified,
+        }
+    }
+}
+
+impl std::ops::Deref for FullStatus {
+    type Target = StatusReport;
+
+    fn deref(&self) -> &StatusReport {
+        &self.report
+    }
+}
+
+impl FullStatus {
+    fn set_chaos(&mut self, (chaos, webhook): (ChaosOverview, WebhookState)) {
+        (self.report.chaos, self.report.chaos_errors) = (chaos.live, chaos.errors);
+        (self.paused, self.webhook) = (chaos.paused, webhook);
+    }
+}
+
+/// An EmergencyStop.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct StopRow {
+    /// Name of the EmergencyStop.
+    pub name: String,
+    /// Reason given by its creator.
+    pub reason: String,
+    /// True if it has no scope and so stops all runs.
+    pub everything: bool,
+    /// Number of runs and other chaos objects that have not stopped yet.
+    pub stopping: u32,
+    /// Number of runs and other chaos objects that have stopped.
+    pub stopped: u32,
+    /// The chaos objects and runs in its scope.
+    pub objects: Vec<StoppedObject>,
+}
+
+/// An ExperimentRun.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RunRow {
+    /// Namespace of the run.
+    pub namespace: String,
+    /// Name of the run.
+    pub name: String,
+    /// Name of its SanctionedExperiment, in the same namespace.
+    pub experiment: String,
+    /// True for a dry run, which injects no faults.
+    pub dry_run: bool,
+    /// Current phase.
+    pub phase: RunPhase,
+    /// Outcome of the run.
+    pub outcome: Option<RunOutcome>,
+    /// Whether firebreak observed the fault itself. Absent if nothing was injected.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub verified: Option<bool>,
+    /// Machine-readable reason for the outcome.
+    pub reason: Option<String>,
+    /// Human-readable explanation of the outcome.
+    pub message: Option<String>,
+    /// Pods that the run may hit, as `namespace/name`.
+    pub targets: Vec<String>,
+    /// Time that recovery took.
+    pub recovery: Option<SecondsRange>,
+    /// The same in milliseconds, unless an earlier release measured it.
+    pub recovery_milliseconds: Option<BoundsStatus>,
+    /// Creation time.
+    pub created: Option<Timestamp>,
+}
+
+/// Bounds of a duration, in seconds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct SecondsRange {
+    /// Lower bound.
+    pub low: u64,
+    /// Upper bound.
+    pub high: u64,
+}
+
+impl From<&EmergencyStop> for StopRow {
+    fn from(stop: &EmergencyStop) -> Self {
+        let status = stop.status.clone().unwrap_or_default();
+        Self {
+            name: stop.name_any(),
+            reason: stop.spec.reason.clone(),
+            everything: stop.spec.scope.is_none(),
+            stopping: status.stopping,
+            stopped: status.stopped,
+            objects: status.objects,
+        }
+    }
+}
+
+impl From<&ExperimentRun> for RunRow {
+    fn from(run: &ExperimentRun) -> Self {
+        let status = run.status.clone().unwrap_or_default();
+        let pinned = status.pinned.iter().flatten();
+        let recovery = status.recovery.as_ref().and_then(|it| it.seconds);
+        Self {
+            namespace: run.namespace().unwrap_or_default(),
+            name: run.name_any(),
+            experiment: run.spec.experiment.clone(),
+            dry_run: run.spec.dry_run,
+            phase: status.phase,
+            outcome: status.outcome,
+            verified: status.injection.map(|it| it.verified),
+            reason: status.reason,
+            message: status.message,
+            targets: pinned
+                .map(|it| format!("{}/{}", it.namespace, it.name))
+                .collect(),
+            recovery: recovery.map(|it| SecondsRange {
+                low: it.low,
+                high: it.high,
+            }),
+            recovery_milliseconds: status.recovery.and_then(|it| it.milliseconds),
+            created: run.metadata.creation_timestamp.as_ref().map(|it| it.0),
+        }
+    }
+}
+
+impl StatusArgs {
+    /// Prints the status.
+    ///
+    /// # Errors
+    /// Fails if the status cannot be read. With `--watch`, failed polls after the first are
+    /// reported and retried.
+    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        self.live.try_with_client(async |client| {
+            if let Some(name) = &self.run {
+                let name = NamespacedName::parse(name, self.namespace.as_deref(), &client)?;
+                return run::show(&client, &name, self.format, out)
+                    .await
+                    .map(|()| Outcome::Fine);
+            }
+            let mut first = self.fetch(&client, true).await?;
+            let chaos = self.fetch_chaos(&client).await;
+            first.set_chaos(chaos.clone());
+            let complete = first.unseen.is_empty();
+            if !complete {
+                print_diagnostic(
+                    "listing EmergencyStops is forbidden, so active stops cannot be shown",
+                );
+            }
+            if self.watch {
+                self.follow(&client, first, chaos, out).await?;
+            } else {
+                self.write_once(&first, out)?;
+            }
+            Ok(if complete {
+                Outcome::Fine
+            } else {
+                Outcome::Failed
+            })
+        })
+    }
+
+    async fn fetch_chaos(&self, client: &Client) -> (ChaosOverview, WebhookState) {
+        let namespace = self.namespace.as_deref().filter(|_| !self.all_namespaces);
+        let dynamic = DynamicClient::new(client.clone());
+        tokio::join!(
+            Box::pin(chaos::fetch(client, namespace)),
+            Box::pin(WebhookState::check(&dynamic))
+        )
+    }
+
+    /// Lists emergency stops and runs. With `allow_partial`, a user who may not list EmergencyStops
+    /// still gets the runs.
+    async fn fetch(&self, client: &Client, allow_partial: bool) -> anyhow::Result<FullStatus> {
+        let stops: Api<EmergencyStop> = Api::all(client.clone());
+        let selected = self.namespace.as_ref().filter(|_| !self.all_namespaces);
+        let runs: Api<ExperimentRun> = match selected {
+            Some(namespace) => Api::namespaced(client.clone(), namespace),
+            None => Api::all(client.clone()),
+        };
+        let params = ListParams::default();
+        let stops = match with_timeout(stops.list(&params)).await {
+            Err(error) if allow_partial && has_status(&error, &[403]) => None,
+            other => Some(other.map_err(explain_not_installed)?.items),
+        };
+        let runs = with_timeout(runs.list(&params))
+            .await
+            .map_err(explain_not_installed)?;
+        let mut runs: Vec<RunRow> = runs.iter().map(RunRow::from).collect();
+        runs.sort_by_key(|it| {
+            let finished = it.phase == RunPhase::Closed;
+            (finished, std::cmp::Reverse(it.created), it.name.clone())
+        });
+        Ok(FullStatus::from(StatusReport {
+            version: VERSION,
+            unseen: stops
+                .is_none()
+                .then_some(EMERGENCY_STOP_KIND)
+                .into_iter()
+                .collect(),
+            emergency_stops: stops.iter().flatten().map(StopRow::from).collect(),
+            runs,
+            chaos: Vec::new(),
+            chaos_errors: Vec::new(),
+        }))
+    }
+
+    fn write_once(&self, report: &FullStatus, out: &mut dyn Write) -> anyhow::Result<()> {
+        match self.format {
+            Format::Json => report::write(out, report)?,
+            Format::Text => write!(
+                out,
+                "{}",
+                sanitize_text(&Table::render_full(report, Timestamp::now()))
+            )?,
+        }
+        Ok(())
+    }
+
+    /// Prints changes until interrupted. Redraws in place on a terminal, and appends lines
+    /// otherwise.
+    async fn follow(
+        &self,
+        client: &Client,
+        first: FullStatus,
+        mut chaos: (ChaosOverview, WebhookState),
+        out: &mut dyn Write,
+    ) -> anyhow::Result<()> {
+        // If EmergencyStops could be listed at first, losing that permission later is reported as
+        // an error.
+        let allow_partial = !first.unseen.is_empty();
+        let screen = Screen::new().filter(|_| self.format == Format::Text);
+        let mut table = Table::default();
+        let mut previous = None;
+        let mut chaos_read_at = Instant::now();
+        let mut current = Ok(first);
+        loop {
+            match (current, &screen) {
+                (Ok(current), Some(screen)) => {
+                    screen.show(&sanitize_text(&Table::render_full(
+                        &current,
+                        Timestamp::now(),
+                    )));
+                }
+                (Ok(current), None) if previous.as_ref() != Some(&current) => {
+                    match self.format {
+                        Format::Json => report::write(out, &current)?,
+                        Format::Text => {
+                            let changes = table.render_full_changes(
+                                previous.as_ref(),
+                                &current,
+                                Timestamp::now(),
+                            );
+                            write!(out, "{}", sanitize_text(&changes))?;
+                        }
+                    }
+                    out.flush()?;
+                    previous = Some(current);
+                }
+                (Ok(_), None) => {}
+                (Err(error), Some(screen)) => screen.show(&format!("{error:#}; retrying\n")),
+                (Err(error), None) => print_diagnostic(&format!("{error:#}; retrying")),
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
+            current = self.fetch(client, allow_partial).await;
+            if let Ok(current) = &mut current {
+                if chaos_read_at.elapsed() >= CHAOS_POLL_INTERVAL {
+                    (chaos, chaos_read_at) = (self.fetch_chaos(client).await, Instant::now());
+                }
+                current.set_chaos(chaos.clone());
+            }
+        }
+    }
+}

@@ -1,0 +1,378 @@
+//! Renders run status as a table: in full, as appended lines for changed rows, or redrawn in place
+//! on a terminal.
+
+use std::fmt::{Debug, Write as _};
+use std::time::Duration;
+
+use anstream::ColorChoice;
+use anstream::adapter::strip_str;
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use jiff::Timestamp;
+
+use super::{FullStatus, RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
+use crate::inputs::lookup::elapsed;
+use crate::operate::runs::render_objects;
+use crate::run::spec::recovery::BoundsStatus;
+use crate::terminal::style::Paint;
+
+/// Column headers. AGE is last, so that its changing width does not move the other columns.
+const HEADERS: [&str; 8] = [
+    "NAMESPACE/NAME",
+    "EXPERIMENT",
+    "PHASE",
+    "OUTCOME",
+    "REASON",
+    "TARGETS",
+    "RECOVERY",
+    "AGE",
+];
+/// Index of the OUTCOME column.
+const OUTCOME_COLUMN: usize = 3;
+/// Maximum number of targets listed by name.
+const MAX_LISTED_TARGETS: usize = 3;
+
+/// The text of each column of a row.
+type Cells = [String; HEADERS.len()];
+
+/// A table that rows are appended to. Each column is as wide as its widest cell so far.
+#[derive(Debug, Default)]
+pub struct Table {
+    widths: [usize; HEADERS.len()],
+}
+
+impl Table {
+    /// Renders the full report, with emergency stops first.
+    #[must_use]
+    pub fn render(report: &StatusReport, now: Timestamp) -> String {
+        Self::default().render_changes(None, report, now)
+    }
+
+    /// Renders what changed since `before`. On the first call, that is the header and all rows.
+    pub fn render_changes(
+        &mut self,
+        before: Option<&StatusReport>,
+        report: &StatusReport,
+        now: Timestamp,
+    ) -> String {
+        let before = before.cloned().map(FullStatus::from);
+        self.render_full_changes(before.as_ref(), &report.clone().into(), now)
+    }
+
+    pub(super) fn render_full(report: &FullStatus, now: Timestamp) -> String {
+        Self::default().render_full_changes(None, report, now)
+    }
+
+    pub(super) fn render_full_changes(
+        &mut self,
+        before: Option<&FullStatus>,
+        report: &FullStatus,
+        now: Timestamp,
+    ) -> String {
+        let mut text = render_stop_changes(before, report) + &render_chaos(before, report, now);
+        let unchanged = |row: &&RunRow| before.is_some_and(|before| before.runs.contains(row));
+        let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !unchanged(row)).collect();
+        let cells: Vec<Cells> = rows.iter().map(|row| cells(row, now)).collect();
+        if report.runs.is_empty() && before.is_none() {
+            text.push_str("no experiment runs found\n");
+        }
+        let first = !rows.is_empty() && self.widths == [0; HEADERS.len()];
+        let headers = first.then(|| HEADERS.map(str::to_owned));
+        for row in headers.iter().chain(&cells) {
+            for (width, cell) in self.widths.iter_mut().zip(row) {
+                *width = cell.chars().count().max(*width);
+            }
+        }
+        if let Some(headers) = &headers {
+            let _ = writeln!(text, "{}", self.line(headers, None));
+        }
+        for (row, cells) in rows.iter().zip(&cells) {
+            let _ = writeln!(text, "{}", self.line(cells, Some(row)));
+        }
+        text
+    }
+
+    fn line(&self, cells: &Cells, row: Option<&RunRow>) -> String {
+        let padded = cells.iter().zip(self.widths).enumerate();
+        let padded = padded.map(|(column, (cell, width))| {
+            let text = format!("{cell:<width$}");
+            match row
+                .and_then(|row| row.outcome)
+                .filter(|_| column == OUTCOME_COLUMN)
+            {
+                Some(outcome) => Paint::outcome(outcome, &text),
+                None => text,
+            }
+        });
+        let padded: Vec<String> = padded.collect();
+        padded.join("  ").trim_end().to_owned()
+    }
+}
+
+/// Renders the emergency stops that are new, changed or deleted.
+fn render_stop_changes(before: Option<&FullStatus>, report: &FullStatus) -> String {
+    let mut text = String::new();
+    let before_webhook = before.map(|before| before.webhook);
+    let is_same_webhook = before_webhook == Some(report.webhook);
+    let unchanged = |stop: &&StopRow| {
+        is_same_webhook && before.is_some_and(|it| it.emergency_stops.contains(stop))
+    };
+    if report.emergency_stops.is_empty() && !is_same_webhook {
+        if report.webhook == WebhookState::NotResponding {
+            let _ = writeln!(
+                text,
+                "{}",
+                Paint::failure(report.webhook.warning().unwrap_or_default())
+            );
+        } else if before_webhook == Some(WebhookState::NotResponding) {
+            let _ = writeln!(
+                text,
+                "{}",
+                report
+                    .webhook
+                    .warning()
+                    .unwrap_or("firebreak's webhook responds again")
+            );
+        }
+    }
+    for stop in report
+        .emergency_stops
+        .iter()
+        .filter(|stop| !unchanged(stop))
+    {
+        let _ = writeln!(
+            text,
+            "{}",
+            Paint::failure(&describe_stop(stop, report.webhook))
+        );
+        if !stop.objects.is_empty() {
+            let _ = writeln!(text, "{}", render_objects(&stop.objects));
+        }
+    }
+    let exists = |name: &str| report.emergency_stops.iter().any(|it| it.name == name);
+    let previous = before.iter().flat_map(|it| &it.emergency_stops);
+    for stop in previous.filter(|stop| !exists(&stop.name)) {
+        let _ = writeln!(text, "EmergencyStop {} was deleted", stop.name);
+    }
+    text
+}
+
+/// Renders all chaos if any of it has changed.
+fn render_chaos(before: Option<&FullStatus>, report: &FullStatus, now: Timestamp) -> String {
+    let current = (&report.chaos, &report.paused, &report.chaos_errors);
+    if before.is_some_and(|it| (&it.chaos, &it.paused, &it.chaos_errors) == current) {
+        return String::new();
+    }
+    let mut text = match (report.chaos.as_slice(), report.chaos_errors.as_slice()) {
+        ([], []) => "no chaos is live\n".to_owned(),
+        ([], _) => String::new(),
+        (rows, _) => chaos::render(rows, now) + "\n",
+    };
+    text.push_str(&paused::render(&report.paused));
+    if let [first, rest @ ..] = report.chaos_errors.as_slice() {
+        let more = if rest.is_empty() {
+            String::new()
+        } else {
+            format!(" (and {} more errors)", rest.len())
+        };
+        let _ = writeln!(text, "live chaos may be missing: {first}{more}");
+    }
+    text
+}
+
+fn describe_stop(stop: &StopRow, webhook: WebhookState) -> String {
+    let StopRow { name, reason, .. } = stop;
+    let suffix = if reason.is_empty() {
+        String::new()
+    } else {
+        format!(": {reason}")
+    };
+    let scope = if stop.everything {
+        "new chaos is denied"
+    } else {
+        "new chaos in its scope is denied"
+    };
+    let until = format!("until you run `firebreak resume --stop {name}`");
+    let effect = match webhook.warning() {
+        None => format!("{scope} {until}"),
+        Some(warning) => format!("{warning}\n  it exists {until}"),
+    };
+    let (ending, ended) = (stop.stopping, stop.stopped);
+    format!("EMERGENCY STOP {name}{suffix}\n  {effect}; stopping: {ending}, stopped: {ended}")
+}
+
+fn cells(row: &RunRow, now: Timestamp) -> Cells {
+    let or_none = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
+    let is_unverified = row.verified == Some(false);
+    let remark = if is_unverified { " (not verified)" } else { "" };
+    let precise = row
+        .recovery_milliseconds
+        .map(BoundsStatus::describe_milliseconds);
+    [
+        format!("{}/{}", row.namespace, row.name),
+        row.experiment.clone(),
+        variant_name(row.phase),
+        or_none(row.outcome.map(|it| variant_name(it) + remark)),
+        or_none(row.reason.clone()),
+        or_none(targets(&row.targets)),
+        or_none(precise.or(row.recovery.map(|it| format!("{}-{}s", it.low, it.high)))),
+        or_none(row.created.map(|created| age(elapsed(created, now)))),
+    ]
+}
+
+fn variant_name(value: impl Debug) -> String {
+    format!("{value:?}")
+}
+
+/// Formats the names of the first targets and the count of the rest.
+pub(super) fn targets(all: &[String]) -> Option<String> {
+    let names = all.iter().take(MAX_LISTED_TARGETS);
+    let names = names.map(|it| it.rsplit('/').next().unwrap_or_default());
+    let names: Vec<&str> = names.collect();
+    let more = all.len().saturating_sub(MAX_LISTED_TARGETS);
+    match (names.as_slice(), more) {
+        ([], _) => None,
+        (names, 0) => Some(names.join(",")),
+        (names, more) => Some(format!("{}+{more}", names.join(","))),
+    }
+}
+
+/// Formats an age like kubectl, in the largest unit that fits at least twice.
+pub(super) fn age(age: Duration) -> String {
+    let seconds = age.as_secs();
+    let units = [("d", 86_400), ("h", 3_600), ("m", 60)];
+    let unit = units.iter().find(|(_, size)| seconds >= 2 * size);
+    unit.map_or_else(
+        || format!("{seconds}s"),
+        |(unit, size)| format!("{}{unit}", seconds / size),
+    )
+}
+
+/// A terminal area that is redrawn in place.
+pub struct Screen(ProgressBar);
+
+impl Screen {
+    /// Returns `None` if stdout is not a terminal.
+    #[must_use]
+    pub fn new() -> Option<Self> {
+        let bar = ProgressBar::with_draw_target(None, ProgressDrawTarget::stdout());
+        bar.set_style(ProgressStyle::with_template("{msg}").ok()?);
+        (!bar.is_hidden()).then_some(Self(bar))
+    }
+
+    /// Replaces the displayed text.
+    pub fn show(&self, text: &str) {
+        let plain = anstream::AutoStream::choice(&std::io::stdout()) == ColorChoice::Never;
+        let text = text.trim_end();
+        self.0.set_message(if plain {
+            strip_str(text).to_string()
+        } else {
+            text.to_owned()
+        });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::operate::status::SecondsRange;
+    use crate::run::spec::status::{RunOutcome, RunPhase};
+
+    fn now() -> Timestamp {
+        "2026-10-01T10:00:00Z".parse().unwrap()
+    }
+
+    fn row(name: &str) -> RunRow {
+        RunRow {
+            recovery_milliseconds: None,
+            namespace: "db".to_owned(),
+            name: name.to_owned(),
+            experiment: "drill".to_owned(),
+            dry_run: false,
+            phase: RunPhase::Active,
+            outcome: None,
+            verified: None,
+            reason: None,
+            message: None,
+            targets: vec!["db/pg-1".to_owned()],
+            recovery: None,
+            created: "2026-10-01T09:57:00Z".parse().ok(),
+        }
+    }
+
+    fn report(stops: Vec<StopRow>, runs: Vec<RunRow>) -> StatusReport {
+        StatusReport {
+            chaos: Vec::new(),
+            chaos_errors: Vec::new(),
+            version: "1",
+            unseen: Vec::new(),
+            emergency_stops: stops,
+            runs,
+        }
+    }
+
+    fn finished_row(name: &str) -> RunRow {
+        RunRow {
+            phase: RunPhase::Closed,
+            outcome: Some(RunOutcome::Passed),
+            reason: Some("Recovered".to_owned()),
+            recovery: Some(SecondsRange { low: 6, high: 9 }),
+            ..row(name)
+        }
+    }
+
+    fn plain(text: &str) -> String {
+        strip_str(text).to_string()
+    }
+
+    #[test]
+    fn columns_fit_their_content_and_stops_come_first() {
+        let stop = StopRow {
+            objects: Vec::new(),
+            name: "incident".to_owned(),
+            reason: "a fire".to_owned(),
+            everything: true,
+            stopping: 1,
+            stopped: 2,
+        };
+        let status = FullStatus {
+            webhook: WebhookState::Responding,
+            ..report(vec![stop], vec![row("drill-2"), finished_row("drill-1")]).into()
+        };
+        assert_eq!(
+            plain(&Table::render_full(&status, now())),
+            "EMERGENCY STOP incident: a fire\n\
+             \x20 new chaos is denied until you run `firebreak resume --stop incident`; stopping: 1, stopped: 2\n\
+             no chaos is live\n\
+             NAMESPACE/NAME  EXPERIMENT  PHASE   OUTCOME  REASON     TARGETS  RECOVERY  AGE\n\
+             db/drill-2      drill       Active  -        -          pg-1     -         3m\n\
+             db/drill-1      drill       Closed  Passed   Recovered  pg-1     6-9s      3m\n"
+        );
+        let empty = Table::render(&report(Vec::new(), Vec::new()), now());
+        assert_eq!(empty, "no chaos is live\nno experiment runs found\n");
+    }
+
+    #[test]
+    fn unchanged_rows_are_not_printed_again() {
+        let before = report(Vec::new(), vec![row("drill-2"), finished_row("drill-1")]);
+        let after = report(
+            Vec::new(),
+            vec![finished_row("drill-2"), finished_row("drill-1")],
+        );
+        let mut table = Table::default();
+        table.render_changes(None, &before, now());
+        assert_eq!(table.render_changes(Some(&before), &before, now()), "");
+        assert_eq!(
+            plain(&table.render_changes(Some(&before), &after, now())),
+            "db/drill-2      drill       Closed  Passed   Recovered  pg-1     6-9s      3m\n"
+        );
+    }
+
+    #[test]
+    fn age_uses_one_unit_and_long_target_lists_are_truncated() {
+        let ages = [5, 119, 120, 7_200, 172_800].map(|it| age(Duration::from_secs(it)));
+        assert_eq!(ages, ["5s", "119s", "2m", "2h", "2d"]);
+        let many: Vec<String> = (0..5).map(|it| format!("db/pg-{it}")).collect();
+        assert_eq!(targets(&many).unwrap(), "pg-0,pg-1,pg-2+2");
+        assert_eq!(targets(&[]), None);
+    }
+}

@@ -1,0 +1,102 @@
+//! `firebreak databases`: lists the recognized databases, or explains one.
+
+pub(crate) mod report;
+mod text;
+
+use std::io::Write;
+
+use anyhow::bail;
+use clap::Args;
+
+use crate::inputs::cluster::ClusterArgs;
+use crate::inputs::policies::PolicyOverride;
+use crate::inventory::{Group, Inventory};
+use crate::policy::{did_you_mean, nearest};
+use crate::terminal::sanitize::write_sanitized;
+use crate::terminal::{Format, Outcome};
+use report::{DatabaseReport, DatabasesReport};
+
+/// Arguments of `databases`.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct DatabasesArgs {
+    /// Database to explain, as NAME or NAMESPACE/NAME. The name of any of its workloads also works
+    name: Option<String>,
+    #[command(flatten)]
+    cluster: ClusterArgs,
+    /// Namespace to list. Defaults to all
+    #[arg(long, short)]
+    namespace: Option<String>,
+    /// Files or directories with DatabaseProfiles to use in addition to those of the cluster
+    #[arg(long, visible_alias = "profile")]
+    policy: Vec<String>,
+    /// Output format
+    #[arg(
+        long,
+        short = 'o',
+        visible_alias = "output",
+        value_enum,
+        default_value_t
+    )]
+    format: Format,
+}
+
+impl DatabasesArgs {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let overrides = PolicyOverride::read(&self.policy)?;
+        let inventory = self.cluster.read_inventory(overrides.profiles())?;
+        let groups = select(&inventory, self.namespace.as_deref(), self.name.as_deref())?;
+        let describe = |group: &Group| DatabaseReport::new(group, &inventory);
+        let report = DatabasesReport {
+            version: super::VERSION,
+            databases: groups.into_iter().filter_map(describe).collect(),
+        };
+        match (self.format, &self.name) {
+            (Format::Json, _) => super::write(out, &report)?,
+            (Format::Text, None) => write_sanitized(out, |it| text::list(it, &report.databases))?,
+            (Format::Text, Some(_)) => {
+                write_sanitized(out, |it| text::explain(it, &report.databases))?;
+            }
+        }
+        Ok(Outcome::Fine)
+    }
+}
+
+/// Returns the databases in a namespace that have a name, which may include the namespace.
+///
+/// # Errors
+/// Fails if the namespace or the name is not found.
+pub(crate) fn select<'i>(
+    inventory: &'i Inventory,
+    namespace: Option<&str>,
+    name: Option<&str>,
+) -> anyhow::Result<Vec<&'i Group>> {
+    let (namespace, name) = match name.and_then(|it| it.split_once('/')) {
+        Some((namespace, name)) => (Some(namespace), Some(name)),
+        None => (namespace, name),
+    };
+    let groups = inventory.groups().map(|(_, group)| group);
+    let groups = groups.filter(|it| namespace.is_none_or(|name| it.namespace == name));
+    let groups: Vec<&Group> = groups.collect();
+    let is_missing = |name: &&str| groups.is_empty() && inventory.namespace(name).is_none();
+    if let Some(namespace) = namespace.filter(is_missing) {
+        let names = inventory.namespaces().map(|(name, _)| name);
+        let hint = did_you_mean(nearest(namespace, names));
+        bail!("namespace {namespace:?} not found{hint}");
+    }
+    let is_named = |group: &&Group| group.name_match(None, name, inventory).is_some();
+    let named = groups.iter().copied().filter(is_named);
+    let (databases, workloads): (Vec<_>, Vec<_>) = named.partition(|it| it.database.is_some());
+    match (name.filter(|_| databases.is_empty()), workloads.first()) {
+        (None, _) => Ok(databases),
+        (Some(_), Some(group)) => bail!(
+            "{group} is not recognized as a database; `firebreak init profile {}/{}` drafts a profile for it",
+            group.namespace,
+            group.name
+        ),
+        (Some(name), None) => {
+            let databases = groups.iter().filter(|it| it.database.is_some());
+            let hint = did_you_mean(nearest(name, databases.map(|it| it.name.as_str())));
+            bail!("database {name:?} not found{hint}")
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! The report of `firebreak databases`. Its JSON form is a stable API.
+
+use jiff::Timestamp;
+use serde::Serialize;
+
+use crate::calendar::format_duration;
+use crate::inventory::{Database, Group, Inventory, LastBackup, PodId, Quorum, Sources, Writer};
+
+#[derive(Serialize)]
+pub(super) struct DatabasesReport {
+    pub(super) version: &'static str,
+    pub(super) databases: Vec<DatabaseReport>,
+}
+
+/// The facts about one database.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct DatabaseReport {
+    pub(super) kind: String,
+    pub(super) namespace: String,
+    pub(super) name: String,
+    pub(super) unit: Option<String>,
+    pub(super) engine: String,
+    pub(super) profile: Option<String>,
+    /// Desired number of members.
+    pub(super) size: u32,
+    pub(super) members: Vec<MemberReport>,
+    pub(super) leader: LeaderState,
+    pub(super) quorums: Vec<QuorumReport>,
+    /// Number of members other than the leader that may be lost now, whichever they are.
+    pub(super) may_lose: u32,
+    pub(super) unhealthy: Option<String>,
+    pub(super) busy: Option<String>,
+    pub(super) paused: bool,
+    pub(super) lag: Option<String>,
+    pub(super) last_backup: Option<Timestamp>,
+    /// A message for each fact that is unknown or in doubt.
+    pub(super) unknown: Vec<String>,
+    #[serde(with = "SourcesReport")]
+    pub(super) sources: Sources,
+}
+
+#[derive(Serialize)]
+#[serde(remote = "Sources")]
+struct SourcesReport {
+    members: String,
+    leader: String,
+    standbys: String,
+    quorum: String,
+    health: String,
+    lag: String,
+    backup: String,
+}
+
+#[derive(Serialize)]
+pub(super) struct MemberReport {
+    pub(super) name: String,
+    pub(super) node: String,
+    pub(super) healthy: bool,
+    pub(super) leader: bool,
+    pub(super) standby: bool,
+}
+
+/// Whether a database has a leader.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+pub(super) enum LeaderState {
+    /// Its members say which of them lead.
+    Known,
+    /// Any member may lead, so the quorum decides.
+    Any,
+    /// Every member is protected as the leader.
+    Unknown,
+}
+
+#[derive(Serialize)]
+pub(super) struct QuorumReport {
+    /// Plural noun for the voters; `members` for all.
+    pub(super) voters: String,
+    pub(super) size: u32,
+    pub(super) healthy: usize,
+    pub(super) needs: u32,
+}
+
+impl DatabaseReport {
+    /// Returns `None` for a workload that is not a database.
+    pub(crate) fn new(group: &Group, inventory: &Inventory) -> Option<Self> {
+        let database = group.database.as_deref()?;
+        let (leader, leaders) = match &database.writer {
+            Writer::Known(leaders) => (LeaderState::Known, leaders.as_slice()),
+            Writer::Any { .. } => (LeaderState::Any, &[][..]),
+            Writer::Untold { .. } => (LeaderState::Unknown, &[][..]),
+        };
+        let member = |id: &PodId| {
+            let pod = inventory.pod(*id);
+            MemberReport {
+                name: pod.name.to_string(),
+                node: pod.node_name.to_string(),
+                healthy: pod.healthy,
+                leader: leaders.contains(id),
+                standby: database.standbys.contains(id),
+            }
+        };
+        Some(Self {
+            kind: group.kind.to_string(),
+            namespace: group.namespace.to_string(),
+            name: group.name.to_string(),
+            unit: (!group.unit.is_empty()).then(|| group.unit.to_string()),
+            engine: database.engine.clone(),
+            profile: group.profile().map(|it| it.profile.name.clone()),
+            size: group.size,
+            members: group.members.iter().map(member).collect(),
+            leader,
+            quorums: quorums(group, database, inventory),
+            may_lose: inventory.spare_members(group, database),
+            unhealthy: database.unhealthy.clone(),
+            busy: database.busy.clone(),
+            paused: database.paused,
+            lag: database.lag.map(format_duration),
+            last_backup: match database.backup {
+                LastBackup::At(at) => Some(at),
+                LastBackup::Never | LastBackup::Unknown(_) => None,
+            },
+            unknown: unknown(database),
+            sources: inventory.sources(group, database),
+        })
+    }
+}
+
+fn quorums(group: &Group, database: &Database, inventory: &Inventory) -> Vec<QuorumReport> {
+    let report = |voters: &str, members: &[PodId], size, quorum: Quorum| QuorumReport {
+        voters: voters.to_owned(),
+        size,
+        healthy: members
+            .iter()
+            .filter(|id| inventory.pod(**id).healthy)
+            .count(),
+        needs: quorum.needs(),
+    };
+    let sets = database.voter_sets().iter();
+    let mut all: Vec<_> = sets
+        .map(|it| report(&it.name, &it.members, it.size, it.quorum))
+        .collect();
+    // The quorum of all members is left out if that of a subset implies it.
+    let needs = database.quorum.needs();
+    if needs > all.iter().map(|it| it.needs).max().unwrap_or(0) {
+        all.insert(
+            0,
+            report("members", &group.members, group.size, database.quorum),
+        );
+    }
+    all
+}
+
+fn unknown(database: &Database) -> Vec<String> {
+    let mut unknown = match &database.profile {
+        Some(facts) => facts.errors.clone(),
+        None => database.doubt.iter().cloned().collect(),
+    };
+    if matches!(database.writer, Writer::Untold { .. }) {
+        unknown
+            .push("the leader is unknown, so every member is protected as the leader".to_owned());
+    }
+    if let LastBackup::Unknown(reason) = &database.backup {
+        unknown.push(format!("the last backup is unknown: {reason}"));
+    }
+    unknown
+}

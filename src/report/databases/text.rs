@@ -1,0 +1,155 @@
+//! Text output of `firebreak databases`.
+
+use std::io::{Result, Write};
+
+use super::report::{DatabaseReport, LeaderState, MemberReport, QuorumReport};
+use crate::object::escape_to_one_line;
+use crate::terminal::columns::columns;
+
+const HEADER: [&str; 8] = [
+    "NAMESPACE",
+    "NAME",
+    "ENGINE",
+    "READY",
+    "LEADER",
+    "QUORUM",
+    "MAY LOSE",
+    "STATE",
+];
+
+/// Writes one row for each database.
+pub(super) fn list(out: &mut dyn Write, databases: &[DatabaseReport]) -> Result<()> {
+    if databases.is_empty() {
+        return writeln!(
+            out,
+            "No databases were recognized. `firebreak init profile` drafts a profile for a workload."
+        );
+    }
+    let row = |it: &DatabaseReport| {
+        [
+            it.namespace.clone(),
+            name(it),
+            it.engine.clone(),
+            format!("{}/{}", ready(it), it.size),
+            leader(it),
+            quorum(it),
+            it.may_lose.to_string(),
+            state(it).0.to_owned(),
+        ]
+    };
+    let rows = [HEADER.map(str::to_owned)].into_iter();
+    let rows: Vec<_> = rows.chain(databases.iter().map(row)).collect();
+    write!(out, "{}", columns(&rows))
+}
+
+/// Writes each fact about each database, with its source.
+pub(super) fn explain(out: &mut dyn Write, databases: &[DatabaseReport]) -> Result<()> {
+    for (index, it) in databases.iter().enumerate() {
+        let gap = if index == 0 { "" } else { "\n" };
+        let title = format!("{} {}/{} ({})", it.kind, it.namespace, name(it), it.engine);
+        writeln!(out, "{gap}{}", escape_to_one_line(&title))?;
+        let members = it.members.iter().map(|member| {
+            let health = if member.healthy { "ready" } else { "not ready" };
+            ["", &member.name, role(member), health, &member.node].map(str::to_owned)
+        });
+        writeln!(out, "{}", columns(&members.collect::<Vec<_>>()))?;
+        write!(out, "{}", columns(&facts(it)))?;
+    }
+    Ok(())
+}
+
+fn facts(it: &DatabaseReport) -> Vec<[String; 2]> {
+    let sources = &it.sources;
+    let state = match state(it) {
+        (state, Some(reason)) => format!("{state}: {reason}"),
+        (state, None) => state.to_owned(),
+    };
+    let backup = it.last_backup.map(|at| format!("{at:.0}"));
+    let members = format!("{} of {} are ready", ready(it), it.size);
+    let facts = [
+        ("Members:", members, &sources.members),
+        ("Leader:", leader(it), &sources.leader),
+        ("Standbys:", names(it, |it| it.standby), &sources.standbys),
+        ("Quorum:", quorum(it), &sources.quorum),
+        ("State:", state, &sources.health),
+        (
+            "Lag:",
+            it.lag.clone().unwrap_or("unknown".into()),
+            &sources.lag,
+        ),
+        (
+            "Backup:",
+            backup.unwrap_or("none found".into()),
+            &sources.backup,
+        ),
+    ];
+    let rows = facts.into_iter().flat_map(|(title, value, source)| {
+        [
+            [title.to_owned(), value],
+            [String::new(), format!("  source: {source}")],
+        ]
+    });
+    let may_lose = ["May lose:".to_owned(), it.may_lose.to_string()];
+    let unknown = it
+        .unknown
+        .iter()
+        .map(|it| ["Unknown:".to_owned(), it.clone()]);
+    rows.chain([may_lose]).chain(unknown).collect()
+}
+
+fn name(it: &DatabaseReport) -> String {
+    match &it.unit {
+        Some(unit) => format!("{} ({unit})", it.name),
+        None => it.name.clone(),
+    }
+}
+
+fn ready(it: &DatabaseReport) -> usize {
+    it.members.iter().filter(|it| it.healthy).count()
+}
+
+fn role(member: &MemberReport) -> &'static str {
+    match (member.leader, member.standby) {
+        (true, _) => "leader",
+        (false, true) => "standby",
+        (false, false) => "member",
+    }
+}
+
+fn names(it: &DatabaseReport, filter: impl Fn(&MemberReport) -> bool) -> String {
+    let members = it.members.iter().filter(|it| filter(it));
+    joined(members.map(|it| it.name.clone()))
+}
+
+fn joined(items: impl Iterator<Item = String>) -> String {
+    let joined = items.reduce(|all, it| format!("{all}, {it}"));
+    joined.unwrap_or_else(|| "none".to_owned())
+}
+
+fn leader(it: &DatabaseReport) -> String {
+    match it.leader {
+        LeaderState::Known => names(it, |it| it.leader),
+        LeaderState::Any => "any".to_owned(),
+        LeaderState::Unknown => "unknown".to_owned(),
+    }
+}
+
+fn quorum(it: &DatabaseReport) -> String {
+    let describe = |it: &QuorumReport| match it.voters.as_str() {
+        "members" => format!("{} of {}", it.needs, it.size),
+        voters => format!("{} of {} {voters}", it.needs, it.size),
+    };
+    joined(it.quorums.iter().map(describe))
+}
+
+fn state(it: &DatabaseReport) -> (&'static str, Option<&str>) {
+    let lacks_quorum = |it: &QuorumReport| it.healthy < it.needs as usize;
+    match (&it.unhealthy, &it.busy) {
+        _ if it.paused => ("Paused", None),
+        (Some(reason), _) => ("Unhealthy", Some(reason)),
+        _ if it.quorums.iter().any(lacks_quorum) => ("NoQuorum", None),
+        (None, Some(operation)) => ("Busy", Some(operation)),
+        (None, None) if ready(it) < it.size as usize => ("Degraded", None),
+        (None, None) => ("Healthy", None),
+    }
+}

@@ -1,0 +1,109 @@
+//! `firebreak backups`: lists the backups of every database, and what is wrong with them.
+
+pub(crate) mod report;
+mod text;
+
+use std::io::Write;
+use std::time::Duration;
+
+use clap::Args;
+use jiff::Timestamp;
+
+use super::databases::select;
+use crate::calendar::parse_own_duration;
+use crate::inputs::cluster::ClusterArgs;
+use crate::inputs::policies::PolicyOverride;
+use crate::policy::spec::limits::{BackupRule, OnUnknown};
+use crate::policy::spec::values::DurationString;
+use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness};
+use crate::terminal::sanitize::{print_diagnostic, write_sanitized};
+use crate::terminal::{Format, Outcome};
+use report::{BackupsReport, DatabaseBackups};
+
+/// Arguments of `backups`.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct BackupsArgs {
+    /// Database to show, as NAME or NAMESPACE/NAME. Defaults to all
+    name: Option<String>,
+    #[command(flatten)]
+    cluster: ClusterArgs,
+    /// Namespace to list. Defaults to all
+    #[arg(long, short)]
+    namespace: Option<String>,
+    /// Maximum age of the latest backup
+    #[arg(long, value_name = "DURATION", value_parser = parse_own_duration, default_value = "26h")]
+    max_age: Duration,
+    /// Maximum time since a restore drill last passed. By default, none is required
+    #[arg(long, value_name = "DURATION", value_parser = parse_own_duration)]
+    max_restore_test_age: Option<Duration>,
+    /// Require point-in-time recovery. By default, it is a problem only if it is enabled and does
+    /// not work
+    #[arg(long)]
+    require_point_in_time: bool,
+    /// Maximum age of the latest restorable time. Defaults to 1h
+    #[arg(long, value_name = "DURATION", value_parser = parse_own_duration)]
+    max_archive_lag: Option<Duration>,
+    /// Do not count it as a problem if the state of a backup is unknown
+    #[arg(long)]
+    allow_unknown: bool,
+    /// Files or directories with DatabaseProfiles to use in addition to those of the cluster
+    #[arg(long, visible_alias = "profile")]
+    policy: Vec<String>,
+    /// Time at which to measure ages, in RFC 3339 format. Defaults to the current time
+    #[arg(long)]
+    now: Option<Timestamp>,
+    /// Output format
+    #[arg(
+        long,
+        short = 'o',
+        visible_alias = "output",
+        value_enum,
+        default_value_t
+    )]
+    format: Format,
+}
+
+/// Returns the requirements of `backups` without flags.
+pub(crate) fn default_rule() -> BackupRule {
+    BackupRule {
+        max_age: Some(DurationString(DEFAULT_BACKUP_MAX_AGE)),
+        on_unknown: OnUnknown::Deny,
+        ..BackupRule::default()
+    }
+}
+
+impl BackupsArgs {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let overrides = PolicyOverride::read(&self.policy)?;
+        let inventory = self.cluster.read_inventory(overrides.profiles())?;
+        let groups = select(&inventory, self.namespace.as_deref(), self.name.as_deref())?;
+        let now = self.now.unwrap_or_else(Timestamp::now);
+        let groups = groups.into_iter();
+        let databases = groups.filter_map(|it| Freshness::of(&inventory, it, now));
+        let databases: Vec<Freshness<'_>> = databases.collect();
+        if let Some(Err(reason)) = databases.first().map(|it| it.last_drill()) {
+            print_diagnostic(&format!("{reason}; restore tests are not shown"));
+        }
+        let describe = |it| DatabaseBackups::new(it, self.rule());
+        let report = BackupsReport::new(databases.into_iter().map(describe).collect(), now);
+        match self.format {
+            Format::Json => super::write(out, &report)?,
+            Format::Text => write_sanitized(out, |it| text::write(it, &report))?,
+        }
+        Ok(Outcome::from_counts(report.summary.with_problems, 0))
+    }
+
+    fn rule(&self) -> BackupRule {
+        BackupRule {
+            max_age: Some(DurationString(self.max_age)),
+            max_restore_test_age: self.max_restore_test_age.map(DurationString),
+            require_point_in_time: self.require_point_in_time,
+            max_archive_lag: self.max_archive_lag.map(DurationString),
+            on_unknown: if self.allow_unknown {
+                OnUnknown::Allow
+            } else {
+                OnUnknown::Deny
+            },
+        }
+    }
+}

@@ -1,0 +1,182 @@
+//! The report of `firebreak backups`. Its JSON form is a stable API.
+
+use jiff::Timestamp;
+use serde::Serialize;
+
+use crate::inventory::{LastBackup, LogArchive};
+use crate::policy::spec::limits::{BackupRule, OnUnknown};
+use crate::policy::{BackupProblem, Freshness, Reason};
+
+#[derive(Serialize)]
+pub(super) struct BackupsReport {
+    version: &'static str,
+    /// Time at which ages are measured.
+    pub(super) now: Timestamp,
+    pub(super) databases: Vec<DatabaseBackups>,
+    pub(super) summary: Summary,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Summary {
+    pub(super) databases: usize,
+    pub(super) with_problems: usize,
+}
+
+/// The backups of one database.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct DatabaseBackups {
+    kind: String,
+    pub(super) namespace: String,
+    pub(super) name: String,
+    pub(super) unit: Option<String>,
+    engine: String,
+    paused: bool,
+    pub(super) schedules: Vec<Schedule>,
+    /// Whether a backup exists; `None` if that is unknown.
+    pub(super) backed_up: Option<bool>,
+    last_backup: Option<Timestamp>,
+    pub(super) last_backup_age_seconds: Option<u64>,
+    pub(super) recovery_window: RecoveryWindow,
+    pub(super) last_restore_test: Option<RestoreTestReport>,
+    pub(super) problems: Vec<Problem>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Schedule {
+    pub(super) cron: String,
+    pub(super) time_zone: Option<String>,
+}
+
+/// The times that a database can be restored to.
+#[derive(Serialize)]
+pub(super) struct RecoveryWindow {
+    pub(super) state: WindowState,
+    pub(super) from: Option<Timestamp>,
+    /// `None` if the window is open and no time is reported.
+    pub(super) until: Option<Timestamp>,
+}
+
+#[derive(Clone, Copy, Serialize)]
+pub(super) enum WindowState {
+    Open,
+    Off,
+    Broken,
+    Unknown,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct RestoreTestReport {
+    restored_at: Timestamp,
+    pub(super) age_seconds: u64,
+    run: String,
+    restore_seconds: Option<u32>,
+    data_age_seconds: Option<u32>,
+    pub(super) data_checked: bool,
+}
+
+#[derive(Serialize)]
+pub(super) struct Problem {
+    pub(super) reason: &'static str,
+    pub(super) message: String,
+}
+
+impl BackupsReport {
+    pub(super) fn new(databases: Vec<DatabaseBackups>, now: Timestamp) -> Self {
+        let with_problems = databases.iter().filter(|it| it.has_problems());
+        Self {
+            version: crate::report::VERSION,
+            now,
+            summary: Summary {
+                databases: databases.len(),
+                with_problems: with_problems.count(),
+            },
+            databases,
+        }
+    }
+}
+
+impl DatabaseBackups {
+    pub(crate) fn has_problems(&self) -> bool {
+        !self.problems.is_empty()
+    }
+
+    pub(crate) fn new(freshness: Freshness<'_>, rule: BackupRule) -> Self {
+        let (group, database) = (freshness.group, freshness.database);
+        let (last_backup, age) = freshness.last_backup().unzip();
+        let schedules = database.backup_schedules.iter().cloned();
+        let schedules = schedules.map(|(cron, time_zone)| Schedule { cron, time_zone });
+        let drill = freshness.last_drill().ok().flatten();
+        Self {
+            kind: group.kind.to_string(),
+            namespace: group.namespace.to_string(),
+            name: group.name.to_string(),
+            unit: (!group.unit.is_empty()).then(|| group.unit.to_string()),
+            engine: database.engine.clone(),
+            paused: database.paused,
+            // A schedule that cannot be listed is stored as the reason for that.
+            schedules: schedules
+                .filter(
+                    |it| !matches!(&database.backup, LastBackup::Unknown(why) if *why == it.cron),
+                )
+                .collect(),
+            backed_up: match database.backup {
+                LastBackup::Never => Some(false),
+                LastBackup::At(_) | LastBackup::Unknown(_) => age.map(|_| true),
+            },
+            last_backup,
+            last_backup_age_seconds: age.map(|it| it.as_secs()),
+            recovery_window: recovery_window(freshness),
+            last_restore_test: drill.map(|(drill, age)| RestoreTestReport {
+                restored_at: drill.restored_at,
+                age_seconds: age.as_secs(),
+                run: drill.run.clone(),
+                restore_seconds: drill.restore_seconds,
+                data_age_seconds: drill.data_age_seconds,
+                data_checked: drill.is_checked,
+            }),
+            problems: problems(freshness, rule),
+        }
+    }
+}
+
+fn recovery_window(freshness: Freshness<'_>) -> RecoveryWindow {
+    let recovery = &freshness.database.recovery;
+    let (state, from) = match recovery.log {
+        LogArchive::Off => (WindowState::Off, None),
+        LogArchive::Broken(_) => (WindowState::Broken, None),
+        LogArchive::Unknown(_) => (WindowState::Unknown, None),
+        LogArchive::Working | LogArchive::Until(_) | LogArchive::VerifiedAt(_) => {
+            (WindowState::Open, recovery.earliest)
+        }
+    };
+    let until = recovery.latest();
+    RecoveryWindow {
+        state,
+        from: from.filter(|from| until.is_none_or(|until| *from <= until)),
+        until,
+    }
+}
+
+fn problems(freshness: Freshness<'_>, rule: BackupRule) -> Vec<Problem> {
+    let is_unknown = |it: &BackupProblem| it.reason == Reason::BackupUnknown;
+    let database = freshness.database;
+    let is_in_use =
+        database.recovery.log != LogArchive::Off && database.backup != LastBackup::Never;
+    let counts = |it: &BackupProblem| rule.require_point_in_time || is_in_use && !is_unknown(it);
+    let all = [
+        freshness.check_age(rule),
+        freshness.check_point_in_time(rule).filter(counts),
+        freshness.check_restore_test(rule),
+    ];
+    let all = all.into_iter().flatten();
+    all.filter(|it| rule.on_unknown != OnUnknown::Allow || !is_unknown(it))
+        .map(|it| Problem {
+            reason: it.reason.name(),
+            message: it.message,
+        })
+        .collect()
+}

@@ -1,0 +1,95 @@
+//! Text output of `firebreak backups`.
+
+use std::io::{Result, Write};
+
+use jiff::Timestamp;
+
+use super::report::{BackupsReport, DatabaseBackups, RecoveryWindow, Schedule, WindowState};
+use crate::terminal::columns::columns;
+
+const HEADER: [&str; 7] = [
+    "NAMESPACE",
+    "NAME",
+    "SCHEDULE",
+    "LAST BACKUP",
+    "RECOVERY WINDOW",
+    "RESTORE TEST",
+    "STATE",
+];
+
+/// Writes one row for each database, and then the problems.
+pub(super) fn write(out: &mut dyn Write, report: &BackupsReport) -> Result<()> {
+    if report.databases.is_empty() {
+        return writeln!(out, "No databases were recognized.");
+    }
+    let rows = report.databases.iter().map(|it| row(it, report.now));
+    let header = HEADER.map(str::to_owned);
+    let rows: Vec<_> = [header].into_iter().chain(rows).collect();
+    writeln!(out, "{}", columns(&rows))?;
+    let problems = report.databases.iter().flat_map(|it| &it.problems);
+    let problems = problems.map(|it| [it.reason.to_owned(), it.message.clone()]);
+    let problems: Vec<_> = problems.collect();
+    if !problems.is_empty() {
+        writeln!(out, "{}", columns(&problems))?;
+    }
+    let (with_problems, all) = (report.summary.with_problems, report.summary.databases);
+    writeln!(out, "databases with problems: {with_problems} of {all}")
+}
+
+fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 7] {
+    let name = match &it.unit {
+        Some(unit) => format!("{} ({unit})", it.name),
+        None => it.name.clone(),
+    };
+    let schedule = |it: &Schedule| match &it.time_zone {
+        Some(zone) => format!("{} ({zone})", it.cron),
+        None => it.cron.clone(),
+    };
+    let schedules = it.schedules.iter().map(schedule);
+    let schedules = schedules.reduce(|all, it| format!("{all}; {it}"));
+    let backup = match (it.last_backup_age_seconds, it.backed_up) {
+        (Some(age), _) => ago(age),
+        (None, Some(_)) => "never".to_owned(),
+        (None, None) => "unknown".to_owned(),
+    };
+    let drill = it.last_restore_test.as_ref();
+    let state = it.problems.first().map_or("OK", |it| it.reason);
+    [
+        it.namespace.clone(),
+        name,
+        schedules.unwrap_or_else(|| "-".to_owned()),
+        backup,
+        window(&it.recovery_window, now),
+        drill.map_or_else(
+            || "-".to_owned(),
+            |drill| {
+                let note = if drill.data_checked {
+                    ""
+                } else {
+                    ", unchecked"
+                };
+                format!("{}{note}", ago(drill.age_seconds))
+            },
+        ),
+        state.to_owned(),
+    ]
+}
+
+fn window(window: &RecoveryWindow, now: Timestamp) -> String {
+    let ago = |at| ago(u64::try_from(now.duration_since(at).as_secs()).unwrap_or(0));
+    let until = window.until.map_or_else(|| "now".to_owned(), ago);
+    match (window.state, window.from) {
+        (WindowState::Open, Some(from)) => format!("{} to {until}", ago(from)),
+        (WindowState::Open, None) => format!("until {until}"),
+        (WindowState::Off, _) => "off".to_owned(),
+        (WindowState::Broken, _) => "broken".to_owned(),
+        (WindowState::Unknown, _) => "unknown".to_owned(),
+    }
+}
+
+/// Formats an age in the largest unit of which it has at least two.
+fn ago(seconds: u64) -> String {
+    let mut units = [(86_400, 'd'), (3_600, 'h'), (60, 'm')].into_iter();
+    let (size, unit) = units.find(|it| seconds >= 2 * it.0).unwrap_or((1, 's'));
+    format!("{}{unit} ago", seconds / size)
+}

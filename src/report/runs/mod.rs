@@ -1,0 +1,261 @@
+//! `firebreak report`: the report of one run or of a period, as HTML, Markdown, JSON or JUnit.
+
+pub(crate) mod chart;
+pub(crate) mod run;
+pub(crate) mod coverage;
+pub(crate) mod period;
+
+use std::io::{IsTerminal as _, Write};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use anyhow::{Context as _, anyhow, bail};
+use clap::{ArgGroup, Args, ValueEnum};
+use jiff::Timestamp;
+use kube::{Api, Client};
+use serde_json::{Value, json};
+
+use super::templates;
+use crate::calendar::parse_own_duration;
+use crate::inputs::cluster::ClusterArgs;
+use crate::inputs::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
+use crate::inputs::manifest::ManifestSet;
+use crate::inputs::records::Records;
+use crate::inputs::scenarios::read_scenarios;
+use crate::k8s::stored_runs::{RUN_KIND, StoredRun};
+use crate::object::Object;
+use crate::report;
+use crate::run::history::HISTORY_PAGE;
+use crate::run::sanctioned::KIND;
+use crate::run::spec::ExperimentRun;
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
+use period::Period;
+
+/// Arguments of `report`.
+#[derive(Debug, Clone, Args)]
+#[command(group(ArgGroup::new("subject").required(true).args(["run", "since"])))]
+pub(crate) struct ReportArgs {
+    /// Run to report, as NAME or NAMESPACE/NAME
+    #[arg(conflicts_with = "scenarios")]
+    run: Option<String>,
+    /// Report this last period instead, such as 90d
+    #[arg(long, value_name = "DURATION", value_parser = parse_own_duration)]
+    since: Option<Duration>,
+    /// Namespace of the run, or the only namespace to report the period of
+    #[arg(long, short)]
+    namespace: Option<String>,
+    /// JSON file with disaster recovery scenarios, to also list those without an experiment
+    #[arg(long, value_name = "FILE")]
+    scenarios: Option<PathBuf>,
+    /// File to write. Defaults to standard output, or to a new file if that is a terminal and the
+    /// format is HTML
+    #[arg(long, short)]
+    file: Option<PathBuf>,
+    /// Output format. Defaults to that of the extension of --file, or else to html
+    #[arg(long, short = 'o', visible_alias = "output", value_enum)]
+    format: Option<ReportFormat>,
+    #[command(flatten)]
+    cluster: ClusterArgs,
+    /// Time of the report, in RFC 3339 format. Defaults to the current time
+    #[arg(long)]
+    now: Option<Timestamp>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub(crate) enum ReportFormat {
+    Html,
+    Markdown,
+    Json,
+    Junit,
+}
+
+impl ReportFormat {
+    fn of(file: &Path) -> anyhow::Result<Self> {
+        let extension = file.extension().unwrap_or_default().to_ascii_lowercase();
+        Ok(match extension.to_str().unwrap_or_default() {
+            "html" | "htm" => Self::Html,
+            "md" => Self::Markdown,
+            "json" => Self::Json,
+            "xml" => Self::Junit,
+            _ => bail!(
+                "{}: unknown report format, expected the extension .html, .md, .json or .xml",
+                file.display()
+            ),
+        })
+    }
+}
+
+/// A report, and what only its HTML form needs.
+pub(crate) struct Report {
+    /// Name of its templates.
+    kind: &'static str,
+    data: Value,
+    chart: Value,
+    /// Whether it shows the example data of the demo.
+    pub(crate) is_example: bool,
+}
+
+impl Report {
+    pub(crate) fn of_run(run: &StoredRun, now: Timestamp) -> Self {
+        Self {
+            kind: "run",
+            data: run::run_report(run, now),
+            chart: chart::timeline(&run.status, now),
+            is_example: false,
+        }
+    }
+
+    pub(crate) fn of_period(period: &Period<'_>) -> Self {
+        let runs = period.records.history().into_iter().map(|it| it.0);
+        Self {
+            kind: "period",
+            data: period.report(),
+            chart: chart::trend(runs.filter(|it| period.has_run(it))),
+            is_example: false,
+        }
+    }
+
+    pub(crate) fn render(&self, format: ReportFormat) -> anyhow::Result<String> {
+        let template = match format {
+            ReportFormat::Html => format!("reports/{}.html", self.kind),
+            ReportFormat::Markdown => format!("reports/{}.md.jinja", self.kind),
+            ReportFormat::Junit => "reports/junit.xml".to_owned(),
+            ReportFormat::Json => {
+                let mut json = Vec::new();
+                report::write(&mut json, &self.data)?;
+                return Ok(String::from_utf8(json)?);
+            }
+        };
+        let context = json!({"report": self.data, "chart": self.chart, "now": self.data["generated"],
+            "example": self.is_example, "release": env!("CARGO_PKG_VERSION")});
+        templates::render(&template, &context)
+    }
+
+    /// Writes the report in the format of a file's extension.
+    pub(crate) fn save(&self, file: &Path) -> anyhow::Result<()> {
+        save(file, &self.render(ReportFormat::of(file)?)?)
+    }
+}
+
+/// Parses the path of a report, which must have a known extension and an existing directory.
+pub(crate) fn parse_report_path(text: &str) -> anyhow::Result<PathBuf> {
+    let path = PathBuf::from(text);
+    ReportFormat::of(&path)?;
+    match path
+        .parent()
+        .filter(|it| !it.as_os_str().is_empty() && !it.is_dir())
+    {
+        Some(missing) => bail!("directory {} does not exist", missing.display()),
+        None => Ok(path),
+    }
+}
+
+fn save(file: &Path, text: &str) -> anyhow::Result<()> {
+    std::fs::write(file, text).with_context(|| format!("failed to write {}", file.display()))
+}
+
+/// Gets a run from the API server.
+pub(crate) async fn get_run(client: &Client, name: &NamespacedName) -> anyhow::Result<StoredRun> {
+    let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
+    let Some(run) = with_timeout(runs.get_opt(&name.name))
+        .await
+        .map_err(explain_not_installed)?
+    else {
+        let existing: Vec<ExperimentRun> = list_visible(client, &name.namespace).await?;
+        return Err(run_not_found(
+            name,
+            existing.iter().map(NamespacedName::from_object),
+        ));
+    };
+    StoredRun::read(Object::new(serde_json::to_value(run)?)?)
+        .map_err(|error| anyhow!("{name}: {error}"))
+}
+
+fn run_not_found(
+    name: &NamespacedName,
+    existing: impl Iterator<Item = NamespacedName>,
+) -> anyhow::Error {
+    let error = name.not_found("run", existing);
+    anyhow!("{error}; a run that was pruned appears only in `firebreak report --since`")
+}
+
+impl ReportArgs {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let format = match (self.format, &self.file) {
+            (Some(format), _) => format,
+            (None, Some(file)) => ReportFormat::of(file)?,
+            (None, None) => ReportFormat::Html,
+        };
+        let now = self.now.unwrap_or_else(Timestamp::now);
+        let report = match &self.run {
+            Some(name) => Report::of_run(&self.read_run(name)?, now),
+            None => self.period_report(now)?,
+        };
+        let text = report.render(format)?;
+        let gaps = report.data["gaps"]
+            .as_array()
+            .map_or(&[][..], Vec::as_slice);
+        for gap in gaps.iter().filter_map(Value::as_str) {
+            print_diagnostic(&format!("the report is incomplete: {gap}"));
+        }
+        let is_unreadable = format == ReportFormat::Html && std::io::stdout().is_terminal();
+        let default = || {
+            PathBuf::from(format!(
+                "firebreak-report-{}.html",
+                now.strftime("%Y%m%d-%H%M%S")
+            ))
+        };
+        match self.file.clone().or_else(|| is_unreadable.then(default)) {
+            Some(file) => {
+                save(&file, &text)?;
+                writeln!(out, "wrote {}", file.display())?;
+            }
+            None => out.write_all(text.as_bytes())?,
+        }
+        Ok(Outcome::from_counts(0, gaps.len()))
+    }
+
+    fn read_run(&self, name: &str) -> anyhow::Result<StoredRun> {
+        let namespace = self.namespace.as_deref();
+        if self.cluster.is_live()? || self.cluster.world.is_empty() {
+            return self.cluster.live.try_with_client(async |client| {
+                get_run(&client, &NamespacedName::parse(name, namespace, &client)?).await
+            });
+        }
+        let name = NamespacedName::parse_with_default(name, namespace, "default")?;
+        let records = Records::read(&self.cluster, &[RUN_KIND], "")?;
+        let existing = records.runs.iter().map(|it| NamespacedName {
+            namespace: it.summary.namespace.clone(),
+            name: it.summary.name.clone(),
+        });
+        let found = records.run(&name.to_string()).map(|it| it.stored.clone());
+        found.ok_or_else(|| run_not_found(&name, existing))
+    }
+
+    fn period_report(&self, now: Timestamp) -> anyhow::Result<Report> {
+        let scenarios = self.scenarios.as_deref().map(read_scenarios).transpose()?;
+        let namespace = self.namespace.as_deref().unwrap_or_default();
+        let records = Records::read(&self.cluster, &[RUN_KIND, KIND, HISTORY_PAGE], namespace)?;
+        let (inventory, policies) = if self.cluster.world.is_empty() {
+            let state = self.cluster.live.read(true)?;
+            (state.cluster.inventory(), state.permitted)
+        } else {
+            self.cluster.read(&mut ManifestSet::default(), true)?
+        };
+        if !namespace.is_empty() && inventory.unavailable().is_none() && records.runs.is_empty() {
+            super::databases::select(&inventory, Some(namespace), None)?;
+        }
+        Ok(Report::of_period(&Period {
+            since: now
+                .checked_sub(self.since.unwrap_or_default())
+                .unwrap_or(Timestamp::UNIX_EPOCH),
+            until: now,
+            namespace,
+            records: &records,
+            inventory: &inventory,
+            objects: policies.found.iter().collect(),
+            scenarios: scenarios.as_ref().map_or(&[], |it| &it.scenarios),
+        }))
+    }
+}

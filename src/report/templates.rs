@@ -1,0 +1,135 @@
+//! Renders the templates of reports and of the console. Every value is escaped according to the
+//! extension of the template.
+
+use std::sync::LazyLock;
+
+use include_dir::{Dir, include_dir};
+use jiff::Timestamp;
+use minijinja::{AutoEscape, Environment, Error, HtmlEscape, Output, State, Value};
+
+use super::formats::{junit, markdown};
+use crate::object::escape_invisible;
+
+static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/assets");
+
+static ENVIRONMENT: LazyLock<Environment<'static>> = LazyLock::new(|| {
+    let mut environment = Environment::new();
+    environment.set_trim_blocks(true);
+    environment.set_lstrip_blocks(true);
+    environment.set_keep_trailing_newline(true);
+    environment.set_loader(|name| Ok(asset(name).map(str::to_owned)));
+    environment.set_auto_escape_callback(|name| match name.rsplit('.').next() {
+        Some("jinja") => AutoEscape::Custom("markdown"),
+        Some("xml") => AutoEscape::Custom("xml"),
+        _ => AutoEscape::Html,
+    });
+    environment.set_formatter(escape);
+    environment.add_filter("time", time);
+    environment.add_filter("relative", relative);
+    environment.add_filter("duration", duration);
+    environment
+});
+
+/// Returns the embedded file at this path below `assets`.
+pub(crate) fn asset(name: &str) -> Option<&'static str> {
+    FILES.get_file(name)?.contents_utf8()
+}
+
+pub(crate) fn render(template: &str, context: &serde_json::Value) -> anyhow::Result<String> {
+    Ok(ENVIRONMENT.get_template(template)?.render(context)?)
+}
+
+fn escape(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value) -> Result<(), Error> {
+    if value.is_none() {
+        return Ok(());
+    }
+    let text = value.to_string();
+    Ok(match state.auto_escape() {
+        _ if value.is_safe() => out.write_str(&text),
+        AutoEscape::Custom("markdown") => out.write_str(&markdown::escape_all(&text)),
+        AutoEscape::Custom(_) => out.write_str(&junit::escape_attribute(&text)),
+        // `##` would start a command of a CI runner in a job log.
+        AutoEscape::None | AutoEscape::Html | _ => out.write_str(
+            &HtmlEscape(&escape_invisible(&text))
+                .to_string()
+                .replace("##", "#&#35;"),
+        ),
+    }?)
+}
+
+/// Formats a time in UTC.
+fn time(text: &str, format: Option<&str>) -> String {
+    let format = format.unwrap_or("%Y-%m-%d %H:%M UTC");
+    text.parse::<Timestamp>()
+        .map(|it| it.strftime(format).to_string())
+        .unwrap_or_default()
+}
+
+/// Formats a time relative to `now`, such as `3 h ago`.
+fn relative(text: &str, now: &str) -> String {
+    let (Ok(time), Ok(now)) = (text.parse::<Timestamp>(), now.parse::<Timestamp>()) else {
+        return String::new();
+    };
+    let rough = |seconds: i64| {
+        let units = [("d", 86_400), ("h", 3_600), ("min", 60)];
+        let (unit, size) = units
+            .into_iter()
+            .find(|it| seconds >= 2 * it.1)
+            .unwrap_or(("s", 1));
+        format!("{} {unit}", seconds / size)
+    };
+    match now.duration_since(time).as_secs() {
+        seconds @ 0.. => format!("{} ago", rough(seconds)),
+        seconds => format!("in {}", rough(-seconds)),
+    }
+}
+
+/// Formats seconds with about three significant digits.
+fn duration(seconds: f64) -> String {
+    let (value, unit) = match seconds {
+        172_800.0.. => (seconds / 86_400.0, "d"),
+        7_200.0.. => (seconds / 3_600.0, "h"),
+        300.0.. => (seconds / 60.0, "min"),
+        _ if seconds > 0.0 && seconds < 1.0 => (seconds * 1_000.0, "ms"),
+        _ => (seconds, "s"),
+    };
+    let digits = usize::from(value < 10.0) + usize::from(value < 100.0);
+    let rounded: f64 = format!("{value:.digits$}").parse().unwrap_or(value);
+    format!("{rounded} {unit}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn durations_and_relative_times_are_short() {
+        let all = [0.0, 0.004_21, 8.594, 120.0, 900.0, 9_000.0, 259_200.0].map(duration);
+        assert_eq!(
+            all,
+            [
+                "0 s", "4.21 ms", "8.59 s", "120 s", "15 min", "2.5 h", "3 d"
+            ]
+        );
+        let now = "2026-11-21T10:00:00Z";
+        assert_eq!(relative("2026-11-21T07:30:00Z", now), "2 h ago");
+        assert_eq!(relative("2026-11-21T10:01:30Z", now), "in 90 s");
+    }
+
+    /// Escaping is lost only where a template turns it off.
+    #[test]
+    fn no_template_turns_escaping_off() {
+        for file in FILES
+            .dirs()
+            .filter(|it| !it.path().ends_with("vendor"))
+            .flat_map(Dir::files)
+        {
+            let text = file.contents_utf8().unwrap().replace(' ', "");
+            assert!(
+                !text.contains("|safe") && !text.contains("autoescape"),
+                "{}",
+                file.path().display()
+            );
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! `firebreak review`: compares the verdicts of two versions of the policies on the same chaos
+//! objects.
+
+#![allow(
+    clippy::disallowed_methods,
+    reason = "this module does I/O and reads the clock"
+)]
+
+pub mod compare;
+pub mod diff;
+pub mod findings;
+pub mod git;
+pub mod objects;
+pub mod markdown;
+pub mod report;
+pub mod text;
+pub mod version;
+pub mod clauses;
+
+use std::io::Write;
+
+use anyhow::bail;
+use clap::{Args, ValueEnum};
+
+use crate::report::formats::{CiFormat, ReportFormat};
+use crate::terminal::sanitize::write_sanitized;
+use crate::terminal::{Format, Outcome};
+use objects::ReviewInputArgs;
+use report::{ChangeKind, ReviewReport, review};
+use version::PolicyVersion;
+
+pub use crate::compat::cli_paths::cli_review::*;
+
+/// Arguments of `review`.
+#[derive(Debug, Clone, Args)]
+pub struct ReviewArgs {
+    /// Old version of the policies: a directory, a file, or a revision of the current git
+    /// repository
+    #[arg(long, value_name = "VERSION")]
+    from: String,
+    /// New version of the policies. Defaults to the working directory
+    #[arg(long, value_name = "VERSION", default_value = ".")]
+    to: String,
+    /// Files or directories that contain the policies, within both versions. By default, all of
+    /// each version is searched
+    #[arg(long, value_name = "PATH")]
+    policy: Vec<String>,
+    #[command(flatten)]
+    against: ReviewInputArgs,
+    /// Changes that cause exit code 1
+    #[arg(long, value_enum, value_name = "WHAT", default_value_t)]
+    fail_on: FailOn,
+    /// Output format
+    #[arg(
+        long,
+        short = 'o',
+        visible_alias = "output",
+        value_enum,
+        default_value_t
+    )]
+    format: ReportFormat,
+}
+
+/// Changes that fail a review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
+enum FailOn {
+    /// Newly denied and newly allowed chaos objects.
+    #[default]
+    Any,
+    /// Newly denied chaos objects.
+    Denied,
+    /// Newly allowed chaos objects.
+    Allowed,
+    /// Never fail on changes.
+    Never,
+}
+
+impl ReviewArgs {
+    /// Judges the same objects with both versions and writes the differences.
+    ///
+    /// # Errors
+    /// Fails if a version or the cluster cannot be read, or the output cannot be written.
+    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let before = PolicyVersion::read(&self.from, &self.policy)?;
+        let after = PolicyVersion::read(&self.to, &self.policy)?;
+        if before.set.is_empty() && after.set.is_empty() {
+            let (from, to) = (&self.from, &self.to);
+            bail!("no BlastRadiusPolicy in {from} or {to}, expected at least one");
+        }
+        // A new directory exists in only one version, so a path must be missing from both to be an
+        // error.
+        let mut missing = before.missing.iter();
+        if let Some(path) = missing.find(|it| after.missing.contains(it)) {
+            let (from, to) = (&self.from, &self.to);
+            bail!(
+                "--policy {path:?} not found in {from} or {to}, expected a path in at least one of them"
+            );
+        }
+        let report = review(&before, &after, self.against.read()?);
+        match self.format {
+            ReportFormat::Plain(Format::Text) => {
+                write_sanitized(out, |out| text::write(out, &report))?;
+            }
+            ReportFormat::Plain(Format::Json) => crate::report::write(out, &report)?,
+            ReportFormat::In(CiFormat::Markdown) => markdown::write(out, &report)?,
+            ReportFormat::In(form) => {
+                let fails = |change| self.fail_on.fails_on(change);
+                findings::from_report(&report, &after, fails).write(out, form)?;
+            }
+        }
+        Ok(self.outcome(&report))
+    }
+
+    fn outcome(&self, report: &ReviewReport) -> Outcome {
+        let (denied, allowed) = (report.summary.denied, report.summary.allowed);
+        let change = [(ChangeKind::Denied, denied), (ChangeKind::Allowed, allowed)];
+        let failing = change
+            .iter()
+            .filter(|(change, _)| self.fail_on.fails_on(*change));
+        Outcome::from_counts(failing.map(|(_, count)| count).sum(), report.failures.len())
+    }
+}
+
+impl FailOn {
+    /// Whether this kind of change causes exit code 1.
+    fn fails_on(self, change: ChangeKind) -> bool {
+        match self {
+            Self::Any => change != ChangeKind::Reasons,
+            Self::Denied => change == ChangeKind::Denied,
+            Self::Allowed => change == ChangeKind::Allowed,
+            Self::Never => false,
+        }
+    }
+}

@@ -1,0 +1,204 @@
+//! Loads the chaos objects on which two versions of the policies are compared, and the cluster
+//! state.
+
+use anyhow::bail;
+use clap::Args;
+use jiff::Timestamp;
+
+use crate::fault::{self, ReferencedObjects};
+use crate::inputs::cluster::{inventory, is_cluster_state, read_world};
+use crate::inputs::live::{experiments_list_failure, list_failures};
+use crate::inputs::location::{InputFailure, SourceLocation};
+use crate::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
+use crate::inputs::repository::RepositoryArgs;
+use crate::inputs::{InputArgs, InputRequest, SubmitterArgs};
+use crate::inventory::{ClusterCache, Inventory, Origin};
+use crate::judge::{partition_owned, without_status};
+use crate::k8s::stored_runs::list_experiments;
+use crate::object::Object;
+use crate::policy::spec::GROUP;
+use crate::report::{self, NotJudged};
+use crate::request::User;
+use crate::run::sanctioned::KIND;
+
+pub use crate::compat::cli_paths::cli_review_objects::*;
+
+/// Arguments that select the chaos objects and the cluster.
+#[derive(Debug, Clone, Args)]
+pub struct ReviewInputArgs {
+    /// Chaos objects to judge: files, directories, or `-` for standard input. Defaults to the chaos
+    /// objects in the cluster
+    paths: Vec<String>,
+    #[command(flatten)]
+    inputs: InputArgs,
+    #[command(flatten)]
+    repository: RepositoryArgs,
+    #[command(flatten)]
+    submitter: SubmitterArgs,
+}
+
+/// The loaded inputs of `review`.
+pub struct ReviewInputs {
+    /// Requests to judge, sorted by file and line, or by kind and name.
+    pub subjects: Vec<InputRequest>,
+    /// State of the cluster.
+    pub inventory: Inventory,
+    /// Time at which to judge.
+    pub now: Timestamp,
+    /// Objects that are not judged, by reason and kind.
+    pub not_judged: NotJudged,
+    /// Documents found in directories that are not Kubernetes objects.
+    pub skipped: Vec<SourceLocation>,
+    /// Inputs that could not be read.
+    pub failures: Vec<InputFailure>,
+}
+
+/// An object with its source location.
+type SourcedObject = (SourceLocation, Object);
+
+impl ReviewInputArgs {
+    /// Reads the objects and the cluster, each only once.
+    ///
+    /// # Errors
+    /// Fails if the cluster cannot be read or there is nothing to judge.
+    pub fn read(&self) -> anyhow::Result<ReviewInputs> {
+        let namespace = self.inputs.default_namespace()?;
+        let reader = ManifestReader::with_namespace(&namespace);
+        let mut inputs = self
+            .repository
+            .read(&reader, &self.paths, &self.inputs.meant.world)?
+            .set;
+        remove_firebreak_objects(&mut inputs);
+        let state = self.read_cluster(&reader, &inputs)?;
+        let mut failures: Vec<InputFailure> =
+            inputs.failures.iter().map(InputFailure::from).collect();
+        let mut not_judged = NotJudged::new();
+        let found = if self.paths.is_empty() {
+            failures.extend(state.list_failures);
+            remove_children(state.chaos, &mut not_judged)
+        } else {
+            inputs.manifests.iter().map(with_source).collect()
+        };
+        let mut objects = ReviewInputs {
+            subjects: Vec::new(),
+            inventory: state.inventory,
+            now: self.inputs.now.unwrap_or_else(Timestamp::now),
+            not_judged,
+            skipped: inputs.skipped.iter().map(SourceLocation::from).collect(),
+            failures,
+        };
+        objects.add(found, &self.submitter.user());
+        Ok(objects)
+    }
+
+    /// Reads the cluster and the chaos objects in it.
+    fn read_cluster(
+        &self,
+        reader: &ManifestReader<'_>,
+        inputs: &ManifestSet,
+    ) -> anyhow::Result<ClusterState> {
+        let cluster_args = &self.inputs.meant;
+        if cluster_args.is_live()? {
+            let cluster = cluster_args.live.read(false)?.cluster;
+            let mut state = ClusterState {
+                inventory: cluster.inventory(),
+                chaos: live_chaos_objects(&cluster),
+                list_failures: list_failures(&cluster, "compared"),
+            };
+            if self.paths.is_empty() {
+                state.add_experiments(cluster_args.live.with_client(list_experiments)?);
+            }
+            return Ok(state);
+        }
+        if !cluster_args.world.is_empty() {
+            let mut world = read_world(reader, &cluster_args.world)?;
+            remove_firebreak_objects(&mut world);
+            let chaos = world.manifests.iter();
+            let chaos = chaos.filter(|it| is_chaos(&it.object));
+            return Ok(ClusterState {
+                inventory: inventory(&world, Origin::Recorded),
+                chaos: chaos.map(with_source).collect(),
+                list_failures: Vec::new(),
+            });
+        }
+        if self.paths.is_empty() {
+            bail!("no objects to compare the policies on, expected PATHS, --world or --context");
+        }
+        Ok(ClusterState {
+            inventory: inventory(inputs, Origin::Manifests),
+            chaos: Vec::new(),
+            list_failures: Vec::new(),
+        })
+    }
+}
+
+/// State of a cluster.
+struct ClusterState {
+    inventory: Inventory,
+    /// Chaos objects in the cluster.
+    chaos: Vec<SourcedObject>,
+    /// One failure for each chaos kind that could not be listed.
+    list_failures: Vec<InputFailure>,
+}
+
+impl ClusterState {
+    /// Adds the SanctionedExperiments of a live cluster, or the failure to list them.
+    fn add_experiments(&mut self, listed: Result<Vec<Object>, String>) {
+        match listed {
+            Ok(experiments) => {
+                let sourced = |it| (SourceLocation::without_line(""), it);
+                self.chaos.extend(experiments.into_iter().map(sourced));
+            }
+            Err(error) => self.list_failures.push(experiments_list_failure(&error)),
+        }
+    }
+}
+
+impl ReviewInputs {
+    fn add(&mut self, objects: Vec<SourcedObject>, user: &User) {
+        for (source, object) in objects {
+            match InputRequest::from_object(source, without_status(object), user) {
+                Ok(subject) => self.subjects.push(subject),
+                Err(failure) => self.failures.push(failure),
+            }
+        }
+    }
+}
+
+fn with_source(manifest: &Manifest) -> SourcedObject {
+    (SourceLocation::from(manifest), manifest.object.clone())
+}
+
+/// Removes firebreak's own objects, except for profiles and SanctionedExperiments.
+fn remove_firebreak_objects(manifest_set: &mut ManifestSet) {
+    let others = |it: &Manifest| is_cluster_state(&it.object) || it.object.is(GROUP, KIND);
+    manifest_set.manifests.retain(others);
+}
+
+/// Whether an object is declared as chaos, or cannot be parsed and might be. All other objects are
+/// just cluster state.
+pub(crate) fn is_chaos(object: &Object) -> bool {
+    match fault::read(object, ReferencedObjects::NONE) {
+        Ok(found) => found.is_some_and(|it| it.declared) || object.is(GROUP, KIND),
+        Err(_) => true,
+    }
+}
+
+/// Returns the chaos objects of a live cluster. They have no source file.
+fn live_chaos_objects(cluster: &ClusterCache) -> Vec<SourcedObject> {
+    let objects = cluster.full_objects().filter(|it| is_chaos(it)).cloned();
+    objects
+        .map(|object| (SourceLocation::without_line(""), object))
+        .collect()
+}
+
+/// Removes objects that are created by another of the objects, such as the runs of a schedule. Only
+/// the parent is judged.
+fn remove_children(objects: Vec<SourcedObject>, not_judged: &mut NotJudged) -> Vec<SourcedObject> {
+    let (children, independent) = partition_owned(objects, |(_, object)| object);
+    for (_, object) in &children {
+        let kind = &object.reference().kind;
+        report::count_not_judged(not_judged, "made by an object that is judged", kind);
+    }
+    independent
+}

@@ -1,0 +1,52 @@
+//! What every command needs to print: styles, columns, safe text, and the exit code.
+
+pub mod style;
+pub mod sanitize;
+pub(crate) mod columns;
+pub(crate) mod yaml_text;
+
+use clap::ValueEnum;
+
+/// Output format.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
+pub enum Format {
+    /// Human-readable text.
+    #[default]
+    Text,
+    /// JSON with a versioned schema.
+    Json,
+}
+
+/// Result of a command. Determines the exit code.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Outcome {
+    /// Nothing was denied.
+    Fine,
+    /// An object was denied, or a result did not match its expectation.
+    Denied,
+    /// An input could not be read.
+    Failed,
+    /// Exit code of `run --wait`, which has its own set of codes.
+    Ended(u8),
+}
+
+impl Outcome {
+    /// Returns the outcome for the given numbers of denials and unreadable inputs.
+    #[must_use]
+    pub fn from_counts(denied: usize, failed: usize) -> Self {
+        match (denied, failed) {
+            (_, 1..) => Self::Failed,
+            (1.., 0) => Self::Denied,
+            (0, 0) => Self::Fine,
+        }
+    }
+}
+
+/// Whether the reader closed our output. This needs no error message, but it is not a success
+/// either, because a denial may not have been written.
+pub(crate) fn is_broken_pipe(error: &anyhow::Error) -> bool {
+    let broken = |error: &std::io::Error| error.kind() == std::io::ErrorKind::BrokenPipe;
+    error
+        .chain()
+        .any(|cause| cause.downcast_ref::<std::io::Error>().is_some_and(broken))
+}
