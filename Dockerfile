@@ -16,7 +16,6 @@ ENV RUSTUP_TOOLCHAIN=1.95.0
 WORKDIR /src
 COPY Makefile Cargo.toml Cargo.lock ./
 COPY src ./src
-COPY assets ./assets
 COPY examples ./examples
 COPY policies ./policies
 COPY profiles ./profiles
@@ -24,7 +23,6 @@ COPY docs/checks.md ./docs/checks.md
 COPY manifests ./manifests
 # Cargo requires every target listed in Cargo.toml to exist.
 COPY tests ./tests
-COPY benches ./benches
 RUN make binary OUT=/out
 
 FROM scratch

@@ -3,7 +3,7 @@
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 
-TARGET ?= $(basename $(notdir $(wildcard fuzz/fuzz_targets/*.rs)))
+TARGET ?= $(basename $(notdir $(wildcard tests/fuzz/fuzz_targets/*.rs)))
 SECONDS ?= 60
 OUT ?= target/image
 ARCH ?= $(shell uname -m)
@@ -39,7 +39,7 @@ binary: ## build the static binary into OUT (target/image); ARCH selects the arc
 	install -D -m 0755 target/static/$(triple)/release/firebreak $(OUT)/firebreak
 
 image: binary ## build the static binary and its OCI archive, firebreak.oci.tar, into OUT (needs Go, but not Docker)
-	release/image $(OUT)/firebreak $(ARCH) $(OUT)/firebreak.oci.tar
+	.ci/release/image $(OUT)/firebreak $(ARCH) $(OUT)/firebreak.oci.tar
 
 demo: ## run the webhook on example chaos objects, without a cluster
 	cargo run --locked -- demo
@@ -106,7 +106,7 @@ endif
 dashboard: ## start the playground with Prometheus and the alerts, for your Grafana (needs Debian's prometheus)
 	cargo test --locked --test cluster -- dashboard
 
-MANIFESTS := Cargo.toml fuzz/Cargo.toml
+MANIFESTS := Cargo.toml tests/fuzz/Cargo.toml
 
 lint: ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck and Python)
 	for manifest in $(MANIFESTS); do cargo fmt --check --manifest-path $$manifest; done
@@ -124,8 +124,8 @@ compat: compat-api ## check compatibility with the releases
 	cargo test --locked --test main -- compat:: released::
 
 compat-api: ## check only the Rust API: compare it with the last release's, and compile that release's tests against it
-	release/semver
-	release/released-tests
+	.ci/release/semver
+	.ci/release/released-tests
 
 advisories: ## check the dependencies against the RustSec advisory database (needs network access)
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check advisories
@@ -144,7 +144,7 @@ soak: ## run the property, restart, endurance and schedule tests at length (see 
 # The seeds of a fuzz target are recordings and examples, or its own corpus. No sanitizer is used, because there is no
 # unsafe code: the targets look for panics, inconsistent results and timeouts.
 seeds_review := tests/data/reviews
-seeds_manifests := examples policies fuzz/corpus/manifests
+seeds_manifests := examples policies tests/fuzz/corpus/manifests
 seeds_profile := profiles docs/profiles
 seeds_readers := examples policies docs/quick-start
 
@@ -152,15 +152,15 @@ fuzz: ## fuzz each parser for SECONDS (60); TARGET selects one (needs a nightly 
 	if ! cargo +nightly --version >/dev/null 2>&1; then echo "fuzzing needs a nightly compiler" >&2; exit 1; fi; \
 	tools=$$(.ci/tools cargo-fuzz); export PATH="$$tools:$$PATH"; \
 	$(foreach target,$(TARGET),mkdir -p target/fuzz/$(target); \
-	cargo +nightly fuzz run --sanitizer none $(target) target/fuzz/$(target) $(or $(seeds_$(target)),fuzz/corpus/$(target)) -- \
-	  -dict=$(firstword $(wildcard fuzz/$(target).dict) fuzz/objects.dict) -max_len=24000 -timeout=10 -max_total_time=$(SECONDS);)
+	cargo +nightly fuzz run --fuzz-dir tests/fuzz --sanitizer none $(target) target/fuzz/$(target) $(or $(seeds_$(target)),tests/fuzz/corpus/$(target)) -- \
+	  -dict=$(firstword $(wildcard tests/fuzz/$(target).dict) tests/fuzz/objects.dict) -max_len=24000 -timeout=10 -max_total_time=$(SECONDS);)
 
 bench: ## benchmark readers, verdicts and rules
 	cargo bench --locked --bench judge --bench readers --bench rules
 
 bench-check: ## compare the CPU time of check with conftest's on 10,000 objects (needs conftest)
 	cargo build --locked --release
-	benches/conftest/run "$${CARGO_TARGET_DIR:-target}/release/firebreak"
+	tests/benches/conftest/run "$${CARGO_TARGET_DIR:-target}/release/firebreak"
 
 bench-scale: ## measure how verdict time scales, redraw docs/performance, and measure memory at 150,000 pods
 	cargo bench --locked --bench scale -- docs/performance
@@ -207,10 +207,10 @@ generate: ## regenerate generated files and expected output; review the diff
 # docs/dev/releasing.md describes the release process.
 release: OUT := target/release-files
 release: ## build the release files into OUT (target/release-files); IMAGE and PROGRAMS name prebuilt inputs
-	release/files "$(OUT)" $(PROGRAMS)
+	.ci/release/files "$(OUT)" $(PROGRAMS)
 
 reproducible: ## build the static binary and its image in two directories, and fail if the results differ
-	release/reproducible
+	.ci/release/reproducible
 
 released: ## record the current interfaces as a compatibility baseline
 	RELEASED=$$(git rev-parse --short=8 HEAD) cargo test --locked --test main -- compat:: released::

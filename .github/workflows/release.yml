@@ -40,7 +40,7 @@ jobs:
         run: |
           for arch in x86_64 aarch64; do
             make image ARCH="$arch" OUT="target/$arch"
-            release/image "target/$arch/firebreak" "$arch" "target/$arch.tar"
+            .ci/release/image "target/$arch/firebreak" "$arch" "target/$arch.tar"
           done
       - name: Check that the tag is a release, before anything is pushed
         run: make release

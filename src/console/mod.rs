@@ -1,6 +1,6 @@
 //! `firebreak ui`: a console in the browser, served from the user's machine.
 //!
-//! `server` checks each request, and `routes` renders a template of `assets/console` from a snapshot of
+//! `server` checks each request, and `routes` renders a template of `src/report/assets/console` from a snapshot of
 //! the `source`. Verdicts, reports and actions come from the code of the other commands.
 
 #![allow(

@@ -10,7 +10,7 @@ use minijinja::{AutoEscape, Environment, Error, HtmlEscape, Output, State, Value
 use super::formats::{junit, markdown};
 use crate::object::escape_invisible;
 
-static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/assets");
+static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/src/report/assets");
 
 static ENVIRONMENT: LazyLock<Environment<'static>> = LazyLock::new(|| {
     let mut environment = Environment::new();

@@ -44,7 +44,7 @@ mod basics;
 mod harness;
 mod breaches;
 mod bypasses;
-#[path = "../../benches/cluster/mod.rs"]
+#[path = "../benches/cluster/mod.rs"]
 mod cluster;
 mod backup_objects;
 mod backup_lifecycle;

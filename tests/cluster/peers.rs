@@ -1,5 +1,5 @@
 //! Compares firebreak with ValidatingAdmissionPolicies that approximate the shipped policies
-//! (`benches/peers`). The API server evaluates those before webhooks and reports only one denial,
+//! (`tests/benches/peers`). The API server evaluates those before webhooks and reports only one denial,
 //! so the two are installed one at a time.
 
 use std::fs;

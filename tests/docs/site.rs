@@ -21,10 +21,10 @@ pub(crate) fn pages() -> Vec<ProjectFile> {
     let top_level = [
         "README.md",
         "CHANGELOG.md",
-        "CONTRIBUTING.md",
-        "SECURITY.md",
+        ".github/CONTRIBUTING.md",
+        ".github/SECURITY.md",
     ];
-    let mut pages: Vec<ProjectFile> = ["docs", "policies", "examples", "benches"]
+    let mut pages: Vec<ProjectFile> = ["docs", "policies", "examples"]
         .into_iter()
         .flat_map(sources)
         .collect();

@@ -11,7 +11,7 @@ from harness.console import PAGES, served, visit
 pytestmark = pytest.mark.short
 
 RUNS = ["databases/example-failover-47", "cnpg-test/example-partition-47", "databases/example-restore-47"]
-WORLD = ["examples/world", "assets/demo/history.yaml", "tests/data/hostile-history.yaml"]
+WORLD = ["examples/world", "src/report/assets/demo/history.yaml", "tests/data/hostile-history.yaml"]
 
 
 @pytest.fixture(scope="module")

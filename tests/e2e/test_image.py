@@ -18,7 +18,7 @@ pytestmark = [
     pytest.mark.short,
     pytest.mark.skipif(sys.platform != "linux" or not shutil.which("go"), reason="the image needs Linux and Go"),
 ]
-SCRIPT = REPOSITORY / "release/image"
+SCRIPT = REPOSITORY / ".ci/release/image"
 # Any binary will do.
 BINARY = Path("/bin/true")
 

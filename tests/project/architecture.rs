@@ -539,9 +539,8 @@ fn files_named_in_docs_exist() {
         [
             "README.md",
             "CHANGELOG.md",
-            "CONTRIBUTING.md",
-            "SECURITY.md",
-            "benches/peers.md",
+            ".github/CONTRIBUTING.md",
+            ".github/SECURITY.md",
         ]
         .map(source),
     );

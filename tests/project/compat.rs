@@ -1,5 +1,5 @@
 //! Backward compatibility: commands and settings written for any release still work, and the
-//! data it stored can still be read. `released` covers the CRD schemas, and `release/semver` the
+//! data it stored can still be read. `released` covers the CRD schemas, and `.ci/release/semver` the
 //! Rust API.
 
 use std::collections::BTreeSet;

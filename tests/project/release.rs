@@ -44,11 +44,11 @@ fn version_matches_cargo_toml_everywhere() {
     }
 }
 
-/// Runs the `release/files` script in `folder`. `trial` sets `TRIAL=1`, which builds the artifacts
+/// Runs the `.ci/release/files` script in `folder`. `trial` sets `TRIAL=1`, which builds the artifacts
 /// even if the tree is not a release.
 fn run_release_script(dir: &Path, arguments: &[&str], trial: bool) -> CommandOutput {
     let mut command = Command::new("bash");
-    command.arg(dir.join("release/files")).args(arguments);
+    command.arg(dir.join(".ci/release/files")).args(arguments);
     command
         .env("SOURCE_DATE_EPOCH", "1700000000")
         .env_remove("IMAGE");
@@ -187,7 +187,7 @@ fn assert_package_matches_chart(package: &Path) {
 #[test]
 fn unreleasable_tree_is_rejected_before_building() {
     let dir = TempDir::with(&[
-        ("release/files", &source("release/files").text),
+        (".ci/release/files", &source(".ci/release/files").text),
         (
             "Cargo.toml",
             "[package]\nname = \"x\"\nversion = \"1.2.3\"\n[x]\nversion = \"9\"\n",

@@ -22,7 +22,7 @@ pub(crate) fn require() -> PathBuf {
     assert!(
         dir.is_dir(),
         "this test needs upstream data, but {} is not a directory; set FIREBREAK_UPSTREAM to the \
-         directory that contains it (see CONTRIBUTING.md)",
+         directory that contains it (see .github/CONTRIBUTING.md)",
         dir.display()
     );
     dir

@@ -317,7 +317,7 @@ status:
         let files = [
             include_str!("../../../examples/world/namespaces.yaml"),
             include_str!("../../../examples/world/pg-eu.yaml"),
-            include_str!("../../../assets/demo/history.yaml"),
+            include_str!("../../report/assets/demo/history.yaml"),
             EXTRA,
         ];
         let documents = files.iter().flat_map(|it| yaml::read(it, usize::MAX));

@@ -54,4 +54,4 @@ def oci_archive(binary: Path, archive: Path) -> str:
     if ".debug_info" in run("readelf", "--section-headers", "--wide", binary):
         run("strip", "-o", archive.with_suffix(""), binary)
         binary = archive.with_suffix("")
-    return run(REPOSITORY / "release/image", binary, platform.machine(), archive, timeout=BUILD_TIMEOUT).strip()
+    return run(REPOSITORY / ".ci/release/image", binary, platform.machine(), archive, timeout=BUILD_TIMEOUT).strip()
