@@ -162,6 +162,10 @@ bench-check: ## compare the CPU time of check with conftest's on 10,000 objects 
 	cargo build --locked --release
 	tests/benches/conftest/run "$${CARGO_TARGET_DIR:-target}/release/firebreak"
 
+bench-overlays: ## time check on 200 kustomize overlays, with one CPU and with two (needs kustomize or kubectl)
+	cargo build --locked --release
+	tests/benches/overlays "$${CARGO_TARGET_DIR:-target}/release/firebreak"
+
 bench-scale: ## measure how verdict time scales, redraw docs/performance, and measure memory at 150,000 pods
 	cargo bench --locked --bench scale -- docs/performance
 	cargo bench --locked --bench memory

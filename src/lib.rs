@@ -8,7 +8,7 @@
 //! - [`fault::read`] parses a chaos object into an experiment.
 //! - [`blast::measure`] computes the experiment's worst case against an [`inventory`].
 //! - [`policy::evaluate`] compares that with policies.
-//! - [`judge::judge`] does all three, and returns the verdict of the webhook and the CLI.
+//! - [`judge::judge`] does all three, and returns the verdict on a chaos object.
 //! - [`backup::inject`] computes the backup defaults that a database lacks.
 //! - [`run::advance()`] computes the next step of an experiment run.
 //!

@@ -6,10 +6,9 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use super::policy_preview::preview_policies;
+use super::{Context, Ruling, admit};
 use crate::inventory::{Group, Inventory, is_audited, may_inject};
-use crate::judge::{
-    self, Verdict, evaluate_experiment, judge_again, partition_owned, without_status,
-};
+use crate::judge::{self, Verdict, evaluate_experiment, partition_owned, without_status};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::policy::{Enforcement, PolicySet, Reason, Violation};
@@ -89,74 +88,58 @@ impl AuditContext<'_> {
     /// `AccountDenied` violations are dropped if `user` has neither a name nor groups.
     #[must_use]
     pub fn judge(self, object: &Object, user: &User) -> AuditVerdict {
-        if object.is(GROUP, KIND) {
-            self.judge_sanctioned(object)
-        } else if is_database(object) {
-            self.judge_database(object)
-        } else {
-            self.judge_chaos(object, user)
-        }
+        let (Ruling { verdict, .. }, asked) = self.ruling(object, user);
+        AuditVerdict { verdict, asked }
     }
 
-    fn judge_chaos(self, object: &Object, user: &User) -> AuditVerdict {
+    /// Like [`Self::judge`], and also returns what the verdict leaves open.
+    pub(crate) fn ruling(self, object: &Object, user: &User) -> (Ruling, BTreeSet<String>) {
+        if is_database(object) {
+            return (self.judge_database(object).into(), BTreeSet::new());
+        }
         let (inventory, policies) = (&self.inventory.without_stops(), self.policies);
         let request = Request::create(without_status(object.clone()), user.clone());
-        let verdict = judge_again(inventory, policies, &request, self.now);
-        let applied = judge::applied_policies(&verdict, &request, inventory, policies, self.now);
-        let user_is_known = !user.name.is_empty() || !user.groups.is_empty();
-        let applies = |it: &Violation| user_is_known || it.reason != Reason::AccountDenied;
-        let violations: Vec<Violation> = verdict
-            .violations
-            .iter()
-            .filter(|it| applies(it))
-            .cloned()
-            .collect();
-        AuditVerdict {
-            verdict: Verdict {
-                decision: Verdict::of(&request, violations.clone()).decision,
-                violations,
-                // The assessment is large and no longer needed.
-                assessment: None,
-                ..verdict
-            },
-            asked: applied,
+        let context = Context {
+            account: self.account,
+            ..Context::preview(inventory, policies)
+        };
+        let Ruling { mut verdict, gap } = admit(context, &request, self.now);
+        let is_experiment = object.is(GROUP, KIND);
+        let asked = if is_experiment {
+            self.policies_of_runs(object)
+        } else {
+            judge::applied_policies(&verdict, &request, inventory, policies, self.now)
+        };
+        if !is_experiment && user.name.is_empty() && user.groups.is_empty() {
+            let mut violations = std::mem::take(&mut verdict.violations);
+            violations.retain(|violation| violation.reason != Reason::AccountDenied);
+            verdict.set_violations(violations);
         }
+        // The assessment is large and no longer needed.
+        verdict.assessment = None;
+        (Ruling { verdict, gap }, asked)
     }
 
-    /// Judges the future runs of a sanctioned experiment, whichever members they target.
-    fn judge_sanctioned(self, object: &Object) -> AuditVerdict {
-        let request = Request::create(without_status(object.clone()), User::named(self.account));
-        let reject = |field: &str, message: &str| AuditVerdict {
-            verdict: judge::forbid(&request, Reason::Unreadable, field, message),
-            asked: BTreeSet::new(),
-        };
-        let referenced = self.inventory.referenced_objects();
-        let sanctioned = match CompiledExperiment::compile(object, referenced) {
-            Ok(sanctioned) => sanctioned,
-            Err(problems) => {
-                let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
-                return reject("spec", &problems.join("; "));
-            }
-        };
-        match preview_policies(
-            &sanctioned,
-            self.account,
-            self.inventory,
-            self.policies,
-            self.now,
-        ) {
-            Err(message) => reject("spec", &message),
-            Ok(preview) => AuditVerdict {
-                verdict: Verdict::of(&request, preview.violations),
-                asked: preview.asked,
-            },
-        }
+    /// Returns the names of the policies that apply to any run of an experiment.
+    fn policies_of_runs(self, object: &Object) -> BTreeSet<String> {
+        let sanctioned = CompiledExperiment::compile(object, self.inventory.referenced_objects());
+        let preview = sanctioned.ok().and_then(|sanctioned| {
+            preview_policies(
+                &sanctioned,
+                self.account,
+                self.inventory,
+                self.policies,
+                self.now,
+            )
+            .ok()
+        });
+        preview.unwrap_or_default().asked
     }
 
     /// Checks the backups of a database against what the policies require before chaos may target
     /// it. Missing backups block only chaos and never the database itself, so violations are at
     /// most warnings.
-    fn judge_database(self, object: &Object) -> AuditVerdict {
+    fn judge_database(self, object: &Object) -> Verdict {
         let it = object.reference();
         let request = Request::create(without_status(object.clone()), User::default());
         let names = [&it.group, &it.kind, &it.namespace, &it.name].map(String::as_str);
@@ -164,14 +147,10 @@ impl AuditContext<'_> {
         let units = units.filter(|(_, group)| group.resource() == names);
         let violations = units.flat_map(|(_, unit)| self.backup_violations(unit, &request));
         let violations: Vec<Violation> = violations.collect();
-        let verdict = if violations.is_empty() {
+        if violations.is_empty() {
             Verdict::passed(&request, "no chaos object")
         } else {
             Verdict::of(&request, violations)
-        };
-        AuditVerdict {
-            verdict,
-            asked: BTreeSet::new(),
         }
     }
 

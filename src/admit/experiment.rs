@@ -1,51 +1,214 @@
-//! Validates SanctionedExperiments.
+//! Validates a SanctionedExperiment, and judges it like the chaos that its runs will create.
 
+use jiff::Timestamp;
+
+use super::configuration::validated;
+use super::obstacles::{NOT_PINNED, Obstacle, ObstacleKind, obstacles};
+use super::policy_preview::{PreviewContext, holds_at_run_time};
+use super::{Context, Gap, Occasion, Ruling};
+use crate::backup::truncate_warning;
 use crate::fault::ReferencedObjects;
-use crate::judge::{self, Verdict};
-use crate::object::{Object, Unreadable};
-use crate::policy::PolicyError;
-use crate::policy::spec::GROUP;
-use crate::request::{Operation, Request};
-use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::judge::{ImpactSummary, PODS_NOT_IN_FILES, Verdict, merge_violations};
+use crate::object::Object;
+use crate::policy::{Enforcement, Reason, Violation};
+use crate::request::Request;
+use crate::run::restore::warnings::warnings as drill_warnings;
+use crate::run::sanctioned::CompiledExperiment;
+use crate::run::spec::restore::RestoreSpec;
+use crate::run::spec::sanctioned::TargetRole;
 
-/// Reason for passing an experiment that is being deleted.
-pub(crate) const BEING_DELETED: &str = "it is being deleted";
+/// Maximum number of possible runs that are judged during admission, which has a deadline.
+const MAX_RUNS_ON_APPLY: usize = 32;
 
-/// Validates a SanctionedExperiment without cluster state, since its target may be applied along
-/// with it.
-#[must_use]
-pub fn offline_verdict(request: &Request) -> Option<Verdict> {
-    let object = written_experiment(request)?;
-    if object.is_terminating() {
-        return Some(Verdict::passed(request, BEING_DELETED));
-    }
-    let problems = CompiledExperiment::compile(object, ReferencedObjects::NONE).err();
-    Some(verdict_from_errors(
-        request,
-        object,
-        problems.unwrap_or_default(),
-    ))
-}
+/// Headline of the verdict on a restore drill.
+const RESTORE_DRILL: &str = "a restore drill, which injects no fault";
 
-/// Returns the SanctionedExperiment that a request creates or updates.
-pub(crate) fn written_experiment(request: &Request) -> Option<&Object> {
-    let writes = match request.operation {
-        Operation::Create | Operation::Update => request.subresource.is_empty(),
-        Operation::Delete | Operation::Connect => false,
-    };
-    let object = request.object.as_ref().filter(|_| writes);
-    object.filter(|it| it.is(GROUP, KIND))
-}
+/// Reasons that do not depend on the target's pods.
+const TARGET_INDEPENDENT: [Reason; 8] = [
+    Reason::ProtectedTarget,
+    Reason::AccountDenied,
+    Reason::ActionDenied,
+    Reason::EffectDenied,
+    Reason::DurationExceeded,
+    Reason::DurationMissing,
+    Reason::IntensityExceeded,
+    Reason::RuleNotKept,
+];
 
-/// Returns the verdict for these validation errors.
-pub(crate) fn verdict_from_errors(
+/// Decides on a SanctionedExperiment. Its target and the objects that its template refers to may be
+/// applied later, so their absence is only a warning.
+pub(super) fn admit(
+    context: Context<'_>,
     request: &Request,
     object: &Object,
-    problems: Vec<Unreadable>,
-) -> Verdict {
-    let errors = problems.into_iter().map(|problem| PolicyError {
-        object: object.reference().clone(),
-        problem,
-    });
-    judge::compilation_verdict(request, errors.collect())
+    now: Timestamp,
+) -> Ruling {
+    let alone = match CompiledExperiment::compile(object, ReferencedObjects::NONE) {
+        Ok(sanctioned) => sanctioned,
+        Err(problems) => return validated(request, object, problems).into(),
+    };
+    let is_preview = context.occasion == Occasion::Preview;
+    let is_unchanged = |old: &Object| old.at(&["spec"]) == object.at(&["spec"]);
+    if !is_preview && request.old_object.iter().any(is_unchanged) {
+        return allowed(request, Vec::new()).into();
+    }
+    let resolved = CompiledExperiment::compile(object, context.inventory.referenced_objects());
+    if let (true, Err(problems)) = (is_preview, &resolved) {
+        let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
+        return unjudged(request, problems.join("; "), false);
+    }
+    let runs = PreviewContext {
+        sanctioned: &resolved.unwrap_or(alone),
+        inventory: context.inventory,
+        policies: context.policies,
+        user: context.account,
+        now,
+    };
+    let mut obstacles = obstacles(runs.sanctioned, runs.inventory);
+    let from_manifests = is_preview && runs.inventory.is_from_manifests();
+    if from_manifests {
+        // The cluster may have the target or the role label that the manifests lack.
+        let doubts = [ObstacleKind::TargetNotFound, ObstacleKind::PrimaryUnknown];
+        obstacles.retain(|obstacle| !doubts.contains(&obstacle.kind));
+    }
+    let mut ruling = match runs.sanctioned.spec.restore() {
+        Some(restore) => drill(request, runs, restore).into(),
+        None if is_preview => worst_run(request, runs, &obstacles),
+        None => allowed(request, denied_run_warnings(request, runs)).into(),
+    };
+    ruling
+        .verdict
+        .warnings
+        .splice(..0, obstacles.iter().map(Obstacle::warning));
+    ruling
+}
+
+fn allowed(request: &Request, warnings: Vec<String>) -> Verdict {
+    Verdict {
+        warnings,
+        ..Verdict::of(request, Vec::new())
+    }
+}
+
+fn unjudged(request: &Request, cause: String, is_reported: bool) -> Ruling {
+    let warning = (!is_reported).then(|| format!("its runs were not judged: {cause}"));
+    Ruling {
+        verdict: allowed(request, Vec::from_iter(warning)),
+        gap: Some(Gap::NoRun(cause)),
+    }
+}
+
+fn drill(request: &Request, runs: PreviewContext<'_>, restore: &RestoreSpec) -> Verdict {
+    let CompiledExperiment {
+        spec, namespace, ..
+    } = runs.sanctioned;
+    let mut warnings = drill_warnings(spec, namespace, runs.inventory.referenced_objects());
+    if let Some(time) = restore
+        .point_in_time
+        .as_ref()
+        .filter(|time| time.0 > runs.now)
+    {
+        warnings.push(format!(
+            "spec.native.restore.pointInTime is in the future, so no run can pass before {}",
+            time.0
+        ));
+    }
+    Verdict {
+        headline: vec![ImpactSummary::from(RESTORE_DRILL)],
+        ..allowed(request, warnings)
+    }
+}
+
+/// Returns the verdict on the worst possible run, with the violations of all possible runs.
+fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]) -> Ruling {
+    if let Some(obstacle) = obstacles
+        .iter()
+        .find(|obstacle| obstacle.kind == NOT_PINNED)
+    {
+        return unjudged(request, obstacle.message.clone(), true);
+    }
+    let cause = match merge(request, runs, usize::MAX) {
+        Ok(verdict) => return verdict.into(),
+        Err(cause) => cause,
+    };
+    let is_reported = obstacles.iter().any(|obstacle| obstacle.kind == cause.kind);
+    if !runs.inventory.is_from_manifests() || cause.kind == NOT_PINNED {
+        return unjudged(request, cause.message, is_reported);
+    }
+    // Some limits need no pods.
+    let violations = (runs.run_without_target().into_iter())
+        .flat_map(|run| run.violations)
+        .filter(|violation| TARGET_INDEPENDENT.contains(&violation.reason))
+        .map(|violation| locate(violation, runs.sanctioned));
+    Ruling {
+        verdict: Verdict {
+            headline: vec![ImpactSummary::from(PODS_NOT_IN_FILES)],
+            warnings: Vec::from_iter((!is_reported).then(|| cause.message.clone())),
+            ..Verdict::of(request, violations.collect())
+        },
+        gap: Some(Gap::TargetNotInFiles(cause.message)),
+    }
+}
+
+/// Returns a warning for each violation that would deny a run.
+fn denied_run_warnings(request: &Request, runs: PreviewContext<'_>) -> Vec<String> {
+    let merged = merge(request, runs, MAX_RUNS_ON_APPLY);
+    // The ServiceAccount of the runs is only assumed, and a transient failure says nothing about them.
+    let denials = (merged.iter())
+        .flat_map(|verdict| verdict.enforced(Enforcement::Deny))
+        .filter(|denial| {
+            denial.reason != Reason::AccountDenied && !Reason::TRANSIENT.contains(&denial.reason)
+        });
+    merge_violations(denials)
+        .iter()
+        .map(|denial| truncate_warning(format!("its runs would be denied: {}", denial.summary())))
+        .collect()
+}
+
+fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Verdict, Obstacle> {
+    let severity = |verdict: &Verdict| {
+        let impacts = verdict
+            .assessment
+            .iter()
+            .flat_map(|assessment| &assessment.blast.impacts);
+        (
+            verdict.decision,
+            impacts.map(|impact| (impact.primary, impact.lost)).max(),
+        )
+    };
+    let (mut worst, mut violations) = (allowed(request, Vec::new()), Vec::new());
+    let mut is_first = true;
+    runs.runs(limit, |mut run, _| {
+        let own = (std::mem::take(&mut run.violations).into_iter())
+            .filter(|violation| holds_at_run_time(violation, runs.sanctioned));
+        for violation in own.map(|violation| locate(violation, runs.sanctioned)) {
+            if !violations.contains(&violation) {
+                violations.push(violation);
+            }
+        }
+        if is_first || severity(&run) > severity(&worst) {
+            (worst, is_first) = (run, false);
+        }
+    })?;
+    violations.sort_by_key(|violation| violation.reason);
+    worst.subject = request.target.clone();
+    // It would change the pinned object, not the experiment.
+    worst.suggestion = None;
+    if let Some(assessment) = &mut worst.assessment {
+        assessment.experiment.object = request.target.clone();
+    }
+    worst.set_violations(violations);
+    Ok(worst)
+}
+
+/// Points a violation of a run at the field of the experiment that resolves it.
+fn locate(mut violation: Violation, sanctioned: &CompiledExperiment) -> Violation {
+    let is_about_role = [Reason::PrimaryAtRisk, Reason::StandbysTooFew].contains(&violation.reason);
+    if is_about_role && sanctioned.spec.targets != TargetRole::Replicas {
+        "spec.targets".clone_into(&mut violation.field);
+        "set it to Replicas".clone_into(&mut violation.remedy);
+    } else if sanctioned.spec.native.is_none() && !violation.field.is_empty() {
+        violation.field = format!("spec.template.{}", violation.field);
+    }
+    violation
 }

@@ -1,13 +1,196 @@
-//! Verdicts on firebreak's own kinds.
+//! The one function that decides on every kind: chaos, ordinary objects and firebreak's own. The
+//! webhook, the commands and the console all call [`admit`].
 
 pub(crate) mod view;
 pub(crate) mod ping;
-pub(crate) mod experiment;
+pub(crate) mod configuration;
 pub(crate) mod obstacles;
 pub(crate) mod policy_preview;
-pub(crate) mod run_verdict;
+mod experiment;
 pub(crate) mod windows;
 pub(crate) mod audit;
+
+use jiff::Timestamp;
+
+use crate::backup;
+use crate::inventory::{Inventory, PROFILE};
+use crate::judge::{Decision, Verdict, judge, judge_again};
+use crate::object::Object;
+use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
+use crate::policy::{PolicySet, has_unlisted_targets, lint, schema_errors};
+use crate::request::{Operation, Request};
+use crate::run::sanctioned;
+use configuration::validated;
+
+/// Why a verdict is asked for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Occasion {
+    /// The API server is about to store the object. The runs of a SanctionedExperiment are judged
+    /// when they start, so what would deny them is a warning.
+    Apply,
+    /// An `Apply` is repeated on the part of the cluster that was recorded with it. That cannot show
+    /// that a policy selects nothing.
+    Replay,
+    /// A user asks what would happen. An object does not count as concurrent with its existing copy,
+    /// and a SanctionedExperiment gets the verdict of its worst run.
+    Preview,
+}
+
+/// Everything that a verdict depends on, except the request and the time.
+#[derive(Clone, Copy)]
+pub(crate) struct Context<'a> {
+    pub(crate) occasion: Occasion,
+    pub(crate) inventory: &'a Inventory,
+    pub(crate) policies: &'a PolicySet,
+    /// The BackupDefaults in force, and the policies that are applied along with the object.
+    pub(crate) alongside: &'a [&'a Object],
+    /// The ServiceAccount that creates the chaos of runs.
+    pub(crate) account: &'a str,
+}
+
+/// A verdict, and what it leaves open.
+pub(crate) struct Ruling {
+    pub(crate) verdict: Verdict,
+    /// Only set in a preview.
+    pub(crate) gap: Option<Gap>,
+}
+
+/// The reason that not all limits were evaluated.
+pub(crate) enum Gap {
+    /// The manifests lack pods that a chaos object targets.
+    PodsNotInFiles,
+    /// The manifests show no possible run of a SanctionedExperiment, for this cause.
+    TargetNotInFiles(String),
+    /// No run of a SanctionedExperiment is possible in the cluster, for this cause.
+    NoRun(String),
+}
+
+impl<'a> Context<'a> {
+    pub(crate) fn new(
+        occasion: Occasion,
+        inventory: &'a Inventory,
+        policies: &'a PolicySet,
+    ) -> Self {
+        Self {
+            occasion,
+            inventory,
+            policies,
+            alongside: &[],
+            account: DEFAULT_ACCOUNT,
+        }
+    }
+
+    pub(crate) fn preview(inventory: &'a Inventory, policies: &'a PolicySet) -> Self {
+        Self::new(Occasion::Preview, inventory, policies)
+    }
+}
+
+impl Ruling {
+    /// Whether limits were left out because no cluster was given.
+    pub(crate) fn lacks_pods(&self) -> bool {
+        matches!(
+            self.gap,
+            Some(Gap::PodsNotInFiles | Gap::TargetNotInFiles(_))
+        )
+    }
+
+    /// Returns why no run of a SanctionedExperiment could be judged in full.
+    pub(crate) fn no_run(&self) -> Option<&str> {
+        match self.gap.as_ref()? {
+            Gap::TargetNotInFiles(cause) | Gap::NoRun(cause) => Some(cause),
+            Gap::PodsNotInFiles => None,
+        }
+    }
+}
+
+impl From<Verdict> for Ruling {
+    fn from(verdict: Verdict) -> Self {
+        Self { verdict, gap: None }
+    }
+}
+
+/// Decides on a request. Every request gets a verdict.
+pub(crate) fn admit(context: Context<'_>, request: &Request, now: Timestamp) -> Ruling {
+    let Context {
+        inventory,
+        policies,
+        ..
+    } = context;
+    if let Some(ruling) =
+        own_object(request).and_then(|object| admit_own(context, request, object, now))
+    {
+        return ruling;
+    }
+    if context.occasion != Occasion::Preview {
+        return judge(inventory, policies, request, now).into();
+    }
+    let verdict = judge_again(inventory, policies, request, now);
+    let lacks_pods = (verdict.assessment.iter())
+        .any(|assessed| has_unlisted_targets(&assessed.experiment, &assessed.blast, inventory));
+    Ruling {
+        verdict,
+        gap: lacks_pods.then_some(Gap::PodsNotInFiles),
+    }
+}
+
+/// Returns the object in firebreak's API group that a request creates or updates.
+pub(crate) fn own_object(request: &Request) -> Option<&Object> {
+    let object = request.object.as_ref()?;
+    let writes = matches!(request.operation, Operation::Create | Operation::Update);
+    (writes && request.subresource.is_empty() && object.reference().group == GROUP)
+        .then_some(object)
+}
+
+/// Decides on one of firebreak's own objects, unless there is nothing to say about it.
+fn admit_own(
+    context: Context<'_>,
+    request: &Request,
+    object: &Object,
+    now: Timestamp,
+) -> Option<Ruling> {
+    let verdict = match object.reference().kind.as_str() {
+        POLICY | EXEMPTION => admit_policy(context, request, object, now),
+        _ if object.is_terminating() => Verdict::passed(request, "it is being deleted"),
+        sanctioned::KIND => return Some(experiment::admit(context, request, object, now)),
+        backup::KIND => configuration::backup_defaults(request, object, context.alongside),
+        PROFILE => configuration::profile(request, object, context.inventory),
+        "NotificationRoute" => configuration::route(request, object)?,
+        "EmergencyStop" => {
+            let errors = Some(schema_errors(object)).filter(|errors| !errors.is_empty())?;
+            validated(request, object, errors)
+        }
+        _ => validated(request, object, vec![configuration::unknown_kind(object)?]),
+    };
+    Some(verdict.into())
+}
+
+/// Validates a policy or an Exemption, and warns about likely mistakes in a valid one.
+fn admit_policy(
+    context: Context<'_>,
+    request: &Request,
+    object: &Object,
+    now: Timestamp,
+) -> Verdict {
+    let mut verdict = judge(context.inventory, context.policies, request, now);
+    if verdict.decision == Decision::Deny
+        || object.is_terminating()
+        || context.occasion == Occasion::Replay
+    {
+        return verdict;
+    }
+    let pending: Vec<PolicySet> = (context.alongside.iter())
+        .filter_map(|other| PolicySet::compile([*other]).ok())
+        .collect();
+    let known: Vec<&PolicySet> = pending.iter().chain([context.policies]).collect();
+    let lints = lint(object, &known, context.inventory);
+    verdict
+        .warnings
+        .extend(lints.into_iter().map(|lint| lint.message));
+    verdict
+}
+
+/// firebreak's ServiceAccount in a default installation.
+const DEFAULT_ACCOUNT: &str = "system:serviceaccount:firebreak:firebreak";
 
 /// The namespace that firebreak is installed in by default.
 pub(crate) const DEFAULT_NAMESPACE: &str = "firebreak";

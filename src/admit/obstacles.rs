@@ -2,35 +2,63 @@
 //! that is only recovering has no obstacles.
 
 use crate::fault::FaultTarget;
-use crate::inventory::{Database, Group, Inventory, PodId, ROLE_LABEL, Writer, families};
+use crate::inventory::{Database, Group, Inventory, ROLE_LABEL, Writer, families};
 use crate::object::Object;
-use crate::run::pin::{PinError, RunRef, Victim};
+use crate::run::observed::{Member, TargetingError, TargetingErrorReason};
+use crate::run::pin::{self, PinError, RunRef, Victim};
 use crate::run::sanctioned::CompiledExperiment;
+use crate::run::selection::{Selection, as_victims, cached_members};
 use crate::run::spec::native::{NativeSpec, PodRemoval};
 use crate::run::spec::sanctioned::TargetRole;
-use crate::run::target::{find, is_primary, min_healthy, scaled_members};
-use crate::run::{native, pin};
-
-pub(crate) const TARGET_NOT_FOUND: &str = "TargetNotFound";
-pub(crate) const PRIMARY_UNKNOWN: &str = "PrimaryUnknown";
-pub(crate) const NOT_PINNED: &str = "NotPinned";
+use crate::run::target::{find, min_healthy};
 
 /// A cause for which an experiment cannot run.
+#[derive(Clone)]
 pub(crate) struct Obstacle {
-    /// Reason of the experiment's `Ready` condition.
-    pub(crate) reason: &'static str,
+    pub(crate) kind: ObstacleKind,
     /// The cause and its fix.
     pub(crate) message: String,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ObstacleKind {
+    TargetNotFound,
+    DatabaseUncertain,
+    PrimaryUnknown,
+    EvictionRefused,
+    /// The controller would skip each run for this reason.
+    Targeting(TargetingErrorReason),
+}
+
+pub(super) const NOT_PINNED: ObstacleKind =
+    ObstacleKind::Targeting(TargetingErrorReason::NotPinned);
+
+impl ObstacleKind {
+    /// Returns the reason of the experiment's `Ready` condition.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::TargetNotFound => "TargetNotFound",
+            Self::DatabaseUncertain => "DatabaseUncertain",
+            Self::PrimaryUnknown => "PrimaryUnknown",
+            Self::EvictionRefused => "EvictionRefused",
+            Self::Targeting(reason) => reason.name(),
+        }
+    }
+}
+
 impl Obstacle {
-    fn new(reason: &'static str, message: String) -> Self {
-        Self { reason, message }
+    pub(super) fn new(kind: ObstacleKind, message: String) -> Self {
+        Self { kind, message }
     }
 
-    /// Formats the obstacle as a warning.
-    pub(crate) fn warning(&self) -> String {
+    pub(super) fn warning(&self) -> String {
         crate::backup::truncate_warning(format!("it cannot run: {}", self.message))
+    }
+}
+
+impl From<TargetingError> for Obstacle {
+    fn from(error: TargetingError) -> Self {
+        Self::new(ObstacleKind::Targeting(error.reason), error.message)
     }
 }
 
@@ -42,7 +70,7 @@ pub(crate) fn obstacles(sanctioned: &CompiledExperiment, inventory: &Inventory) 
     let group = match find(&sanctioned.spec, &sanctioned.namespace, inventory) {
         Ok(id) => inventory.group(id),
         Err(_) if inventory.unavailable().is_some() => return Vec::new(),
-        Err(message) => return vec![Obstacle::new(TARGET_NOT_FOUND, message)],
+        Err(message) => return vec![Obstacle::new(ObstacleKind::TargetNotFound, message)],
     };
     if sanctioned.spec.restore().is_some() {
         return Vec::new();
@@ -57,7 +85,7 @@ pub(crate) fn obstacles(sanctioned: &CompiledExperiment, inventory: &Inventory) 
     let doubt = database.and_then(|it| it.doubt.as_ref());
     if let Some(doubt) = doubt.filter(|_| is_steady || !has_operator) {
         let message = format!("{group} may be read incorrectly: {doubt}");
-        found.push(Obstacle::new("DatabaseUncertain", message));
+        found.push(Obstacle::new(ObstacleKind::DatabaseUncertain, message));
     }
     let is_unknown = database.is_some_and(|it| matches!(it.writer, Writer::Untold { .. }));
     if is_unknown && sanctioned.spec.targets == TargetRole::Replicas {
@@ -65,48 +93,12 @@ pub(crate) fn obstacles(sanctioned: &CompiledExperiment, inventory: &Inventory) 
         let is_starting = !has_operator && healthy == 0 && group.size > 0;
         if is_steady || is_starting {
             let message = unknown_primary(group, inventory);
-            found.extend(message.map(|it| Obstacle::new(PRIMARY_UNKNOWN, it)));
+            found.extend(message.map(|it| Obstacle::new(ObstacleKind::PrimaryUnknown, it)));
         }
     } else if is_steady {
         found.extend(targeting(sanctioned, group, inventory));
     }
     found
-}
-
-/// Returns the eligible pods, and how many of them a run targets.
-pub(crate) fn candidates(
-    sanctioned: &CompiledExperiment,
-    group: &Group,
-    inventory: &Inventory,
-) -> Result<(Vec<PodId>, usize), String> {
-    let spec = &sanctioned.spec;
-    let database = group.database.as_deref();
-    let is_eligible = |pod: &PodId| {
-        let primary = database.is_some_and(|it| is_primary(it, *pod));
-        let has_role = match spec.targets {
-            TargetRole::Replicas => !primary,
-            TargetRole::Primary => primary,
-            TargetRole::Any => true,
-        };
-        has_role && inventory.pod(*pod).healthy
-    };
-    let mut members: Vec<PodId> = group.members.iter().copied().filter(is_eligible).collect();
-    if let Some(native) = &spec.native {
-        if native.scale.is_some() {
-            let (_, scaled) = scaled_members(spec, group, inventory)?;
-            members.retain(|pod| scaled.contains(pod));
-        }
-        let count = native::target_count(native, members.len());
-        return Ok((members, count));
-    }
-    let template = sanctioned.template.as_ref();
-    let template = template.ok_or("the experiment has no chaos object")?;
-    let experiment = pin::experiment(template, inventory.referenced_objects());
-    let experiment = experiment.map_err(|error| error.to_string())?;
-    let selected = pin::candidate_pods(&experiment, inventory);
-    members.retain(|pod| selected.contains(pod));
-    let count = pin::target_count(&experiment, members.len());
-    Ok((members, count))
 }
 
 fn count(pods: usize) -> u32 {
@@ -150,41 +142,33 @@ fn targeting(
     inventory: &Inventory,
 ) -> Option<Obstacle> {
     let spec = &sanctioned.spec;
-    let (eligible, needed) = match candidates(sanctioned, group, inventory) {
-        Ok(found) => found,
-        Err(message) if spec.native.is_some() => {
-            return Some(Obstacle::new("NotScalable", message));
-        }
+    let members = cached_members(group, inventory);
+    let selection = Selection::of(sanctioned, group, &members, inventory);
+    let selection = match selection.and_then(|selection| selection.check().map(|()| selection)) {
+        Ok(selection) => selection,
         // The objects that a template refers to may be applied later.
-        Err(_) => return None,
+        Err(error) if error.reason == TargetingErrorReason::Invalid => return None,
+        Err(error) => return Some(error.into()),
     };
-    if eligible.len() < needed.max(1) || needed == 0 {
-        let fix = match (eligible.is_empty(), &spec.native) {
-            (true, Some(_)) => "change spec.targets",
-            (true, None) => "change spec.targets or the selector of spec.template",
-            (false, _) => "change the number of pods to hit",
-        };
-        let message = format!(
-            "it needs {} of the members of {group}, and {} match spec.targets: {:?}; {fix}",
-            needed.max(1),
-            eligible.len(),
-            spec.targets
-        );
-        return Some(Obstacle::new("NoTarget", message));
-    }
-    if let Some(obstacle) = loose_template(sanctioned, eligible.get(..needed)?, inventory) {
+    if let Some(obstacle) = loose_template(sanctioned, &selection.draw(0), inventory) {
         return Some(obstacle);
     }
-    let remaining = count(group.members.len().saturating_sub(needed));
+    let remaining = count(members.len().saturating_sub(selection.count));
     let minimum = min_healthy(spec, group);
     if remaining < minimum {
         let message = format!(
             "{remaining} members of {group} would remain ready, below the minimum of {minimum}; \
              hit fewer pods, add replicas, or lower spec.safety.minHealthy"
         );
-        return Some(Obstacle::new("WouldBreachMinimum", message));
+        let reason = TargetingErrorReason::WouldBreachMinimum;
+        return Some(TargetingError { reason, message }.into());
     }
-    refused_eviction(spec.native.as_ref()?, &eligible, group, inventory)
+    refused_eviction(
+        spec.native.as_ref()?,
+        &selection.candidates,
+        group,
+        inventory,
+    )
 }
 
 /// Returns an obstacle if a part of the template has unknown targets, whatever the cluster.
@@ -205,11 +189,10 @@ fn unbounded_template(sanctioned: &CompiledExperiment, inventory: &Inventory) ->
 /// Returns an obstacle if the template would also hit other pods than these targets.
 fn loose_template(
     sanctioned: &CompiledExperiment,
-    targets: &[PodId],
+    targets: &[&Member],
     inventory: &Inventory,
 ) -> Option<Obstacle> {
-    let Err(error @ PinError::Loose(_)) =
-        pin_preview(sanctioned, &victims(targets, inventory), inventory)?
+    let Err(error @ PinError::Loose(_)) = pin_preview(sanctioned, &as_victims(targets), inventory)?
     else {
         return None;
     };
@@ -218,7 +201,7 @@ fn loose_template(
 }
 
 /// Pins the template as a run with these targets would. Returns `None` for a native fault.
-pub(crate) fn pin_preview(
+pub(super) fn pin_preview(
     sanctioned: &CompiledExperiment,
     targets: &[Victim<'_>],
     inventory: &Inventory,
@@ -238,21 +221,10 @@ pub(crate) fn pin_preview(
     ))
 }
 
-pub(crate) fn victims<'i>(pods: &[PodId], inventory: &'i Inventory) -> Vec<Victim<'i>> {
-    pods.iter()
-        .map(|id| inventory.pod(*id))
-        .map(|pod| Victim {
-            namespace: &pod.namespace,
-            name: &pod.name,
-            node: &pod.node_name,
-        })
-        .collect()
-}
-
 /// Returns an obstacle if a fault can evict only the primary, and a budget forbids that.
 fn refused_eviction(
     native: &NativeSpec,
-    eligible: &[PodId],
+    eligible: &[&Member],
     group: &Group,
     inventory: &Inventory,
 ) -> Option<Obstacle> {
@@ -263,11 +235,13 @@ fn refused_eviction(
         .get(inventory.budgets_in(&group.namespace))?;
     let budget = budgets.iter().find(|it| {
         let allows_none = it.min_healthy >= count(it.pods.len());
-        evicts && allows_none && it.pods == eligible && it.primary_of(inventory).is_some()
+        let names = it.pods.iter().map(|id| &*inventory.pod(*id).name);
+        let covers_all = names.eq(eligible.iter().map(|member| &*member.name));
+        evicts && allows_none && covers_all && it.primary_of(inventory).is_some()
     })?;
     let message = format!(
         "PodDisruptionBudget {}/{} forbids evicting the primary; use podDelete with how: Delete",
         budget.namespace, budget.name
     );
-    Some(Obstacle::new("EvictionRefused", message))
+    Some(Obstacle::new(ObstacleKind::EvictionRefused, message))
 }

@@ -6,15 +6,17 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use serde_json::json;
 
-use super::obstacles::{candidates, obstacles, pin_preview, victims};
+use super::obstacles::{NOT_PINNED, Obstacle, ObstacleKind, obstacles, pin_preview};
 use crate::inventory::Inventory;
 use crate::judge::{Verdict, applied_policies, judge, judge_without_object};
 use crate::object::Object;
 use crate::policy::{PolicySet, Reason, Violation};
 use crate::request::{Request, User};
 use crate::run::native;
+use crate::run::observed::TargetingError;
 use crate::run::pin::Victim;
 use crate::run::sanctioned::CompiledExperiment;
+use crate::run::selection::{Selection, as_victims, cached_members};
 use crate::run::spec::native::NativeSpec;
 use crate::run::spec::sanctioned::PreRunBackup;
 use crate::run::target::find;
@@ -31,7 +33,7 @@ const TIME_DEPENDENT: [Reason; 3] = [
 
 /// Whether a violation of a run that is judged now also holds when a run starts. One that takes its
 /// own backup is judged after that.
-pub(crate) fn holds_at_run_time(violation: &Violation, sanctioned: &CompiledExperiment) -> bool {
+pub(super) fn holds_at_run_time(violation: &Violation, sanctioned: &CompiledExperiment) -> bool {
     let takes_backup = sanctioned.spec.backup.before != PreRunBackup::Never;
     let is_about_backup = [Reason::BackupStale, Reason::BackupUnknown].contains(&violation.reason);
     !(TIME_DEPENDENT.contains(&violation.reason) || takes_backup && is_about_backup)
@@ -49,12 +51,12 @@ pub struct PolicyPreview {
 
 /// Inputs for judging the runs of an experiment.
 #[derive(Clone, Copy)]
-pub(crate) struct PreviewContext<'a> {
-    pub(crate) sanctioned: &'a CompiledExperiment,
-    pub(crate) inventory: &'a Inventory,
-    pub(crate) policies: &'a PolicySet,
-    pub(crate) user: &'a str,
-    pub(crate) now: Timestamp,
+pub(super) struct PreviewContext<'a> {
+    pub(super) sanctioned: &'a CompiledExperiment,
+    pub(super) inventory: &'a Inventory,
+    pub(super) policies: &'a PolicySet,
+    pub(super) user: &'a str,
+    pub(super) now: Timestamp,
 }
 
 /// Previews the policy verdicts on the runs of an experiment, as created by `user`.
@@ -76,8 +78,7 @@ pub fn preview_policies(
         now,
     };
     let mut preview = PolicyPreview::default();
-    for run in context.runs(usize::MAX)? {
-        let (verdict, request) = run?;
+    let add = |verdict: Verdict, request: Request| {
         let applicable = applied_policies(&verdict, &request, inventory, policies, now);
         preview.asked.extend(applicable);
         for violation in verdict.violations {
@@ -86,38 +87,52 @@ pub fn preview_policies(
                 preview.violations.push(violation);
             }
         }
-    }
+    };
+    context
+        .runs(usize::MAX, add)
+        .map_err(|obstacle| obstacle.message)?;
     Ok(preview)
 }
 
 /// The verdict on one possible run, and the request that it would make.
-pub(crate) type JudgedRun = Result<(Verdict, Request), String>;
+type JudgedRun = Result<(Verdict, Request), String>;
 
-impl<'a> PreviewContext<'a> {
+impl PreviewContext<'_> {
     /// Judges up to `limit` possible runs, which together target every eligible member.
-    pub(crate) fn runs(self, limit: usize) -> Result<impl Iterator<Item = JudgedRun> + 'a, String> {
-        let inventory = self.inventory;
-        let group = find(&self.sanctioned.spec, &self.sanctioned.namespace, inventory)?;
-        let group = inventory.group(group);
-        let (mut candidates, count) = candidates(self.sanctioned, group, inventory)?;
-        if self.sanctioned.spec.restore().is_some() {
+    pub(super) fn runs(
+        self,
+        limit: usize,
+        mut each: impl FnMut(Verdict, Request),
+    ) -> Result<(), Obstacle> {
+        let (sanctioned, inventory) = (self.sanctioned, self.inventory);
+        let group = find(&sanctioned.spec, &sanctioned.namespace, inventory)
+            .map_err(|message| Obstacle::new(ObstacleKind::TargetNotFound, message))?;
+        if sanctioned.spec.restore().is_some() {
             // A restore drill hits nothing, so policies have nothing to judge.
-            candidates.clear();
-        } else if candidates.is_empty() || count == 0 {
-            let cause = obstacles(self.sanctioned, inventory).pop();
-            let unexplained = || format!("the experiment matches no eligible member of {group}");
-            return Err(cause.map_or_else(unexplained, |it| it.message));
+            return Ok(());
         }
-        Ok((0..candidates.len().min(limit)).map(move |_| {
-            candidates.rotate_left(1);
-            let targets = &candidates[..count.min(candidates.len())];
-            self.judge_run(&victims(targets, inventory))
-        }))
+        let group = inventory.group(group);
+        let members = cached_members(group, inventory);
+        let explain = |error: TargetingError| {
+            obstacles(sanctioned, inventory)
+                .pop()
+                .unwrap_or(error.into())
+        };
+        let selection = Selection::of(sanctioned, group, &members, inventory).map_err(explain)?;
+        if selection.draw(0).is_empty() {
+            selection.check().map_err(explain)?;
+        }
+        for offset in 1..=selection.candidates.len().min(limit) {
+            let run = self.judge_run(&as_victims(&selection.draw(offset)));
+            let (verdict, request) = run.map_err(|message| Obstacle::new(NOT_PINNED, message))?;
+            each(verdict, request);
+        }
+        Ok(())
     }
 
     /// Judges a run whose target is not in the inventory: a template as it is written, and a native
     /// fault on a placeholder pod in the target's namespace.
-    pub(crate) fn run_without_target(self) -> Result<Verdict, String> {
+    pub(super) fn run_without_target(self) -> Result<Verdict, String> {
         let CompiledExperiment {
             spec, namespace, ..
         } = self.sanctioned;

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
+use super::{Context, Occasion, admit};
 use crate::inventory::Inventory;
-use crate::judge::{Decision, Verdict, judge};
+use crate::judge::{Decision, Verdict};
 use crate::ledger::{Reservation, with_reservations};
 use crate::policy::PolicySet;
 use crate::request::Request;
@@ -28,7 +29,8 @@ pub fn judge_with_reservations(
     others: &[Reservation],
 ) -> Verdict {
     let inventory = with_reservations(&view.inventory, others);
-    warn_of_reservations(judge(&inventory, &view.policies, request, now), others)
+    let context = Context::new(Occasion::Apply, &inventory, &view.policies);
+    warn_of_reservations(admit(context, request, now).verdict, others)
 }
 
 /// Adds the other reservations to a denial as warnings, since they may be its cause.
@@ -39,4 +41,12 @@ pub(crate) fn warn_of_reservations(mut verdict: Verdict, others: &[Reservation])
             .extend(others.iter().map(ToString::to_string));
     }
     verdict
+}
+
+impl View {
+    /// Decides on a request to the API server.
+    pub(crate) fn admit(&self, request: &Request, now: Timestamp) -> Verdict {
+        let context = Context::new(Occasion::Apply, &self.inventory, &self.policies);
+        admit(context, request, now).verdict
+    }
 }

@@ -8,8 +8,9 @@ use clap::Args;
 use jiff::Timestamp;
 
 use super::check::{JudgeInput, VerdictArgs};
-use crate::admit::account;
 use crate::admit::audit::{AuditContext, is_database, select_chaos};
+use crate::admit::{Context, admit};
+use crate::inputs::Extras;
 use crate::inputs::cluster::{read_world, split_with_profiles};
 use crate::inputs::databases::BackupContextSource;
 use crate::inputs::live::{
@@ -19,14 +20,11 @@ use crate::inputs::location::SourceLocation;
 use crate::inputs::manifest::{Manifest, ManifestReader};
 use crate::inputs::manifest_lookup::ManifestLookup;
 use crate::inputs::policies::{PolicyOverride, ReadOptions};
-use crate::inputs::repository::overlays::OverlayInventories;
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::{FieldPositions, InputRequest, LoadedInputs};
 use crate::inventory::Origin;
-use crate::judge::judge;
 use crate::k8s::stored_runs::list_experiments;
-use crate::manifests::NAMESPACE;
 use crate::object::Object;
-use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
 use crate::request::{Request, User};
 use crate::run::sanctioned::KIND;
@@ -54,40 +52,41 @@ impl AuditArgs {
     /// Fails if the cluster or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let overrides = PolicyOverride::read(&self.verdict_args.policy)?;
-        let ((loaded, extra_subjects), overlays) = self.read(overrides.read_options())?;
-        let (user, account) = (self.verdict_args.user(), account(NAMESPACE));
-        let rejudge = |subject: &InputRequest, loaded: &LoadedInputs, policies: &PolicySet| {
-            let Some(object) = &subject.request.object else {
-                return judge(&loaded.inventory, policies, &subject.request, loaded.now);
+        let ((loaded, extra_subjects), extras) = self.read(overrides.read_options())?;
+        let user = self.verdict_args.user();
+        let rejudge = |context: Context<'_>, request: &Request, now| {
+            let Some(object) = &request.object else {
+                return admit(context, request, now);
             };
-            let context = AuditContext {
-                inventory: &loaded.inventory,
-                policies,
-                account: &account,
-                now: loaded.now,
+            let audit = AuditContext {
+                inventory: context.inventory,
+                policies: context.policies,
+                account: context.account,
+                now,
             };
-            context.judge(object, &user).verdict
+            audit.ruling(object, &user).0
         };
         let input = JudgeInput {
             command: "firebreak audit",
             overrides,
             loaded,
-            overlays,
+            extras,
+            exempt: self.verdict_args.exempt_command(&self.paths, Vec::new()),
             extra_subjects,
         };
         self.verdict_args.judge_and_write(input, rejudge, out)
     }
 
     /// Loads the objects to audit.
-    fn read(&self, options: ReadOptions<'_>) -> anyhow::Result<(AuditInput, OverlayInventories)> {
+    fn read(&self, options: ReadOptions<'_>) -> anyhow::Result<(AuditInput, Extras)> {
         let args = &self.verdict_args;
         if self.paths.is_empty() {
-            return Ok((self.read_cluster(options)?, OverlayInventories::default()));
+            return Ok((self.read_cluster(options)?, Extras::default()));
         }
-        let (loaded, overlays, _) =
+        let (loaded, extras) =
             args.inputs
                 .load_repository(&args.repository, &self.paths, &args.user(), options)?;
-        Ok(((loaded, Vec::new()), overlays))
+        Ok(((loaded, Vec::new()), extras))
     }
 
     fn read_cluster(&self, options: ReadOptions<'_>) -> anyhow::Result<AuditInput> {
@@ -190,5 +189,14 @@ fn manifest_subject(manifest: Manifest) -> InputRequest {
     InputRequest {
         source: SourceLocation::from(&manifest),
         request: Request::create(manifest.object, User::default()),
+    }
+}
+
+impl HasInputs for AuditArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs {
+            needs_cluster: self.paths.is_empty(),
+            ..self.verdict_args.inputs()
+        }
     }
 }

@@ -1,32 +1,31 @@
 //! `firebreak check`: computes the webhook's verdicts for files.
 
-use std::collections::BTreeMap;
 use std::io::Write;
-use std::sync::Arc;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
+use jiff::Timestamp;
 
 use super::own_kinds;
-use crate::admit::run_verdict::judge_runs;
-use crate::inputs::location::{InputFailure, SourceLocation};
-use crate::inputs::policies::{ActivePolicies, PolicyOverride};
-use crate::inputs::project::ProjectArgs;
+use super::verdicts::{CheckOutput, LocatedVerdict};
+use crate::admit::{Context, Ruling, admit};
+use crate::backup;
+use crate::inputs::location::InputFailure;
+use crate::inputs::policies::PolicyOverride;
+use crate::inputs::project::{HasInputs, Inputs, ProjectArgs};
 use crate::inputs::repository::RepositoryArgs;
 use crate::inputs::repository::overlays::OverlayInventories;
-use crate::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
-use crate::judge::{PODS_NOT_IN_FILES, Verdict, judge_again};
-use crate::policy::PolicySet;
-use crate::report::backups::{self, BackupPreview};
-use crate::report::footer;
+use crate::inputs::{Extras, InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
+use crate::object::Object;
+use crate::policy::spec::GROUP;
+use crate::report::formats::ReportFormat;
 use crate::report::formats::arguments::{VerdictFormat, parse_base_url};
-use crate::report::formats::location::RepoRoot;
-use crate::report::formats::{Findings, ReportEntry, ReportFormat};
-use crate::report::{self, CheckReport, Summary, VERSION};
-use crate::request::User;
+use crate::report::{Summary, backups};
+use crate::request::{Request, User};
+use crate::supervise::stop::quote;
 use crate::terminal::sanitize::write_sanitized;
-use crate::terminal::style::Paint;
 use crate::terminal::{Format, Outcome};
 
 pub use crate::compat::cli_paths::cli_check::*;
@@ -86,16 +85,11 @@ pub(super) struct JudgeInput {
     pub(super) overrides: PolicyOverride,
     /// The loaded inputs.
     pub(super) loaded: LoadedInputs,
-    /// Inventories that replace that of `loaded` for some files.
-    pub(super) overlays: OverlayInventories,
+    pub(super) extras: Extras,
+    /// The command that prints an Exemption for a denied object.
+    pub(super) exempt: String,
     /// Additional subjects to judge. None of them is a database.
     pub(super) extra_subjects: Vec<InputRequest>,
-}
-
-/// A verdict and the location of its object.
-struct LocatedVerdict {
-    source: SourceLocation,
-    verdict: Verdict,
 }
 
 impl CheckArgs {
@@ -107,45 +101,99 @@ impl CheckArgs {
         let (mut paths, mut args) = (self.paths.clone(), self.verdict_args.clone());
         let project = self.project.load()?;
         args.require_world |= project.require_world;
-        project.fill(
-            &mut paths,
-            &mut args.policy,
-            &mut args.inputs,
-            &mut args.repository,
-        )?;
+        project.fill(Inputs {
+            paths: Some(&mut paths),
+            needs_paths: true,
+            ..args.inputs()
+        })?;
         let mut overrides = PolicyOverride::read(&args.policy)?;
         let (user, with_policies) = (args.user(), !overrides.has_policies());
         let inputs = &args.inputs;
-        let (loaded, overlays, files) =
+        let (loaded, mut extras) =
             inputs.load_repository(&args.repository, &paths, &user, overrides.read_options())?;
         if inputs.meant.is_absent()? && !with_policies {
-            files.validate_each()?;
+            extras.policy_files.validate_each()?;
         }
-        overrides.files.merge(files);
+        overrides
+            .files
+            .merge(std::mem::take(&mut extras.policy_files));
+        // Without a cluster, a verdict depends on all inputs.
+        let file = ["FILE".to_owned()];
+        let subject: &[String] = if inputs.meant.is_absent()? {
+            &self.paths
+        } else {
+            &file
+        };
         let input = JudgeInput {
             command: "firebreak check",
+            exempt: self
+                .verdict_args
+                .exempt_command(subject, self.project.flags()),
             overrides,
             loaded,
-            overlays,
+            extras,
             extra_subjects: Vec::new(),
         };
-        args.judge_and_write(input, webhook_verdict, out)
+        args.judge_and_write(input, admit, out)
     }
 }
 
-/// Returns the verdict that the webhook would give, which for a SanctionedExperiment is that on its
-/// runs. As in the webhook, BackupDefaults have their own validation.
-fn webhook_verdict(subject: &InputRequest, loaded: &LoadedInputs, policies: &PolicySet) -> Verdict {
-    let request = &subject.request;
-    let verdict = crate::webhook::backup_defaults::verdict(request, Arc::default);
-    let verdict = verdict.or_else(|| judge_runs(request, &loaded.inventory, policies, loaded.now));
-    verdict.unwrap_or_else(|| judge_again(&loaded.inventory, policies, request, loaded.now))
+impl HasInputs for VerdictArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs {
+            policies: Some(&mut self.policy),
+            ..Inputs::of_files(&mut self.inputs, &mut self.repository)
+        }
+    }
 }
 
 impl VerdictArgs {
     /// Returns the user who would submit the objects.
     pub(super) fn user(&self) -> User {
         self.submitter.user()
+    }
+
+    /// Returns the `exempt` command that judges `paths` with the same inputs.
+    pub(super) fn exempt_command(&self, paths: &[String], mut flags: Vec<String>) -> String {
+        let (cluster, repository, user) = (&self.inputs.meant, &self.repository, self.user());
+        let mut add = |flag: &str, values: &mut dyn Iterator<Item = String>| {
+            flags.extend(values.map(|value| format!("--{flag}={value}")));
+        };
+        let display = |path: &PathBuf| path.display().to_string();
+        add("world", &mut cluster.world.iter().cloned());
+        add(
+            "kubeconfig",
+            &mut cluster.live.kubeconfig.iter().map(display),
+        );
+        add("context", &mut cluster.live.context.iter().cloned());
+        add("policy", &mut self.policy.iter().cloned());
+        add("namespace", &mut self.inputs.namespace.iter().cloned());
+        add("now", &mut self.inputs.now.iter().map(ToString::to_string));
+        add(
+            "as",
+            &mut Some(user.name).into_iter().filter(|name| !name.is_empty()),
+        );
+        add("as-group", &mut user.groups.into_iter());
+        add("exclude", &mut repository.exclude.iter().cloned());
+        add("values", &mut repository.values.iter().map(display));
+        add("release", &mut repository.release.iter().cloned());
+        let quoted = |words: &[String]| -> String {
+            words
+                .iter()
+                .flat_map(|word| [" ".to_owned(), quote(word.clone())])
+                .collect()
+        };
+        let file = ["FILE".to_owned()];
+        let paths = if paths.is_empty() && !cluster.is_absent().unwrap_or(true) {
+            &file
+        } else {
+            paths
+        };
+        format!(
+            "firebreak exempt{} --for 2h --reason TEXT{}",
+            quoted(paths),
+            quoted(&flags)
+        )
     }
 
     /// Judges all subjects and writes the verdicts.
@@ -155,14 +203,15 @@ impl VerdictArgs {
     pub(super) fn judge_and_write(
         &self,
         input: JudgeInput,
-        judge: impl Fn(&InputRequest, &LoadedInputs, &PolicySet) -> Verdict,
+        judge: impl Fn(Context<'_>, &Request, Timestamp) -> Ruling,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
         let JudgeInput {
             command,
+            exempt,
             overrides,
             mut loaded,
-            overlays,
+            extras,
             extra_subjects,
         } = input;
         let no_cluster = self.inputs.meant.is_absent()?;
@@ -171,37 +220,55 @@ impl VerdictArgs {
             // `--policy` overrides them.
             loaded.permitted.validate()?;
         }
+        let pending: Vec<Object> = overrides.files.objects().cloned().collect();
         let (rules, checks) = own_kinds::choose_policies(overrides, &mut loaded)?;
-        let judge = |subject: &_, loaded: &_, policies: &_| {
-            checks.complete(judge(subject, loaded, policies), subject, loaded, policies)
-        };
         let previews = loaded.inspect_databases(&rules, backups::preview)?;
         loaded.subjects.extend(extra_subjects);
-        let mut judged = judge_all(&mut loaded, &overlays, |it, loaded| {
-            judge(it, loaded, &rules.set)
+        let policies = pending
+            .iter()
+            .filter(|object| !object.is(GROUP, backup::KIND));
+        let alongside: Vec<&Object> = rules.defaults.iter().chain(policies).collect();
+        let mut judged = judge_all(&mut loaded, &extras.overlays, |subject, loaded| {
+            let context = Context {
+                alongside: &alongside,
+                ..Context::preview(&loaded.inventory, &rules.set)
+            };
+            let mut ruling = judge(context, &subject.request, loaded.now);
+            ruling.verdict = checks.complete(ruling.verdict, subject, loaded, &rules.set);
+            ruling
         });
-        for LocatedVerdict { source, verdict } in
-            judged.iter_mut().filter(|it| lacks_pods(&it.verdict))
-        {
-            if self.require_world {
-                let message = format!("{}: {NOT_EVALUATED}", verdict.subject);
-                loaded
-                    .failures
-                    .push(InputFailure::at(source.clone(), message));
-            } else {
-                verdict.warnings.push(NOT_EVALUATED.to_owned());
-            }
-        }
+        self.report_missing_pods(&mut judged, &mut loaded.failures);
         let summary = summary(&judged, &loaded);
         let outcome = Outcome::from_counts(summary.denied, summary.failed);
         let output = CheckOutput {
             command,
+            exempt,
+            unrendered: extras.unrendered,
             judged,
             previews,
             loaded,
             rules,
             summary,
         };
+        self.write(output, out)?;
+        Ok(outcome)
+    }
+
+    fn report_missing_pods(&self, judged: &mut [LocatedVerdict], failures: &mut Vec<InputFailure>) {
+        for LocatedVerdict {
+            source, verdict, ..
+        } in judged.iter_mut().filter(|judged| judged.lacks_pods)
+        {
+            if self.require_world {
+                let message = format!("{}: {NOT_EVALUATED}", verdict.subject);
+                failures.push(InputFailure::at(source.clone(), message));
+            } else {
+                verdict.warnings.push(NOT_EVALUATED.to_owned());
+            }
+        }
+    }
+
+    fn write(&self, output: CheckOutput, out: &mut dyn Write) -> anyhow::Result<()> {
         match self.format {
             VerdictFormat::Common(ReportFormat::In(form)) => {
                 output.findings(self.docs.clone()).write(out, form)?;
@@ -213,14 +280,14 @@ impl VerdictArgs {
                 })?;
             }
         }
-        Ok(outcome)
+        Ok(())
     }
 }
 
 fn judge_all(
     loaded: &mut LoadedInputs,
     overlays: &OverlayInventories,
-    judge: impl Fn(&InputRequest, &LoadedInputs) -> Verdict,
+    judge: impl Fn(&InputRequest, &LoadedInputs) -> Ruling,
 ) -> Vec<LocatedVerdict> {
     let bar = progress_bar(loaded.subjects.len());
     let subjects = std::mem::take(&mut loaded.subjects).into_iter();
@@ -228,24 +295,23 @@ fn judge_all(
         bar.inc(1);
         let own = overlays.get(&subject.source.file).cloned();
         let common = own.map(|it| std::mem::replace(&mut loaded.inventory, it));
-        let mut verdict = judge(&subject, loaded);
+        let ruling = judge(&subject, loaded);
+        let (lacks_pods, mut verdict) = (ruling.lacks_pods(), ruling.verdict);
         // The assessment is large, and no report needs it.
         verdict.assessment = None;
         if let Some(common) = common {
             loaded.inventory = common;
         }
         let source = subject.source;
-        LocatedVerdict { source, verdict }
+        LocatedVerdict {
+            source,
+            verdict,
+            lacks_pods,
+        }
     });
     let judged = judged.collect();
     bar.finish_and_clear();
     judged
-}
-
-/// Whether limits could not be evaluated, because the files do not define the pods of the object.
-fn lacks_pods(verdict: &Verdict) -> bool {
-    let mut lines = verdict.headline.iter();
-    lines.any(|it| it.sentence == PODS_NOT_IN_FILES)
 }
 
 /// Creates a progress bar on stderr. It is drawn only on a terminal, and only if judging takes
@@ -266,154 +332,14 @@ fn summary(judged: &[LocatedVerdict], loaded: &LoadedInputs) -> Summary {
         skipped: loaded.skipped.len(),
         ..Summary::default()
     };
-    for LocatedVerdict { verdict, .. } in judged {
+    for LocatedVerdict {
+        verdict,
+        lacks_pods,
+        ..
+    } in judged
+    {
         summary.count(verdict);
-        summary.partly_judged += usize::from(lacks_pods(verdict));
+        summary.partly_judged += usize::from(*lacks_pods);
     }
     summary
-}
-
-/// All output of one invocation.
-struct CheckOutput {
-    command: &'static str,
-    judged: Vec<LocatedVerdict>,
-    previews: Vec<BackupPreview>,
-    loaded: LoadedInputs,
-    rules: ActivePolicies,
-    summary: Summary,
-}
-
-impl CheckOutput {
-    fn policy_names(&self) -> Vec<String> {
-        let policies = self.rules.set.policies().iter();
-        policies.map(|policy| policy.name.clone()).collect()
-    }
-
-    fn write_json(self, out: &mut dyn Write) -> anyhow::Result<()> {
-        let policies = self.policy_names();
-        let assumed = self.loaded.inventory.assumed();
-        let chaos = self.judged.into_iter();
-        let results = chaos
-            .filter(|judged| judged.verdict.passed.is_none())
-            .map(|judged| report::build_check_result(judged.source, &judged.verdict, assumed))
-            .collect();
-        let report = CheckReport {
-            version: VERSION,
-            policies,
-            policies_from: self.rules.origin,
-            results,
-            unprotected: self
-                .previews
-                .iter()
-                .filter_map(BackupPreview::unprotected)
-                .collect(),
-            skipped: self.loaded.skipped,
-            failures: self.loaded.failures,
-            summary: self.summary,
-        };
-        report::write(out, &report)
-    }
-
-    /// Converts the results to `Findings` for the CI output formats.
-    fn findings(&self, docs: Option<String>) -> Findings {
-        let tree = RepoRoot::discover();
-        let unprotected = self.previews.iter().filter_map(BackupPreview::unprotected);
-        let key = |source: &SourceLocation, name: &str| {
-            (source.file.clone(), source.line, name.to_owned())
-        };
-        let unprotected = unprotected.map(|it| (key(&it.source, &it.object.name), it));
-        let unprotected: BTreeMap<_, _> = unprotected.collect();
-        let judged = self
-            .judged
-            .iter()
-            .map(|LocatedVerdict { source, verdict }| {
-                let location = (source.file.clone(), source.line);
-                let positions = self.loaded.places.get(&location);
-                let entry = ReportEntry::from_verdict(&tree, source, positions, verdict);
-                match unprotected.get(&key(source, &verdict.subject.name)) {
-                    Some(database) => entry.without_backups(database),
-                    None => entry,
-                }
-            });
-        let skipped = self.loaded.skipped.iter();
-        let skipped = skipped.map(|it| ReportEntry::skipped(&tree, it, "not a Kubernetes object"));
-        let failures = self.loaded.failures.iter();
-        let failures = failures.map(|it| ReportEntry::from_failure(&tree, it));
-        let mut entries: Vec<ReportEntry> = judged.chain(skipped).chain(failures).collect();
-        entries.sort_by(|a, b| a.place.cmp(&b.place));
-        Findings {
-            command: self.command,
-            entries,
-            counts: counts_line(&self.summary),
-            remarks: vec![footer::policies_line(
-                &self.policy_names(),
-                self.rules.origin,
-            )],
-            docs,
-        }
-    }
-
-    fn write_text(&self, out: &mut dyn Write, with_diff: bool) -> anyhow::Result<()> {
-        for judged in &self.judged {
-            if judged.verdict.passed.is_none() {
-                judged.write_text(out)?;
-            }
-        }
-        if with_diff {
-            for preview in &self.previews {
-                preview.write_diff(out)?;
-            }
-        } else {
-            backups::write_notices(out, &self.previews)?;
-        }
-        footer::write_skipped(out, &self.loaded.skipped, &self.loaded.failures)?;
-        let policies = footer::policies_line(&self.policy_names(), self.rules.origin);
-        writeln!(out, "{policies}")?;
-        footer::write_not_judged(out, "not judged", &self.summary.not_judged)?;
-        writeln!(out, "{}", counts_line(&self.summary))?;
-        Ok(())
-    }
-}
-
-impl LocatedVerdict {
-    fn write_text(&self, out: &mut dyn Write) -> anyhow::Result<()> {
-        let (prefix, verdict) = (self.source.prefix(), &self.verdict);
-        let text = verdict.explain();
-        let (first, rest) = text.split_once('\n').unwrap_or((&text, ""));
-        let first = Paint::decision(verdict.decision, first);
-        writeln!(out, "{prefix}{first}\n{rest}")?;
-        for warning in &verdict.warnings {
-            writeln!(out, "  {}", Paint::warning(&format!("warning: {warning}")))?;
-        }
-        if !verdict.warnings.is_empty() {
-            writeln!(out)?;
-        }
-        Ok(())
-    }
-}
-
-fn counts_line(summary: &Summary) -> String {
-    let unreadable = format!("denied ({} not understood)", summary.unreadable);
-    let denied = match summary.unreadable {
-        0 => "denied",
-        _ => &unreadable,
-    };
-    footer::counts_line(
-        summary.read,
-        &[
-            (summary.denied, denied),
-            (summary.warned, "with warnings"),
-            (summary.allowed, "allowed"),
-        ],
-        &[
-            (
-                summary.would_be_denied,
-                "would be denied without Audit mode",
-            ),
-            (summary.partly_judged, "judged without pods"),
-            (footer::total(&summary.not_judged), "not judged"),
-            (summary.skipped, "skipped"),
-            (summary.failed, "unreadable"),
-        ],
-    )
 }

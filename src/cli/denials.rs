@@ -10,6 +10,7 @@ use serde_json::json;
 
 use crate::calendar::{format_duration, parse_own_duration};
 use crate::inputs::cluster::ClusterArgs;
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::records::{DenialFilter, Records};
 use crate::report;
 use crate::run::history::HISTORY_PAGE;
@@ -118,4 +119,10 @@ fn table(denials: &[&DenialRecord]) -> String {
             .chain(rows)
             .collect::<Vec<_>>(),
     )
+}
+
+impl HasInputs for DenialsArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs::of_cluster(&mut self.cluster, None)
+    }
 }

@@ -9,20 +9,17 @@ use anyhow::{Context as _, anyhow, bail};
 use clap::Args;
 use jiff::Timestamp;
 
-use crate::admit::account;
-use crate::admit::policy_preview::preview_policies;
+use crate::admit::{Context, admit};
 use crate::calendar::parse_own_duration;
 use crate::fault::{Experiment, Lifetime};
 use crate::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::repository::RepositoryArgs;
-use crate::inputs::{InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
-use crate::judge::judge_again;
-use crate::manifests::NAMESPACE;
+use crate::inputs::{InputArgs, SubmitterArgs};
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::{GROUP, VERSION};
-use crate::policy::{
-    Enforcement, MAX_VALIDITY, PolicySet, Reason, Violation, permit, schema_errors,
-};
+use crate::policy::{Enforcement, MAX_VALIDITY, Reason, Violation, permit, schema_errors};
+use crate::request::Request;
 use crate::run::sanctioned::{self, CompiledExperiment};
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::print_diagnostic;
@@ -38,8 +35,8 @@ const MAX_NAME_LEN: usize = 63;
 /// Arguments of `exempt`.
 #[derive(Debug, Clone, Args)]
 pub(super) struct ExemptArgs {
-    /// Files or directories with the objects to admit, or `-` for standard input
-    #[arg(required = true)]
+    /// Files or directories with the objects to admit, or `-` for standard input. Defaults to the
+    /// paths of the project file
     paths: Vec<String>,
     /// How long the Exemption is valid, such as 2h or 1d; at most 30d. It starts at --now
     #[arg(long = "for", value_name = "DURATION", value_parser = parse_validity)]
@@ -52,6 +49,8 @@ pub(super) struct ExemptArgs {
     approved_by: String,
     #[command(flatten)]
     inputs: InputArgs,
+    #[command(flatten)]
+    repository: RepositoryArgs,
     /// Files or directories with policies and exemptions to use instead of those in the world or
     /// live cluster
     #[arg(long)]
@@ -91,10 +90,10 @@ impl ExemptArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let overrides = PolicyOverride::read(&self.policy)?;
         let user = self.submitter.user();
-        let (repository, options) = (RepositoryArgs::default(), overrides.read_options());
-        let (mut loaded, ..) =
+        let options = overrides.read_options();
+        let (mut loaded, extras) =
             self.inputs
-                .load_repository(&repository, &self.paths, &user, options)?;
+                .load_repository(&self.repository, &self.paths, &user, options)?;
         if !loaded.failures.is_empty() {
             let failures: Vec<String> = loaded.failures.iter().map(ToString::to_string).collect();
             bail!("{}", failures.join("\n"));
@@ -104,7 +103,12 @@ impl ExemptArgs {
         loaded.now = Timestamp::from_second(loaded.now.as_second())?;
         let (mut names, mut denied, mut refused) = (UniqueNames::default(), 0, 0);
         for subject in &loaded.subjects {
-            let denial = judge(subject, &loaded, &policies);
+            let inventory = extras
+                .overlays
+                .get(&subject.source.file)
+                .unwrap_or(&loaded.inventory);
+            let context = Context::preview(inventory, &policies);
+            let denial = judge(context, &subject.request, loaded.now);
             if denial.as_ref().is_ok_and(|it| it.violations.is_empty()) {
                 continue;
             }
@@ -112,7 +116,7 @@ impl ExemptArgs {
             let remaining = match denial {
                 Ok(denial) => {
                     let text = self.exemption(&denial, &mut names, loaded.now)?;
-                    let remaining = verify(&text, &denial, subject, &loaded, &policies)?;
+                    let remaining = verify(&text, &denial, context, &subject.request, loaded.now)?;
                     if remaining.is_empty() {
                         write!(out, "---\n{text}")?;
                         continue;
@@ -211,40 +215,35 @@ fn describe(violation: &Violation) -> String {
     format!("{}: {}", violation.reason_name(), violation.message)
 }
 
-/// Judges an object as `check` does, or a SanctionedExperiment by its possible runs.
+/// Judges an object as `check` does.
 ///
 /// # Errors
 /// Returns the problems of an object that no Exemption can select.
-fn judge(
-    subject: &InputRequest,
-    loaded: &LoadedInputs,
-    policies: &PolicySet,
-) -> Result<Denial, Vec<String>> {
-    let (request, inventory) = (&subject.request, &loaded.inventory);
+fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Denial, Vec<String>> {
+    let inventory = context.inventory;
     let written = request.object.as_ref();
-    let mut denial = if let Some(object) = written.filter(|it| it.is(GROUP, sanctioned::KIND)) {
-        let compiled = CompiledExperiment::compile(object, inventory.referenced_objects());
-        let compiled =
-            compiled.map_err(|all| all.iter().map(ToString::to_string).collect::<Vec<_>>())?;
-        let preview = preview_policies(
-            &compiled,
-            &account(NAMESPACE),
-            inventory,
-            policies,
-            loaded.now,
-        );
-        let CompiledExperiment {
-            namespace, name, ..
-        } = &compiled;
+    let ruling = admit(context, request, now);
+    if let Some(cause) = ruling.no_run() {
+        let object = &request.target;
+        print_diagnostic(&format!(
+            "warning: the runs of {object} may be denied for more: {cause}"
+        ));
+    }
+    let verdict = ruling.verdict;
+    let compiled =
+        (written.filter(|object| object.is(GROUP, sanctioned::KIND))).and_then(|object| {
+            CompiledExperiment::compile(object, inventory.referenced_objects()).ok()
+        });
+    let mut denial = if let Some(compiled) = compiled {
+        let name = &compiled.name;
         Denial {
-            violations: preview.map_err(|problem| vec![problem])?.violations,
-            object: compiled.judged_object(namespace, name),
+            violations: verdict.violations,
+            object: compiled.judged_object(&compiled.namespace, name),
             names: vec![name.clone(), format!("{name}-*")],
             experiment: None,
             user: String::new(),
         }
     } else {
-        let verdict = judge_again(inventory, policies, request, loaded.now);
         let experiment = verdict.assessment.map(|it| it.experiment);
         let mut object = experiment
             .as_ref()
@@ -274,9 +273,9 @@ fn judge(
 fn verify(
     text: &str,
     denial: &Denial,
-    subject: &InputRequest,
-    loaded: &LoadedInputs,
-    policies: &PolicySet,
+    context: Context<'_>,
+    request: &Request,
+    now: Timestamp,
 ) -> anyhow::Result<Vec<String>> {
     let with_remedy = |it: &Violation| match it.remedy.as_str() {
         "" => describe(it),
@@ -292,15 +291,33 @@ fn verify(
     }
     let document = yaml::read(text, usize::MAX).pop().and_then(Result::ok);
     let exemption = Object::new(document.context("failed to parse the Exemption")?.value)?;
-    let mut policies = policies.clone();
+    let mut policies = context.policies.clone();
     let mut errors = schema_errors(&exemption);
     errors.extend(policies.add_exemption(&exemption).err().unwrap_or_default());
     if let Some(error) = errors.first() {
         return Err(anyhow!("the Exemption would be invalid: {error}"));
     }
-    let remaining = judge(subject, loaded, &policies);
+    let remaining = judge(
+        Context {
+            policies: &policies,
+            ..context
+        },
+        request,
+        now,
+    );
     Ok(remaining.map_or_else(
         |it| it,
         |it| it.violations.iter().map(with_remedy).collect(),
     ))
+}
+
+impl HasInputs for ExemptArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs {
+            paths: Some(&mut self.paths),
+            needs_paths: true,
+            policies: Some(&mut self.policy),
+            ..Inputs::of_files(&mut self.inputs, &mut self.repository)
+        }
+    }
 }

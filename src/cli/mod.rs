@@ -8,6 +8,7 @@
 
 pub mod invocation;
 mod own_kinds;
+mod verdicts;
 // Subcommands.
 pub mod check;
 pub mod audit;
@@ -36,6 +37,7 @@ use clap::{Parser, Subcommand};
 
 use crate::console::UiArgs;
 use crate::doctor::DoctorArgs;
+use crate::inputs::project::InProject;
 use crate::operate::runs::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
 use crate::operate::status::StatusArgs;
 use crate::policy_test::TestArgs;
@@ -85,32 +87,32 @@ enum Command {
     /// Check existing objects in a cluster against policies
     ///
     /// Exits with 1 if any object would be denied now.
-    Audit(AuditArgs),
+    Audit(InProject<AuditArgs>),
     /// Show the worst-case blast radius of chaos objects
-    Plan(PlanArgs),
+    Plan(InProject<PlanArgs>),
     /// List the recognized databases, or explain one
     ///
-    /// Reads the current context, unless --world is given.
-    Databases(DatabasesArgs),
+    /// Reads --world, the world of the project file, or else the current context.
+    Databases(InProject<DatabasesArgs>),
     /// List the backups of every database, and what is wrong with them
     ///
-    /// Reads the current context, unless --world is given. Exits with 1 if there is a problem.
-    Backups(BackupsArgs),
+    /// Reads --world, the world of the project file, or else the current context. Exits with 1 if there is a problem.
+    Backups(InProject<BackupsArgs>),
     /// Compare the verdicts of two versions of policies
     ///
     /// Checks the same chaos objects against both versions, and shows which are newly denied or
     /// newly allowed.
-    Review(ReviewArgs),
+    Review(InProject<ReviewArgs>),
     /// Run policy tests
     ///
     /// Exits with 1 if any test fails.
     Test(TestArgs),
     /// Print a first policy, experiments or a DatabaseProfile
-    Init(InitArgs),
+    Init(InProject<InitArgs>),
     /// Print the narrowest Exemption that admits a denied object
     ///
     /// Judges the object again with the Exemption. Exits with 1 if no Exemption can admit it.
-    Exempt(ExemptArgs),
+    Exempt(InProject<ExemptArgs>),
     /// Write JSON Schemas for editors and kubeconform
     Schema(SchemaArgs),
     /// Run the bundled examples against a local webhook
@@ -146,16 +148,16 @@ enum Command {
     Status(StatusArgs),
     /// Serve the console for a browser on this machine
     ///
-    /// Reads the current context, unless --world is given.
-    Ui(UiArgs),
+    /// Reads --world, the world of the project file, or else the current context.
+    Ui(InProject<UiArgs>),
     /// Write the report of a run or of a period
     ///
-    /// Reads the current context, unless --world is given. Exits with 2 if the report is incomplete.
-    Report(ReportArgs),
+    /// Reads --world, the world of the project file, or else the current context. Exits with 2 if the report is incomplete.
+    Report(InProject<ReportArgs>),
     /// List recent denials, and what Audit mode would have denied
     ///
-    /// Reads the current context, unless --world is given.
-    Denials(DenialsArgs),
+    /// Reads --world, the world of the project file, or else the current context.
+    Denials(InProject<DenialsArgs>),
     /// Test a notification route
     Notify(NotifyArgs),
     /// Save the state of a live cluster for use with `--world`
@@ -246,14 +248,14 @@ pub fn run() -> ExitCode {
     let mut out = anstream::AutoStream::auto(std::io::stdout()).lock();
     let outcome = match &cli.command {
         Command::Check(check) => check.run(&mut out),
-        Command::Audit(audit) => audit.run(&mut out),
-        Command::Plan(plan) => plan.run(&mut out),
-        Command::Databases(databases) => databases.run(&mut out),
-        Command::Backups(backups) => backups.run(&mut out),
-        Command::Review(review) => review.run(&mut out),
+        Command::Audit(audit) => audit.resolve().and_then(|args| args.run(&mut out)),
+        Command::Plan(plan) => plan.resolve().and_then(|args| args.run(&mut out)),
+        Command::Databases(databases) => databases.resolve().and_then(|args| args.run(&mut out)),
+        Command::Backups(backups) => backups.resolve().and_then(|args| args.run(&mut out)),
+        Command::Review(review) => review.resolve().and_then(|args| args.run(&mut out)),
         Command::Test(test) => test.run(&mut out),
-        Command::Init(init) => init.run(&mut out),
-        Command::Exempt(exempt) => exempt.run(&mut out),
+        Command::Init(init) => init.resolve().and_then(|args| args.run(&mut out)),
+        Command::Exempt(exempt) => exempt.resolve().and_then(|args| args.run(&mut out)),
         Command::Schema(schema) => schema.run(&mut out),
         Command::Demo(demo) => demo.run(&mut out),
         Command::Serve(serve) => serve.run(&mut out),
@@ -267,9 +269,9 @@ pub fn run() -> ExitCode {
         Command::Resume(resume) => resume.run(&mut out),
         Command::Approve(approve) => approve.run(&mut out),
         Command::Status(status) => status.run(&mut out),
-        Command::Ui(ui) => ui.run(&mut out),
-        Command::Report(report) => report.run(&mut out),
-        Command::Denials(denials) => denials.run(&mut out),
+        Command::Ui(ui) => ui.resolve().and_then(|args| args.run(&mut out)),
+        Command::Report(report) => report.resolve().and_then(|args| args.run(&mut out)),
+        Command::Denials(denials) => denials.resolve().and_then(|args| args.run(&mut out)),
         Command::Notify(notify) => notify.run(&mut out),
         Command::Snapshot(snapshot) => snapshot.run(&mut out),
         Command::Replay(replay) => replay.run(&mut out),

@@ -5,10 +5,10 @@ use crate::inputs::policies::{ActivePolicies, PolicyOverride};
 use crate::inputs::policy_files::PolicyFiles;
 use crate::inputs::{InputRequest, LoadedInputs};
 use crate::inventory::Inventory;
-use crate::judge::{Verdict, compilation_verdict};
+use crate::judge::Verdict;
 use crate::object::{Object, escape_to_one_line};
 use crate::policy::spec::{GROUP, POLICY};
-use crate::policy::{PolicyError, PolicySet, Reason, lint, schema_errors};
+use crate::policy::{PolicySet, Reason, lint};
 use crate::terminal::sanitize::print_diagnostic;
 
 /// The additions to each verdict that concern firebreak's own resources.
@@ -90,26 +90,13 @@ fn warn_if_unprotected(verdict: &mut Verdict, policies: &PolicySet, inventory: &
     }
 }
 
-/// Completes the verdict on one of firebreak's resources. It validates an EmergencyStop or a
-/// NotificationRoute, which only the API server does in a cluster, and puts the position before each error.
+/// Puts the position before each error in one of firebreak's resources.
 fn locate_errors(verdict: &mut Verdict, subject: &InputRequest, loaded: &LoadedInputs) {
     let InputRequest { source, request } = subject;
     let object = request.object.as_ref();
     let Some(object) = object.filter(|it| it.reference().group == GROUP) else {
         return;
     };
-    if object.is(GROUP, "EmergencyStop") || object.is(GROUP, "NotificationRoute") {
-        let errors = schema_errors(object)
-            .into_iter()
-            .map(|problem| PolicyError {
-                object: object.reference().clone(),
-                problem,
-            });
-        let errors: Vec<PolicyError> = errors.collect();
-        if !errors.is_empty() {
-            *verdict = compilation_verdict(request, errors);
-        }
-    }
     let Some(positions) = loaded.places.get(&(source.file.clone(), source.line)) else {
         return;
     };

@@ -25,6 +25,7 @@ macro_rules! aliases {
 }
 
 mod methods;
+mod verdicts;
 pub(crate) mod cli_paths;
 pub(crate) mod core_paths;
 pub(crate) mod root_paths;

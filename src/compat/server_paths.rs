@@ -7,12 +7,12 @@ aliases! {
     }
     webhook {
         pub use crate::k8s::review;
-        pub mod backup { pub use crate::k8s::backup::*; pub use crate::webhook::backup_defaults::verdict; }
+        pub mod backup { pub use crate::k8s::backup::*; pub use crate::compat::verdicts::backup_defaults as verdict; }
         pub mod listener { pub use crate::listener::*; }
         pub mod record { pub use crate::recording::*; }
     }
     webhook_run {
-        pub use crate::admit::experiment::offline_verdict;
+        pub use crate::compat::verdicts::{experiment as verdict, offline_verdict};
         pub use crate::admit::policy_preview::{PolicyPreview, preview_policies};
     }
     server {
@@ -36,7 +36,7 @@ aliases! {
                     BucketError as Unreachable, run as keep, probe, verify};
                 pub use crate::k8s::backup_cache::BackupCache as Beside;
                 pub use crate::k8s::backup::{QueryResult as Answer, QueryFuture as Awaited, BackupCoverage as Backed, Injector, BackupQuery as Question, QuerySource as Source, backup_coverage as lacking};
-                pub use crate::webhook::backup_defaults::verdict;
+                pub use crate::compat::verdicts::backup_defaults as verdict;
             }
         }
         pub mod certs {
@@ -254,7 +254,7 @@ aliases! {
                 pub use crate::admit::account;
                 pub use crate::webhook::run::Fence;
                 pub use crate::admit::policy_preview::PolicyPreview as Foreseen;
-                pub use crate::admit::experiment::offline_verdict as in_itself;
+                pub use crate::compat::verdicts::offline_verdict as in_itself;
                 pub fn foreseen((sanctioned, user): (&crate::run::sanctioned::CompiledExperiment, &str), (inventory, policies): (&crate::inventory::Inventory, &crate::policy::PolicySet), now: jiff::Timestamp) -> Result<crate::admit::policy_preview::PolicyPreview, String> { crate::admit::policy_preview::preview_policies(sanctioned, user, inventory, policies, now) }
                 pub fn shut((sanctioned, account): (&crate::run::sanctioned::CompiledExperiment, &str), (inventory, policies): (&crate::inventory::Inventory, &crate::policy::PolicySet), at: jiff::Timestamp) -> Result<Vec<crate::policy::ClosedWindow>, String> { crate::admit::windows::closed_windows(sanctioned, account, inventory, policies, at) }
                 pub async fn verdict(request: &crate::request::Request, (views, now): (&dyn crate::k8s::view::ViewSource, &crate::k8s::Clock)) -> Option<crate::judge::Verdict> { crate::webhook::run::verdict(request, views, now).await }

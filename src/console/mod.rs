@@ -29,6 +29,7 @@ use tokio::sync::watch;
 
 use crate::inputs::cluster::{ClusterArgs, read_world};
 use crate::inputs::manifest::ManifestReader;
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::listener::{ConnectionLimits, Listener, ListenerPhase};
 use crate::terminal::Outcome;
 use server::Console;
@@ -84,4 +85,10 @@ pub(crate) fn serve(
         }
         Ok(Outcome::Fine)
     })
+}
+
+impl HasInputs for UiArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs::of_cluster(&mut self.cluster, None)
+    }
 }

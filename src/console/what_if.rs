@@ -5,14 +5,14 @@ use serde_json::{Value, json};
 use super::databases::{self, Marks, drawing};
 use super::params::Params;
 use super::source::Snapshot;
-use crate::admit::run_verdict::judge_runs;
+use crate::admit::{Context, admit};
 use crate::inputs::InputRequest;
 use crate::inputs::location::SourceLocation;
 use crate::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::inputs::policies::is_policy_kind;
 use crate::inputs::policy_files::PolicyFiles;
 use crate::inventory::{Group, Inventory, PodId, Writer};
-use crate::judge::{self, Verdict, judge_again, partition_owned, without_status};
+use crate::judge::{self, Verdict, partition_owned, without_status};
 use crate::object::Object;
 use crate::policy::PolicySet;
 use crate::policy::spec::{EXEMPTION, POLICY};
@@ -41,8 +41,14 @@ fn judge(snapshot: &Snapshot, object: &Object, user: &str) -> Verdict {
         &snapshot.view,
         Request::create(object.clone(), User::named(user)),
     );
-    let verdict = judge_runs(&request, &view.inventory, &view.policies, snapshot.now);
-    verdict.unwrap_or_else(|| judge_again(&view.inventory, &view.policies, &request, snapshot.now))
+    let own = snapshot.objects.iter().map(AsRef::as_ref);
+    let context = Context {
+        alongside: &own
+            .filter(|object: &&Object| is_policy_kind(object))
+            .collect::<Vec<_>>(),
+        ..Context::preview(&view.inventory, &view.policies)
+    };
+    admit(context, &request, snapshot.now).verdict
 }
 
 /// Returns the page for a chaos object. Without one, it starts with a pod kill on a database.

@@ -8,6 +8,7 @@
 
 pub mod leader;
 mod queue;
+mod passes;
 pub mod ledger;
 pub mod backup;
 pub(crate) mod backup_metrics;

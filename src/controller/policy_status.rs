@@ -16,8 +16,9 @@ use tokio::time::Instant;
 
 use super::audit::{AuditStatus, Auditor};
 use super::leader::LeaderTask;
+use super::passes::{Pace, Passes};
 use super::profile_status::changed_status;
-use super::queue::{Requeue, WorkQueue, hash_of};
+use super::queue::{Requeue, hash_of};
 use crate::admit::view::View;
 use crate::inventory::{Inventory, is_profile};
 use crate::k8s::view::ViewSource;
@@ -31,6 +32,13 @@ use crate::policy::{PolicySet, lint};
 
 /// Interval between passes while no policy or exemption changes. A pass only reads the cache.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(15);
+
+const PACE: Pace = Pace {
+    name: "policy status",
+    pause: Duration::ZERO,
+    timeout: Duration::from_mins(2),
+    max_backoff: RECONCILE_INTERVAL,
+};
 
 /// Minimum interval between writes that change only the counts. Pods come and go, and every write
 /// is sent to every watcher.
@@ -66,24 +74,27 @@ async fn run(client: Client, views: Arc<dyn ViewSource>, auditor: Arc<Auditor>) 
         profiles: UntypedApi::of::<DatabaseProfile>(&client),
         counts_written_at: HashMap::new(),
     };
-    let (mut changes, mut queue) = (views.changes(), WorkQueue::new(RECONCILE_INTERVAL));
-    loop {
+    let objects = || {
         let mut objects = Vec::clone(&views.whole());
         objects.retain(|it| it.is(GROUP, POLICY) || it.is(GROUP, EXEMPTION) || is_profile(it));
+        objects
+    };
+    let inputs = || {
+        let objects = objects();
         let specs: Vec<_> = objects
             .iter()
-            .map(|it| (it.uid(), it.generation()))
+            .map(|object| (object.uid(), object.generation()))
             .collect();
         // A profile's resource is discovered and listed a moment after the profile is applied.
-        let inventory = views.view(Timestamp::now()).inventory;
-        if queue.start(POLICY, hash_of((specs, inventory.list_errors()))) {
-            reconciler.reconcile(&objects, views.as_ref()).await;
-            queue.finish(POLICY, Requeue::After(RECONCILE_INTERVAL));
-        }
-        tokio::select! {
-            () = changes.next() => {}
-            () = queue.next_deadline() => {}
-        }
+        hash_of((specs, views.view(Timestamp::now()).inventory.list_errors()))
+    };
+    let mut passes = Passes::new(PACE, [views.changes()]);
+    loop {
+        let pass = async {
+            reconciler.reconcile(&objects(), views.as_ref()).await;
+            Requeue::After(RECONCILE_INTERVAL)
+        };
+        passes.run(inputs, pass).await;
     }
 }
 

@@ -5,7 +5,10 @@ use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 use std::time::Duration;
 
+use futures::future::select_all;
 use tokio::time::{Instant, sleep_until};
+
+use crate::k8s::changes::Changes;
 
 /// Delay after the first failure. It doubles with each further one.
 const FIRST_BACKOFF: Duration = Duration::from_millis(250);
@@ -91,6 +94,18 @@ impl WorkQueue {
         match self.entries.values().filter_map(|it| it.deadline).min() {
             Some(deadline) => sleep_until(deadline).await,
             None => std::future::pending().await,
+        }
+    }
+
+    /// Waits for the earliest deadline, or for a change of any of the caches.
+    pub(super) async fn next_event(&self, triggers: &mut [Changes]) {
+        if triggers.is_empty() {
+            return self.next_deadline().await;
+        }
+        let changes = triggers.iter_mut().map(|changes| Box::pin(changes.next()));
+        tokio::select! {
+            () = self.next_deadline() => {}
+            _ = select_all(changes) => {}
         }
     }
 

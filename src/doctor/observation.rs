@@ -86,7 +86,7 @@ mod tests {
 
     impl Observation {
         /// Returns a healthy default installation in a cluster with these objects.
-        pub(in crate::cli::doctor) fn with(objects: impl IntoIterator<Item = Value>) -> Self {
+        pub(in crate::doctor) fn with(objects: impl IntoIterator<Item = Value>) -> Self {
             let mut cluster = ClusterCache::default();
             for object in objects {
                 cluster.put(Object::new(object).unwrap());
@@ -128,12 +128,7 @@ mod tests {
 
         /// Asserts that `check` has a finding with this status and text, and that every finding that needs a fix has one.
         #[track_caller]
-        pub(in crate::cli::doctor) fn assert_finds(
-            &self,
-            check: Check,
-            status: Status,
-            text: &str,
-        ) {
+        pub(in crate::doctor) fn assert_finds(&self, check: Check, status: Status, text: &str) {
             let findings = diagnose(self);
             let has_text = |it: &Finding| format!("{it:?}").contains(text);
             let is_expected =
@@ -146,12 +141,12 @@ mod tests {
         }
     }
 
-    pub(in crate::cli::doctor) fn policy(spec: &Value) -> Value {
+    pub(in crate::doctor) fn policy(spec: &Value) -> Value {
         json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "first"}, "spec": spec})
     }
 
     /// Returns a ready pod that runs as the ServiceAccount of the same name.
-    pub(in crate::cli::doctor) fn pod(namespace: &str, name: &str, image: &str) -> Value {
+    pub(in crate::doctor) fn pod(namespace: &str, name: &str, image: &str) -> Value {
         json!({
             "apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": namespace, "name": name},
             "spec": {"serviceAccountName": name, "containers": [{"name": "main", "image": image}]},
@@ -160,11 +155,7 @@ mod tests {
     }
 
     /// Returns a ClusterRole with all verbs on these groups, and its binding to a ServiceAccount.
-    pub(in crate::cli::doctor) fn grant(
-        namespace: &str,
-        name: &str,
-        groups: &[&str],
-    ) -> [Value; 2] {
+    pub(in crate::doctor) fn grant(namespace: &str, name: &str, groups: &[&str]) -> [Value; 2] {
         let version = "rbac.authorization.k8s.io/v1";
         [
             json!({"apiVersion": version, "kind": "ClusterRole", "metadata": {"name": name},

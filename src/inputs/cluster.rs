@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, bail};
+use anyhow::bail;
 
 use super::files;
 use super::live::{LiveClusterArgs, LiveClusterState};
@@ -26,7 +26,7 @@ const ONLY_WORLD: &str =
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct ClusterArgs {
     /// Files or directories with the cluster state, from `kubectl get -o yaml` or
-    /// `firebreak snapshot`. If neither this nor a live cluster is given, the manifests in PATHS
+    /// `firebreak snapshot`, or a repository. If neither this nor a live cluster is given, the manifests in PATHS
     /// are used as the world
     #[arg(long)]
     pub world: Vec<String>,
@@ -56,6 +56,13 @@ impl ClusterArgs {
     /// See [`Self::is_live`].
     pub fn is_absent(&self) -> anyhow::Result<bool> {
         Ok(!self.is_live()? && self.world.is_empty())
+    }
+
+    /// Selects the current context, if there is a kubeconfig.
+    pub(crate) fn default_to_current_context(&mut self) {
+        if self.live.default_namespace().is_ok() {
+            self.live.context = Some(String::new());
+        }
     }
 
     /// Reads the cluster and its policies; those of a live cluster only if `with_policies` is set.
@@ -139,14 +146,16 @@ pub(crate) fn split_with_profiles(
     )
 }
 
-/// Reads all manifests of a recorded world.
+/// Reads all manifests of a world, which is a snapshot or a repository.
 ///
 /// # Errors
 /// Fails if any of them cannot be read.
 pub fn read_world(reader: &ManifestReader<'_>, paths: &[String]) -> anyhow::Result<ManifestSet> {
     let reader = reader.without_size_limit();
-    let world = reader.read(paths, &mut std::io::stdin().lock());
-    let world = world.into_result().context("failed to read world")?;
+    let mut world = ManifestSet::default();
+    for path in paths {
+        world.append(super::repository::world::read(&reader, path)?);
+    }
     valid_profiles(&world)?;
     Ok(world)
 }
@@ -248,7 +257,21 @@ fn inventory_with_profiles(
                 cluster.replace_kind(group, kind, ClusterCache::default());
             }
             objects.for_each(|object| cluster.put(object));
-            cluster.inventory_from_files()
+            // A Pod without a status is a manifest, and says nothing about the pods of workloads.
+            let mut objects = manifest_set
+                .manifests
+                .iter()
+                .map(|manifest| &manifest.object);
+            if objects.any(|object| {
+                object.is("", "Pod")
+                    && object.value()["status"]
+                        .as_object()
+                        .is_some_and(|status| !status.is_empty())
+            }) {
+                cluster.inventory()
+            } else {
+                cluster.inventory_from_manifests()
+            }
         }
     }
 }

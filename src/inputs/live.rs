@@ -68,6 +68,11 @@ impl LiveClusterArgs {
         Ok(selected)
     }
 
+    /// Whether neither a context nor a kubeconfig was given.
+    pub(crate) fn is_unnamed(&self) -> bool {
+        self.context.is_none() && self.kubeconfig.is_none()
+    }
+
     /// Reads the cluster, including its policies if `with_policies` is set. A kind that cannot be
     /// listed is reported on standard error, and every verdict assumes the worst case for it.
     ///

@@ -46,6 +46,7 @@ use policies::{ActivePolicies, ReadOptions, WorldPolicies};
 use policy_files::{PolicyFiles, valid_profiles};
 use repository::RepositoryArgs;
 use repository::overlays::{OverlayInventories, remove_repeated_policies};
+use repository::unrendered::Unrendered;
 
 pub use crate::compat::cli_paths::cli_inputs::*;
 
@@ -118,6 +119,15 @@ pub struct LoadedInputs {
     pub places: FieldPositions,
 }
 
+/// What was found in a repository besides the [`LoadedInputs`].
+#[derive(Default)]
+pub(crate) struct Extras {
+    /// Inventories that replace the common one for some files.
+    pub(crate) overlays: OverlayInventories,
+    pub(crate) policy_files: PolicyFiles,
+    pub(crate) unrendered: Vec<Unrendered>,
+}
+
 /// Field positions of manifests, keyed by the file and the first line of each manifest.
 pub type FieldPositions = BTreeMap<(String, usize), Positions>;
 
@@ -150,15 +160,14 @@ impl InputArgs {
         Ok(self.load_repository(&repository, paths, user, options)?.0)
     }
 
-    /// Like [`Self::load`], with options for directories. Also returns the inventories that replace
-    /// the common one for some files, and the manifests of the policies that were read.
+    /// Like [`Self::load`], with options for directories.
     pub(crate) fn load_repository(
         &self,
         repository: &RepositoryArgs,
         paths: &[String],
         user: &User,
         options: ReadOptions<'_>,
-    ) -> anyhow::Result<(LoadedInputs, OverlayInventories, PolicyFiles)> {
+    ) -> anyhow::Result<(LoadedInputs, Extras)> {
         let (world, access) = (&self.meant.world, &self.meant.live);
         let live = self.meant.is_live()?;
         if paths.is_empty() && !live && world.is_empty() {
@@ -171,10 +180,7 @@ impl InputArgs {
         let is_absent = self.meant.is_absent()?;
         let overlays = is_absent.then(|| OverlayInventories::of(&objects, options.profiles));
         let profiles = &[&valid_profiles(&objects.set)?, options.profiles].concat();
-        let options = ReadOptions {
-            profiles,
-            ..options
-        };
+        let options = options.with_profiles(profiles);
         let mut inputs = objects.set;
         let mut world = read_world(&reader, world)?;
         if paths.is_empty() {
@@ -194,11 +200,10 @@ impl InputArgs {
         } else {
             split_with_profiles(&mut world, Origin::Recorded, profiles)
         };
-        let objects: Vec<&Object> = inputs.manifests.iter().map(|it| &it.object).collect();
-        let inventory = inventory.with_input(&objects, !live && self.meant.world.is_empty());
-        let mut failures: Vec<InputFailure> =
-            inputs.failures.iter().map(InputFailure::from).collect();
-        let skipped = inputs.skipped.iter().chain(&world.skipped);
+        let applied: Vec<&Object> = inputs.manifests.iter().map(|it| &it.object).collect();
+        let inventory = inventory.with_input(&applied, is_absent);
+        let mut failures = inputs.failures.iter().map(InputFailure::from).collect();
+        let skipped = [&inputs.skipped, &world.skipped].into_iter().flatten();
         let skipped = skipped.map(SourceLocation::from).collect();
         let positions = field_positions(&inputs);
         let mut subjects = to_requests(inputs.manifests, user, &mut failures);
@@ -215,7 +220,12 @@ impl InputArgs {
             failures,
             places: positions,
         };
-        Ok((loaded, overlays.unwrap_or_default(), policy_files))
+        let extras = Extras {
+            overlays: overlays.unwrap_or_default(),
+            policy_files,
+            unrendered: objects.unrendered,
+        };
+        Ok((loaded, extras))
     }
 }
 

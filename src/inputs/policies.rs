@@ -6,7 +6,8 @@ use anyhow::{Context as _, anyhow, bail};
 use super::DEFAULT_POLICIES;
 use super::location::PolicyOrigin;
 use super::manifest::{ManifestReader, ManifestSet};
-use super::policy_files::{PolicyFiles, unknown_kind, valid_profiles};
+use super::policy_files::{PolicyFiles, valid_profiles};
+use crate::admit::configuration::unknown_kind;
 use crate::backup::{self, Defaults};
 use crate::object::Object;
 use crate::policy::PolicySet;
@@ -14,9 +15,7 @@ use crate::policy::spec::GROUP;
 
 pub use crate::compat::cli_paths::cli_inputs_policies::*;
 
-/// The firebreak kinds that other objects are judged by.
-pub(super) const POLICY_KINDS: [&str; 3] = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
-/// All other firebreak kinds.
+/// The firebreak kinds that no other object is judged by.
 const OTHER_KINDS: [&str; 8] = [
     "BlastLedger",
     "DatabaseProfile",
@@ -127,6 +126,13 @@ pub(crate) struct ReadOptions<'o> {
 }
 
 impl ReadOptions<'_> {
+    pub(crate) fn with_profiles(self, profiles: &[Object]) -> ReadOptions<'_> {
+        ReadOptions {
+            with_policies: self.with_policies,
+            profiles,
+        }
+    }
+
     pub(crate) fn new(with_policies: bool) -> Self {
         Self {
             with_policies,
@@ -249,7 +255,8 @@ mod tests {
     fn kind_tables_cover_every_crd() {
         let defined = crate::run::crds().into_iter();
         let mut defined: Vec<String> = defined.map(|it| it.spec.names.kind).collect();
-        let mut known = [&POLICY_KINDS[..], &OTHER_KINDS[..]].concat();
+        let policy_kinds = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
+        let mut known = [&policy_kinds[..], &OTHER_KINDS[..]].concat();
         defined.sort_unstable();
         known.sort_unstable();
         assert_eq!(defined, known);

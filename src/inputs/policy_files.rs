@@ -5,12 +5,12 @@ use std::fmt::Write as _;
 use anyhow::bail;
 
 use super::manifest::{Manifest, ManifestSet};
-use super::policies::{POLICY_KINDS, is_policy_kind};
+use super::policies::is_policy_kind;
+use crate::admit::configuration::unknown_kind;
 use crate::backup::{self, Defaults};
 use crate::inventory::{PROFILE, is_profile};
 use crate::object::{Object, ObjectRef, Unreadable, escape_to_one_line};
-use crate::policy::spec::crds::schemas;
-use crate::policy::{PolicySet, did_you_mean, nearest, profile_errors};
+use crate::policy::{PolicySet, profile_errors};
 
 /// The manifests of policies, Exemptions and BackupDefaults.
 #[derive(Debug, Clone, Default)]
@@ -130,18 +130,6 @@ fn compile_errors(objects: &[&Object]) -> Vec<(ObjectRef, Unreadable)> {
     let defaults = defaults.into_iter().map(|it| (it.object, it.problem));
     let policies = policies.map(|it| (it.object, it.problem));
     policies.chain(defaults).collect()
-}
-
-/// Returns the error for an object that was taken for a policy because its kind is unknown.
-pub(super) fn unknown_kind(object: &Object) -> Option<Unreadable> {
-    let kind = object.reference().kind.as_str();
-    (!POLICY_KINDS.contains(&kind)).then(|| {
-        let mut kinds: Vec<&str> = schemas().iter().map(|(kind, _)| kind.as_str()).collect();
-        kinds.sort_unstable();
-        let hint = did_you_mean(nearest(kind, kinds.iter().copied()));
-        let accepted = format!("one of {}{hint}", kinds.join(", "));
-        Unreadable::new("kind", "unknown kind", accepted)
-    })
 }
 
 /// Fails with one line for each error, in the order of the files.

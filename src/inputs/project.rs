@@ -1,4 +1,5 @@
-//! The project file, `.firebreak.yaml`: default arguments of `check` for a repository.
+//! The project file, `.firebreak.yaml`: default arguments for a repository. Each command takes its
+//! inputs from its flags, then from this file, and then, if it needs a cluster, from the current context.
 
 use std::path::{Path, PathBuf};
 
@@ -6,13 +7,15 @@ use anyhow::{anyhow, bail, ensure};
 use serde_json::Value;
 
 use super::InputArgs;
+use super::cluster::ClusterArgs;
 use super::files::read_file;
 use super::repository::RepositoryArgs;
 use super::repository::walk::normalize;
+use crate::terminal::sanitize::print_diagnostic;
 use crate::yaml::{self, Document};
 
 const FILE_NAMES: [&str; 2] = [".firebreak.yaml", ".firebreak.yml"];
-const KEYS: [&str; 8] = [
+const KEYS: [&str; 9] = [
     "paths",
     "world",
     "policies",
@@ -21,6 +24,7 @@ const KEYS: [&str; 8] = [
     "release",
     "namespace",
     "requireWorld",
+    "requireRendered",
 ];
 
 /// Arguments that select the project file.
@@ -28,10 +32,10 @@ const KEYS: [&str; 8] = [
 pub(crate) struct ProjectArgs {
     /// Project file, or a directory that is checked as its .firebreak.yaml says, or else as a whole.
     /// Defaults to the nearest .firebreak.yaml from the working directory up to the repository root
-    #[arg(long, value_name = "PATH")]
+    #[arg(long, global = true, value_name = "PATH")]
     project: Option<PathBuf>,
     /// Ignore the project file
-    #[arg(long, conflicts_with = "project")]
+    #[arg(long, global = true, conflicts_with = "project")]
     no_project: bool,
 }
 
@@ -48,9 +52,83 @@ pub(crate) struct Project {
     release: Option<String>,
     namespace: Option<String>,
     pub(crate) require_world: bool,
+    require_rendered: bool,
+}
+
+/// The arguments of a command that the project file can supply.
+#[derive(Default)]
+pub(crate) struct Inputs<'a> {
+    pub(crate) paths: Option<&'a mut Vec<String>>,
+    pub(crate) policies: Option<&'a mut Vec<String>>,
+    pub(crate) cluster: Option<&'a mut ClusterArgs>,
+    pub(crate) namespace: Option<&'a mut Option<String>>,
+    pub(crate) repository: Option<&'a mut RepositoryArgs>,
+    /// Whether the command makes no sense without paths.
+    pub(crate) needs_paths: bool,
+    /// Whether the command makes no sense without a cluster.
+    pub(crate) needs_cluster: bool,
+}
+
+impl<'a> Inputs<'a> {
+    /// Returns the inputs of a command that reads manifests.
+    pub(crate) fn of_files(inputs: &'a mut InputArgs, repository: &'a mut RepositoryArgs) -> Self {
+        Self {
+            cluster: Some(&mut inputs.meant),
+            namespace: Some(&mut inputs.namespace),
+            repository: Some(repository),
+            ..Self::default()
+        }
+    }
+
+    /// Returns the inputs of a command that only reads a cluster.
+    pub(crate) fn of_cluster(
+        cluster: &'a mut ClusterArgs,
+        policies: Option<&'a mut Vec<String>>,
+    ) -> Self {
+        Self {
+            cluster: Some(cluster),
+            policies,
+            needs_cluster: true,
+            ..Self::default()
+        }
+    }
+}
+
+/// The arguments of a command that uses the project file.
+pub(crate) trait HasInputs {
+    fn inputs(&mut self) -> Inputs<'_>;
+}
+
+/// The arguments of a command, and those that select the project file.
+#[derive(Debug, clap::Args)]
+pub(crate) struct InProject<T: clap::Args> {
+    #[command(flatten)]
+    args: T,
+    #[command(flatten)]
+    project: ProjectArgs,
+}
+
+impl<T: clap::Args + Clone + HasInputs> InProject<T> {
+    /// Returns the arguments, completed from the project file.
+    pub(crate) fn resolve(&self) -> anyhow::Result<T> {
+        let mut args = self.args.clone();
+        self.project.load()?.fill(args.inputs())?;
+        Ok(args)
+    }
 }
 
 impl ProjectArgs {
+    /// Returns these arguments as they were given.
+    pub(crate) fn flags(&self) -> Vec<String> {
+        let project = self
+            .project
+            .iter()
+            .map(|path| format!("--project={}", path.display()));
+        project
+            .chain(self.no_project.then(|| "--no-project".to_owned()))
+            .collect()
+    }
+
     /// Reads the project. Without one, all settings are empty.
     ///
     /// # Errors
@@ -89,32 +167,50 @@ impl Project {
     /// Supplies the arguments that were not given. Exclude patterns add up.
     ///
     /// # Errors
-    /// Fails if there are no paths even then.
-    pub(crate) fn fill(
-        self,
-        paths: &mut Vec<String>,
-        policies: &mut Vec<String>,
-        inputs: &mut InputArgs,
-        repository: &mut RepositoryArgs,
-    ) -> anyhow::Result<()> {
+    /// Fails if the command needs paths, and there are none even then.
+    pub(crate) fn fill(self, inputs: Inputs<'_>) -> anyhow::Result<()> {
         fn fill<T: From<String>>(given: &mut Vec<T>, default: Vec<String>) {
             if given.is_empty() {
                 given.extend(default.into_iter().map(T::from));
             }
         }
-        if !inputs.meant.is_live()? {
-            fill(&mut inputs.meant.world, self.world);
+        if let Some(cluster) = inputs.cluster
+            && cluster.world.is_empty()
+            && cluster.live.is_unnamed()
+        {
+            if !inputs.needs_cluster {
+                cluster.world = self.world;
+            } else if !self.world.is_empty()
+                && self.world.iter().all(|path| Path::new(path).exists())
+            {
+                let world = self.world.join(", ");
+                print_diagnostic(&format!(
+                    "note: reading the project's world, {world}; specify --context for a live cluster"
+                ));
+                cluster.world = self.world;
+            } else {
+                cluster.default_to_current_context();
+            }
         }
-        fill(paths, self.paths);
-        fill(policies, self.policies);
-        fill(&mut repository.values, self.values);
-        inputs.namespace = inputs.namespace.take().or(self.namespace);
-        repository.release = repository.release.take().or(self.release);
-        repository.project_excludes = (self.dir, self.exclude);
-        ensure!(
-            !paths.is_empty(),
-            "nothing to check, expected PATHS or a project file (.firebreak.yaml)"
-        );
+        if let Some(policies) = inputs.policies {
+            fill(policies, self.policies);
+        }
+        if let Some(namespace) = inputs.namespace {
+            *namespace = namespace.take().or(self.namespace);
+        }
+        if let Some(repository) = inputs.repository {
+            fill(&mut repository.values, self.values);
+            repository.release = repository.release.take().or(self.release);
+            repository.require_rendered |= self.require_rendered;
+            repository.project_excludes = (self.dir, self.exclude);
+        }
+        if let Some(paths) = inputs.paths {
+            fill(paths, self.paths);
+            ensure!(
+                !paths.is_empty() || !inputs.needs_paths,
+                "nothing to check, expected PATHS or a project file (.firebreak.yaml)"
+            );
+        }
         Ok(())
     }
 
@@ -171,6 +267,11 @@ impl Project {
                 .map(str::to_owned)
                 .ok_or_else(|| format!("{value}, expected a string"))
         };
+        let boolean = || {
+            value
+                .as_bool()
+                .ok_or_else(|| format!("{value}, expected true or false"))
+        };
         match key {
             _ if value.is_null() && KEYS.contains(&key) => {}
             "paths" if value.as_array().is_some_and(Vec::is_empty) => {
@@ -183,10 +284,8 @@ impl Project {
             "exclude" => self.exclude = strings(value)?,
             "release" => self.release = Some(string()?),
             "namespace" => self.namespace = Some(string()?),
-            "requireWorld" => {
-                let invalid = || format!("{value}, expected true or false");
-                self.require_world = value.as_bool().ok_or_else(invalid)?;
-            }
+            "requireWorld" => self.require_world = boolean()?,
+            "requireRendered" => self.require_rendered = boolean()?,
             _ => {
                 let similarity = |it: &str| strsim::jaro_winkler(key, it);
                 let nearest = KEYS

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::Namespace;
 use super::live::find_live_among;
 use super::store::{Store, strip_unused};
 use super::trimmed_objects::TrimmedObjects;
@@ -134,6 +135,14 @@ impl ClusterCache {
         } else {
             self.inventory()
         }
+    }
+
+    /// Returns the Namespaces by name.
+    pub(crate) fn namespaces(&self) -> impl Iterator<Item = (&str, &Arc<Namespace>)> {
+        self.store
+            .namespaces
+            .iter()
+            .map(|(name, namespace)| (name.as_str(), namespace))
     }
 
     /// Builds an inventory that treats the objects as manifests: a workload without known pods gets

@@ -22,7 +22,7 @@ pub(crate) use reevaluate::judge_without_object;
 pub use reevaluate::{
     applied_policies, evaluate_experiment, judge_again, partition_owned, without_status,
 };
-pub(crate) use render::merge_violations;
+pub(crate) use render::{EXEMPT_IN_CLUSTER, merge_violations};
 pub use request_class::{RequestClass, classify_request};
 pub(crate) use stops::{Reading, is_chaos, is_in_scope};
 pub use suggest::{Change, Suggestion, apply};

@@ -73,10 +73,18 @@ impl MergedViolation<'_> {
     }
 }
 
+/// The command that prints an Exemption for an object that the webhook denies.
+pub(crate) const EXEMPT_IN_CLUSTER: &str = "firebreak exempt FILE --for 2h --reason TEXT --context";
+
 impl Verdict {
     /// Renders the verdict as human-readable text: the worst case, followed by the violations.
     #[must_use]
     pub fn explain(&self) -> String {
+        self.explain_with(EXEMPT_IN_CLUSTER)
+    }
+
+    /// Like [`Self::explain`], with another command that prints an Exemption.
+    pub(crate) fn explain_with(&self, exempt: &str) -> String {
         let outcome = match self.decision {
             _ if self.would_be_denied() => "allowed, but a policy in Audit mode would deny it",
             Decision::Allow => "allowed",
@@ -99,7 +107,10 @@ impl Verdict {
             }
         }
         let suggestion = self.suggestion.as_ref().map(Suggestion::sentence);
-        let advice: Vec<String> = suggestion.into_iter().chain(self.exception()).collect();
+        let advice: Vec<String> = suggestion
+            .into_iter()
+            .chain(self.exception(exempt))
+            .collect();
         if !advice.is_empty() {
             let _ = writeln!(text, "\n  {}", advice.join("\n  "));
         }
@@ -107,7 +118,7 @@ impl Verdict {
     }
 
     /// Says how to get an exception to a denial, or that there is none.
-    fn exception(&self) -> Option<String> {
+    fn exception(&self, command: &str) -> Option<String> {
         let denials: Vec<&Violation> = self.enforced(Enforcement::Deny).collect();
         let first = denials.first()?;
         if let Some(fixed) = denials.iter().find(|it| it.reason.needs_no_policy()) {
@@ -119,7 +130,6 @@ impl Verdict {
         // Evictions, drains and pod deletions have no file.
         let has_manifest = !["Eviction", "Node", "Pod"].contains(&self.subject.kind.as_str());
         if has_manifest {
-            let command = "firebreak exempt FILE --for 2h --reason TEXT";
             return Some(format!("for an exception, `{command}` prints an Exemption"));
         }
         let mut reasons: Vec<&str> = denials.iter().map(|it| it.reason_name()).collect();

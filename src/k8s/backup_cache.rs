@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::backup::{self, Defaults, DefaultsError, KIND, STORAGE_REACHABLE};
-use crate::inventory::ClusterCache;
+use crate::inventory::{ClusterCache, Namespace};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 
@@ -27,6 +27,7 @@ pub struct BackupCache {
     reachable: BTreeSet<String>,
     /// Objects of each kind, or the reason why the kind cannot be listed.
     objects: BTreeMap<Kind, Result<Vec<Arc<Object>>, String>>,
+    namespaces: BTreeMap<String, Arc<Namespace>>,
     unknown: Option<String>,
 }
 
@@ -54,7 +55,7 @@ impl BackupCache {
     /// Whether a change to objects of this kind can change the cache.
     #[must_use]
     pub fn depends_on(group: &str, kind: &str) -> bool {
-        kinds().any(|it| it == (group, kind))
+        (group, kind) == ("", "Namespace") || kinds().any(|it| it == (group, kind))
     }
 
     /// Builds the snapshot from the cluster cache.
@@ -81,8 +82,21 @@ impl BackupCache {
             broken,
             reachable,
             objects,
+            namespaces: cluster
+                .namespaces()
+                .map(|(name, namespace)| (name.to_owned(), Arc::clone(namespace)))
+                .collect(),
             unknown,
         }
+    }
+
+    /// Returns a Namespace, if the watch has seen it.
+    pub(crate) fn namespace(&self, name: &str) -> Option<Object> {
+        let metadata = &self.namespaces.get(name)?.object.as_ref()?["metadata"];
+        Object::new(
+            serde_json::json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata}),
+        )
+        .ok()
     }
 
     /// Returns the valid BackupDefaults.

@@ -186,6 +186,7 @@ mod tests {
 
     use super::*;
     use crate::inventory::Origin;
+    use crate::run::target::find;
 
     fn object(value: Value) -> Object {
         Object::new(value).unwrap()

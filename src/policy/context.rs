@@ -339,9 +339,12 @@ impl<'a> LimitContext<'a> {
     }
 
     /// Returns the remedy of waiting for another live experiment on this group to end, if there is
-    /// one.
-    pub(super) fn wait_for_other_remedy(&self, group: GroupId) -> Option<String> {
-        let other = self.concurrent(group).next()?;
+    /// one and that can help. `spare` pods may be lost once all are healthy.
+    pub(super) fn wait_for_other_remedy(&self, impact: &Impact, spare: u32) -> Option<String> {
+        if impact.hits > spare {
+            return None;
+        }
+        let other = self.concurrent(impact.group).next()?;
         let object = &other.experiment.object;
         Some(format!("retry after {object} has ended"))
     }

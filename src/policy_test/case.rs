@@ -9,8 +9,8 @@ use jiff::Timestamp;
 use super::coverage::Coverage;
 use super::expected::{ActualVerdict, ExpectedVerdict};
 use super::fixture::Fixture;
+use crate::admit::{Context, admit};
 use crate::inputs::location::{InputFailure, SourceLocation};
-use crate::judge::judge;
 use crate::request::Request;
 
 pub use crate::compat::cli_paths::cli_test_case::*;
@@ -125,7 +125,12 @@ impl PolicyTest {
         let inventory = self.scene.world.inventory();
         coverage.register(&self.scene.rules);
         let verdicts = self.asked.iter().map(|test_request| {
-            let verdict = judge(inventory, policies, &test_request.request, test_request.now);
+            let verdict = admit(
+                Context::preview(inventory, policies),
+                &test_request.request,
+                test_request.now,
+            )
+            .verdict;
             coverage.record(&self.scene, test_request, &verdict);
             ActualVerdict::from(&verdict)
         });

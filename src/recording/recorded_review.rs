@@ -6,9 +6,10 @@ use serde_json::Value;
 
 use crate::admit::view::View;
 use crate::admit::view::judge_with_reservations;
+use crate::admit::{Context, Occasion, admit};
 use crate::fault::{Accounts, Recognition};
 use crate::inventory::{ClusterCache, Inventory};
-use crate::judge::{Decision, Verdict, judge};
+use crate::judge::{Decision, Verdict};
 use crate::k8s::review;
 use crate::k8s::watch::policies;
 use crate::ledger::spec::BlastLedgerSpec;
@@ -22,7 +23,7 @@ const VERSION: &str = "1";
 
 /// Revision of the wording of responses. Increment it when messages are reworded, so that older
 /// recordings still replay as unchanged.
-const WORDING: u32 = 1;
+const WORDING: u32 = 2;
 
 /// The values of `recognition`.
 pub(super) const RECOGNITIONS: [(&str, Recognition); 4] = [
@@ -260,7 +261,8 @@ impl ReplayInputs {
             view.policies = policies.with_accounts(accounts).into();
         }
         let (request, now) = (&self.request, self.now);
-        let alone = judge(&view.inventory, &view.policies, request, now);
+        let context = Context::new(Occasion::Replay, &view.inventory, &view.policies);
+        let alone = admit(context, request, now).verdict;
         // A request that is denied anyway reserves nothing, so other reservations are not
         // consulted.
         if self.others.is_empty() || alone.decision == Decision::Deny {

@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::clauses::{Clause, clauses};
 use super::objects::ReviewInputs;
 use super::version::PolicyVersion;
-use crate::admit::run_verdict::judge_runs;
+use crate::admit::{Context, admit};
 use crate::inputs::location::SourceLocation;
 use crate::inputs::manifest::Manifest;
-use crate::judge::{Decision, Verdict, judge};
+use crate::judge::{Decision, Verdict};
 use crate::object::Object;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::policy::{Enforcement, PolicySet, Violation};
@@ -39,8 +39,7 @@ pub enum VerdictChange {
     Same,
 }
 
-/// Judges every object with both versions. An object that is already live is removed from the
-/// inventory first, so that it does not count as concurrent with itself.
+/// Judges every object with both versions.
 #[must_use]
 pub fn judge_both(
     objects: &mut ReviewInputs,
@@ -48,19 +47,17 @@ pub fn judge_both(
     after: &PolicySet,
 ) -> Vec<VerdictPair> {
     let subjects = std::mem::take(&mut objects.subjects).into_iter();
+    let inventory = objects.inventory.without_stops();
     let pairs = subjects.map(|subject| {
-        let request = &subject.request;
-        let inventory = request.object.as_ref();
-        let inventory = inventory.map(|object| objects.inventory.without(object));
-        let inventory = &inventory
-            .as_deref()
-            .unwrap_or(&objects.inventory)
-            .without_stops();
         let verdict = |policies: &PolicySet| Verdict {
             // The assessment is large and no longer needed.
             assessment: None,
-            ..judge_runs(request, inventory, policies, objects.now)
-                .unwrap_or_else(|| judge(inventory, policies, request, objects.now))
+            ..admit(
+                Context::preview(&inventory, policies),
+                &subject.request,
+                objects.now,
+            )
+            .verdict
         };
         VerdictPair {
             before: verdict(before),

@@ -18,10 +18,12 @@ pub mod version;
 pub mod clauses;
 
 use std::io::Write;
+use std::path::Path;
 
 use anyhow::bail;
 use clap::{Args, ValueEnum};
 
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::report::formats::{CiFormat, ReportFormat};
 use crate::terminal::sanitize::write_sanitized;
 use crate::terminal::{Format, Outcome};
@@ -41,10 +43,12 @@ pub struct ReviewArgs {
     /// New version of the policies. Defaults to the working directory
     #[arg(long, value_name = "VERSION", default_value = ".")]
     to: String,
-    /// Files or directories that contain the policies, within both versions. By default, all of
-    /// each version is searched
+    /// Files or directories that contain the policies, within both versions. Defaults to
+    /// those of the project file, or else to all of each version
     #[arg(long, value_name = "PATH")]
     policy: Vec<String>,
+    #[arg(skip)]
+    project_policies: Vec<String>,
     #[command(flatten)]
     against: ReviewInputArgs,
     /// Changes that cause exit code 1
@@ -81,8 +85,8 @@ impl ReviewArgs {
     /// # Errors
     /// Fails if a version or the cluster cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let before = PolicyVersion::read(&self.from, &self.policy)?;
-        let after = PolicyVersion::read(&self.to, &self.policy)?;
+        let before = self.version(&self.from)?;
+        let after = self.version(&self.to)?;
         if before.set.is_empty() && after.set.is_empty() {
             let (from, to) = (&self.from, &self.to);
             bail!("no BlastRadiusPolicy in {from} or {to}, expected at least one");
@@ -111,6 +115,25 @@ impl ReviewArgs {
         Ok(self.outcome(&report))
     }
 
+    /// Reads a version. All of a directory is searched unless it has the layout of the project.
+    fn version(&self, name: &str) -> anyhow::Result<PolicyVersion> {
+        let dir = Path::new(name);
+        let has_layout = !dir.is_dir()
+            || self
+                .project_policies
+                .iter()
+                .any(|path| dir.join(path).exists());
+        let use_project = self.policy.is_empty() && has_layout;
+        PolicyVersion::read(
+            name,
+            if use_project {
+                &self.project_policies
+            } else {
+                &self.policy
+            },
+        )
+    }
+
     fn outcome(&self, report: &ReviewReport) -> Outcome {
         let (denied, allowed) = (report.summary.denied, report.summary.allowed);
         let change = [(ChangeKind::Denied, denied), (ChangeKind::Allowed, allowed)];
@@ -129,6 +152,15 @@ impl FailOn {
             Self::Denied => change == ChangeKind::Denied,
             Self::Allowed => change == ChangeKind::Allowed,
             Self::Never => false,
+        }
+    }
+}
+
+impl HasInputs for ReviewArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs {
+            policies: Some(&mut self.project_policies),
+            ..self.against.inputs()
         }
     }
 }

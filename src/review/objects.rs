@@ -10,6 +10,7 @@ use crate::inputs::cluster::{inventory, is_cluster_state, read_world};
 use crate::inputs::live::{experiments_list_failure, list_failures};
 use crate::inputs::location::{InputFailure, SourceLocation};
 use crate::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::repository::RepositoryArgs;
 use crate::inputs::{InputArgs, InputRequest, SubmitterArgs};
 use crate::inventory::{ClusterCache, Inventory, Origin};
@@ -27,7 +28,7 @@ pub use crate::compat::cli_paths::cli_review_objects::*;
 #[derive(Debug, Clone, Args)]
 pub struct ReviewInputArgs {
     /// Chaos objects to judge: files, directories, or `-` for standard input. Defaults to the chaos
-    /// objects in the cluster
+    /// objects in the given cluster, or else to the paths of the project file
     paths: Vec<String>,
     #[command(flatten)]
     inputs: InputArgs,
@@ -201,4 +202,16 @@ fn remove_children(objects: Vec<SourcedObject>, not_judged: &mut NotJudged) -> V
         report::count_not_judged(not_judged, "made by an object that is judged", kind);
     }
     independent
+}
+
+impl HasInputs for ReviewInputArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        // A cluster on the command line also supplies the objects.
+        let has_cluster =
+            !self.inputs.meant.world.is_empty() || !self.inputs.meant.live.is_unnamed();
+        Inputs {
+            paths: (!has_cluster).then_some(&mut self.paths),
+            ..Inputs::of_files(&mut self.inputs, &mut self.repository)
+        }
+    }
 }

@@ -19,6 +19,7 @@ pub mod tool;
 pub(crate) mod restore;
 pub mod sanctioned;
 pub(crate) mod target;
+pub(crate) mod selection;
 pub(crate) mod unrelated_failures;
 pub mod disaster;
 pub(crate) mod history;

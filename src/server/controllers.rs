@@ -62,8 +62,10 @@ pub(super) fn backup_task(deps: &ServerDeps, injector: &Arc<Injector>) -> Leader
     let injector = Arc::clone(injector);
     Box::new(move || {
         let views = Arc::clone(&views);
+        let changes = views.changes();
         let backup_cache = move || views.beside();
-        Box::pin(backup::run(
+        Box::pin(backup::run_on(
+            changes,
             client.clone(),
             Arc::clone(&injector),
             backup_cache,
@@ -78,8 +80,10 @@ pub(super) fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTa
     let namespace = namespace.to_owned();
     Box::new(move || {
         let views = Arc::clone(&views);
+        let changes = views.changes();
         let backup_cache = move || views.beside();
-        Box::pin(backup::verify(
+        Box::pin(backup::verify_on(
+            changes,
             client.clone(),
             namespace.clone(),
             backup_cache,

@@ -242,7 +242,7 @@ pub(crate) fn kubectl_name(it: &ObjectRef) -> String {
 }
 
 /// Quotes an argument for a shell, if necessary.
-pub(super) fn quote(text: String) -> String {
+pub(crate) fn quote(text: String) -> String {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-./=".contains(c);
     if text.chars().all(is_plain) {
         text

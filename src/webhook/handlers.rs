@@ -20,14 +20,15 @@ use super::recognition::ControllerRecognizer;
 use super::reservations::{JudgedRequest, Ledgers};
 use super::run::Fence;
 use super::stops::StopCheck;
+use crate::admit::{Context, Occasion, admit, own_object};
 use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
-use crate::judge::Decision;
-use crate::judge::{Verdict, judge};
+use crate::judge::{Decision, Verdict};
 use crate::k8s::Clock;
 use crate::k8s::backup::Injector;
 use crate::k8s::review;
 use crate::k8s::review::ReviewError;
 use crate::k8s::view::ViewSource;
+use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::recording::{JudgeInputs, Recorder, VerdictInputs};
 use crate::request::Request;
 use crate::telemetry::metrics::{Family, metrics};
@@ -97,8 +98,8 @@ impl ValidatingWebhook {
         (verdict, inputs)
     }
 
-    /// Runs the validators that take precedence over `judge`. Returns the verdict of the one that
-    /// applies, and a description of it for recordings.
+    /// Returns the verdict on a request that reserves nothing and cannot be replayed, with the reason
+    /// for its recording.
     async fn special_verdict(
         &self,
         request: &Request,
@@ -110,30 +111,16 @@ impl ValidatingWebhook {
                 "the request only checked that the webhook responds",
             ));
         }
-        if let Some(verdict) = super::backup_defaults::verdict(request, || self.outlook.beside()) {
-            return Some((
-                verdict,
-                "the request was validated against the schemas of databases",
-            ));
-        }
-        if let Some(mut verdict) = super::run::verdict(request, &*self.outlook, &self.now).await {
+        if let Some(object) = own_object(request) {
+            let mut verdict = own_verdict(request, &*self.outlook, (self.now)());
             if let Some(lookups) = lookups.filter(|_| verdict.decision != Decision::Deny) {
                 let denial = super::run::drill_denial(request, &lookups.controllers.authorizer);
                 verdict = Box::pin(denial).await.unwrap_or(verdict);
             }
-            return Some((
-                verdict,
-                "the request was validated against experiments and their runs",
-            ));
-        }
-        if let Some(verdict) = super::profiles::verdict(request, &*self.outlook, &self.now) {
-            return Some((verdict, "the request was compared with all pods"));
-        }
-        if let Some(verdict) = super::policy_warnings::verdict(request, &*self.outlook, &self.now) {
-            return Some((
-                verdict,
-                "the request was compared with all namespaces, pods and policies",
-            ));
+            // A policy without warnings does not depend on the cluster, so its recording can be replayed.
+            let is_policy = object.is(GROUP, POLICY) || object.is(GROUP, EXEMPTION);
+            return (!is_policy || !verdict.warnings.is_empty())
+                .then_some((verdict, "the request was compared with the whole cluster"));
         }
         let fenced = self.fence.as_ref()?.verdict(request).await?;
         Some((fenced, "the object claims to belong to a run"))
@@ -150,7 +137,7 @@ impl ValidatingWebhook {
         let started = Instant::now();
         let mut verdict = match lookups {
             Some(it) => it.controllers.judge(&mut view, request, now).await,
-            None => judge(&view.inventory, &view.policies, request, now),
+            None => view.admit(request, now),
         };
         metrics().observe(Family::Decisions, &[], started.elapsed());
         let is_chaos = verdict.assessment.iter().any(|it| it.experiment.declared);
@@ -158,7 +145,7 @@ impl ValidatingWebhook {
             && let Some(inventory) = lookups.stops.with_missed(&view.inventory).await
         {
             view.inventory = Arc::new(inventory);
-            verdict = judge(&view.inventory, &view.policies, request, now);
+            verdict = view.admit(request, now);
         }
         let (verdict, others) = match &self.ledgers {
             None => (verdict, Vec::new()),
@@ -183,6 +170,16 @@ impl ValidatingWebhook {
             },
         )
     }
+}
+
+/// Decides on one of firebreak's own objects.
+fn own_verdict(request: &Request, views: &dyn ViewSource, now: jiff::Timestamp) -> Verdict {
+    let (view, backups) = (views.view(now), views.beside());
+    let context = Context {
+        alongside: &backups.defaults_objects().collect::<Vec<_>>(),
+        ..Context::new(Occasion::Apply, &view.inventory, &view.policies)
+    };
+    admit(context, request, now).verdict
 }
 
 /// Trace context from the `traceparent` header, if tracing is enabled.

@@ -12,9 +12,6 @@ pub(crate) mod denial_history;
 pub mod denials;
 pub(crate) mod recognition;
 pub mod middleware;
-mod policy_warnings;
-mod profiles;
-pub(crate) mod backup_defaults;
 pub(crate) mod stops;
 pub mod handlers;
 

@@ -160,7 +160,8 @@ impl Ledgers {
     }
 
     /// Reserves with one write per ledger and no read. Only a successful write shows that the
-    /// cache was current, so every other outcome returns `None`.
+    /// cache was current, so every other outcome returns `None`. The exception is an allowed dry
+    /// run, which promises nothing: the real request is judged again.
     async fn reserve_from_cache(
         &self,
         judged: JudgedRequest<'_>,
@@ -171,13 +172,16 @@ impl Ledgers {
             .iter()
             .map(|it| self.store.read_cached(&it.0));
         let cached: Option<Vec<VersionedLedger>> = cached.collect();
-        let Some(stored) = cached.filter(|_| !judged.request.dry_run) else {
+        let Some(stored) = cached else {
             return Ok(None);
         };
         let others = judged.other_reservations(&pending.new, &stored);
         let verdict = judged.verdict_with(&others);
         if verdict.decision == Decision::Deny || verdict.passed.is_some() {
             return Ok(None);
+        }
+        if judged.request.dry_run {
+            return Ok(Some((verdict, others)));
         }
         match self.write_reservation(pending, stored).await {
             Ok(()) => Ok(Some((verdict, others))),

@@ -26,7 +26,7 @@ of 2 set by PodDisruptionBudget payments/ledger
                     at spec.value: reduce the value to 20 or less
 
   the request would be allowed with spec.value: \"20\"
-  for an exception, `firebreak exempt FILE --for 2h --reason TEXT` prints an Exemption
+  for an exception, `firebreak exempt chart.yaml --for 2h --reason TEXT` prints an Exemption
 
   warning: pods were inferred from manifests and assumed to be healthy
 
@@ -133,7 +133,7 @@ fn usage_error_exits_2() {
         (&[], "Usage: firebreak <COMMAND>"),
         (&["judge"], "unrecognized subcommand 'judge'"),
         (&["check"], "expected PATHS or a project file"),
-        (&["plan"], "<PATHS>..."),
+        (&["plan"], "expected PATHS or a project file"),
         (
             &["check", "--bogus", "one.yaml"],
             "unexpected argument '--bogus'",

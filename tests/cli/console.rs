@@ -8,14 +8,14 @@ use super::reports::WORLD;
 use crate::support::command::firebreak_command;
 use crate::support::source::{root, source};
 
-struct Console {
+pub(super) struct Console {
     process: Child,
     host: String,
     token: String,
 }
 
 impl Console {
-    fn start(arguments: &[&str]) -> Self {
+    pub(super) fn start(arguments: &[&str]) -> Self {
         let mut command = firebreak_command(arguments);
         let mut process = command
             .current_dir(root())
@@ -63,13 +63,13 @@ impl Console {
         )
     }
 
-    fn csrf(&self) -> String {
+    pub(super) fn csrf(&self) -> String {
         let page = self.get("what-if").1;
         let (_, rest) = page.split_once("name=\"csrf\" value=\"").unwrap();
         rest.split('"').next().unwrap().to_owned()
     }
 
-    fn post(&self, path: &str, body: &str) -> (u16, String) {
+    pub(super) fn post(&self, path: &str, body: &str) -> (u16, String) {
         let headers = [
             ("Host", &*self.host),
             ("Origin", &format!("http://{}", self.host)),
@@ -85,7 +85,7 @@ impl Drop for Console {
     }
 }
 
-fn form(fields: &[(&str, &str)]) -> String {
+pub(super) fn form(fields: &[(&str, &str)]) -> String {
     form_urlencoded::Serializer::new(String::new())
         .extend_pairs(fields)
         .finish()

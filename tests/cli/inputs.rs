@@ -175,8 +175,8 @@ fn world_without_pods_infers_them_from_workloads() {
     let check = || shop.run(&["check", "half.yaml", "--world", "world"]);
     let assumed = "pods were inferred from manifests and assumed to be healthy";
     assert_output(&check(), 1, &["it can hit 6 of 10 pods", assumed]);
-    // If the world contains any Pod, its list of Pods is taken to be complete.
-    let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\n";
+    // If the world contains any Pod with a status, its list of Pods is taken to be complete.
+    let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\nstatus: {phase: Running}\n";
     shop.add("world/pods.yaml", pod);
     assert_output(&check(), 0, &["it matches no pods now"]);
 }
@@ -296,7 +296,10 @@ fn built_in_policies_match_default_yaml() {
     let by_name = shop.run(&["check", "half.yaml", "bare", "--policy", "default.yaml"]);
     let by_default = shop.run(&["check", "half.yaml", "bare"]);
     assert_eq!(
-        by_name.out.replace("(given)", ""),
+        by_name
+            .out
+            .replace("(given)", "")
+            .replace(" --policy=default.yaml", ""),
         by_default
             .out
             .replace("(built-in default, because none was given)", "")
@@ -411,7 +414,7 @@ fn empty_selection_warns_if_no_cluster_was_given() {
         "warning: limits that depend on its pods",
     );
     assert_output(&shop.run(&["check", "one.yaml"]), 0, &[warning]);
-    let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\n";
+    let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\nstatus: {phase: Running}\n";
     shop.add("other/pod.yaml", pod);
     for (call, expected) in [
         (

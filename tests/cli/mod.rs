@@ -1,5 +1,6 @@
 //! Tests of the command line.
 
+mod agreement;
 pub(crate) mod authoring;
 pub(crate) mod backup_freshness;
 pub(crate) mod backups;
@@ -8,6 +9,7 @@ pub(crate) mod connections;
 mod console;
 pub(crate) mod drills;
 mod formats;
+mod gitops;
 pub(crate) mod inputs;
 pub(crate) mod live_cluster;
 pub(crate) mod manifest_files;

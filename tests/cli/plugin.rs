@@ -36,7 +36,11 @@ fn kubectl_plugin_shows_its_name_and_behaves_the_same() {
     );
     let usage = "Usage: kubectl firebreak check [OPTIONS] [PATHS]...";
     assert_output(&run(&["check", "--help"]), 0, &[usage]);
-    assert_output(&run(&["plan"]), 2, &["Usage: kubectl firebreak plan"]);
+    assert_output(
+        &run(&["plan", "--bogus"]),
+        2,
+        &["Usage: kubectl firebreak plan"],
+    );
     let arguments = ["check", "half.yaml", "--world", "world"];
     let (standalone, plugin) = (shop.run(&arguments), run(&arguments));
     assert_eq!((standalone.code, standalone.out), (plugin.code, plugin.out));

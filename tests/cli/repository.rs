@@ -15,7 +15,7 @@ const SERVICE_TEMPLATE: &str =
     "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ .Release.Name }}\n";
 
 /// Runs `check` with only `tools` on PATH.
-fn check_with(tools: &Path, dir: &TempDir, arguments: &[&str]) -> CommandOutput {
+pub(super) fn check_with(tools: &Path, dir: &TempDir, arguments: &[&str]) -> CommandOutput {
     let mut command = firebreak_command(&[&["check"], arguments].concat());
     command.env("PATH", tools).current_dir(dir.path());
     command.output().unwrap().into()
@@ -27,7 +27,7 @@ fn check(dir: &TempDir, arguments: &[&str]) -> CommandOutput {
 }
 
 /// Returns the directory of a real tool: the one that the cluster tests build, or else one on PATH.
-fn real_tool(name: &str) -> PathBuf {
+pub(super) fn real_tool(name: &str) -> PathBuf {
     let mut build = Command::new(root().join("tests/cluster/controlplane/build"));
     let built = CommandOutput::from(
         build
@@ -75,7 +75,7 @@ fn unparsable_manifest_fails_only_if_it_looks_like_chaos() {
     assert_output(
         &check(&dir, &["."]),
         0,
-        &["warning: not judged: ./service.yaml:4:9: template"],
+        &["warning: not judged: ./service.yaml: 4:9: template"],
     );
     for text in [
         kill_one().replace("mode: one", "mode: {{ mode }}"),
@@ -115,7 +115,12 @@ fn ignored_and_excluded_files_are_not_read() {
         ("chaos/mine.local.yaml", &half),
         ("build/half.yaml", &half),
     ]);
-    assert_output(&check(&dir, &["."]), 0, &["3 read"]);
+    let warning = "./build/half.yaml: it looks like chaos, but .gitignore excludes it";
+    assert_output(
+        &check(&dir, &["."]),
+        0,
+        &["3 read", warning, "2 not rendered"],
+    );
     assert_output(&check(&dir, &["chaos"]), 0, &["1 read"]);
     assert_output(
         &check(&dir, &[".", "--no-ignore"]),

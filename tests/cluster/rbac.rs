@@ -284,6 +284,19 @@ pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster
 }
 
 pub(crate) fn only_the_lease_is_written_in_steady_state(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(stays_idle_with_a_hundred_databases);
+}
+
+fn stays_idle_with_a_hundred_databases(cluster: &TestCluster) {
+    cluster.install_crds();
+    cluster.apply_all((0..100).flat_map(|number| {
+        let name = format!("idle-{number}");
+        [
+            json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}),
+            json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
+                "metadata": {"name": "pg", "namespace": name}, "spec": {"instances": 1, "storage": {"size": "1Gi"}}}),
+        ]
+    }));
     let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
     guarded.wait_synced();
     let activity = || {

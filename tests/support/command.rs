@@ -47,6 +47,8 @@ pub(crate) fn firebreak_command(arguments: &[&str]) -> Command {
         .env_remove("CLICOLOR")
         .env_remove("CLICOLOR_FORCE")
         .env("TERM", "xterm")
+        // Some commands default to the current context.
+        .env("KUBECONFIG", "/dev/null")
         .stdin(Stdio::null());
     command
 }

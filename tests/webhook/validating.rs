@@ -62,7 +62,7 @@ pub(crate) async fn send(
     (status, String::from_utf8(body.to_vec()).unwrap())
 }
 
-fn review(kind: &str, object: &Value) -> Value {
+pub(crate) fn review(kind: &str, object: &Value) -> Value {
     json!({
         "apiVersion": "admission.k8s.io/v1",
         "kind": "AdmissionReview",

@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use serde_json::json;
 
+use crate::admit::{Context, admit};
 use crate::console::Source;
 use crate::inputs::DEFAULT_POLICIES;
 use crate::inputs::examples::{examples, now, world};
 use crate::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::inventory::{Inventory, Origin};
-use crate::judge::judge;
 use crate::k8s::review;
 use crate::object::Object;
 use crate::policy::PolicySet;
@@ -45,7 +45,7 @@ pub(super) fn source() -> anyhow::Result<Source> {
         time = time.checked_sub(INTERVAL)?;
         if let Some(denial) = denial_record(
             &request,
-            &judge(&inventory, &policies, &request, now()),
+            &admit(Context::preview(&inventory, &policies), &request, now()).verdict,
             time,
         ) {
             page.add_denial(denial.bounded());

@@ -10,7 +10,7 @@ use clap::Args;
 use jiff::Timestamp;
 use serde_json::Value;
 
-use crate::admit::run_verdict::judge_runs;
+use crate::admit::{Context, admit};
 use crate::inputs::cluster::read_world;
 use crate::inputs::manifest::ManifestReader;
 use crate::inputs::scenarios::read_scenarios;
@@ -130,9 +130,8 @@ impl CoverageArgs {
 
 fn admission(experiment: &Object, cluster: &ClusterPolicies, now: Timestamp) -> Admission {
     let request = Request::create(experiment.clone(), User::default());
-    let Some(verdict) = judge_runs(&request, &cluster.inventory, &cluster.policies, now) else {
-        return Admission::NotJudged;
-    };
+    let context = Context::preview(&cluster.inventory, &cluster.policies);
+    let verdict = admit(context, &request, now).verdict;
     let denials = verdict.enforced(Enforcement::Deny);
     let reasons: BTreeSet<&str> = denials.map(Violation::reason_name).collect();
     if !reasons.is_empty() {

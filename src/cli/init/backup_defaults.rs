@@ -17,7 +17,7 @@ use crate::terminal::yaml_text::{UniqueNames, scalar};
 #[derive(Debug, Clone, Args)]
 pub(super) struct BackupDefaultsArgs {
     #[command(flatten)]
-    database: DatabaseArgs,
+    pub(super) database: DatabaseArgs,
     /// Name of the S3 bucket
     #[arg(long, value_parser = NonEmptyStringValueParser::new())]
     bucket: String,

@@ -26,7 +26,7 @@ pub(super) struct DatabaseArgs {
     /// Database, as NAME or NAMESPACE/NAME
     database: String,
     #[command(flatten)]
-    scope: ScopeArgs,
+    pub(super) scope: ScopeArgs,
 }
 
 impl DatabaseArgs {

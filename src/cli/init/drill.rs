@@ -38,7 +38,7 @@ const JOB: &str = r#"      # The pod of this Job is the scratch instance. Mount 
 #[derive(Debug, Clone, Args)]
 pub(super) struct DrillArgs {
     #[command(flatten)]
-    database: DatabaseArgs,
+    pub(super) database: DatabaseArgs,
 }
 
 impl DrillArgs {

@@ -8,13 +8,12 @@ use clap::Args;
 use jiff::Timestamp;
 
 use super::{ScopeArgs, comment_list};
-use crate::admit::account;
-use crate::admit::policy_preview::preview_policies;
+use crate::admit::{Context, admit};
 use crate::inputs::policies::{ActivePolicies, PolicyOverride};
 use crate::inventory::{Group, Inventory};
-use crate::manifests::NAMESPACE;
 use crate::policy::{PolicySet, Violation, did_you_mean, nearest};
-use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
+use crate::request::{Request, User};
+use crate::run::sanctioned::MAX_NAME_LEN;
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::print_diagnostic;
 use crate::terminal::yaml_text::{UniqueNames, scalar};
@@ -68,10 +67,10 @@ pub(super) struct ExperimentArgs {
     /// Name of the database or workload to target. Defaults to all
     target: Option<String>,
     #[command(flatten)]
-    scope: ScopeArgs,
+    pub(super) scope: ScopeArgs,
     /// Files or directories with policies to use instead of those in the world or live cluster
     #[arg(long)]
-    policy: Vec<String>,
+    pub(super) policy: Vec<String>,
     /// Time at which to judge, in RFC 3339 format. Defaults to the current time
     #[arg(long)]
     now: Option<Timestamp>,
@@ -176,17 +175,13 @@ fn verify(
     now: Timestamp,
 ) -> Result<(), String> {
     let object = super::database::parse(text).map_err(|error| error.to_string())?;
-    let compiled = CompiledExperiment::compile(&object, inventory.referenced_objects());
-    let compiled = compiled.map_err(|errors| {
-        let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
-        errors.join("; ")
-    })?;
-    let preview = preview_policies(&compiled, &account(NAMESPACE), inventory, policies, now)?;
-    let reasons: BTreeSet<&str> = preview
-        .violations
-        .iter()
-        .map(Violation::reason_name)
-        .collect();
+    let request = Request::create(object, User::default());
+    let ruling = admit(Context::preview(inventory, policies), &request, now);
+    if let Some(cause) = ruling.no_run() {
+        return Err(cause.to_owned());
+    }
+    let violations = ruling.verdict.violations.iter();
+    let reasons: BTreeSet<&str> = violations.map(Violation::reason_name).collect();
     if reasons.is_empty() {
         return Ok(());
     }

@@ -15,6 +15,7 @@ use clap::{Args, Subcommand};
 use crate::inputs::cluster::ClusterArgs;
 use crate::inputs::manifest::ManifestSet;
 use crate::inputs::policies::{ReadOptions, WorldPolicies};
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inventory::{Group, Inventory};
 use crate::policy::{did_you_mean, nearest};
 use crate::terminal::Outcome;
@@ -46,15 +47,15 @@ enum InitCommand {
     Experiment(experiment::ExperimentArgs),
     /// Print a draft of a DatabaseProfile for the pods of a workload
     ///
-    /// Reads the current context, unless --world is given.
+    /// Reads --world, the world of the project file, or else the current context.
     Profile(profile::ProfileArgs),
     /// Print a restore drill for a database, and the roles and Secret keys that it lacks
     ///
-    /// Reads the current context, unless --world is given.
+    /// Reads --world, the world of the project file, or else the current context.
     Drill(drill::DrillArgs),
     /// Print BackupDefaults for a database's kind and namespace, and the roles and Secret keys that they lack
     ///
-    /// Reads the current context, unless --world is given.
+    /// Reads --world, the world of the project file, or else the current context.
     BackupDefaults(backup_defaults::BackupDefaultsArgs),
 }
 
@@ -128,4 +129,17 @@ fn comment_list(items: impl ExactSizeIterator<Item = String>) -> String {
     lines
         .map(|it| crate::terminal::yaml_text::comment(&format!("  {it}")))
         .collect()
+}
+
+impl HasInputs for InitArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        let (cluster, policies) = match &mut self.command {
+            InitCommand::Policy(args) => (&mut args.scope.cluster, None),
+            InitCommand::Experiment(args) => (&mut args.scope.cluster, Some(&mut args.policy)),
+            InitCommand::Profile(args) => (&mut args.cluster, None),
+            InitCommand::Drill(args) => (&mut args.database.scope.cluster, None),
+            InitCommand::BackupDefaults(args) => (&mut args.database.scope.cluster, None),
+        };
+        Inputs::of_cluster(cluster, policies)
+    }
 }

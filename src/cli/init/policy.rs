@@ -56,7 +56,7 @@ const DATABASE_LIMITS: &str =
 #[derive(Debug, Clone, Args)]
 pub(super) struct PolicyArgs {
     #[command(flatten)]
-    scope: ScopeArgs,
+    pub(super) scope: ScopeArgs,
     /// Name of the policy for workloads, and prefix of the other names
     #[arg(long, default_value = "baseline", value_parser = parse_name)]
     name: String,

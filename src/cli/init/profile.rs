@@ -41,7 +41,7 @@ pub(super) struct ProfileArgs {
     /// Workload whose pods are members, as NAME or NAMESPACE/NAME
     workload: String,
     #[command(flatten)]
-    cluster: ClusterArgs,
+    pub(super) cluster: ClusterArgs,
     /// Namespace of the workload. By default, all are searched
     #[arg(long, short)]
     namespace: Option<String>,

@@ -9,18 +9,20 @@ use std::io::Write;
 use clap::Args;
 use jiff::Timestamp;
 
-use crate::admit::run_verdict::judge_runs;
+use crate::admit::{Context, admit, own_object};
 use crate::inputs::location::SourceLocation;
 use crate::inputs::policies::{ActivePolicies, PolicyOverride, ReadOptions};
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::repository::RepositoryArgs;
 use crate::inputs::{InputArgs, LoadedInputs};
 use crate::inventory::Inventory;
-use crate::judge::{NO_MATCHING_PODS, Verdict, judge_again};
+use crate::judge::{NO_MATCHING_PODS, Verdict};
 use crate::policy::PolicySet;
+use crate::policy::spec::GROUP;
 use crate::report::VERSION;
 use crate::report::footer;
 use crate::request::{Request, User};
-use crate::run::sanctioned::is_restore_drill;
+use crate::run::sanctioned::{KIND, is_restore_drill};
 use crate::terminal::sanitize::write_sanitized;
 use crate::terminal::{Format, Outcome};
 use report::{GroupPlan, Plan, PlanReport, PlanSummary};
@@ -31,8 +33,7 @@ pub use crate::compat::cli_paths::cli_plan::*;
 #[derive(Debug, Clone, Args)]
 pub struct PlanArgs {
     /// Files, directories, or `-` for standard input. Accepts YAML, JSON, Lists, kustomizations and
-    /// Helm charts. Optional with --backup if a cluster is given, in which case its databases are used
-    #[arg(required_unless_present = "backup")]
+    /// Helm charts. Defaults to the paths of the project file, or with --backup to the cluster's databases
     paths: Vec<String>,
     #[command(flatten)]
     inputs: InputArgs,
@@ -51,6 +52,9 @@ pub struct PlanArgs {
         requires = "backup"
     )]
     backup_defaults: Vec<String>,
+    /// The project's policy files, of which only the DatabaseProfiles matter here.
+    #[arg(skip)]
+    profiles: Vec<String>,
     /// Output format
     #[arg(
         long,
@@ -69,11 +73,12 @@ impl PlanArgs {
     /// Fails if the world cannot be read or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let with_policies = self.backup && self.backup_defaults.is_empty();
-        let (loaded, overlays, _) = self.inputs.load_repository(
+        let overrides = PolicyOverride::read(&self.profiles)?;
+        let (loaded, extras) = self.inputs.load_repository(
             &self.repository,
             &self.paths,
             &User::default(),
-            ReadOptions::new(with_policies),
+            ReadOptions::new(with_policies).with_profiles(overrides.profiles()),
         )?;
         if self.backup {
             return self.run_backup(loaded, out);
@@ -86,7 +91,8 @@ impl PlanArgs {
         let mut results = Vec::new();
         for subject in loaded.subjects {
             summary.read += 1;
-            let inventory = overlays
+            let inventory = extras
+                .overlays
                 .get(&subject.source.file)
                 .unwrap_or(&loaded.inventory);
             let verdict = assess(&subject.request, inventory, loaded.now);
@@ -131,24 +137,30 @@ impl PlanArgs {
 
 /// Judges a request with no policies, which yields the assessment without violations.
 fn assess(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
-    let policies = PolicySet::default();
-    match judge_runs(request, inventory, &policies, now) {
-        Some(runs) if runs.assessment.is_some() || runs.passed.is_some() => runs,
-        Some(_) if request.object.iter().any(is_restore_drill) => {
+    let verdict = admit(
+        Context::preview(inventory, &PolicySet::default()),
+        request,
+        now,
+    )
+    .verdict;
+    match own_object(request) {
+        _ if verdict.assessment.is_some() || verdict.passed.is_some() => verdict,
+        None => verdict,
+        Some(object) if !object.is(GROUP, KIND) => Verdict::passed(request, "no chaos object"),
+        Some(object) if is_restore_drill(object) => {
             Verdict::passed(request, "a restore drill injects no fault")
         }
-        Some(runs) if runs.violations.is_empty() => {
+        Some(_) if verdict.violations.is_empty() => {
             Verdict::passed(request, "its target was not found")
         }
-        Some(invalid) => Verdict {
-            warnings: invalid
+        Some(_) => Verdict {
+            warnings: verdict
                 .violations
                 .iter()
-                .map(|it| it.message.clone())
+                .map(|error| error.message.clone())
                 .collect(),
-            ..invalid
+            ..verdict
         },
-        None => judge_again(inventory, &policies, request, now),
     }
 }
 
@@ -248,4 +260,22 @@ fn describe(plan: &Plan) -> String {
         let _ = writeln!(text, "  warning: {warning}");
     }
     text
+}
+
+impl HasInputs for PlanArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        let inputs = Inputs::of_files(&mut self.inputs, &mut self.repository);
+        if self.backup {
+            return Inputs {
+                needs_cluster: self.paths.is_empty(),
+                ..inputs
+            };
+        }
+        Inputs {
+            paths: Some(&mut self.paths),
+            needs_paths: true,
+            policies: Some(&mut self.profiles),
+            ..inputs
+        }
+    }
 }

@@ -6,11 +6,11 @@ use std::path::PathBuf;
 use anyhow::{anyhow, bail};
 use serde_json::Value;
 
+use crate::admit::{Context, admit};
 use crate::cli::snapshot::empty_list;
 use crate::inputs::cluster::is_cluster_state;
 use crate::inputs::manifest::ManifestReader;
 use crate::inventory::ClusterCache;
-use crate::judge::judge;
 use crate::object::{LAST_APPLIED, Object};
 use crate::policy::spec::{EXEMPTION, POLICY};
 use crate::policy_test::case::{PolicyTest, TestFile};
@@ -61,7 +61,12 @@ pub fn to_test(recording: &RecordedReview) -> anyhow::Result<String> {
     let reproduces = |listed: &[(String, String)], world: &[Object]| {
         let world = FixtureWorld::from(cluster(listed, world));
         let (view, request) = (&recorded.view, &recorded.request);
-        let verdict = judge(world.inventory(), &view.policies, request, recorded.now);
+        let verdict = admit(
+            Context::preview(world.inventory(), &view.policies),
+            request,
+            recorded.now,
+        )
+        .verdict;
         ActualVerdict::from(&verdict) == verdict_summary
     };
     if reproduces(&listed, &world) {

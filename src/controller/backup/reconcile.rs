@@ -12,44 +12,77 @@ use kube::api::{
 };
 use kube::{Api, Client};
 use serde_json::{Value, json};
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::Instant;
 
 use super::missing::MissingDefaults;
 use super::plan::plan_database;
 use super::status::{DefaultsCoverage, status};
 use super::steps::Step;
 use crate::backup::spec::{BackupDefaults, BackupDefaultsStatus};
+use crate::controller::passes::{Pace, Passes};
+use crate::controller::queue::Requeue;
 use crate::k8s::backup::injector::Injector;
-use crate::k8s::backup::queries::{QueryResult, QueryResults};
+use crate::k8s::backup::queries::{QueryResult, QueryResults, watched_namespaces};
 use crate::k8s::backup_cache::BackupCache;
+use crate::k8s::changes::Changes;
 use crate::k8s::resources::of_kind;
 use crate::object::{Object, ObjectRef};
 use crate::telemetry::metrics::{Family, Sample, metrics};
 
-/// Interval between reconcile passes.
-const RECONCILE_INTERVAL: Duration = Duration::from_secs(15);
+/// Interval between passes while something waits for what no watch reports: a Secret, a plugin, the
+/// end of a grace period, or a request that failed.
+const RETRY_INTERVAL: Duration = Duration::from_secs(15);
 /// Total time allowed for the queries of one pass.
 const QUERY_BUDGET: Duration = Duration::from_secs(10);
 
-/// Timeout of one pass, including its writes. A request that hangs must not stall the loop.
-const RECONCILE_TIMEOUT: Duration = Duration::from_mins(2);
+/// Operators update the status of databases often, and a pass may get Secrets.
+const PACE: Pace = Pace {
+    name: "backups",
+    pause: Duration::from_secs(5),
+    timeout: Duration::from_mins(2),
+    max_backoff: RETRY_INTERVAL,
+};
 
 /// Runs the backup controller until cancelled.
 pub async fn run(client: Client, injector: Arc<Injector>, cache: impl Fn() -> Arc<BackupCache>) {
+    run_on(Changes::default(), client, injector, cache).await;
+}
+
+/// Like [`run`], with notifications of changes to the cache.
+pub(crate) async fn run_on(
+    changes: Changes,
+    client: Client,
+    injector: Arc<Injector>,
+    cache: impl Fn() -> Arc<BackupCache>,
+) {
     let mut reconciler = BackupReconciler {
         client,
         injector,
         missing_defaults: MissingDefaults::default(),
     };
+    let (mut passes, mut version) = (Passes::new(PACE, [changes]), CacheVersion::default());
     loop {
-        let cache = cache();
-        if cache.unavailable_reason().is_none() {
-            let pass = reconciler.reconcile(&cache);
-            if timeout(RECONCILE_TIMEOUT, pass).await.is_err() {
-                tracing::warn!("backup reconcile timed out after {RECONCILE_TIMEOUT:?}");
+        let pass = async {
+            let cache = cache();
+            if cache.unavailable_reason().is_none() && reconciler.reconcile(&cache).await {
+                Requeue::Never
+            } else {
+                Requeue::After(RETRY_INTERVAL)
             }
-        }
-        sleep(RECONCILE_INTERVAL).await;
+        };
+        passes.run(|| version.of(cache()), pass).await;
+    }
+}
+
+/// Counts the snapshots of the cache.
+#[derive(Default)]
+pub(super) struct CacheVersion(Arc<BackupCache>, u64);
+
+impl CacheVersion {
+    pub(super) fn of(&mut self, cache: Arc<BackupCache>) -> u64 {
+        self.1 += u64::from(!Arc::ptr_eq(&self.0, &cache));
+        self.0 = cache;
+        self.1
     }
 }
 
@@ -60,9 +93,10 @@ struct BackupReconciler {
 }
 
 impl BackupReconciler {
-    async fn reconcile(&mut self, cache: &BackupCache) {
+    /// Returns whether nothing is left to do until the cache changes.
+    async fn reconcile(&mut self, cache: &BackupCache) -> bool {
         let deadline = Instant::now() + QUERY_BUDGET;
-        let mut results = QueryResults::new();
+        let (mut results, mut is_settled) = (watched_namespaces(cache), true);
         let mut coverage = BTreeMap::<String, DefaultsCoverage>::new();
         let mut without_defaults = Vec::new();
         for database in cache.databases() {
@@ -73,6 +107,7 @@ impl BackupReconciler {
                 .injector
                 .resolve(&mut results, deadline, plan_with)
                 .await;
+            is_settled &= plan.steps.is_empty() && plan.unprotected.is_none();
             if plan.defaults_missing {
                 without_defaults.push((database.reference().clone(), plan.steps));
             } else {
@@ -93,7 +128,7 @@ impl BackupReconciler {
             .values()
             .any(|it| matches!(it, QueryResult::Unknown))
         {
-            return;
+            return false;
         }
         let per_defaults = cache.defaults_objects().map(|defaults| {
             let coverage = coverage.remove(&defaults.reference().name);
@@ -103,8 +138,9 @@ impl BackupReconciler {
         let counts: Vec<Sample> = per_defaults.iter().flat_map(coverage_samples).collect();
         metrics().replace(&[Family::Protected, Family::Unprotected], &counts);
         for (defaults, coverage) in per_defaults {
-            self.update_status(defaults, coverage, cache).await;
+            is_settled &= self.update_status(defaults, coverage, cache).await;
         }
+        is_settled
     }
 
     async fn apply_all(&self, steps: &[Step]) {
@@ -163,18 +199,18 @@ impl BackupReconciler {
         Some(Api::namespaced_with(client, &it.namespace, &resource))
     }
 
-    /// Updates the status of a BackupDefaults if it has changed.
+    /// Updates the status of a BackupDefaults if it has changed. Returns false if that fails.
     async fn update_status(
         &self,
         defaults: &Object,
         coverage: DefaultsCoverage,
         cache: &BackupCache,
-    ) {
+    ) -> bool {
         let before = defaults.value().get("status").cloned().unwrap_or(json!({}));
         let before: BackupDefaultsStatus = serde_json::from_value(before).unwrap_or_default();
         let after = status(defaults, &before, coverage, cache, Timestamp::now());
         if after == before {
-            return;
+            return true;
         }
         let name = &defaults.reference().name;
         let api: Api<BackupDefaults> = Api::all(self.client.clone());
@@ -183,13 +219,14 @@ impl BackupReconciler {
             Patch::Merge(json!({"metadata": version_precondition(defaults), "status": after})),
         );
         match api.patch_status(name, &params, &patch).await {
-            Ok(_) => {}
+            Ok(_) => return true,
             // Another writer updated part of the status. The next pass retries.
             Err(kube::Error::Api(status)) if status.code == 409 => {}
             Err(error) => {
                 tracing::warn!(name, %error, "failed to update BackupDefaults status");
             }
         }
+        false
     }
 }
 
@@ -220,6 +257,7 @@ mod tests {
 
     use http::{Request, Response};
     use kube::client::Body;
+    use tokio::time::timeout;
 
     use super::*;
     use crate::fault::Accounts;
@@ -241,7 +279,7 @@ mod tests {
             cluster.put(Object::new(defaults).unwrap());
         }
         let cache = BackupCache::from_cluster(&cluster);
-        timeout(RECONCILE_INTERVAL, reconciler.reconcile(&cache))
+        timeout(RETRY_INTERVAL, reconciler.reconcile(&cache))
             .await
             .unwrap_err();
         let exposition = metrics().encode();

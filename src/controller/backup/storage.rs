@@ -14,20 +14,28 @@ use k8s_openapi::api::core::v1::Secret;
 use kube::api::{Patch, PatchParams};
 use kube::{Api, Client};
 use serde_json::json;
-use tokio::time::sleep;
 
 use super::bucket::{BucketError, S3Credentials, probe};
-use super::reconcile::version_precondition;
+use super::reconcile::{CacheVersion, version_precondition};
 use crate::backup::STORAGE_REACHABLE;
 use crate::backup::spec::{BackupDefaults, BackupDefaultsSpec, BackupDefaultsStatus};
+use crate::controller::passes::{Pace, Passes};
+use crate::controller::queue::Requeue;
 use crate::k8s::backup_cache::BackupCache;
+use crate::k8s::changes::Changes;
 use crate::object::Object;
 use crate::policy::spec::condition::Condition;
 
 /// Annotation of a BackupDefaults that enables verification.
 const VERIFY_ANNOTATION: &str = "firebreak.dev/verify-storage";
-/// Interval at which the loop checks whether a verification is due.
-const POLL_INTERVAL: Duration = Duration::from_secs(15);
+/// Interval at which the age of the results is checked, while any verification is enabled.
+const EXPIRY_INTERVAL: Duration = Duration::from_secs(15);
+const PACE: Pace = Pace {
+    name: "backup storage",
+    pause: Duration::from_secs(5),
+    timeout: Duration::from_mins(10),
+    max_backoff: EXPIRY_INTERVAL,
+};
 /// Time for which a successful verification is valid.
 const SUCCESS_TTL: SignedDuration = SignedDuration::from_hours(24);
 /// Delay before an unreachable bucket is tried again.
@@ -35,17 +43,34 @@ const RETRY_DELAY: SignedDuration = SignedDuration::from_mins(5);
 
 /// Verifies storage whenever it is due, until cancelled.
 pub async fn verify(client: Client, namespace: String, cache: impl Fn() -> Arc<BackupCache>) {
+    verify_on(Changes::default(), client, namespace, cache).await;
+}
+
+/// Like [`verify`], with notifications of changes to the cache.
+pub(crate) async fn verify_on(
+    changes: Changes,
+    client: Client,
+    namespace: String,
+    cache: impl Fn() -> Arc<BackupCache>,
+) {
+    let (mut passes, mut version) = (Passes::new(PACE, [changes]), CacheVersion::default());
     loop {
-        for defaults in cache()
-            .defaults_objects()
-            .filter(|it| is_due(it, Timestamp::now()))
-        {
-            if let Err(error) = verify_one(&client, &namespace, defaults).await {
-                let name = &defaults.reference().name;
-                tracing::warn!(name, %error, "failed to record storage verification in BackupDefaults status");
+        let pass = async {
+            let (cache, mut requeue) = (cache(), Requeue::Never);
+            for defaults in cache.defaults_objects() {
+                if defaults.annotation(VERIFY_ANNOTATION).is_some() {
+                    requeue = Requeue::After(EXPIRY_INTERVAL);
+                }
+                if is_due(defaults, Timestamp::now())
+                    && let Err(error) = verify_one(&client, &namespace, defaults).await
+                {
+                    let name = &defaults.reference().name;
+                    tracing::warn!(name, %error, "failed to record storage verification in BackupDefaults status");
+                }
             }
-        }
-        sleep(POLL_INTERVAL).await;
+            requeue
+        };
+        passes.run(|| version.of(cache()), pass).await;
     }
 }
 

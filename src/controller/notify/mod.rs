@@ -24,6 +24,7 @@ use crate::k8s::view::ViewSource;
 use crate::k8s::watch::Mirror;
 use crate::object::Object;
 use crate::run::spec::notification::TEST_ANNOTATION;
+use crate::run::spec::notification::is_secret_key;
 use crate::run::spec::notification::{
     Notification, NotificationEvent, NotificationRouteSpec, NotificationRouteStatus, SecretKeySpec,
 };
@@ -205,6 +206,9 @@ impl Notifier {
     }
 
     async fn secret(&self, it: &SecretKeySpec) -> Result<String, String> {
+        if !is_secret_key(&it.key) {
+            return Err("a `key` of the route cannot be a key of a Secret".to_owned());
+        }
         let name = it.secret.as_deref().unwrap_or(DEFAULT_SECRET);
         let full_name = format!("Secret {}/{name}", self.namespace);
         let api = Api::<Secret>::namespaced(self.client.clone(), &self.namespace);

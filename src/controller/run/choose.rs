@@ -1,15 +1,12 @@
 //! Target selection: chooses the members to hit, builds the chaos object, and checks that it would
 //! be admitted.
 
-use std::collections::BTreeSet;
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
-
 use super::native_fault::NativeFault;
 use super::policy_recheck::policy_set_hash;
 use super::{changes, evidence, native, removal};
 use crate::admit::view::View;
-use crate::fault::Experiment;
-use crate::inventory::{Group, GroupId, Inventory, Owner, PodId};
+use crate::controller::queue::hash_of;
+use crate::inventory::GroupId;
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::object::{Object, ObjectRef};
@@ -17,13 +14,12 @@ use crate::policy::Enforcement;
 use crate::run::observed::{
     Member, RunSubject, SelectedTargets, TargetingError, TargetingErrorReason,
 };
-use crate::run::pin::{FENCE_ANNOTATION, RUN_UID_LABEL, RunRef, Victim};
+use crate::run::pin;
+use crate::run::pin::{FENCE_ANNOTATION, RUN_UID_LABEL, RunRef};
 use crate::run::sanctioned::CompiledExperiment;
+use crate::run::selection::{Selection, as_victims};
 use crate::run::spec::native::NativeSpec;
-use crate::run::spec::sanctioned::TargetRole;
 use crate::run::spec::status::{ChaosObject, UndoStatus};
-use crate::run::target::scaled_members;
-use crate::run::{native as core, pin};
 
 /// Inputs of target selection.
 #[derive(Clone, Copy)]
@@ -48,16 +44,22 @@ pub(super) async fn choose(
     let fence = format!("{:032x}", fastrand::u128(..));
     let group = context.view.inventory.group(context.group);
     let inventory = &context.view.inventory;
-    let targeting = Targeting::of(sanctioned, group, inventory)?;
-    let members = select_victims(loaded, sanctioned, subject, &targeting)?;
+    let selection = Selection::of(sanctioned, group, &subject.members, inventory)?;
+    selection.check()?;
+    let members = selection.draw(start_offset(&loaded.run.uid));
+    let is_hit = |member: &Member| members.iter().any(|hit| hit.uid == member.uid);
+    if let Some(message) = subject.too_few_without(is_hit) {
+        let reason = TargetingErrorReason::WouldBreachMinimum;
+        return Err(TargetingError { reason, message });
+    }
     let run = RunRef {
         fence: &fence,
         ..loaded.run.identity()
     };
     let (undo, object) = if let Some(spec) = &sanctioned.spec.native {
-        let undo = if let Targeting::Scale(_, workload, names) = &targeting {
+        let undo = if let Some((workload, size)) = selection.scaled {
             // The members of a database's other workloads are not replicas of this one.
-            let others = group.members.len().saturating_sub(names.len());
+            let others = group.members.len().saturating_sub(size);
             let others = u32::try_from(others).unwrap_or(u32::MAX);
             let replicas = group.size.saturating_sub(others);
             native::scale_undo(&members, &group.namespace, workload, replicas)
@@ -82,131 +84,9 @@ pub(super) async fn choose(
     })
 }
 
-/// Selects the members to hit.
-fn select_victims<'s>(
-    loaded: &LoadedRun,
-    sanctioned: &CompiledExperiment,
-    subject: &'s RunSubject,
-    targeting: &Targeting<'_>,
-) -> Result<Vec<&'s Member>, TargetingError> {
-    let has_target_role = |member: &&Member| match sanctioned.spec.targets {
-        TargetRole::Replicas => !member.primary,
-        TargetRole::Primary => member.primary,
-        TargetRole::Any => true,
-    };
-    let ready = subject
-        .members
-        .iter()
-        .filter(|it| it.ready && targeting.selects(it));
-    let mut candidates: Vec<&Member> = ready.filter(has_target_role).collect();
-    if matches!(targeting, Targeting::Scale(_, workload, _) if workload.kind == "StatefulSet") {
-        // A StatefulSet removes its highest ordinals. If one of those is not eligible, it must not
-        // be scaled.
-        let members = subject.members.iter();
-        candidates = members.filter(|it| targeting.selects(it)).collect();
-        candidates.sort_by_key(|it| std::cmp::Reverse(ordinal(&it.name)));
-    } else if !candidates.is_empty() {
-        let offset = start_offset(&loaded.run.uid, candidates.len());
-        candidates.rotate_left(offset);
-    }
-    let needed = targeting.target_count(candidates.len());
-    let refused = |reason, message: String| Err(TargetingError { reason, message });
-    if needed == 0 || candidates.len() < needed {
-        let message = format!(
-            "not enough eligible members to target: needs {needed}, found {}",
-            candidates.len()
-        );
-        return refused(TargetingErrorReason::NoTarget, message);
-    }
-    candidates.truncate(needed);
-    if let Some(other) = candidates
-        .iter()
-        .find(|it| !it.ready || !has_target_role(it))
-    {
-        return refused(
-            TargetingErrorReason::NoTarget,
-            format!("{} is not an eligible target", other.name),
-        );
-    }
-    let is_hit = |it: &Member| candidates.iter().any(|hit| hit.uid == it.uid);
-    if let Some(message) = subject.too_few_without(is_hit) {
-        return refused(TargetingErrorReason::WouldBreachMinimum, message);
-    }
-    Ok(candidates)
-}
-
 /// Returns the offset at which selection starts. It varies between runs and is stable for one run.
-fn start_offset(uid: &str, candidates: usize) -> usize {
-    let mut hasher = DefaultHasher::new();
-    uid.hash(&mut hasher);
-    let count = u64::try_from(candidates).unwrap_or(1).max(1);
-    usize::try_from(hasher.finish() % count).unwrap_or_default()
-}
-
-/// Returns the ordinal at the end of a pod name.
-fn ordinal(name: &str) -> u64 {
-    let last = name.rsplit('-').next().unwrap_or_default();
-    last.parse().unwrap_or_default()
-}
-
-/// Members that an experiment's own spec selects, and how many of them it hits.
-enum Targeting<'a> {
-    /// A native fault, which selects every member.
-    Native(&'a NativeSpec),
-    /// A native fault that scales this workload, which has these pods.
-    Scale(&'a NativeSpec, &'a Owner, BTreeSet<(&'a str, &'a str)>),
-    /// A template, which selects these pods, by namespace and name.
-    Template(Box<Experiment>, BTreeSet<(&'a str, &'a str)>),
-    /// A template that cannot be parsed, which selects nothing.
-    Unreadable,
-}
-
-impl<'a> Targeting<'a> {
-    fn of(
-        sanctioned: &'a CompiledExperiment,
-        group: &Group,
-        inventory: &'a Inventory,
-    ) -> Result<Self, TargetingError> {
-        let name = |id: &PodId| {
-            let pod = inventory.pod(*id);
-            (&*pod.namespace, &*pod.name)
-        };
-        if let Some(spec) = &sanctioned.spec.native {
-            if spec.scale.is_none() {
-                return Ok(Self::Native(spec));
-            }
-            let reason = TargetingErrorReason::NotScalable;
-            let (workload, pods) = scaled_members(&sanctioned.spec, group, inventory)
-                .map_err(|message| TargetingError { reason, message })?;
-            return Ok(Self::Scale(spec, workload, pods.iter().map(name).collect()));
-        }
-        let template = sanctioned.template.as_ref();
-        let read = template.and_then(|it| pin::experiment(it, inventory.referenced_objects()).ok());
-        let Some(experiment) = read else {
-            return Ok(Self::Unreadable);
-        };
-        let selected = pin::candidate_pods(&experiment, inventory);
-        let names = selected.iter().map(name).collect();
-        Ok(Self::Template(Box::new(experiment), names))
-    }
-
-    fn selects(&self, member: &Member) -> bool {
-        match self {
-            Self::Native(_) => true,
-            Self::Scale(_, _, names) | Self::Template(_, names) => {
-                names.contains(&(&*member.namespace, &*member.name))
-            }
-            Self::Unreadable => false,
-        }
-    }
-
-    fn target_count(&self, candidates: usize) -> usize {
-        match self {
-            Self::Native(spec) | Self::Scale(spec, ..) => core::target_count(spec, candidates),
-            Self::Template(experiment, _) => pin::target_count(experiment, candidates),
-            Self::Unreadable => 0,
-        }
-    }
+fn start_offset(uid: &str) -> usize {
+    usize::try_from(hash_of(uid) % u64::from(u32::MAX)).unwrap_or_default()
 }
 
 fn pin_template(
@@ -231,15 +111,6 @@ fn pin_template(
         inventory.referenced_objects(),
     );
     pinned_object.map_err(|error| refused(error.to_string()))
-}
-
-fn as_victims<'m>(members: &[&'m Member]) -> Vec<Victim<'m>> {
-    let victim = |it: &&'m Member| Victim {
-        namespace: &it.namespace,
-        name: &it.name,
-        node: &it.node,
-    };
-    members.iter().map(victim).collect()
 }
 
 fn chaos_object(object: &Object) -> ChaosObject {
@@ -339,24 +210,5 @@ fn check_policies(
         Ok(())
     } else {
         refused(TargetingErrorReason::Denied, denying.join("; "))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn ordinal_is_parsed_from_the_name_suffix() {
-        assert_eq!(ordinal("ledger-10"), 10);
-        assert_eq!(ordinal("ledger"), 0);
-    }
-
-    #[test]
-    fn start_offset_is_in_range_and_stable_per_run() {
-        for count in 1..10 {
-            assert!(start_offset("run", count) < count);
-            assert_eq!(start_offset("run", count), start_offset("run", count));
-        }
     }
 }

@@ -48,8 +48,7 @@ impl Scheduler {
     /// Reconciles every experiment that has changed or is due, and publishes the gauges.
     pub(super) async fn experiment_loop(&self) {
         let caches = &self.caches;
-        let [mut experiments, mut runs, mut stops] =
-            [&caches.experiments, &caches.runs, &caches.stops].map(Mirror::changes);
+        let mut triggers = [&caches.experiments, &caches.runs, &caches.stops].map(Mirror::changes);
         let mut queue = WorkQueue::new(RESYNC_INTERVAL);
         loop {
             if let Some((all, snapshot)) = caches.experiments.last_known().zip(caches.snapshot()) {
@@ -58,10 +57,7 @@ impl Scheduler {
                 self.reconcile_due(&all, &snapshot, &mut queue).await;
             }
             tokio::select! {
-                () = queue.next_deadline() => {}
-                () = experiments.next() => {}
-                () = runs.next() => {}
-                () = stops.next() => {}
+                () = queue.next_event(&mut triggers) => {}
                 () = sleep(RESYNC_INTERVAL) => {}
             }
         }
@@ -306,7 +302,7 @@ fn can_run(sanctioned: &CompiledExperiment, inventory: &Inventory) -> Readiness 
     let all = obstacles(sanctioned, inventory);
     let messages: Vec<&str> = all.iter().map(|it| it.message.as_str()).collect();
     all.first().map_or(Ok(()), |first| {
-        Err((first.reason, messages.join("; also, ")))
+        Err((first.kind.name(), messages.join("; also, ")))
     })
 }
 

@@ -24,6 +24,10 @@ pub(crate) struct Kustomization {
     pub(crate) bases: Vec<PathBuf>,
     /// Patches and configuration files, which look like objects but are not applied.
     pub(crate) patches: Vec<PathBuf>,
+    /// Every local file and directory that it refers to.
+    pub(super) local: Vec<PathBuf>,
+    /// Whether it inflates Helm charts.
+    pub(super) has_charts: bool,
     /// URLs that kustomize would download.
     pub(crate) remote: Vec<String>,
     /// Whether kustomize would do more than concatenate the resources.
@@ -70,7 +74,24 @@ pub(crate) fn identity(file: &Path) -> PathBuf {
     resolved.map_or_else(|| file.to_owned(), |(dir, name)| dir.join(name))
 }
 
+/// Returns the root of the Git repository that holds a directory.
+pub(super) fn git_root(dir: &Path) -> Option<PathBuf> {
+    let dir = dir.canonicalize().ok()?;
+    dir.ancestors()
+        .find(|dir| dir.join(".git").exists())
+        .map(Path::to_owned)
+}
+
 impl Kustomization {
+    /// Returns the references that lead out of the canonical directory `root`.
+    pub(super) fn outside<'k>(&'k self, root: &'k Path) -> impl Iterator<Item = &'k PathBuf> {
+        let is_outside = move |path: &&PathBuf| {
+            path.canonicalize()
+                .is_ok_and(|path| !path.starts_with(root))
+        };
+        self.local.iter().filter(is_outside)
+    }
+
     /// Reads a kustomization file.
     pub(crate) fn read(file: &Path) -> Self {
         let mut this = Self {
@@ -110,6 +131,7 @@ impl Kustomization {
             .flatten()
             .filter_map(Value::as_str);
         match key {
+            "helmcharts" | "helmchartinflationgenerator" => self.has_charts = true,
             "kind" => self.is_component = value == "Component",
             "resources" | "bases" | "components" => entries.for_each(|it| self.add_resource(it)),
             "patchesstrategicmerge" | "configurations" | "crds" => {
@@ -139,6 +161,7 @@ impl Kustomization {
             return None;
         }
         let path = directory(&self.file).join(reference);
+        self.local.push(path.clone());
         // `..` after a symlink cannot be removed.
         let short = normalize(&path);
         Some(if short.canonicalize().ok() == path.canonicalize().ok() {

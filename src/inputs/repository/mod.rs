@@ -5,13 +5,19 @@
 //! chaos, and a warning if it looks like another manifest. Anything else is skipped.
 
 mod chart;
+mod deployments;
+mod gitops;
 mod kustomization;
 pub(crate) mod overlays;
 pub(super) mod recognize;
 mod rendering;
 mod tools;
+pub(crate) mod unrendered;
+mod values;
 pub(super) mod walk;
+pub(super) mod world;
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::Read as _;
@@ -23,9 +29,10 @@ use super::cluster::exclude_world;
 use super::files::{self, MAX_FILE_BYTES};
 use super::manifest::{ManifestReader, ManifestSet, NO_FILES, ReadFailure, SkippedDocument};
 use crate::terminal::sanitize::print_diagnostic;
-use chart::Chart;
+use deployments::Deployments;
 use kustomization::{Kustomization, directory, identity};
 use recognize::{looks_like_chaos, looks_like_manifest, may_contain_objects};
+use unrendered::{CORRECT_OR_EXCLUDE, Problem, Unrendered};
 use walk::{Excludes, PathFilter, normalize};
 
 /// Number of bytes that decide whether an oversized file is a manifest.
@@ -37,9 +44,12 @@ pub(crate) struct RepositoryArgs {
     /// Skip the files and directories that match this pattern, in .gitignore syntax. Can be repeated
     #[arg(long, value_name = "PATTERN")]
     pub(crate) exclude: Vec<String>,
-    /// Also read the files that .gitignore excludes
+    /// Also read the untracked files that .gitignore excludes
     #[arg(long)]
     no_ignore: bool,
+    /// Fail instead of warning if a manifest, kustomization or chart cannot be read or rendered
+    #[arg(long)]
+    pub(crate) require_rendered: bool,
     /// Values file for Helm charts. Can be repeated; later files take precedence
     #[arg(long, value_name = "FILE")]
     pub(crate) values: Vec<PathBuf>,
@@ -58,6 +68,7 @@ pub(crate) struct RepositoryArgs {
 #[derive(Default)]
 pub(crate) struct RepositoryObjects {
     pub(crate) set: ManifestSet,
+    pub(crate) unrendered: Vec<Unrendered>,
     /// For each file of a rendered object, the kustomization or chart that it belongs to.
     pub(super) rendered_by: BTreeMap<String, PathBuf>,
 }
@@ -101,6 +112,9 @@ impl RepositoryArgs {
         let mut scan = Scan {
             args: self,
             reader,
+            paths,
+            deployments: OnceCell::new(),
+            ignored_chaos: Vec::new(),
             filter,
             done: named.map(identity).collect(),
             patches: BTreeMap::new(),
@@ -111,6 +125,17 @@ impl RepositoryArgs {
         for path in paths {
             scan.argument(path, world);
         }
+        for file in std::mem::take(&mut scan.ignored_chaos) {
+            if scan.done.insert(identity(&file)) {
+                let problem = Problem::new(
+                    "it looks like chaos, but .gitignore excludes it",
+                    "specify --no-ignore or --exclude",
+                );
+                scan.not_judged(&file, problem, false);
+            }
+        }
+        scan.place_objects();
+        scan.add_embedded_chaos();
         Ok(scan.output)
     }
 }
@@ -124,6 +149,9 @@ pub(super) struct Scan<'a> {
     pub(super) args: &'a RepositoryArgs,
     pub(super) reader: &'a ManifestReader<'a>,
     pub(super) filter: PathFilter,
+    paths: &'a [String],
+    deployments: OnceCell<Deployments>,
+    ignored_chaos: Vec<PathBuf>,
     /// Files that are named or already read, including kustomizations and charts.
     pub(super) done: BTreeSet<PathBuf>,
     /// The kustomization of each patch.
@@ -144,7 +172,8 @@ impl Scan<'_> {
             exclude_world(&mut self.output.set, &[argument.to_owned()], world);
         } else if argument != "-" && path.is_dir() {
             self.find_enclosing_patches(path);
-            let listing = self.filter.walk(path);
+            let mut listing = self.filter.walk(path);
+            self.add_tracked(path, &mut listing.files);
             if listing.files.is_empty() && listing.failures.is_empty() {
                 self.report_empty(argument, world);
             }
@@ -220,14 +249,10 @@ impl Scan<'_> {
             dir.1.join(file.file_name().unwrap_or_default())
         });
         let identities: Vec<PathBuf> = identities.collect();
-        // A chart comes before its subcharts.
-        let mut charts: Vec<&PathBuf> = files.iter().filter(|it| chart::is_chart(it)).collect();
-        charts.sort_by_key(|it| it.components().count());
-        for file in charts {
-            if !self.consumed.contains(&identity(file)) && self.done.insert(identity(file)) {
-                self.chart(&Chart { file }, root);
-            }
-        }
+        self.charts(
+            files.iter().filter(|file| chart::is_chart(file)).collect(),
+            root,
+        );
         let found = files
             .iter()
             .zip(&identities)
@@ -258,7 +283,9 @@ impl Scan<'_> {
         let file = path.display().to_string();
         let text = match files::read_file(path) {
             Ok(text) => text,
-            Err(reason) if is_oversized_data(path) => return self.not_judged(path, &reason, false),
+            Err(reason) if is_oversized_data(path) => {
+                return self.not_judged(path, Problem::new(reason, CORRECT_OR_EXCLUDE), false);
+            }
             Err(reason) => return self.fail(path, reason),
         };
         if !may_contain_objects(&text) {
@@ -272,8 +299,13 @@ impl Scan<'_> {
         let is_incomplete = !set.failures.is_empty();
         if is_incomplete && !looks_like_chaos(&text) {
             let first = std::mem::take(&mut set.failures).into_iter().next();
-            if let Some(failure) = first.filter(|_| looks_like_manifest(&text)) {
-                print_diagnostic(&format!("warning: not judged: {failure}"));
+            if let Some(ReadFailure {
+                position, message, ..
+            }) = first
+                && looks_like_manifest(&text)
+            {
+                let cause = position.map_or(message.clone(), |at| format!("{at}: {message}"));
+                self.not_judged(path, Problem::new(cause, CORRECT_OR_EXCLUDE), false);
             }
             set.skipped.push(SkippedDocument { file, line: 1 });
         }
@@ -281,18 +313,19 @@ impl Scan<'_> {
     }
 
     /// Reports an input that was not judged: as a failure if it has chaos, else as a warning.
-    pub(super) fn not_judged(&mut self, path: &Path, reason: &str, has_chaos: bool) {
+    pub(super) fn not_judged(&mut self, path: &Path, problem: Problem, has_chaos: bool) {
+        let file = path.display().to_string();
         if has_chaos {
             self.fail(
                 path,
-                format!("contains chaos that was not judged: {reason}"),
+                format!("contains chaos that was not judged: {problem}"),
             );
+        } else if self.args.require_rendered {
+            self.fail(path, format!("not judged: {problem}"));
         } else {
-            print_diagnostic(&format!(
-                "warning: not judged: {}: {reason}",
-                path.display()
-            ));
+            print_diagnostic(&format!("warning: not judged: {file}: {problem}"));
         }
+        self.output.unrendered.push(Unrendered { file, problem });
     }
 
     fn fail(&mut self, path: &Path, message: String) {

@@ -40,7 +40,7 @@ pub(crate) fn looks_like_manifest(text: &str) -> bool {
 /// Whether `text` seems to contain a chaos object or one of firebreak's own.
 pub(crate) fn looks_like_chaos(text: &str) -> bool {
     values(text, "apiVersion").any(is_chaos_group)
-        || values(text, "kind").any(|it| it.ends_with("Chaos") || it.starts_with("Chaos"))
+        || values(text, "kind").any(is_chaos_kind)
         || (looks_like_manifest(text) && CHAOS_MARKERS.iter().any(|it| text.contains(it)))
 }
 
@@ -63,6 +63,11 @@ fn values<'t>(text: &'t str, key: &'t str) -> impl Iterator<Item = &'t str> {
             .split(|c| PADDING.contains(&c) || ",}".contains(c));
         tokens.next()
     })
+}
+
+/// Whether the name of a kind suggests chaos.
+pub(super) fn is_chaos_kind(kind: &str) -> bool {
+    kind.ends_with("Chaos") || kind.starts_with("Chaos")
 }
 
 #[cfg(test)]

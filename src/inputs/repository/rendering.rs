@@ -5,16 +5,20 @@ use std::path::{Path, PathBuf};
 
 use super::Scan;
 use super::chart::{self, Chart};
-use super::kustomization::{Kustomization, directory, identity};
+use super::kustomization::{Kustomization, directory, git_root, identity};
 use super::recognize::looks_like_chaos;
 use super::tools::{self, HelmOptions};
+use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
 use crate::inputs::files;
 use crate::yaml::{Position, Positions};
+
+/// A kustomization to render, followed by those that it includes.
+type Tree = Vec<Kustomization>;
 
 impl Scan<'_> {
     /// Renders those kustomizations that no other includes. Returns the resources that need no
     /// rendering.
-    pub(crate) fn kustomizations(&mut self, files: &[PathBuf]) -> Vec<PathBuf> {
+    pub(super) fn kustomizations(&mut self, files: &[PathBuf]) -> Vec<PathBuf> {
         let all: Vec<Kustomization> = files.iter().map(|it| Kustomization::read(it)).collect();
         let included: BTreeSet<PathBuf> = all
             .iter()
@@ -25,16 +29,42 @@ impl Scan<'_> {
         let (bases, roots): (Vec<_>, Vec<_>) = files
             .iter()
             .partition(|it| included.contains(&identity(it)));
-        let mut listed = Vec::new();
+        let (mut listed, mut trees) = (Vec::new(), Vec::new());
         for file in roots.into_iter().chain(bases) {
             if !self.consumed.contains(&identity(file)) {
-                self.kustomization(file, &mut listed);
+                self.kustomization(file, &mut listed, &mut trees);
+            }
+        }
+        let (remote_bases, working_dir) = (self.args.remote_bases, &self.filter.working_dir);
+        let outputs = tools::in_parallel(&trees, |(file, tree)| {
+            render(file, tree, remote_bases, working_dir)
+        });
+        for ((file, tree), output) in trees.iter().zip(outputs) {
+            let resources = tree.iter().flat_map(|member| &member.resources);
+            match output {
+                Ok(output) => {
+                    self.consumed.extend(resources.map(|file| identity(file)));
+                    self.rendered(file, &output, &[]);
+                }
+                Err(problem) => {
+                    let others = tree
+                        .iter()
+                        .flat_map(|member| member.patches.iter().chain([&member.file]));
+                    let has_chaos = resources.chain(others).any(|file| chart::has_chaos(file));
+                    self.not_judged(file, problem, has_chaos);
+                }
             }
         }
         listed
     }
 
-    fn kustomization(&mut self, file: &Path, listed: &mut Vec<PathBuf>) {
+    /// Adds the resources of a mere list to `listed`, and any other kustomization to `trees`.
+    fn kustomization(
+        &mut self,
+        file: &Path,
+        listed: &mut Vec<PathBuf>,
+        trees: &mut Vec<(PathBuf, Tree)>,
+    ) {
         let tree = Kustomization::read_with_bases(file);
         for member in &tree {
             self.consumed.insert(identity(&member.file));
@@ -43,84 +73,92 @@ impl Scan<'_> {
         let Some(top) = tree.first() else {
             return;
         };
-        let resources = || tree.iter().flat_map(|it| &it.resources);
         if !self.done.insert(identity(file)) {
-            self.consumed.extend(resources().map(|it| identity(it)));
+            let resources = tree.iter().flat_map(|member| &member.resources);
+            self.consumed.extend(resources.map(|file| identity(file)));
             return;
         }
         let downloads = self.args.remote_bases && !top.remote.is_empty();
         if top.is_component {
-            self.not_judged(file, "no kustomization here includes this component", false);
+            let problem = Problem::new(
+                "no kustomization here includes this component",
+                "check one that does",
+            );
+            self.not_judged(file, problem, false);
         }
         // A mere list is read without kustomize, which keeps the lines of its objects.
-        if top.is_component || (!top.transforms && top.error.is_none() && !downloads) {
-            listed.extend(top.resources.iter().cloned());
-            for url in &top.remote {
-                self.not_judged(file, &remote_reason(url), false);
-            }
-            for base in &top.bases {
-                self.kustomization(base, listed);
-            }
-            return;
+        let is_list = top.is_component || (!top.transforms && top.error.is_none() && !downloads);
+        if !is_list || outside_repository(file, &tree).is_some() {
+            return trees.push((file.to_owned(), tree));
         }
-        let remote = tree
-            .iter()
-            .flat_map(|it| &it.remote)
-            .find(|_| !self.args.remote_bases);
-        let obstacle = tree.iter().find_map(|it| it.error.clone());
-        let output = match obstacle.or_else(|| remote.map(|it| remote_reason(it))) {
-            Some(reason) => Err(reason),
-            None => tools::kustomize(directory(file), self.args.remote_bases),
-        };
-        match output {
-            Ok(output) => {
-                self.consumed.extend(resources().map(|it| identity(it)));
-                self.rendered(file, &output, &[]);
+        listed.extend(top.resources.iter().cloned());
+        for url in &top.remote {
+            self.not_judged(file, Problem::remote(url), false);
+        }
+        for base in &top.bases {
+            self.kustomization(base, listed, trees);
+        }
+    }
+
+    /// Renders the charts with these `Chart.yaml` files, except subcharts.
+    pub(super) fn charts(&mut self, mut files: Vec<&PathBuf>, root: &Path) {
+        // A chart comes before its subcharts.
+        files.sort_by_key(|file| file.components().count());
+        let mut charts = Vec::new();
+        for file in files {
+            if !self.consumed.contains(&identity(file)) && self.done.insert(identity(file)) {
+                let chart = Chart { file };
+                let mut templates = chart.templates();
+                self.consumed
+                    .extend(templates.iter().map(|file| identity(file)));
+                templates.retain(|file| !self.filter.rejects(file, root, false));
+                let namespace = self.deployments().only_namespace(file).map(str::to_owned);
+                charts.push((chart, templates, namespace));
             }
-            Err(reason) => {
-                let others = tree
-                    .iter()
-                    .flat_map(|it| it.patches.iter().chain([&it.file]));
-                let has_chaos = resources().chain(others).any(|it| chart::has_chaos(it));
-                self.not_judged(file, &reason, has_chaos);
+        }
+        let (args, default_namespace) = (self.args, self.reader.namespace);
+        let outputs = tools::in_parallel(&charts, |(chart, _, namespace)| {
+            let options = HelmOptions {
+                release: args.release.as_deref(),
+                namespace: namespace.as_deref().unwrap_or(default_namespace),
+                values: &args.values,
+            };
+            if chart.is_library() {
+                Ok(String::new())
+            } else if !args.remote_bases && chart.has_remote_schema() {
+                Err(Problem::remote("a reference in values.schema.json"))
+            } else {
+                tools::helm(directory(chart.file), &options)
+            }
+        });
+        for ((chart, templates, _), output) in charts.into_iter().zip(outputs) {
+            match output {
+                Ok(output) => self.rendered_chart(&chart, &templates, &output, root),
+                Err(problem) => self.unrendered_chart(&chart, templates, problem),
             }
         }
     }
 
-    pub(crate) fn chart(&mut self, chart: &Chart<'_>, root: &Path) {
-        let mut templates = chart.templates();
-        self.consumed
-            .extend(templates.iter().map(|it| identity(it)));
-        templates.retain(|it| !self.filter.rejects(it, root, false));
-        let options = HelmOptions {
-            release: self.args.release.as_deref(),
-            namespace: self.reader.namespace,
-            values: &self.args.values,
-        };
-        let output = if chart.is_library() {
-            Ok(String::new())
-        } else if !self.args.remote_bases && chart.has_remote_schema() {
-            Err(remote_reason("a reference in values.schema.json"))
-        } else {
-            tools::helm(directory(chart.file), &options)
-        };
-        let output = match output {
-            Ok(output) => output,
-            Err(reason) => return self.unrendered_chart(chart, templates, &reason),
-        };
-        let sources = chart.sources(&output);
+    fn rendered_chart(
+        &mut self,
+        chart: &Chart<'_>,
+        templates: &[PathBuf],
+        output: &str,
+        root: &Path,
+    ) {
+        let sources = chart.sources(output);
         for file in templates.iter().filter(|it| chart::has_chaos(it)) {
             let name = file.file_name().unwrap_or_default().to_string_lossy();
             let is_template = !name.starts_with('_') && name != "values.yaml";
             if is_template && !sources.iter().any(|(_, source)| source == file) {
                 self.not_judged(
                     file,
-                    "it renders nothing with these values; specify --values",
+                    Problem::new("it renders nothing with these values", "specify --values"),
                     false,
                 );
             }
         }
-        self.rendered(chart.file, &output, &sources);
+        self.rendered(chart.file, output, &sources);
         let (filter, set) = (&self.filter, &mut self.output.set);
         let is_excluded = |file: &Path| {
             sources.iter().any(|it| it.1 == file) && filter.rejects(file, root, false)
@@ -131,7 +169,7 @@ impl Scan<'_> {
     }
 
     /// Reports a chart that Helm did not render, and reads its templates that have no placeholders.
-    fn unrendered_chart(&mut self, chart: &Chart<'_>, templates: Vec<PathBuf>, reason: &str) {
+    fn unrendered_chart(&mut self, chart: &Chart<'_>, templates: Vec<PathBuf>, problem: Problem) {
         let is_static = |it: &PathBuf| files::read_file(it).is_ok_and(|it| !it.contains("{{"));
         let (plain, mut unread): (Vec<_>, Vec<_>) = templates.into_iter().partition(is_static);
         // Values can contain entire objects.
@@ -140,7 +178,7 @@ impl Scan<'_> {
         unread.push(chart.file.with_file_name("values.yaml"));
         self.not_judged(
             chart.file,
-            reason,
+            problem,
             unread.iter().any(|it| chart::has_chaos(it)),
         );
         for file in plain {
@@ -169,12 +207,63 @@ impl Scan<'_> {
         for failure in std::mem::take(&mut set.failures) {
             let line = failure.position.map_or(0, |it| it.line);
             let reason = format!("line {line} of the rendered output: {}", failure.message);
-            self.not_judged(Path::new(&source(line)), &reason, looks_like_chaos(output));
+            self.not_judged(
+                Path::new(&source(line)),
+                Problem::new(reason, CORRECT_OR_EXCLUDE),
+                looks_like_chaos(output),
+            );
         }
         self.output.set.append(set);
     }
 }
 
-fn remote_reason(url: &str) -> String {
-    format!("{url} is remote; specify --remote-bases to download it")
+/// Runs kustomize, unless it would fail or reach further than it may.
+fn render(
+    file: &Path,
+    tree: &Tree,
+    remote_bases: bool,
+    working_dir: &Path,
+) -> Result<String, Problem> {
+    if let Some(problem) = outside_repository(file, tree) {
+        return Err(problem);
+    }
+    if let Some(error) = tree.iter().find_map(|member| member.error.clone()) {
+        return Err(Problem::new(error, CORRECT_OR_EXCLUDE));
+    }
+    if let Some(url) = tree.iter().flat_map(|member| &member.remote).next()
+        && !remote_bases
+    {
+        return Err(Problem::remote(url));
+    }
+    if tree.iter().any(|member| member.has_charts) {
+        return Err(Problem::new(
+            "it has helmCharts, which kustomize would download",
+            "render it with --enable-helm, and pipe the output to `firebreak check -`",
+        ));
+    }
+    // Without Git, the working directory stands for the repository.
+    let root = git_root(directory(file)).unwrap_or_else(|| working_dir.to_owned());
+    let is_contained = tree
+        .iter()
+        .all(|member| member.outside(&root).next().is_none());
+    let leaves_directory = |member: &Kustomization| {
+        let own = identity(&member.file);
+        member.outside(directory(&own)).any(|path| path.is_file())
+    };
+    tools::kustomize(
+        directory(file),
+        remote_bases,
+        is_contained && tree.iter().any(leaves_directory),
+    )
+}
+
+fn outside_repository(file: &Path, tree: &Tree) -> Option<Problem> {
+    let root = git_root(directory(file))?;
+    let path = tree
+        .iter()
+        .find_map(|member| member.outside(&root).next())?;
+    Some(Problem::new(
+        format!("{} is outside the repository", path.display()),
+        "move it inside",
+    ))
 }

@@ -1,13 +1,16 @@
-//! Runs the user's `kustomize`, `kubectl` or `helm`, without plugins and without a cluster.
+//! Runs the user's `kustomize`, `kubectl`, `helm` or `git`, without plugins and without a cluster.
 
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::sync::mpsc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{OnceLock, mpsc};
 use std::thread;
 use std::time::Duration;
 
+use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
 use crate::inputs::files::read_stream;
 
 const TIMEOUT: Duration = Duration::from_mins(2);
@@ -15,20 +18,67 @@ const TIMEOUT: Duration = Duration::from_mins(2);
 const MAX_ERROR_CHARS: usize = 400;
 const NULL_DEVICE: &str = if cfg!(windows) { "NUL" } else { "/dev/null" };
 
-/// Renders the kustomization in `dir`. Plugins and Helm are off by default in both tools.
-pub(crate) fn kustomize(dir: &Path, remote_bases: bool) -> Result<String, String> {
+/// Renders the kustomization in `dir`. Plugins and Helm are off by default in both tools. With
+/// `loads_any_file`, it may use files outside its directory, as in Flux.
+pub(super) fn kustomize(
+    dir: &Path,
+    remote_bases: bool,
+    loads_any_file: bool,
+) -> Result<String, Problem> {
     let dir = absolute(dir)?;
     for (program, subcommand) in [("kustomize", "build"), ("kubectl", "kustomize")] {
         let mut command = Command::new(program);
         command.arg(subcommand).arg(&dir);
+        if loads_any_file {
+            command.arg("--load-restrictor=LoadRestrictionsNone");
+        }
         if !remote_bases {
             command.env("GIT_ALLOW_PROTOCOL", "");
         }
         if let Some(result) = run(program, command) {
-            return result;
+            return result.map_err(|cause| Problem::new(cause, CORRECT_OR_EXCLUDE));
         }
     }
-    Err("neither kustomize nor kubectl is on PATH".to_owned())
+    Err(Problem::new(
+        "neither kustomize nor kubectl is on PATH",
+        "install one",
+    ))
+}
+
+/// Returns the files in `dir` that Git tracks, relative to it. There are none without Git.
+pub(super) fn tracked_files(dir: &Path) -> BTreeSet<PathBuf> {
+    let mut command = Command::new("git");
+    command
+        .current_dir(dir)
+        .args(["-c", "core.fsmonitor=false", "ls-files", "-z"]);
+    let listed = run("git", command).and_then(Result::ok).unwrap_or_default();
+    listed.split_terminator('\0').map(PathBuf::from).collect()
+}
+
+/// Applies `work` to each item, on as many threads as there are CPUs. Results keep the order.
+pub(super) fn in_parallel<T: Sync, R: Send + Sync>(
+    items: &[T],
+    work: impl Fn(&T) -> R + Sync,
+) -> Vec<R> {
+    let results: Vec<OnceLock<R>> = items.iter().map(|_| OnceLock::new()).collect();
+    let next = AtomicUsize::new(0);
+    let worker = || loop {
+        let index = next.fetch_add(1, Ordering::Relaxed);
+        let Some((item, result)) = items.get(index).zip(results.get(index)) else {
+            break;
+        };
+        result.get_or_init(|| work(item));
+    };
+    let cpus = thread::available_parallelism().map_or(1, usize::from);
+    thread::scope(|scope| {
+        for _ in 0..cpus.min(items.len()) {
+            scope.spawn(worker);
+        }
+    });
+    results
+        .into_iter()
+        .filter_map(OnceLock::into_inner)
+        .collect()
 }
 
 /// Options of `helm template`.
@@ -39,7 +89,7 @@ pub(crate) struct HelmOptions<'a> {
 }
 
 /// Renders the chart in `dir`. Its dependencies are not downloaded.
-pub(crate) fn helm(dir: &Path, options: &HelmOptions<'_>) -> Result<String, String> {
+pub(crate) fn helm(dir: &Path, options: &HelmOptions<'_>) -> Result<String, Problem> {
     let mut command = Command::new("helm");
     command
         .env("HELM_PLUGINS", NULL_DEVICE)
@@ -53,14 +103,21 @@ pub(crate) fn helm(dir: &Path, options: &HelmOptions<'_>) -> Result<String, Stri
         command.arg(format!("--values=\"{quoted}\""));
     }
     command.arg("--").args(options.release).arg(absolute(dir)?);
-    run("helm", command).unwrap_or_else(|| Err("helm is not on PATH".to_owned()))
+    let output =
+        run("helm", command).ok_or_else(|| Problem::new("helm is not on PATH", "install it"))?;
+    output.map_err(|cause| {
+        Problem::new(
+            cause,
+            "run `helm dependency build`, specify --values, or exclude the chart",
+        )
+    })
 }
 
 /// Returns a path that a tool cannot mistake for a flag, a URL or a chart in a repository.
-fn absolute(path: &Path) -> Result<OsString, String> {
-    let absolute = path
-        .canonicalize()
-        .map_err(|it| format!("{}: {it}", path.display()))?;
+fn absolute(path: &Path) -> Result<OsString, Problem> {
+    let absolute = path.canonicalize().map_err(|error| {
+        Problem::new(format!("{}: {error}", path.display()), CORRECT_OR_EXCLUDE)
+    })?;
     Ok(absolute.into_os_string())
 }
 
@@ -98,12 +155,22 @@ fn collect(child: &mut Child) -> Result<String, String> {
     if status.success() {
         return Ok(output);
     }
-    let is_error = |line: &&str| line.to_lowercase().starts_with("error");
-    let line = errors.lines().find(is_error).or(errors.lines().next());
-    Err(line.map_or_else(
-        || status.to_string(),
-        |it| it.chars().take(MAX_ERROR_CHARS).collect(),
-    ))
+    Err(summarize(&errors).unwrap_or_else(|| status.to_string()))
+}
+
+/// Puts a tool's error on one line. A long one loses its middle, because the cause comes last.
+fn summarize(errors: &str) -> Option<String> {
+    let is_error = |line: &str| line.to_lowercase().starts_with("error");
+    let lines = errors
+        .lines()
+        .skip(errors.lines().position(is_error).unwrap_or(0));
+    let words: Vec<&str> = lines.flat_map(str::split_whitespace).collect();
+    let mut chars: Vec<char> = words.join(" ").chars().collect();
+    if chars.len() > MAX_ERROR_CHARS {
+        let kept = MAX_ERROR_CHARS / 4;
+        chars.splice(kept..chars.len() - 3 * kept, " ... ".chars());
+    }
+    (!chars.is_empty()).then(|| String::from_iter(chars))
 }
 
 fn read_in_background(
@@ -112,4 +179,23 @@ fn read_in_background(
     let (sender, receiver) = mpsc::channel();
     thread::spawn(move || sender.send(pipe.map_or_else(|| Ok(String::new()), read_stream)));
     receiver
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn summary_keeps_the_cause_at_the_end_of_a_long_error() {
+        let errors = format!(
+            "# Warning\nError: {}\n  must specify --enable-helm\n",
+            "accumulating ".repeat(99)
+        );
+        let summary = summarize(&errors).unwrap();
+        assert!(summary.starts_with("Error: accumulating"), "{summary}");
+        assert!(
+            summary.ends_with(" must specify --enable-helm") && summary.len() < 420,
+            "{summary}"
+        );
+    }
 }

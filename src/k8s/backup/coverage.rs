@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::injector::Injector;
-use super::queries::{BackupQuery, QueryContext, QueryResult, QueryResults};
+use super::queries::{BackupQuery, QueryContext, QueryResult, QueryResults, watched_namespaces};
 use crate::backup::unprotected_reason;
 use crate::k8s::backup_cache::BackupCache;
 use crate::object::Object;
@@ -56,7 +56,7 @@ pub async fn backup_coverage(
         return None;
     }
     let deadline = Instant::now() + LOOKUP_TIMEOUT;
-    let (mut results, mut all) = (QueryResults::new(), Vec::new());
+    let (mut results, mut all) = (watched_namespaces(cache), Vec::new());
     for database in cache.databases() {
         let evaluate = |results: &QueryResults| coverage_of(database, cache, results);
         let coverage = injector.resolve(&mut results, deadline, evaluate).await;

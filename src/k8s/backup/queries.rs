@@ -48,6 +48,22 @@ pub trait QuerySource: Send + Sync {
 /// Results of the queries so far.
 pub(crate) type QueryResults = BTreeMap<BackupQuery, QueryResult>;
 
+/// Answers the queries for the namespaces of all databases from the watch. Admission asks the API
+/// server instead, because a namespace is often labelled just before its database is created.
+pub(crate) fn watched_namespaces(cache: &BackupCache) -> QueryResults {
+    let names: BTreeSet<&String> = cache
+        .databases()
+        .map(|database| &database.reference().namespace)
+        .collect();
+    let answer = |name: &String| {
+        Some((
+            BackupQuery::Namespace(name.clone()),
+            QueryResult::Objects(vec![cache.namespace(name)?]),
+        ))
+    };
+    names.into_iter().filter_map(answer).collect()
+}
+
 /// Serves the context of a database from the cache and the results so far, and records the queries
 /// that have no result yet.
 pub(crate) struct QueryContext<'a> {

@@ -75,19 +75,20 @@ fn min_healthy_violation(
             ..violation
         };
     }
-    with_remedy(context, reached, spare, impact.size, violation)
+    with_remedy(context, reached, spare, impact.size, minimum, violation)
 }
 
-/// Adds the remedy: wait for another live experiment if there is one, since it already uses up the
-/// spare pods, and otherwise hit fewer pods.
+/// Adds the remedy: wait for another live experiment if that is what uses up the spare
+/// pods, and otherwise hit fewer pods.
 fn with_remedy(
     context: &LimitContext<'_>,
     reached: ReachedGroup<'_>,
     permitted: u32,
     size: u32,
+    minimum: u32,
     violation: Violation,
 ) -> Violation {
-    match context.wait_for_other_remedy(reached.impact.group) {
+    match context.wait_for_other_remedy(reached.impact, size.saturating_sub(minimum)) {
         None => with_fewer_pods_remedy(context, &reached.impact.faults, permitted, size, violation),
         Some(remedy) => Violation {
             remedy,
@@ -286,7 +287,14 @@ fn budget_violation(
                 group: Some(reached.impact.group),
                 ..violation
             };
-            let advised = with_remedy(context, *reached, allowed, covered, violation);
+            let advised = with_remedy(
+                context,
+                *reached,
+                allowed,
+                covered,
+                budget.min_healthy,
+                violation,
+            );
             let largest = LargestFault::of(context, &impact.faults);
             let field = largest.filter(|_| advised.field.is_empty());
             Violation {

@@ -216,7 +216,9 @@ fn check_standbys(db: DatabaseContext<'_>) -> Option<Violation> {
 /// this one already selects only replicas, so the remedy is to wait.
 fn standbys_violation(db: DatabaseContext<'_>) -> Violation {
     let (reason, limit) = (Reason::StandbysTooFew, "database.minStandbys");
-    let other = db.context.wait_for_other_remedy(db.reached.impact.group);
+    let other = db
+        .context
+        .wait_for_other_remedy(db.reached.impact, db.reached.impact.size);
     match other.filter(|_| !is_primary_at_risk(db)) {
         Some(remedy) => Violation {
             remedy,
@@ -251,7 +253,9 @@ fn quorum_lost(db: DatabaseContext<'_>) -> Violation {
         let remedy = largest.map(|it| it.reduce_pods(db.context, spare, impact.size));
         remedy.unwrap_or_default()
     };
-    let other = db.context.wait_for_other_remedy(impact.group);
+    let other = db
+        .context
+        .wait_for_other_remedy(impact, impact.size.saturating_sub(needs));
     let remedy = other.map_or_else(fewer, |advice| Remedy {
         advice,
         ..Remedy::default()

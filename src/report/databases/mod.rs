@@ -10,6 +10,7 @@ use clap::Args;
 
 use crate::inputs::cluster::ClusterArgs;
 use crate::inputs::policies::PolicyOverride;
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inventory::{Group, Inventory};
 use crate::policy::{did_you_mean, nearest};
 use crate::terminal::sanitize::write_sanitized;
@@ -98,5 +99,11 @@ pub(crate) fn select<'i>(
             let hint = did_you_mean(nearest(name, databases.map(|it| it.name.as_str())));
             bail!("database {name:?} not found{hint}")
         }
+    }
+}
+
+impl HasInputs for DatabasesArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
     }
 }

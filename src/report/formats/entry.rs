@@ -5,6 +5,8 @@ use std::fmt::Write as _;
 use super::location::{FileLocation, RepoRoot};
 use super::{escape_invisible, unique};
 use crate::inputs::location::{InputFailure, SourceLocation};
+use crate::inputs::repository::unrendered::Unrendered;
+use crate::judge::EXEMPT_IN_CLUSTER;
 use crate::judge::{Decision, Verdict};
 use crate::object::escape_to_one_line;
 use crate::policy::{Enforcement, Violation};
@@ -155,7 +157,7 @@ impl ReportEntry {
         Self {
             place: locate(""),
             name: escape_invisible(&verdict.subject.to_string()),
-            text: verdict_text(verdict),
+            text: verdict_text(verdict, EXEMPT_IN_CLUSTER),
             ending: status,
             findings: violations
                 .map(|it| Finding::from_violation(it, locate(&it.field)))
@@ -174,6 +176,16 @@ impl ReportEntry {
         let (reason, message) = ("InputUnreadable", &failure.message);
         let finding = Finding::new(reason, Severity::Error, location.clone(), message);
         Self::from_findings(location, "", EntryStatus::Unread, vec![finding])
+    }
+
+    /// Creates an entry for an input that could not be rendered, and shows no sign of chaos.
+    pub(crate) fn unrendered(repo: &RepoRoot, input: &Unrendered) -> Self {
+        let (location, message) = (
+            repo.locate(&input.file, Position { line: 1, column: 1 }),
+            input.problem.to_string(),
+        );
+        let finding = Finding::new("NotRendered", Severity::Warning, location.clone(), &message);
+        Self::from_findings(location, "", EntryStatus::LeftAside(message), vec![finding])
     }
 
     /// Creates an entry for a skipped document.
@@ -255,11 +267,11 @@ impl Finding {
 }
 
 /// Renders a verdict as for a terminal, without colors. Empty if the object was not judged.
-fn verdict_text(verdict: &Verdict) -> String {
+pub(crate) fn verdict_text(verdict: &Verdict, exempt: &str) -> String {
     if verdict.passed.is_some() {
         return String::new();
     }
-    let mut text = verdict.explain();
+    let mut text = verdict.explain_with(exempt);
     for warning in &verdict.warnings {
         let _ = write!(text, "\n  warning: {warning}");
     }

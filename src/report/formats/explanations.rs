@@ -10,7 +10,14 @@ const CHECKS: &str = include_str!("../../../docs/checks.md");
 const REVIEW_SECTION: &str = "policy-tests.md#reviewing-a-policy-change";
 
 /// Findings that are not policy violations: reason, documentation page and explanation.
-const OTHER_REASONS: [(&str, &str, &str); 10] = [
+const OTHER_REASONS: [(&str, &str, &str); 11] = [
+    (
+        "NotRendered",
+        "pipelines.md#repositories",
+        "A manifest, kustomization or chart could not be read or rendered, so it was not \
+         judged.\n\n*Why:* it may contain chaos, or a database that other verdicts depend on. \
+         *Fix:* follow the message. `--require-rendered` makes this a failure.",
+    ),
     (
         "InputUnreadable",
         "report.md",

@@ -13,6 +13,7 @@ use super::databases::select;
 use crate::calendar::parse_own_duration;
 use crate::inputs::cluster::ClusterArgs;
 use crate::inputs::policies::PolicyOverride;
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::policy::spec::limits::{BackupRule, OnUnknown};
 use crate::policy::spec::values::DurationString;
 use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness};
@@ -105,5 +106,11 @@ impl BackupsArgs {
                 OnUnknown::Deny
             },
         }
+    }
+}
+
+impl HasInputs for BackupsArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
     }
 }

@@ -20,6 +20,7 @@ use crate::calendar::parse_own_duration;
 use crate::inputs::cluster::ClusterArgs;
 use crate::inputs::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
 use crate::inputs::manifest::ManifestSet;
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::records::Records;
 use crate::inputs::scenarios::read_scenarios;
 use crate::k8s::stored_runs::{RUN_KIND, StoredRun};
@@ -257,5 +258,11 @@ impl ReportArgs {
             objects: policies.found.iter().collect(),
             scenarios: scenarios.as_ref().map_or(&[], |it| &it.scenarios),
         }))
+    }
+}
+
+impl HasInputs for ReportArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs::of_cluster(&mut self.cluster, None)
     }
 }

@@ -165,3 +165,9 @@ pub struct Notification {
 
 /// Annotation of a route whose every new value asks for a test.
 pub(crate) const TEST_ANNOTATION: &str = "firebreak.dev/test";
+
+/// Whether Kubernetes accepts this as a key of a Secret.
+pub(crate) fn is_secret_key(key: &str) -> bool {
+    key.chars()
+        .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
+}

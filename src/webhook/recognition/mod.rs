@@ -18,7 +18,7 @@ use super::denials::Denials;
 use crate::admit::view::View;
 use crate::fault::{self, DATABASE_RESOURCES, Recognition};
 use crate::judge::controller::{self, Check};
-use crate::judge::{Decision, Verdict, judge};
+use crate::judge::{Decision, Verdict};
 use crate::request::{Request, User};
 use crate::telemetry::metrics::{Family, metrics};
 pub(crate) use authorizer::Authorizer;
@@ -72,12 +72,12 @@ impl ControllerRecognizer {
         let policies = Arc::clone(&view.policies);
         let judge_as = |view: &mut View, recognition| {
             view.policies = Arc::new(policies.with_recognition(recognition));
-            judge(&view.inventory, &view.policies, request, now)
+            view.admit(request, now)
         };
         let mut verdict = if is_service_account {
             judge_as(view, Recognition::Unrecognized)
         } else {
-            judge(&view.inventory, &view.policies, request, now)
+            view.admit(request, now)
         };
         if verdict.passed.is_some() {
             return verdict;

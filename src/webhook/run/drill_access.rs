@@ -5,11 +5,13 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
+use crate::admit::own_object;
 use crate::fault::Permission;
 use crate::judge::{self, Verdict};
 use crate::policy::Reason;
+use crate::policy::spec::GROUP;
 use crate::request::Request;
-use crate::run::sanctioned::is_restore_drill;
+use crate::run::sanctioned::{KIND, is_restore_drill};
 use crate::webhook::recognition::Authorizer;
 
 const FIELD: &str = "spec.native.restore";
@@ -21,7 +23,7 @@ const SENSITIVE_FIELDS: [&str; 3] = ["database", "native", "recovery"];
 /// Returns a denial if a request writes a drill that its user may not write, or if that is unknown.
 pub(crate) async fn drill_denial(request: &Request, authorizer: &Authorizer) -> Option<Verdict> {
     let object =
-        crate::admit::experiment::written_experiment(request).filter(|it| is_restore_drill(it))?;
+        own_object(request).filter(|object| object.is(GROUP, KIND) && is_restore_drill(object))?;
     let is_same = |field: &&str| {
         let path = ["spec", *field];
         request

@@ -26,7 +26,7 @@
                     at spec.value: reduce the value to 10 or less
 
   the request would be allowed with spec.value: "20"
-  for an exception, `firebreak exempt FILE --for 2h --reason TEXT` prints an Exemption
+  for an exception, `firebreak exempt chaos shop --for 2h --reason TEXT --policy=policies '--now=2026-11-21T10:00:00Z'` prints an Exemption
 
   warning: MaxPodsExceeded (policy trial, limit maxPods): a blast radius of 6 pods exceeds the limit of 1
   warning: pods were inferred from manifests and assumed to be healthy</failure></testcase>

@@ -1,0 +1,121 @@
+//! Validates firebreak's own kinds other than policies, Exemptions and experiments.
+
+use crate::backup::{self, Defaults};
+use crate::inventory::{Inventory, Profile};
+use crate::judge::{Verdict, compilation_verdict};
+use crate::object::{Object, Unreadable};
+use crate::policy::spec::GROUP;
+use crate::policy::spec::crds::schemas;
+use crate::policy::{PolicyError, did_you_mean, nearest, profile_errors, schema_errors};
+use crate::request::Request;
+use crate::run::spec::notification::is_secret_key;
+use crate::selector_text::is_dns_label;
+
+/// Fields of a NotificationRoute that refer to a Secret.
+const SECRET_FIELDS: [&str; 3] = ["url", "signingKey", "ca"];
+
+/// Returns the verdict on an object with these errors.
+pub(super) fn validated(request: &Request, object: &Object, problems: Vec<Unreadable>) -> Verdict {
+    let errors = problems.into_iter().map(|problem| PolicyError {
+        object: object.reference().clone(),
+        problem,
+    });
+    compilation_verdict(request, errors.collect())
+}
+
+/// Returns the error for a kind in firebreak's API group that has no CRD.
+pub(crate) fn unknown_kind(object: &Object) -> Option<Unreadable> {
+    let kind = object.reference().kind.as_str();
+    let mut kinds: Vec<&str> = schemas().iter().map(|(kind, _)| kind.as_str()).collect();
+    (!kinds.contains(&kind)).then(|| {
+        kinds.sort_unstable();
+        let hint = did_you_mean(nearest(kind, kinds.iter().copied()));
+        Unreadable::new(
+            "kind",
+            "unknown kind",
+            format!("one of {}{hint}", kinds.join(", ")),
+        )
+    })
+}
+
+/// BackupDefaults are denied if they are invalid or tie with others.
+pub(super) fn backup_defaults(request: &Request, object: &Object, others: &[&Object]) -> Verdict {
+    let own = object.reference();
+    let others = (others.iter().copied())
+        .filter(|other| other.is(GROUP, backup::KIND) && other.reference().name != own.name);
+    let (_, errors) = Defaults::compile_lenient(others.chain([object]));
+    let problems = errors.into_iter().filter(|error| error.object == *own);
+    validated(
+        request,
+        object,
+        problems.map(|error| error.problem).collect(),
+    )
+}
+
+/// A valid DatabaseProfile that matches no pod gets a warning.
+pub(super) fn profile(request: &Request, object: &Object, inventory: &Inventory) -> Verdict {
+    let mut verdict = validated(request, object, profile_errors(object));
+    let is_unmatched = |profile: &Profile| {
+        let mut pods = inventory.pods();
+        pods.len() > 0 && !pods.any(|(_, pod)| profile.members.matches(&pod.labels))
+    };
+    if let Some(Profile { name, members, .. }) = Profile::read(object).ok().filter(is_unmatched) {
+        verdict.warnings.push(format!(
+            "profile {name} selects no pods: none matches {members}"
+        ));
+    }
+    verdict
+}
+
+/// Returns the verdict on a NotificationRoute that is invalid, or has a value that can never match.
+pub(super) fn route(request: &Request, object: &Object) -> Option<Verdict> {
+    let mut errors: Vec<Unreadable> = schema_errors(object)
+        .into_iter()
+        .map(without_secret)
+        .collect();
+    let spec = &object.value()["spec"];
+    let pasted = SECRET_FIELDS.iter().filter(|field| {
+        spec[field]["secret"]
+            .as_str()
+            .is_some_and(|name| !is_secret_key(name))
+    });
+    errors.extend(pasted.map(|field| hidden(format!("spec.{field}"))));
+    let namespaces = spec["namespaces"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .enumerate();
+    let namespaces = namespaces.filter_map(|(index, name)| {
+        let name = name.as_str().filter(|name| !is_dns_label(name))?;
+        Some(format!(
+            "spec.namespaces[{index}]: {name:?} never matches, because it is not the name of a namespace; patterns are not supported"
+        ))
+    });
+    let keys = (SECRET_FIELDS.iter())
+        .filter(|field| spec[field]["key"].as_str().is_some_and(|key| !is_secret_key(key)))
+        .map(|field| format!("spec.{field}.key cannot be a key of a Secret; store the value in a Secret, and name its key"));
+    let warnings: Vec<String> = namespaces.chain(keys).collect();
+    (!errors.is_empty() || !warnings.is_empty()).then(|| Verdict {
+        warnings,
+        ..validated(request, object, errors)
+    })
+}
+
+/// Hides what was written in place of a reference to a Secret, because it may be the secret itself.
+fn without_secret(error: Unreadable) -> Unreadable {
+    let mut fields = SECRET_FIELDS.iter().map(|field| format!("spec.{field}"));
+    match fields.find(|field| error.field.starts_with(field)) {
+        Some(field) if error.found.contains('"') || error.to_string().contains("://") => {
+            hidden(field)
+        }
+        Some(_) | None => error,
+    }
+}
+
+fn hidden(field: String) -> Unreadable {
+    Unreadable::new(
+        field,
+        "a value that is not shown",
+        "{key: KEY} or {secret: NAME, key: KEY}",
+    )
+}

@@ -1,0 +1,213 @@
+//! Prints the verdicts of `check` and `audit`.
+
+use std::collections::BTreeMap;
+use std::io::Write;
+
+use serde::Serialize;
+
+use crate::inputs::LoadedInputs;
+use crate::inputs::location::SourceLocation;
+use crate::inputs::policies::ActivePolicies;
+use crate::inputs::repository::unrendered::Unrendered;
+use crate::judge::Verdict;
+use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
+use crate::report::backups::{self, BackupPreview};
+use crate::report::formats::entry::verdict_text;
+use crate::report::formats::location::RepoRoot;
+use crate::report::formats::{Findings, ReportEntry};
+use crate::report::{self, CheckReport, Summary, VERSION, footer};
+use crate::terminal::style::Paint;
+
+/// A verdict and the location of its object.
+pub(super) struct LocatedVerdict {
+    pub(super) source: SourceLocation,
+    pub(super) verdict: Verdict,
+    /// Whether limits were not evaluated, because the files do not define the pods of the object.
+    pub(super) lacks_pods: bool,
+}
+
+/// The JSON report. [`CheckReport`] is released, and so gets no new field.
+#[derive(Serialize)]
+struct FullReport {
+    #[serde(flatten)]
+    report: CheckReport,
+    unrendered: Vec<Unrendered>,
+}
+
+/// All output of one invocation.
+pub(super) struct CheckOutput {
+    /// The command that prints an Exemption for a denied object.
+    pub(super) exempt: String,
+    pub(super) unrendered: Vec<Unrendered>,
+    pub(super) command: &'static str,
+    pub(super) judged: Vec<LocatedVerdict>,
+    pub(super) previews: Vec<BackupPreview>,
+    pub(super) loaded: LoadedInputs,
+    pub(super) rules: ActivePolicies,
+    pub(super) summary: Summary,
+}
+
+impl CheckOutput {
+    fn policy_names(&self) -> Vec<String> {
+        let policies = self.rules.set.policies().iter();
+        policies.map(|policy| policy.name.clone()).collect()
+    }
+
+    pub(super) fn write_json(self, out: &mut dyn Write) -> anyhow::Result<()> {
+        let policies = self.policy_names();
+        let assumed = self.loaded.inventory.assumed();
+        let chaos = self.judged.into_iter();
+        let results = chaos
+            .filter(|judged| judged.verdict.passed.is_none())
+            .map(|judged| report::build_check_result(judged.source, &judged.verdict, assumed))
+            .collect();
+        let report = CheckReport {
+            version: VERSION,
+            policies,
+            policies_from: self.rules.origin,
+            results,
+            unprotected: self
+                .previews
+                .iter()
+                .filter_map(BackupPreview::unprotected)
+                .collect(),
+            skipped: self.loaded.skipped,
+            failures: self.loaded.failures,
+            summary: self.summary,
+        };
+        report::write(
+            out,
+            &FullReport {
+                report,
+                unrendered: self.unrendered,
+            },
+        )
+    }
+
+    /// Converts the results to `Findings` for the CI output formats.
+    pub(super) fn findings(&self, docs: Option<String>) -> Findings {
+        let tree = RepoRoot::discover();
+        let unprotected = self.previews.iter().filter_map(BackupPreview::unprotected);
+        let key = |source: &SourceLocation, name: &str| {
+            (source.file.clone(), source.line, name.to_owned())
+        };
+        let unprotected = unprotected.map(|it| (key(&it.source, &it.object.name), it));
+        let unprotected: BTreeMap<_, _> = unprotected.collect();
+        let judged = self.judged.iter().map(
+            |LocatedVerdict {
+                 source, verdict, ..
+             }| {
+                let location = (source.file.clone(), source.line);
+                let positions = self.loaded.places.get(&location);
+                let entry = ReportEntry {
+                    text: verdict_text(verdict, &self.exempt),
+                    ..ReportEntry::from_verdict(&tree, source, positions, verdict)
+                };
+                match unprotected.get(&key(source, &verdict.subject.name)) {
+                    Some(database) => entry.without_backups(database),
+                    None => entry,
+                }
+            },
+        );
+        let skipped = self.loaded.skipped.iter();
+        let skipped = skipped.map(|it| ReportEntry::skipped(&tree, it, "not a Kubernetes object"));
+        let failures = self.loaded.failures.iter();
+        let failures = failures.map(|it| ReportEntry::from_failure(&tree, it));
+        let has_failed = |file: &str| {
+            self.loaded
+                .failures
+                .iter()
+                .any(|failure| failure.file == file)
+        };
+        let unrendered = (self.unrendered.iter())
+            .filter(|input| !has_failed(&input.file))
+            .map(|input| ReportEntry::unrendered(&tree, input));
+        let mut entries: Vec<ReportEntry> = judged
+            .chain(skipped)
+            .chain(failures)
+            .chain(unrendered)
+            .collect();
+        entries.sort_by(|a, b| a.place.cmp(&b.place));
+        Findings {
+            command: self.command,
+            entries,
+            counts: counts_line(&self.summary, self.unrendered.len()),
+            remarks: vec![footer::policies_line(
+                &self.policy_names(),
+                self.rules.origin,
+            )],
+            docs,
+        }
+    }
+
+    pub(super) fn write_text(&self, out: &mut dyn Write, with_diff: bool) -> anyhow::Result<()> {
+        for judged in &self.judged {
+            if judged.verdict.passed.is_none() {
+                judged.write_text(out, &self.exempt)?;
+            }
+        }
+        if with_diff {
+            for preview in &self.previews {
+                preview.write_diff(out)?;
+            }
+        } else {
+            backups::write_notices(out, &self.previews)?;
+        }
+        footer::write_skipped(out, &self.loaded.skipped, &self.loaded.failures)?;
+        let policies = footer::policies_line(&self.policy_names(), self.rules.origin);
+        writeln!(out, "{policies}")?;
+        footer::write_not_judged(out, "not judged", &self.summary.not_judged)?;
+        writeln!(out, "{}", counts_line(&self.summary, self.unrendered.len()))?;
+        Ok(())
+    }
+}
+
+impl LocatedVerdict {
+    fn write_text(&self, out: &mut dyn Write, exempt: &str) -> anyhow::Result<()> {
+        let (prefix, verdict) = (self.source.prefix(), &self.verdict);
+        let text = verdict.explain_with(exempt);
+        let (first, rest) = text.split_once('\n').unwrap_or((&text, ""));
+        let first = Paint::decision(verdict.decision, first);
+        writeln!(out, "{prefix}{first}\n{rest}")?;
+        // Those about a policy have gone to standard error, with their positions.
+        if verdict.subject.group == GROUP
+            && [POLICY, EXEMPTION].contains(&verdict.subject.kind.as_str())
+        {
+            return Ok(());
+        }
+        for warning in &verdict.warnings {
+            writeln!(out, "  {}", Paint::warning(&format!("warning: {warning}")))?;
+        }
+        if !verdict.warnings.is_empty() {
+            writeln!(out)?;
+        }
+        Ok(())
+    }
+}
+
+fn counts_line(summary: &Summary, unrendered: usize) -> String {
+    let unreadable = format!("denied ({} not understood)", summary.unreadable);
+    let denied = match summary.unreadable {
+        0 => "denied",
+        _ => &unreadable,
+    };
+    footer::counts_line(
+        summary.read,
+        &[
+            (summary.denied, denied),
+            (summary.warned, "with warnings"),
+            (summary.allowed, "allowed"),
+        ],
+        &[
+            (
+                summary.would_be_denied,
+                "would be denied without Audit mode",
+            ),
+            (summary.partly_judged, "judged without pods"),
+            (footer::total(&summary.not_judged), "not judged"),
+            (summary.skipped, "skipped"),
+            (summary.failed, "unreadable"),
+            (unrendered, "not rendered"),
+        ],
+    )
+}

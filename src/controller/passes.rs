@@ -1,0 +1,100 @@
+//! The scaffold of a controller that reconciles all of its objects in one pass: it decides when the
+//! next pass is due, limits its time, and retries it after a failure.
+
+use std::time::Duration;
+
+use tokio::time::{Instant, sleep_until, timeout};
+
+use super::queue::{Requeue, WorkQueue};
+use crate::k8s::changes::Changes;
+
+/// The timing of a controller.
+#[derive(Clone, Copy)]
+pub(super) struct Pace {
+    /// Name of the controller, for the log.
+    pub(super) name: &'static str,
+    /// Minimum time between two passes.
+    pub(super) pause: Duration,
+    /// Timeout of one pass, so that a request that hangs cannot stall the controller.
+    pub(super) timeout: Duration,
+    pub(super) max_backoff: Duration,
+}
+
+pub(super) struct Passes {
+    pace: Pace,
+    triggers: Vec<Changes>,
+    queue: WorkQueue,
+    not_before: Instant,
+}
+
+impl Passes {
+    pub(super) fn new(pace: Pace, triggers: impl Into<Vec<Changes>>) -> Self {
+        Self {
+            pace,
+            triggers: triggers.into(),
+            queue: WorkQueue::new(pace.max_backoff),
+            not_before: Instant::now(),
+        }
+    }
+
+    /// Runs `pass` as soon as it is due: at once the first time, and then when the hash of its
+    /// `inputs` has changed, or at the time that the previous pass asked for.
+    pub(super) async fn run(
+        &mut self,
+        mut inputs: impl FnMut() -> u64,
+        pass: impl Future<Output = Requeue>,
+    ) {
+        let Pace { name, pause, .. } = self.pace;
+        sleep_until(self.not_before).await;
+        while !self.queue.start(name, inputs()) {
+            self.queue.next_event(&mut self.triggers).await;
+        }
+        let requeue = timeout(self.pace.timeout, pass).await.unwrap_or_else(|_| {
+            tracing::warn!(
+                controller = name,
+                "reconcile timed out after {:?}",
+                self.pace.timeout
+            );
+            Requeue::Backoff
+        });
+        self.queue.finish(name, requeue);
+        self.not_before = Instant::now() + pause;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::sync::watch;
+
+    use super::*;
+
+    const SECOND: Duration = Duration::from_secs(1);
+
+    #[tokio::test(start_paused = true)]
+    async fn pass_runs_only_after_a_change_a_deadline_or_a_timeout() {
+        let pace = Pace {
+            name: "test",
+            pause: SECOND,
+            timeout: 10 * SECOND,
+            max_backoff: SECOND,
+        };
+        let sender = watch::Sender::new(());
+        let (mut passes, start) = (Passes::new(pace, [Changes::of(&sender)]), Instant::now());
+        let mut run = async |inputs: u64, requeue: Option<Requeue>| {
+            let pass = async {
+                match requeue {
+                    Some(requeue) => requeue,
+                    None => std::future::pending().await,
+                }
+            };
+            let ran = timeout(100 * SECOND, passes.run(|| inputs, pass)).await;
+            ran.ok().map(|()| start.elapsed().as_secs())
+        };
+        assert_eq!(run(0, Some(Requeue::After(5 * SECOND))).await, Some(0));
+        assert_eq!(run(0, None).await, Some(15));
+        assert_eq!(run(0, Some(Requeue::Never)).await, Some(16));
+        assert_eq!(run(1, Some(Requeue::Never)).await, Some(17));
+        sender.send_replace(());
+        assert_eq!(run(1, Some(Requeue::Never)).await, None);
+    }
+}

@@ -1,0 +1,109 @@
+//! What Git and the GitOps tools add to the files of a repository: tracked files that are ignored,
+//! namespaces, and the objects in Helm values.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use super::deployments::{Deployments, is_deployer, lacks_namespace};
+use super::kustomization::{directory, git_root};
+use super::unrendered::Problem;
+use super::values::{self, EmbeddedChaos};
+use super::walk::PathFilter;
+use super::{Scan, chart, tools};
+use crate::inputs::manifest::ManifestReader;
+use crate::yaml::Positions;
+
+impl Scan<'_> {
+    /// Adds the ignored files below `dir` that Git tracks to `files`, and reports other ignored chaos.
+    pub(super) fn add_tracked(&mut self, dir: &Path, files: &mut Vec<PathBuf>) {
+        if !self.filter.use_gitignore {
+            return;
+        }
+        let unfiltered = PathFilter {
+            use_gitignore: false,
+            ..self.filter.clone()
+        };
+        let (mut ignored, listed) = (
+            unfiltered.walk(dir).files,
+            files.iter().collect::<BTreeSet<_>>(),
+        );
+        ignored.retain(|file| !listed.contains(file));
+        if ignored.is_empty() {
+            return;
+        }
+        let tracked = tools::tracked_files(dir);
+        for file in ignored {
+            if file
+                .strip_prefix(dir)
+                .is_ok_and(|relative| tracked.contains(relative))
+            {
+                files.push(file);
+            } else if chart::has_chaos(&file) {
+                self.ignored_chaos.push(file);
+            }
+        }
+        files.sort();
+    }
+
+    /// Returns the deployments that are declared anywhere in the repositories of the arguments, or
+    /// without Git, in the arguments themselves.
+    pub(super) fn deployments(&self) -> &Deployments {
+        self.deployments.get_or_init(|| {
+            let root = |path: &Path| {
+                let dir = if path.is_dir() { path } else { directory(path) };
+                git_root(dir).unwrap_or_else(|| path.to_owned())
+            };
+            let paths = self.paths.iter().filter(|path| *path != "-").map(Path::new);
+            // Reading a pipe again would block.
+            let roots: BTreeSet<PathBuf> = paths
+                .filter(|path| path.is_dir() || path.is_file())
+                .map(root)
+                .collect();
+            Deployments::find(roots.iter().flat_map(|root| self.filter.walk(root).files))
+        })
+    }
+
+    /// Moves the objects into the namespaces that they are deployed in.
+    pub(super) fn place_objects(&mut self) {
+        let mut objects = self
+            .output
+            .set
+            .manifests
+            .iter()
+            .map(|manifest| &manifest.object);
+        if objects.any(|object| lacks_namespace(object) || is_deployer(object)) {
+            let manifests = std::mem::take(&mut self.output.set.manifests).into_iter();
+            self.output.set.manifests = manifests
+                .flat_map(|manifest| self.deployments().place(manifest))
+                .collect();
+        }
+    }
+
+    /// Adds the chaos objects in the values of Helm releases.
+    pub(super) fn add_embedded_chaos(&mut self) {
+        let releases: Vec<_> = (self.output.set.manifests.iter())
+            .map(|manifest| (manifest, EmbeddedChaos::of(&manifest.object)))
+            .filter(|(_, chaos)| chaos.is_incomplete || !chaos.objects.is_empty())
+            .map(|(manifest, chaos)| (manifest.clone(), chaos))
+            .collect();
+        for (release, chaos) in releases {
+            let reader = ManifestReader::with_namespace(values::namespace(&release.object));
+            let positions = Positions::of_scalar(release.positions.locate("spec.values"));
+            for object in chaos.objects {
+                self.output.set.append(reader.read_embedded(
+                    &release.file,
+                    object,
+                    positions.clone(),
+                ));
+            }
+            if chaos.is_incomplete {
+                let cause = format!(
+                    "only its chart can render the values of {}",
+                    release.object.reference()
+                );
+                let fix = "pipe the output of `helm template` to `firebreak check -`, and exclude this file";
+                self.not_judged(Path::new(&release.file), Problem::new(cause, fix), true);
+            }
+        }
+    }
+}
