@@ -134,7 +134,7 @@ fn ignored_file_is_judged_if_git_tracks_it() {
                 .unwrap()
                 .status
                 .success()
-        )
+        );
     };
     git(&["init"]);
     assert_output(

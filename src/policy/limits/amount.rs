@@ -424,9 +424,11 @@ mod tests {
 
     #[test]
     fn remedy_with_concurrent_experiment_is_to_wait() {
-        let violation = Fixture::new(3, 2)
-            .with_live_experiment(None)
-            .single_violation(&json!({"minHealthy": 2}));
+        let mut fixture = Fixture::new(3, 2).with_live_experiment(None);
+        let alone_too_much = fixture.single_violation(&json!({"minHealthy": 2}));
+        assert_eq!(alone_too_much.remedy, "reduce the value to 33 or less");
+        fixture.impact().hits = 1;
+        let violation = fixture.single_violation(&json!({"minHealthy": 2}));
         let remedy = "retry after PodChaos chaos-testing/other has ended";
         assert_eq!(violation.remedy, remedy);
     }

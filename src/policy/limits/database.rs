@@ -451,6 +451,7 @@ mod tests {
         fixture.impact().quorum_kept = Some(true);
         fixture.assert_satisfies(&json!({"database": {}}));
         fixture.impact().quorum_kept = Some(false);
+        fixture.impact().hits = 1;
         let concurrent = fixture
             .with_live_experiment(None)
             .single_violation(&json!({"database": {}}));
