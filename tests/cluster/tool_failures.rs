@@ -105,8 +105,10 @@ pub(crate) fn stuck_revert_is_reported_and_stays_reserved(runs: &RunFixture<'_>)
             &long_running(template_spec(template, name, ToolBehaviour::Stuck)),
         );
     }
-    for (name, ..) in STUCK_CASES {
-        runs.wait_phase(name, &["Active"]);
+    for (name, _, resolution) in STUCK_CASES {
+        // The run of a kill is only active for a moment, and then waits for its engine.
+        let is_kill = resolution == Resolution::PodWasGone;
+        runs.wait_phase(name, &[if is_kill { "Verifying" } else { "Active" }]);
         runs.abort(name);
     }
     for (name, _, resolution) in STUCK_CASES {

@@ -45,8 +45,7 @@ pub(super) fn end_fault(transition: &mut Transition<'_>, revert: &RevertStatus) 
     let swept = sweep(transition);
     let ended = stopped && undone && swept;
     if !ended {
-        report_stuck(transition, revert);
-        transition.wait(POLL_INTERVAL);
+        wait_for_end(transition);
     }
     ended
 }
@@ -139,9 +138,14 @@ fn sweep(transition: &mut Transition<'_>) -> bool {
     }
 }
 
-fn report_stuck(transition: &mut Transition<'_>, revert: &RevertStatus) {
-    let elapsed = transition.since(Some(revert.requested_at.0));
-    if elapsed < transition.plan.stuck_after || revert.stuck_since.is_some() {
+/// Waits for a fault that was asked to end, and reports it once if it takes too long.
+pub(super) fn wait_for_end(transition: &mut Transition<'_>) {
+    transition.wait(POLL_INTERVAL);
+    let is_newly_stuck = transition.run.status.revert.as_ref().is_some_and(|revert| {
+        let elapsed = transition.since(Some(revert.requested_at.0));
+        elapsed >= transition.plan.stuck_after && revert.stuck_since.is_none()
+    });
+    if !is_newly_stuck {
         return;
     }
     if let Some(next) = transition.next.revert.as_mut() {

@@ -24,11 +24,10 @@ pub(super) fn step(transition: &mut Transition<'_>) {
         return;
     }
     let mut missing = failing_checks(transition);
-    // An engine that has killed its targets does not keep them down.
-    if !engine::is_left_to_finish(transition)
-        && stop_if_resumed(transition)
-        && !engine::is_kill(transition)
-    {
+    let is_running = !engine::is_left_to_finish(transition) && stop_if_running(transition);
+    // An engine that has killed its targets does not keep them down, but it may kill again.
+    let may_kill_again = is_running && engine::is_kill(transition);
+    if is_running && !may_kill_again {
         let again = "the fault is in effect again".to_owned();
         missing.get_or_insert_default().push(again);
     }
@@ -56,7 +55,9 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let given_up = transition.since(Some(recovery.deadline.0)) > transition.plan.recovery;
     let unobserved = recovery.last_sample != Some(Rfc3339Time(transition.now));
     transition.next.recovery = Some(recovery);
-    if unobserved && !given_up {
+    if may_kill_again {
+        reverting::wait_for_end(transition);
+    } else if unobserved && !given_up {
         transition.wait(transition.plan.poll);
     } else if stable && !engine::awaits_verdict(transition) || late || unobserved {
         conclude(transition, stable && !late);
@@ -65,9 +66,9 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     }
 }
 
-/// Returns whether the fault is in effect again, and if so stops it once more. A tool resumes a
-/// stopped fault when someone unpauses the object or reapplies its original manifest.
-fn stop_if_resumed(transition: &mut Transition<'_>) -> bool {
+/// Returns whether the chaos object is running, and if so stops it. It may be an engine that was left
+/// to finish, or an object that someone has unpaused or reapplied.
+fn stop_if_running(transition: &mut Transition<'_>) -> bool {
     let is_observed = transition.observed.object.value().is_some();
     let revert = transition.run.status.revert.clone().filter(|_| is_observed);
     revert.is_some_and(|revert| !reverting::stop(transition, &revert))
@@ -266,10 +267,13 @@ fn not_verified(transition: &Transition<'_>) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::fixture::{observed, run};
+    use serde_json::json;
+
+    use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
-    use crate::run::observed::{Member, Observation, Observed};
+    use crate::run::observed::{Member, Observation, Observed, ToolState};
     use crate::run::spec::recovery::WorstObservedStatus;
+    use crate::run::spec::status::ChaosObject;
     use crate::run::state::Run;
 
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;
@@ -310,6 +314,28 @@ mod tests {
         let reasons = [0, 1].map(|late| end_reason(&mut run, &observed, ago(late)));
         let expected = ["Recovered", "RecoveryDeadlineExceeded"].map(|it| Some(it.to_owned()));
         assert_eq!(reasons, expected);
+    }
+
+    #[test]
+    fn abort_after_the_kill_waits_until_the_engine_has_stopped() {
+        let mut run = run(false, NOW);
+        (run.plan.lasts, run.plan.stable_after) = (None, Duration::ZERO);
+        run.status.chaos_object = Some(ChaosObject {
+            kind: "ChaosEngine".to_owned(),
+            ..created_object()
+        });
+        let revert = json!({"reason": "UserAbort", "requestedAt": ago(120), "revertedAt": ago(121)});
+        run.status.revert = serde_json::from_value(revert).unwrap();
+        run.status.recovery = Some(pending_recovery(Rfc3339Time(NOW)));
+        let mut observed = observed(Observation::Seen(false));
+        let results = [ToolState::Injected, ToolState::Over].map(|state| {
+            observed.object = Observation::Seen(Some(object_state("it", state)));
+            let mut transition = Transition::new(&run, &observed, NOW);
+            step(&mut transition);
+            let is_stuck = transition.next.revert.unwrap().stuck_since.is_some();
+            (is_stuck, transition.next.outcome)
+        });
+        assert_eq!(results, [(true, None), (false, Some(RunOutcome::Aborted))]);
     }
 
     #[test]

@@ -312,7 +312,9 @@ fn open_run_samples(run: &RunGaugeInput<'_>) -> Vec<Sample> {
         }));
     }
     let revert = status.revert.as_ref();
-    let stuck = revert.is_some_and(|it| it.stuck_since.is_some() && it.reverted_at.is_none());
+    // An engine that was left to finish gets stuck after its fault has ended.
+    let stuck = revert.is_some_and(|revert| revert.stuck_since > revert.reverted_at)
+        && status.phase < RunPhase::Closing;
     if stuck {
         samples.push(labels.sample(Family::Stuck, &[], 1.0));
     }
