@@ -8671,6 +8671,12 @@ rules:
   verbs:
   - patch
 - apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - patch
+- apiGroups:
   - ""
   resources:
   - persistentvolumeclaims

@@ -253,6 +253,11 @@ fn restore_rules() -> Value {
     rules.extend([
         rule("pxc.percona.com", &["perconaxtradbclusters"], &["patch"]),
         rule(
+            "postgres-operator.crunchydata.com",
+            &["postgresclusters"],
+            &["patch"],
+        ),
+        rule(
             "",
             &["persistentvolumeclaims"],
             &["create", "delete", "list"],

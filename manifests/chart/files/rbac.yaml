@@ -824,6 +824,12 @@ rules:
   verbs:
   - patch
 - apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - patch
+- apiGroups:
   - ""
   resources:
   - persistentvolumeclaims

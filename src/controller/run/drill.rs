@@ -63,6 +63,9 @@ impl Scheduler {
                     self.delete_scratch(scratch_of(&loaded), object).await?;
                 }
             }
+            Some(DrillEffect::Nudge(object, patch)) => {
+                self.client.patch(object.reference(), &patch).await?;
+            }
             Some(DrillEffect::Record) => self.record_restore_test(&loaded).await?,
             Some(DrillEffect::Create(_)) | None => {}
         }

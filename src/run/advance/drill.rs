@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use jiff::Timestamp;
+use serde_json::Value;
 
 use super::preflight::{check_status, probe_check};
 use super::reverting::CLEANUP_STUCK;
@@ -15,6 +16,7 @@ use crate::policy::spec::values::Rfc3339Time;
 use crate::run::observed::{Check, Observation, Observed};
 use crate::run::restore::Manifests;
 use crate::run::restore::checks::{Answer, seconds};
+use crate::run::restore::crunchy;
 use crate::run::restore::network::{ISOLATION_CHECK, Isolation};
 use crate::run::restore::progress::{Instance, Progress};
 use crate::run::restore::reason::{self, Ending};
@@ -56,6 +58,8 @@ pub(crate) enum DrillEffect {
     /// Create each object after the one before it.
     Create(Vec<Object>),
     Delete(Vec<Object>),
+    /// Apply this patch to a terminating object, so that its operator reconciles it again.
+    Nudge(Box<Object>, Value),
     /// Write the database's RestoreTest.
     Record,
 }
@@ -295,7 +299,11 @@ impl Drill<'_> {
                 let next = lists.find(|list| !list.is_empty());
                 let next = next.or(instance.pods.is_empty().then_some(&instance.policies));
                 let live = next.into_iter().flatten().filter(|it| !it.is_terminating());
-                self.effect = Some(DrillEffect::Delete(live.cloned().collect()));
+                let nudge = (instance.objects.iter()).find_map(|object| {
+                    let patch = crunchy::nudge(object, transition.elapsed())?;
+                    Some(DrillEffect::Nudge(Box::new(object.clone()), patch))
+                });
+                self.effect = nudge.or_else(|| Some(DrillEffect::Delete(live.cloned().collect())));
                 let mut left = next.into_iter().flatten().chain(&instance.pods);
                 left.next()
                     .map(|it| format!("{} still exists", it.reference()))

@@ -288,7 +288,7 @@ mod tests {
         let stuck = [119, 120].map(|ago| {
             run.status.revert = Some(aborted(ago));
             let mut transition = Transition::new(&run, &observed, NOW);
-            report_stuck(&mut transition, &aborted(ago));
+            wait_for_end(&mut transition);
             transition.next.revert.and_then(|it| it.stuck_since)
         });
         assert_eq!(stuck, [None, Some(Rfc3339Time(NOW))]);

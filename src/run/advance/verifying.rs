@@ -324,11 +324,12 @@ mod tests {
             kind: "ChaosEngine".to_owned(),
             ..created_object()
         });
-        let revert = json!({"reason": "UserAbort", "requestedAt": ago(120), "revertedAt": ago(121)});
+        let revert =
+            json!({"reason": "UserAbort", "requestedAt": ago(120), "revertedAt": ago(121)});
         run.status.revert = serde_json::from_value(revert).unwrap();
         run.status.recovery = Some(pending_recovery(Rfc3339Time(NOW)));
         let mut observed = observed(Observation::Seen(false));
-        let results = [ToolState::Injected, ToolState::Over].map(|state| {
+        let results = [ToolState::InEffect, ToolState::Over].map(|state| {
             observed.object = Observation::Seen(Some(object_state("it", state)));
             let mut transition = Transition::new(&run, &observed, NOW);
             step(&mut transition);

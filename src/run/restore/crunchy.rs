@@ -1,10 +1,13 @@
 //! Restores a Crunchy PostgresCluster from one of its pgBackRest repositories.
 
+use std::time::Duration;
+
 use serde_json::{Value, json};
 
 use super::fields::{items, merged, pick, time};
 use super::reason::Ending;
 use super::{Blueprint, Kind, Restore, postgres};
+use crate::object::Object;
 
 pub(super) const CLUSTER: Kind = (
     "postgres-operator.crunchydata.com",
@@ -135,4 +138,16 @@ fn instance(restore: &Restore<'_>, source: &Value) -> (Value, Vec<Value>) {
     });
     let copied = pick(source, &["resources", "tolerations"]);
     (merged(copied, &own), claims)
+}
+
+/// Returns a patch for a scratch cluster that has been terminating for `elapsed`, which changes every
+/// 45 seconds. The operator may still see the last pod in its cache when it gets its last event, and
+/// then keeps its finalizer until the cluster changes.
+pub(crate) fn nudge(object: &Object, elapsed: Duration) -> Option<Value> {
+    const ANNOTATION: &str = "firebreak.dev/deletion-retries";
+    let retries = elapsed.as_secs() / 45;
+    let is_held = object.is(CLUSTER.0, CLUSTER.2) && object.is_terminating() && retries > 0;
+    let retries = retries.to_string();
+    (is_held && object.annotation(ANNOTATION) != Some(&retries))
+        .then(|| json!({"metadata": {"uid": object.uid(), "annotations": {ANNOTATION: retries}}}))
 }

@@ -9,7 +9,7 @@ mod fields;
 mod postgres;
 pub(crate) mod network;
 mod cnpg;
-mod crunchy;
+pub(super) mod crunchy;
 mod pxc;
 pub(crate) mod job;
 

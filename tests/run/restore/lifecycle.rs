@@ -320,3 +320,26 @@ async fn instance_that_does_not_go_away_keeps_the_run_open() {
         .await;
     assert_eq!(drill.result(), "Passed Restored");
 }
+
+#[tokio::test(start_paused = true)]
+async fn crunchy_instance_that_its_operator_forgot_is_changed_until_it_goes_away() {
+    let drill = Drill::new(CRUNCHY, &json!({}));
+    let retries =
+        || drill.scratch()[0]["metadata"]["annotations"]["firebreak.dev/deletion-retries"].take();
+    drill
+        .run(async {
+            let mut instance = drill.created().await;
+            instance["metadata"]["finalizers"] =
+                json!(["postgres-operator.crunchydata.com/finalizer"]);
+            drill.put(&instance);
+            drill.come_up(&instance);
+            drill.until(|| drill.cluster.phase() == "Reverting").await;
+            sleep(Duration::from_secs(40)).await;
+            assert_eq!(retries(), Value::Null);
+            sleep(Duration::from_mins(1)).await;
+            assert_eq!(retries(), "2");
+            drill.closed().await;
+        })
+        .await;
+    assert_eq!(drill.result(), "Passed Restored");
+}
