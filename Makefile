@@ -176,6 +176,9 @@ bench-webhook: ## measure webhook throughput, memory, startup time and admission
 	cargo test --locked --release --test cluster -- startup
 	cargo test --locked --release --test cluster -- latency
 
+bench-opa: ## compare the throughput and memory of a replica with OPA's, at 10,000 pods (needs opa)
+	cargo test --locked --release --test cluster -- opa
+
 bench-console: ## measure the console's pages and verdicts with 10,000 pods, 500 databases and 5,000 runs
 	cargo build --locked --release
 	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_console.py

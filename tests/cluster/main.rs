@@ -8,6 +8,7 @@
 //! - `dashboard` does the same, with a Prometheus that scrapes firebreak.
 //! - `latency` (with `--release`) measures the latency that the guard adds to a create request.
 //!   With `FIREBREAK_LATENCY=few`, it does so only for one client with few live experiments.
+//! - `opa` (with `--release`) compares throughput and memory with OPA's.
 //! - `reaction` (with `--release`) measures idle requests, and how soon firebreak acts on a change.
 //! - `startup` (with `--release`) measures the time until the guard is ready.
 //! - `endurance` (with `--release`) sends 100 create requests per second while each component fails
@@ -65,6 +66,7 @@ mod support;
 mod tool_authorization;
 mod tool_failures;
 mod native_faults;
+mod opa;
 mod peers;
 mod playground;
 mod policy_forms;
@@ -238,6 +240,7 @@ const COMMANDS: &[Test] = &[
     ("playground", playground::run),
     ("dashboard", playground::dashboard),
     ("latency", latency::run),
+    ("opa", opa::run),
     ("reaction", reaction::run),
     ("startup", startup::run),
     ("endurance", endurance::run),

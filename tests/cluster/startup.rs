@@ -23,13 +23,7 @@ const STARTS: usize = 5;
 /// Runs the benchmark and prints the results.
 pub(crate) fn run(test_cluster: &TestCluster) {
     test_cluster.install_crds();
-    let pods = usize::try_from(env_number("FIREBREAK_PODS", DEFAULT_PODS))
-        .expect("FIREBREAK_PODS fits in a usize");
-    let is_kind = |kind: &str, object: &Value| object["kind"] == *kind;
-    for kind in ["Namespace", "Pod"] {
-        let objects = cluster::objects(pods).filter(|it| is_kind(kind, it));
-        create(test_cluster, kind, objects.map(unowned));
-    }
+    let pods = create_pods(test_cluster);
     let mut guards = test_cluster.serve(1, &ReplicaSettings::default());
     let guard = &mut guards.all[0];
     println!("pods | time to ready | CPU time | peak memory");
@@ -47,6 +41,17 @@ pub(crate) fn run(test_cluster: &TestCluster) {
         let cpu_time = cpu_time.map_or_else(|| "unknown".to_owned(), |it| format!("{it:.1?}"));
         println!("{pods} | {ready:.2} s | {cpu_time} | {peak_memory}");
     }
+}
+
+/// Creates the namespaces and pods of a large cluster, and returns the number of pods.
+pub(crate) fn create_pods(test_cluster: &TestCluster) -> usize {
+    let pods = usize::try_from(env_number("FIREBREAK_PODS", DEFAULT_PODS))
+        .expect("FIREBREAK_PODS fits in a usize");
+    for kind in ["Namespace", "Pod"] {
+        let objects = cluster::objects(pods).filter(|object| object["kind"] == kind);
+        create(test_cluster, kind, objects.map(unowned));
+    }
+    pods
 }
 
 /// Removes the owner and the server-set metadata so that a user can create the object. Pods get a

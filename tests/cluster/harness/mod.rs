@@ -16,7 +16,7 @@ pub(crate) mod load;
 pub(crate) mod nodes;
 #[path = "../../support/ports.rs"]
 mod ports;
-mod process;
+pub(crate) mod process;
 mod binaries;
 pub(crate) mod replicas;
 mod until;
