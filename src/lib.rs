@@ -62,6 +62,7 @@ pub mod request;
 pub mod calendar;
 pub mod yaml;
 pub mod pseudonymize;
+mod operators;
 pub mod fault;
 pub mod cel;
 pub mod inventory;

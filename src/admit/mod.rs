@@ -155,6 +155,8 @@ fn admit_own(
         backup::KIND => configuration::backup_defaults(request, object, context.alongside),
         PROFILE => configuration::profile(request, object, context.inventory),
         "NotificationRoute" => configuration::route(request, object)?,
+        // The webhook must never be what keeps a stop from being stored. The API server checks its schema.
+        "EmergencyStop" if context.occasion != Occasion::Preview => return None,
         "EmergencyStop" => {
             let errors = Some(schema_errors(object)).filter(|errors| !errors.is_empty())?;
             validated(request, object, errors)

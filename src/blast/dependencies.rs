@@ -2,37 +2,10 @@
 
 use crate::fault::{Listing, PodQuery, Selection};
 use crate::inventory::{Group, Inventory, PodId, SelectionTime};
+use crate::operators::DatabaseOperator;
 use crate::selector::{LabelSelector, Operator, Requirement};
 
 const NAME_LABEL: &str = "app.kubernetes.io/name";
-
-/// `app.kubernetes.io/name` values of operator pods, by the API group of the database.
-const OPERATORS: &[(&str, &[&str])] = &[
-    ("acid.zalan.do", &["postgres-operator"]),
-    ("k8s.mariadb.com", &["mariadb-operator"]),
-    ("mysql.oracle.com", &["mysql-operator"]),
-    (
-        "pgv2.percona.com",
-        &["percona-postgresql-operator", "pg-operator"],
-    ),
-    (
-        "postgres-operator.crunchydata.com",
-        &["pgo", "postgres-operator"],
-    ),
-    ("postgresql.cnpg.io", &["cloudnative-pg"]),
-    (
-        "ps.percona.com",
-        &["percona-server-mysql-operator", "ps-operator"],
-    ),
-    (
-        "psmdb.percona.com",
-        &["percona-server-mongodb-operator", "psmdb-operator"],
-    ),
-    (
-        "pxc.percona.com",
-        &["percona-xtradb-cluster-operator", "pxc-operator"],
-    ),
-];
 
 /// Labels that identify cluster DNS pods.
 pub(super) const DNS_LABELS: &[(&str, &[&str])] = &[
@@ -42,11 +15,8 @@ pub(super) const DNS_LABELS: &[(&str, &[&str])] = &[
 
 /// Returns the pods of a database's operator, if the operator is recognized.
 pub(super) fn operator_pods(inventory: &Inventory, group: &Group) -> Vec<PodId> {
-    let row = OPERATORS
-        .iter()
-        .find(|row| row.0 == group.api_group.as_str());
-    row.map_or_else(Vec::new, |row| {
-        pods_with_labels(inventory, &[(NAME_LABEL, row.1)])
+    DatabaseOperator::of(&group.api_group).map_or_else(Vec::new, |operator| {
+        pods_with_labels(inventory, &[(NAME_LABEL, operator.app_names)])
     })
 }
 

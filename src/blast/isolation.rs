@@ -15,6 +15,7 @@ use super::sides::SideRanking;
 use crate::fault::{DependencyClass, Isolation, NetworkPolicy, Peer, Port, PortNumber, Rule};
 use crate::inventory::{ContainerPort, Group, Inventory, PodId, Traffic, TrafficDirection};
 use crate::object::namespace_or_default;
+use crate::operators::DatabaseOperator;
 
 /// The members that a policy cuts off.
 #[derive(Debug, Default)]
@@ -35,17 +36,9 @@ const FALLBACK_DNS_PORTS: &[u32] = &[53, 5353];
 /// Substrings of the names of DNS ports: `dns`, `dns-local`, `udp-53`.
 const DNS_PORT_NAMES: &[&str] = &["dns", "53"];
 
-/// API groups of databases that use the API server for leader election.
-const API_SERVER_ELECTION_GROUPS: &[&str] = &[
-    "acid.zalan.do",
-    "pgv2.percona.com",
-    "postgres-operator.crunchydata.com",
-    "postgresql.cnpg.io",
-];
-
 /// Whether a member of this database stops serving without the API server.
 pub(super) fn needs_api_server(group: &Group) -> bool {
-    API_SERVER_ELECTION_GROUPS.contains(&group.api_group.as_str())
+    DatabaseOperator::of(&group.api_group).is_some_and(|operator| operator.needs_api_server)
         || group
             .profile()
             .is_some_and(|it| it.profile.needs_api_server)

@@ -24,7 +24,7 @@ use crate::report::formats::ReportFormat;
 use crate::report::formats::arguments::{VerdictFormat, parse_base_url};
 use crate::report::{Summary, backups};
 use crate::request::{Request, User};
-use crate::supervise::stop::quote;
+use crate::supervise::stop::shell_quote;
 use crate::terminal::sanitize::write_sanitized;
 use crate::terminal::{Format, Outcome};
 
@@ -180,7 +180,7 @@ impl VerdictArgs {
         let quoted = |words: &[String]| -> String {
             words
                 .iter()
-                .flat_map(|word| [" ".to_owned(), quote(word.clone())])
+                .flat_map(|word| [" ".to_owned(), shell_quote(word)])
                 .collect()
         };
         let file = ["FILE".to_owned()];

@@ -131,9 +131,9 @@ enum Command {
     /// Evaluate CEL rule expressions
     Rules(RulesArgs),
     /// Preview experiment schedules
-    Schedule(ScheduleArgs),
+    Schedule(InProject<ScheduleArgs>),
     /// Validate and import disaster recovery scenarios
-    Dr(DrArgs),
+    Dr(InProject<DrArgs>),
     /// Run a sanctioned experiment now
     Run(RunArgs),
     /// Stop one experiment run, or all chaos
@@ -262,8 +262,8 @@ pub fn run() -> ExitCode {
         Command::Doctor(doctor) => doctor.run(&mut out),
         Command::Kinds(kinds) => kinds.run(&mut out),
         Command::Rules(rules) => rules.run(&mut out),
-        Command::Schedule(schedule) => schedule.run(&mut out),
-        Command::Dr(dr) => dr.run(&mut out),
+        Command::Schedule(schedule) => schedule.resolve().and_then(|args| args.run(&mut out)),
+        Command::Dr(dr) => dr.resolve().and_then(|args| args.run(&mut out)),
         Command::Run(run) => run.run(&mut out),
         Command::Stop(stop) => stop.run(&mut out),
         Command::Resume(resume) => resume.run(&mut out),

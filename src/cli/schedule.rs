@@ -11,6 +11,7 @@ use serde::Serialize;
 
 use crate::calendar::{Dialect, Schedule, zone};
 use crate::inputs::manifest::{ManifestReader, ManifestSet};
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::windows::{BlockingWindow, ClusterPolicies, ClusterPolicyArgs, describe_closed};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
@@ -104,6 +105,13 @@ struct TickRow {
 
 const SHIFTED: &str = "shifted: the scheduled time is skipped when clocks go forward";
 const DROPPED: &str = "dropped: the scheduled time repeats when clocks go back";
+
+impl HasInputs for ScheduleArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        let Command::Next(args) = &mut self.command;
+        args.cluster_policies.inputs()
+    }
+}
 
 impl ScheduleArgs {
     /// Runs the subcommand.

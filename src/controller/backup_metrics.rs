@@ -7,7 +7,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use tokio::time::sleep;
 
-use super::leader::LeaderTask;
+use super::leader::{LeaderTask, task};
 use crate::inventory::{Inventory, LastBackup};
 use crate::k8s::Clock;
 use crate::k8s::view::ViewSource;
@@ -26,17 +26,16 @@ const FAMILIES: [Family; 4] = [
 
 /// Returns the leader task that updates the gauges. They are absent while the cache is stale.
 pub(crate) fn leader_task(views: &Arc<dyn ViewSource>, clock: &Clock) -> LeaderTask {
-    let (views, clock) = (Arc::clone(views), Arc::clone(clock));
-    Box::new(move || {
-        let (views, clock) = (Arc::clone(&views), Arc::clone(&clock));
-        Box::pin(async move {
+    task(
+        (Arc::clone(views), Arc::clone(clock)),
+        |(views, clock)| async move {
             loop {
                 let now = clock();
                 metrics().replace(&FAMILIES, &samples(&views.view(now).inventory, now));
                 sleep(UPDATE_INTERVAL).await;
             }
-        })
-    })
+        },
+    )
 }
 
 /// Returns one sample per database and family. A database with several units reports its oldest

@@ -8,7 +8,9 @@ use jiff::Timestamp;
 use kube::Client;
 use tokio::time::sleep;
 
-use super::leader::LeaderTask;
+use super::leader::{LeaderTask, task};
+use super::passes::{Pace, Passes};
+use super::queue::{Requeue, hash_of};
 use super::run::RunCaches;
 use crate::config::HistoryConfig;
 use crate::k8s::dynamic::ApiError;
@@ -30,12 +32,8 @@ pub(crate) struct Archiver {
 
 impl Archiver {
     pub(crate) fn leader_task(self) -> LeaderTask {
-        let archiver = Arc::new(self);
-        Box::new(move || {
-            let it = Arc::clone(&archiver);
-            Box::pin(async move {
-                tokio::join!(it.archive_loop(), it.prune_loop());
-            })
+        task(Arc::new(self), |this| async move {
+            tokio::join!(this.archive_loop(), this.prune_loop());
         })
     }
 
@@ -46,21 +44,34 @@ impl Archiver {
     }
 
     async fn archive_loop(&self) {
-        let (mut changes, mut archived) = (self.caches.runs.changes(), BTreeSet::<String>::new());
+        let pace = Pace::new("history", ARCHIVE_INTERVAL);
+        let mut passes = Passes::new(pace, [self.caches.runs.changes()]);
+        let mut archived = BTreeSet::new();
+        let finished = || {
+            let mut runs = self
+                .caches
+                .snapshot()
+                .map(|all| all.runs)
+                .unwrap_or_default();
+            runs.retain(|run| run.is_finished());
+            runs
+        };
+        let uids = |runs: &[Arc<StoredRun>]| -> BTreeSet<String> {
+            runs.iter().map(|run| run.uid().to_owned()).collect()
+        };
         loop {
-            let runs = self.caches.snapshot().map(|it| it.runs).unwrap_or_default();
-            let oldest = self.ago(self.retention.runs);
-            let finished = runs.iter().map(Arc::as_ref).filter(|it| it.is_finished());
-            let is_new = |it: &&StoredRun| !archived.contains(it.uid()) && it.created() > oldest;
-            let new: Vec<&StoredRun> = finished.clone().filter(is_new).collect();
-            match history::archive(&self.client, &new).await {
-                Ok(()) => {
-                    archived = finished.map(|it| it.uid().to_owned()).collect();
-                    sleep(ARCHIVE_INTERVAL).await;
-                    changes.next().await;
+            let pass = async {
+                let (runs, oldest) = (finished(), self.ago(self.retention.runs));
+                let new: Vec<&StoredRun> = (runs.iter().map(Arc::as_ref))
+                    .filter(|run| !archived.contains(run.uid()) && run.created() > oldest)
+                    .collect();
+                if let Err(error) = history::archive(&self.client, &new).await {
+                    return Requeue::After(retry_delay("failed to archive ExperimentRuns", &error));
                 }
-                Err(error) => sleep(retry_delay("failed to archive ExperimentRuns", &error)).await,
-            }
+                archived = uids(&runs);
+                Requeue::Never
+            };
+            passes.run(|| hash_of(uids(&finished())), pass).await;
         }
     }
 

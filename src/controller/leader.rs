@@ -24,6 +24,15 @@ use crate::telemetry::metrics::{Family, metrics};
 /// A leader-only task. Started on acquiring leadership and cancelled on losing it.
 pub type LeaderTask = Box<dyn Fn() -> Task + Send + Sync>;
 
+/// Returns the leader task that calls `run` with a copy of `state`.
+pub(crate) fn task<S, F>(state: S, run: impl Fn(S) -> F + Send + Sync + 'static) -> LeaderTask
+where
+    S: Clone + Send + Sync + 'static,
+    F: Future<Output = ()> + Send + 'static,
+{
+    Box::new(move || Box::pin(run(state.clone())))
+}
+
 /// Delay before a failed leader task is restarted.
 const RESTART_DELAY: Duration = Duration::from_secs(10);
 

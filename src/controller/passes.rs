@@ -20,11 +20,25 @@ pub(super) struct Pace {
     pub(super) max_backoff: Duration,
 }
 
+impl Pace {
+    /// Returns the pace of a controller whose passes take seconds at most.
+    pub(super) const fn new(name: &'static str, pause: Duration) -> Self {
+        Self {
+            name,
+            pause,
+            timeout: Duration::from_mins(2),
+            max_backoff: Duration::from_secs(15),
+        }
+    }
+}
+
 pub(super) struct Passes {
     pace: Pace,
     triggers: Vec<Changes>,
     queue: WorkQueue,
     not_before: Instant,
+    /// Number of times that [`Self::on_change`] has woken up.
+    wakeups: u64,
 }
 
 impl Passes {
@@ -34,6 +48,7 @@ impl Passes {
             triggers: triggers.into(),
             queue: WorkQueue::new(pace.max_backoff),
             not_before: Instant::now(),
+            wakeups: 0,
         }
     }
 
@@ -44,11 +59,25 @@ impl Passes {
         mut inputs: impl FnMut() -> u64,
         pass: impl Future<Output = Requeue>,
     ) {
-        let Pace { name, pause, .. } = self.pace;
         sleep_until(self.not_before).await;
-        while !self.queue.start(name, inputs()) {
+        while !self.queue.start(self.pace.name, inputs()) {
             self.queue.next_event(&mut self.triggers).await;
         }
+        self.finish(pass).await;
+    }
+
+    /// Like [`Self::run`], for a controller to which every change of its triggers matters.
+    pub(super) async fn on_change(&mut self, pass: impl Future<Output = Requeue>) {
+        sleep_until(self.not_before).await;
+        while !self.queue.start(self.pace.name, self.wakeups) {
+            self.queue.next_event(&mut self.triggers).await;
+            self.wakeups += 1;
+        }
+        self.finish(pass).await;
+    }
+
+    async fn finish(&mut self, pass: impl Future<Output = Requeue>) {
+        let Pace { name, pause, .. } = self.pace;
         let requeue = timeout(self.pace.timeout, pass).await.unwrap_or_else(|_| {
             tracing::warn!(
                 controller = name,
@@ -96,5 +125,14 @@ mod tests {
         assert_eq!(run(1, Some(Requeue::Never)).await, Some(17));
         sender.send_replace(());
         assert_eq!(run(1, Some(Requeue::Never)).await, None);
+
+        let mut passes = Passes::new(pace, [Changes::of(&sender)]);
+        let mut runs = async || {
+            let pass = passes.on_change(async { Requeue::Never });
+            timeout(100 * SECOND, pass).await.is_ok()
+        };
+        assert_eq!([runs().await, runs().await], [true, false]);
+        sender.send_replace(());
+        assert_eq!([runs().await, runs().await], [true, false]);
     }
 }

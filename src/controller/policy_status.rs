@@ -9,36 +9,30 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use kube::api::{Api, ApiResource, DynamicObject, Patch, PatchParams};
-use kube::{Client, Resource};
+use kube::Client;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::audit::{AuditStatus, Auditor};
-use super::leader::LeaderTask;
+use super::leader::{LeaderTask, task};
 use super::passes::{Pace, Passes};
 use super::profile_status::changed_status;
 use super::queue::{Requeue, hash_of};
 use crate::admit::view::View;
 use crate::inventory::{Inventory, is_profile};
+use crate::k8s::dynamic::{ApiError, DynamicClient};
 use crate::k8s::view::ViewSource;
 use crate::object::Object;
+use crate::policy::spec::BlastRadiusPolicyStatus;
 use crate::policy::spec::condition::Condition;
 use crate::policy::spec::exemption::{Exemption, ExemptionState};
-use crate::policy::spec::profile::DatabaseProfile;
-use crate::policy::spec::{BlastRadiusPolicy, BlastRadiusPolicyStatus};
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::policy::{PolicySet, lint};
 
 /// Interval between passes while no policy or exemption changes. A pass only reads the cache.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(15);
 
-const PACE: Pace = Pace {
-    name: "policy status",
-    pause: Duration::ZERO,
-    timeout: Duration::from_mins(2),
-    max_backoff: RECONCILE_INTERVAL,
-};
+const PACE: Pace = Pace::new("policy status", Duration::ZERO);
 
 /// Minimum interval between writes that change only the counts. Pods come and go, and every write
 /// is sent to every watcher.
@@ -57,11 +51,9 @@ pub fn leader_task(
     views: &Arc<dyn ViewSource>,
     auditor: &Arc<Auditor>,
 ) -> LeaderTask {
-    let (client, views) = (client.clone(), Arc::clone(views));
-    let auditor = Arc::clone(auditor);
-    Box::new(move || {
-        let (views, auditor) = (Arc::clone(&views), Arc::clone(&auditor));
-        Box::pin(run(client.clone(), views, auditor))
+    let state = (client.clone(), Arc::clone(views), Arc::clone(auditor));
+    task(state, |(client, views, auditor)| {
+        run(client, views, auditor)
     })
 }
 
@@ -69,9 +61,7 @@ pub fn leader_task(
 async fn run(client: Client, views: Arc<dyn ViewSource>, auditor: Arc<Auditor>) {
     let mut reconciler = StatusReconciler {
         auditor,
-        policies: UntypedApi::of::<BlastRadiusPolicy>(&client),
-        exemptions: UntypedApi::of::<Exemption>(&client),
-        profiles: UntypedApi::of::<DatabaseProfile>(&client),
+        client: DynamicClient::new(client),
         counts_written_at: HashMap::new(),
     };
     let objects = || {
@@ -100,31 +90,9 @@ async fn run(client: Client, views: Arc<dyn ViewSource>, auditor: Arc<Auditor>) 
 
 struct StatusReconciler {
     auditor: Arc<Auditor>,
-    policies: UntypedApi,
-    exemptions: UntypedApi,
-    profiles: UntypedApi,
+    client: DynamicClient,
     /// Time at which the counts were last written, by policy name.
     counts_written_at: HashMap<String, Instant>,
-}
-
-/// Untyped API for one of firebreak's kinds. An older build may fail to parse an object that a
-/// newer one admitted, and that must not hide the other objects.
-struct UntypedApi(Api<DynamicObject>);
-
-impl UntypedApi {
-    fn of<K: Resource<DynamicType = ()>>(client: &Client) -> Self {
-        let kind = ApiResource::erase::<K>(&());
-        Self(Api::all_with(client.clone(), &kind))
-    }
-
-    /// Merge-patches the status, which preserves the fields that others write.
-    async fn patch_status(&self, name: &str, status: &Value) -> Result<(), kube::Error> {
-        let (params, patch) = (
-            PatchParams::default(),
-            Patch::Merge(json!({ "status": status })),
-        );
-        self.0.patch_status(name, &params, &patch).await.map(drop)
-    }
 }
 
 impl StatusReconciler {
@@ -135,7 +103,12 @@ impl StatusReconciler {
         for profile in profiles {
             if let Some(status) = changed_status(profile, &view.inventory, now) {
                 let name = &profile.reference().name;
-                log_write_error(name, self.profiles.patch_status(name, &json!(status)).await);
+                log_write_error(
+                    name,
+                    self.client
+                        .merge_status(profile, &json!(status), false)
+                        .await,
+                );
             }
         }
         let (policies, exemptions): (Vec<_>, Vec<_>) =
@@ -157,7 +130,7 @@ impl StatusReconciler {
         policy: &Object,
         inventory: &Inventory,
         now: Timestamp,
-    ) -> Result<(), kube::Error> {
+    ) -> Result<(), ApiError> {
         let name = &policy.reference().name;
         let before = stored_status(policy);
         let audit = self.auditor.status_for(name);
@@ -174,7 +147,9 @@ impl StatusReconciler {
         if before == after || before == with_old_counts && counts_are_recent {
             return Ok(());
         }
-        self.policies.patch_status(name, &json!(after)).await?;
+        self.client
+            .merge_status(policy, &json!(after), false)
+            .await?;
         self.counts_written_at.insert(name.clone(), Instant::now());
         Ok(())
     }
@@ -184,9 +159,9 @@ impl StatusReconciler {
         object: &Object,
         view: &View,
         now: Timestamp,
-    ) -> Result<(), kube::Error> {
+    ) -> Result<(), ApiError> {
         let exemption = serde_json::from_value::<Exemption>(object.value().clone());
-        let exemption = exemption.map_err(kube::Error::SerdeError)?;
+        let exemption = exemption.map_err(|error| ApiError::Unavailable(error.to_string()))?;
         let before = exemption.status.as_ref().and_then(|it| it.state);
         let state = exemption_state(&exemption, now);
         let warnings = exemption_warnings(object, view);
@@ -194,13 +169,12 @@ impl StatusReconciler {
             return Ok(());
         }
         let status = json!({"state": state, "warnings": warnings});
-        let name = &object.reference().name;
-        self.exemptions.patch_status(name, &status).await
+        self.client.merge_status(object, &status, false).await
     }
 }
 
 /// Logs a failed status write. The pass continues with the other objects.
-fn log_write_error(name: &str, result: Result<(), kube::Error>) {
+fn log_write_error(name: &str, result: Result<(), ApiError>) {
     if let Err(error) = result {
         tracing::warn!(name, %error, "failed to update status of BlastRadiusPolicy, Exemption or DatabaseProfile");
     }

@@ -6,11 +6,10 @@ use std::collections::BTreeSet;
 use super::coverage::VIEWER;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status};
-use crate::fault::{
-    self, ControllerTrust, DATABASE_RESOURCES, DatabaseResource, Permission, Recognition,
-};
+use crate::fault::{self, ControllerTrust, Permission, Recognition};
 use crate::inventory::Inventory;
 use crate::judge::controller::{operator_checks, recognize, wildcard};
+use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
 use crate::request::User;
 
 /// A chaos tool that has CRDs.
@@ -92,7 +91,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
         tools.collect(),
         "no CRD of a chaos tool is installed",
     ));
-    let operators = DATABASE_RESOURCES
+    let operators = DATABASE_OPERATORS
         .iter()
         .filter(|it| observed.serves(it.group));
     let operators = operators.map(|it| accounts.check_operator(it));
@@ -180,7 +179,7 @@ impl RunningAccounts<'_> {
     }
 
     /// Checks that an operator is recognized in every namespace that has one of its databases.
-    fn check_operator(&self, resource: &DatabaseResource) -> Finding {
+    fn check_operator(&self, resource: &DatabaseOperator) -> Finding {
         let groups = self.inventory.groups().map(|(_, group)| group);
         let databases = groups.filter(|it| it.api_group == resource.group);
         let namespaces: BTreeSet<&str> = databases.map(|it| it.namespace.as_str()).collect();
@@ -212,7 +211,7 @@ impl RunningAccounts<'_> {
             .fix("if it runs, add its ServiceAccount to the setting accounts.operators (docs/judged.md#controllers)")
     }
 
-    fn is_operator(&self, user: &User, resource: &DatabaseResource, namespace: &str) -> bool {
+    fn is_operator(&self, user: &User, resource: &DatabaseOperator, namespace: &str) -> bool {
         if self.settings.is_operator(user) {
             return self.is_granted(
                 user,

@@ -4,6 +4,7 @@
 //! when nothing is known about RBAC, as in `check` against files without RoleBindings.
 
 use super::{CHAOS_MESH, CHAOSBLADE, LITMUS, TOOL_GROUPS, argo};
+use crate::operators::{OPERATOR_CHARTS, OPERATORS};
 use crate::request::{User, matches_glob};
 
 /// The ServiceAccount with which Chaos Mesh creates the runs of Schedules and the steps of
@@ -22,43 +23,6 @@ pub const TOOLS: &[(&str, &str)] = &[
     // Starts the engines of ChaosSchedules.
     ("system:serviceaccount:litmus:scheduler", LITMUS),
     ("system:serviceaccount:argo:argo", argo::GROUP),
-];
-
-/// ServiceAccount names of database operators, from their manifests and charts. They may be in any
-/// namespace. Operators are free to act on their databases: one that cannot replace a pod never
-/// finishes a rollout and leaves the database half updated.
-pub const OPERATORS: &[&str] = &[
-    // Percona
-    "percona-postgresql-operator",
-    "percona-server-mongodb-operator",
-    "percona-server-mysql-operator",
-    "percona-xtradb-cluster-operator",
-    // CloudNativePG: from its manifest, and from its chart with the documented release names
-    "cloudnative-pg",
-    "cnpg-cloudnative-pg",
-    "cnpg-manager",
-    // Crunchy
-    "pgo",
-    "postgres-operator-crunchydata",
-    // Zalando
-    "postgres-operator",
-    "zalando-postgres-operator",
-    // Oracle
-    "mysql-operator-sa",
-    // MariaDB
-    "mariadb-operator",
-    "mariadb-operator-controller-manager",
-];
-
-/// Chart names of operators. Helm puts the release name in front.
-const OPERATOR_CHARTS: &[&str] = &[
-    "cloudnative-pg",
-    "mariadb-operator",
-    "pg-operator",
-    "postgres-operator",
-    "ps-operator",
-    "psmdb-operator",
-    "pxc-operator",
 ];
 
 /// Result of checking the permissions of the sender of a request.

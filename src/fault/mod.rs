@@ -11,7 +11,6 @@ mod bandwidth;
 mod destination;
 mod network_policy;
 mod labels;
-mod operators;
 mod shell;
 
 // Readers: one per tool, then those for plain Kubernetes objects.
@@ -34,7 +33,8 @@ mod writes;
 mod bookkeeping;
 mod accounts;
 
-pub use accounts::{Accounts, OPERATORS, Recognition, TOOLS, is_system_account};
+pub use crate::operators::OPERATORS;
+pub use accounts::{Accounts, Recognition, TOOLS, is_system_account};
 pub(crate) use accounts::{ControllerTrust, Permission, has_operator_name, has_tool_name};
 pub(crate) use bookkeeping::{
     is_controller_update, may_select_again, recorded_error, recorded_pod, recorded_pods, records,
@@ -52,7 +52,6 @@ pub(crate) use litmus::{
     StatusCheck, is_account_of_engine, is_created_for_engine, is_litmus_fault, waits_for_recovery,
 };
 pub use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
-pub(crate) use operators::{DATABASE_RESOURCES, DatabaseResource};
 pub use parent::{child_creator_account, parent_of};
 pub use raw::read_opened;
 pub(crate) use raw::{is_granted, is_granted_on, is_marked as is_labelled_as_chaos};

@@ -12,6 +12,7 @@ use crate::backup::{
     self, ClusterLookup, DatabaseKind, KIND, STORAGE_REACHABLE, Schema, SecretState,
 };
 use crate::object::{Object, ObjectRef};
+use crate::operators::{BARMAN_PLUGIN_GROUP, PLUGIN_LABEL};
 use crate::policy::spec::GROUP;
 
 /// API group and kind.
@@ -19,10 +20,6 @@ type Kind = (String, String);
 
 const CRD_GROUP: &str = "apiextensions.k8s.io";
 const CRD_KIND: &str = "CustomResourceDefinition";
-/// Label that identifies the Service of a CloudNativePG plugin.
-const PLUGIN_LABEL: &str = "cnpg.io/pluginName";
-/// API group of the Barman Cloud plugin's kinds.
-const PLUGIN_GROUP: &str = "barmancloud.cnpg.io";
 
 /// Index of the manifests that the backups of databases depend on.
 #[derive(Debug, Default)]
@@ -132,7 +129,7 @@ fn is_relevant(object: &Object) -> bool {
     object.is("", "Namespace")
         || (object.is("", "Service") && object.label(PLUGIN_LABEL).is_some())
         || object.is(GROUP, KIND)
-        || group == PLUGIN_GROUP
+        || group == BARMAN_PLUGIN_GROUP
         || backup::kinds().any(|it| it.group == group)
 }
 

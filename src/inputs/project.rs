@@ -67,6 +67,8 @@ pub(crate) struct Inputs<'a> {
     pub(crate) needs_paths: bool,
     /// Whether the command makes no sense without a cluster.
     pub(crate) needs_cluster: bool,
+    /// Whether the command ignores a world that does not exist, and then also the policies.
+    pub(crate) cluster_is_optional: bool,
 }
 
 impl<'a> Inputs<'a> {
@@ -178,11 +180,13 @@ impl Project {
             && cluster.world.is_empty()
             && cluster.live.is_unnamed()
         {
-            if !inputs.needs_cluster {
+            let has_world =
+                !self.world.is_empty() && self.world.iter().all(|path| Path::new(path).exists());
+            if inputs.cluster_is_optional && !has_world {
+                return Ok(());
+            } else if !inputs.needs_cluster {
                 cluster.world = self.world;
-            } else if !self.world.is_empty()
-                && self.world.iter().all(|path| Path::new(path).exists())
-            {
+            } else if has_world {
                 let world = self.world.join(", ");
                 print_diagnostic(&format!(
                     "note: reading the project's world, {world}; specify --context for a live cluster"

@@ -12,6 +12,7 @@ use super::manifest::ManifestSet;
 use super::policies::{ActivePolicies, PolicyOverride};
 use crate::admit::account;
 use crate::admit::windows::closed_windows;
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::inventory::Inventory;
 use crate::manifests::NAMESPACE;
 use crate::policy::{ClosedWindow, PolicySet, possibly_closed_windows};
@@ -48,6 +49,17 @@ pub struct BlockingWindow {
     message: String,
     /// True if the policy protects the tick's target. False if the target is unknown.
     certain: bool,
+}
+
+impl HasInputs for ClusterPolicyArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs {
+            cluster: Some(&mut self.target),
+            policies: Some(&mut self.policy),
+            cluster_is_optional: true,
+            ..Inputs::default()
+        }
+    }
 }
 
 impl ClusterPolicyArgs {

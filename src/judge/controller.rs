@@ -8,11 +8,12 @@ use std::collections::BTreeSet;
 use super::undeclared::is_member;
 use crate::blast;
 use crate::fault::{
-    self, DATABASE_RESOURCES, DatabaseResource, Experiment, FaultTarget, Namespaces, Permission,
-    Recognition, ReferencedObjects, STOP_LABEL,
+    self, Experiment, FaultTarget, Namespaces, Permission, Recognition, ReferencedObjects,
+    STOP_LABEL,
 };
 use crate::inventory::{Inventory, Pod};
 use crate::object::{Object, ObjectRef, group_version};
+use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
 use crate::request::{Operation, Request, User};
 
 /// With more namespaces than this, the permission is checked cluster-wide.
@@ -113,13 +114,13 @@ pub(crate) fn checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
         let engines = Permission::new("update", "litmuschaos.io", "chaosengines", Some(namespace));
         return vec![Check::tool(vec![engines, Permission::delete_pods(None)])];
     }
-    let is_relevant = |resource: &&DatabaseResource| {
+    let is_relevant = |resource: &&DatabaseOperator| {
         let mut groups = inventory.groups_in(namespace);
         inventory.unavailable().is_some()
             || owner_group(object) == Some(resource.group)
             || groups.any(|(_, group)| group.api_group == resource.group)
     };
-    let operators = DATABASE_RESOURCES.iter().filter(is_relevant);
+    let operators = DATABASE_OPERATORS.iter().filter(is_relevant);
     operators
         .flat_map(|it| operator_checks(it, namespace, user))
         .collect()
@@ -207,7 +208,7 @@ fn pod_removal_controller_checks(request: &Request, inventory: &Inventory) -> Ve
         return Vec::new();
     };
     let database = inventory.group(inventory.pod(pod).group);
-    let operators = DATABASE_RESOURCES.iter();
+    let operators = DATABASE_OPERATORS.iter();
     let operators = operators.filter(|it| database.api_group == it.group);
     let mut checks: Vec<Check> = operators
         .flat_map(|it| operator_checks(it, namespace, user))
@@ -242,7 +243,7 @@ fn chaos_mesh_permissions(namespace: Option<&str>) -> Vec<Permission> {
 
 /// Returns the checks that recognize the operator of a kind of database in a namespace.
 pub(crate) fn operator_checks(
-    resource: &DatabaseResource,
+    resource: &DatabaseOperator,
     namespace: &str,
     user: &User,
 ) -> Vec<Check> {

@@ -11,6 +11,7 @@ use crate::fault::{
     self, EXTREME_LOSS, Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Note, Target,
 };
 use crate::inventory::Inventory;
+use crate::operators::DatabaseOperator;
 use crate::policy::{self, Enforcement};
 use crate::request::User;
 
@@ -229,10 +230,6 @@ fn host_network_warning(assessment: &Assessment, inventory: &Inventory) -> Optio
     ))
 }
 
-/// API group and kind of databases whose operator does not notice that a force-killed primary is
-/// gone.
-const NEEDS_GRACE_PERIOD: &[(&str, &str)] = &[("postgresql.cnpg.io", "Cluster")];
-
 /// Warns that killing a primary without a grace period does not test failover.
 fn grace_period_warnings(assessment: &Assessment, inventory: &Inventory) -> Vec<String> {
     let Assessment { experiment, blast } = assessment;
@@ -243,7 +240,11 @@ fn grace_period_warnings(assessment: &Assessment, inventory: &Inventory) -> Vec<
     let hit = blast.impacts.iter().filter(|impact| impact.primary);
     let killed = hit.filter(|impact| impact.faults.iter().any(is_force_kill));
     let groups = killed.map(|impact| inventory.group(impact.group));
-    let affected = groups.filter(|it| NEEDS_GRACE_PERIOD.contains(&(&it.api_group, &it.kind)));
+    let affected = groups.filter(|group| {
+        DatabaseOperator::of(&group.api_group).is_some_and(|operator| {
+            operator.needs_grace_period && group.kind.eq_ignore_ascii_case(operator.singular)
+        })
+    });
     affected
         .map(|group| {
             format!(

@@ -8,11 +8,10 @@ use serde_json::Value;
 use super::request_class::{RequestClass, classify};
 use super::{JudgeContext, Verdict, controller, parse, policy_independent};
 use crate::blast;
-use crate::fault::{
-    self, DATABASE_RESOURCES, Experiment, POLICY_LABELS, PodRules, STOP_LABEL, Tool, Unreadable,
-};
+use crate::fault::{self, Experiment, POLICY_LABELS, PodRules, STOP_LABEL, Tool, Unreadable};
 use crate::inventory::{ActiveStop, Inventory};
 use crate::object::{Object, ObjectRef, group_version};
+use crate::operators::DATABASE_OPERATORS;
 use crate::policy::{Reason, Violation};
 
 /// The result of reading an object.
@@ -58,7 +57,7 @@ fn is_lookalike(object: &Object) -> bool {
         .flatten()
         .filter_map(|it| it["apiVersion"].as_str());
     let is_database = |owner| {
-        DATABASE_RESOURCES
+        DATABASE_OPERATORS
             .iter()
             .any(|it| it.group == group_version(owner).0)
     };

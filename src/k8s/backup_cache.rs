@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::backup::{self, Defaults, DefaultsError, KIND, STORAGE_REACHABLE};
 use crate::inventory::{ClusterCache, Namespace};
 use crate::object::Object;
+use crate::operators::BARMAN_PLUGIN_GROUP;
 use crate::policy::spec::GROUP;
 
 /// API group and kind.
@@ -14,7 +15,7 @@ type Kind = (&'static str, &'static str);
 /// Kinds needed in addition to databases, their restores and their companions.
 const EXTRA_KINDS: &[Kind] = &[
     (GROUP, KIND),
-    ("barmancloud.cnpg.io", "ObjectStore"),
+    (BARMAN_PLUGIN_GROUP, "ObjectStore"),
     ("k8s.mariadb.com", "Backup"),
     ("k8s.mariadb.com", "PointInTimeRecovery"),
 ];

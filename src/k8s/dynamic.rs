@@ -227,6 +227,26 @@ impl DynamicClient {
         to_object(&with_timeout(api.replace_status(&it.name, &PostParams::default(), &data)).await?)
     }
 
+    /// Merges `status` into that of an object, which preserves the fields that others write. With
+    /// `if_unchanged`, the write conflicts with any other since `object` was read.
+    pub(crate) async fn merge_status(
+        &self,
+        object: &Object,
+        status: &Value,
+        if_unchanged: bool,
+    ) -> Result<(), ApiError> {
+        let mut patch = serde_json::json!({"status": status});
+        if if_unchanged {
+            patch["metadata"]["resourceVersion"] =
+                object.value()["metadata"]["resourceVersion"].clone();
+        }
+        let (api, name) = (self.api(object.reference())?, &object.reference().name);
+        let (params, patch) = (PatchParams::default(), Patch::Merge(patch));
+        with_timeout(api.patch_status(name, &params, &patch))
+            .await
+            .map(drop)
+    }
+
     /// Applies a merge patch. A `uid` or `resourceVersion` in the patch acts as a precondition.
     pub(crate) async fn patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), ApiError> {
         let params = PatchParams {

@@ -5,6 +5,7 @@
 
 use super::spec::status::PinnedPod;
 use crate::inventory::{GroupId, Inventory, Pod};
+use crate::operators::DATABASE_OPERATORS;
 
 /// Describes an unrelated failure, if there is one. Nodes of pinned pods are ignored, because the
 /// experiment may affect them.
@@ -25,23 +26,6 @@ fn failing_node(inventory: &Inventory, id: GroupId, pinned: &[PinnedPod]) -> Opt
             .then(|| format!("node {} of {} is not ready", node.name, pod.name))
     })
 }
-
-/// Labels that identify the proxies of a database: a label whose value they share with its members,
-/// a role label, and the values of the role label that mean proxy.
-const PROXY_LABELS: [(&str, &str, &[&str]); 4] = [
-    (
-        "app.kubernetes.io/instance",
-        "app.kubernetes.io/component",
-        &["haproxy", "mongos", "proxysql", "router"],
-    ),
-    ("cnpg.io/cluster", "cnpg.io/podRole", &["pooler"]),
-    ("mysql.oracle.com/cluster", "component", &["mysqlrouter"]),
-    (
-        "postgres-operator.crunchydata.com/cluster",
-        "postgres-operator.crunchydata.com/role",
-        &["pgbouncer"],
-    ),
-];
 
 /// Describes another unit of the database, or a group of its proxies, that has no healthy pod.
 fn failing_unit(inventory: &Inventory, id: GroupId) -> Option<String> {
@@ -64,12 +48,13 @@ fn failing_unit(inventory: &Inventory, id: GroupId) -> Option<String> {
 }
 
 fn is_proxy_of(pod: &Pod, member: &Pod) -> bool {
-    PROXY_LABELS
+    (DATABASE_OPERATORS
         .iter()
-        .any(|(database_label, role_label, roles)| {
-            let (own, theirs) = (pod.label(database_label), member.label(database_label));
-            !own.is_empty() && own == theirs && roles.contains(&pod.label(role_label))
-        })
+        .flat_map(|operator| &operator.proxies))
+    .any(|labels| {
+        let (own, theirs) = (pod.label(labels.database), member.label(labels.database));
+        !own.is_empty() && own == theirs && labels.roles.contains(&pod.label(labels.role))
+    })
 }
 
 #[cfg(test)]

@@ -6,7 +6,9 @@ use super::serve::ServerDeps;
 use crate::config::Config;
 use crate::controller::audit::Auditor;
 use crate::controller::history::Archiver;
+use crate::controller::leader::task;
 use crate::controller::leader::{LeaderElector, LeaderTask};
+use crate::controller::ledger;
 use crate::controller::notify::{Announcements, Notifier};
 use crate::controller::run::Scheduler;
 use crate::controller::supervisor::Supervisor;
@@ -31,13 +33,8 @@ pub(super) fn leader_elector(config: &Config, deps: &ServerDeps) -> LeaderElecto
 
 /// Returns the leader task that reconciles ledgers.
 pub(super) fn ledger_task(deps: &ServerDeps) -> LeaderTask {
-    let (store, views) = (Arc::clone(&deps.store), Arc::clone(&deps.outlook));
-    Box::new(move || {
-        Box::pin(crate::controller::ledger::run(
-            Arc::clone(&store),
-            Arc::clone(&views),
-        ))
-    })
+    let state = (Arc::clone(&deps.store), Arc::clone(&deps.outlook));
+    task(state, |(store, views)| ledger::run(store, views))
 }
 
 /// Creates the auditor, which judges existing objects periodically.
@@ -59,36 +56,24 @@ pub(super) fn auditor(
 /// Returns the leader task that reconciles backup objects and the status of BackupDefaults.
 pub(super) fn backup_task(deps: &ServerDeps, injector: &Arc<Injector>) -> LeaderTask {
     let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
-    let injector = Arc::clone(injector);
-    Box::new(move || {
-        let views = Arc::clone(&views);
-        let changes = views.changes();
-        let backup_cache = move || views.beside();
-        Box::pin(backup::run_on(
-            changes,
-            client.clone(),
-            Arc::clone(&injector),
-            backup_cache,
-        ))
-    })
+    task(
+        (client, views, Arc::clone(injector)),
+        |(client, views, injector)| {
+            backup::run_on(views.changes(), client, injector, move || views.beside())
+        },
+    )
 }
 
 /// Returns the leader task that checks whether backup storage is reachable, for BackupDefaults that
 /// enable this.
 pub(super) fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTask {
     let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
-    let namespace = namespace.to_owned();
-    Box::new(move || {
-        let views = Arc::clone(&views);
-        let changes = views.changes();
-        let backup_cache = move || views.beside();
-        Box::pin(backup::verify_on(
-            changes,
-            client.clone(),
-            namespace.clone(),
-            backup_cache,
-        ))
-    })
+    task(
+        (client, views, namespace.to_owned()),
+        |(client, views, namespace)| {
+            backup::verify_on(views.changes(), client, namespace, move || views.beside())
+        },
+    )
 }
 
 /// Creates the scheduler of sanctioned experiments.
@@ -105,10 +90,8 @@ pub(super) fn scheduler(config: &Config, deps: &ServerDeps) -> Arc<Scheduler> {
 
 /// Returns the leader task that creates and reconciles ExperimentRuns.
 pub(super) fn scheduler_task(scheduler: &Arc<Scheduler>) -> LeaderTask {
-    let scheduler = Arc::clone(scheduler);
-    Box::new(move || {
-        let scheduler = Arc::clone(&scheduler);
-        Box::pin(async move { scheduler.run_leader().await })
+    task(Arc::clone(scheduler), |scheduler| async move {
+        scheduler.run_leader().await
     })
 }
 

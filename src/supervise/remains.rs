@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::existing::ChaosObject;
-use super::stop::{kubectl_name, quote};
+use super::stop::{kubectl_name, shell_quote};
 use crate::fault::{self, PodRules, STOP_LABEL};
 use crate::object::{Object, escape_to_one_line};
 use crate::run::tool::chaos_mesh;
@@ -21,8 +21,8 @@ impl Remains {
     pub(super) fn of(chaos: &ChaosObject<'_>) -> Self {
         let (object, reference) = (chaos.object, chaos.reference());
         let by_label = |kinds: &str, key: &str, value: &str| {
-            let namespace = quote(reference.namespace.clone());
-            let selector = quote(format!("{key}={value}"));
+            let namespace = shell_quote(&reference.namespace);
+            let selector = shell_quote(&format!("{key}={value}"));
             Some(format!(
                 "kubectl delete {kinds} -n {namespace} -l {selector}"
             ))
@@ -118,11 +118,11 @@ fn delete_pods<'p>(pods: impl Iterator<Item = (&'p str, &'p str)>) -> Option<Str
         by_namespace
             .entry(namespace)
             .or_default()
-            .insert(quote(format!("pod/{name}")));
+            .insert(shell_quote(&format!("pod/{name}")));
     }
     let commands = by_namespace.into_iter().map(|(namespace, names)| {
         let names = Vec::from_iter(names).join(" ");
-        format!("kubectl delete {names} -n {}", quote(namespace.to_owned()))
+        format!("kubectl delete {names} -n {}", shell_quote(namespace))
     });
     commands.reduce(|all, next| format!("{all} && {next}"))
 }

@@ -234,18 +234,18 @@ pub(crate) fn restart_command(
 /// Returns the arguments that name an object to kubectl, quoted for a shell if necessary.
 pub(crate) fn kubectl_name(it: &ObjectRef) -> String {
     let resource = format!("{}.{}", it.kind.to_lowercase(), it.group);
-    let object = quote(format!("{}/{}", resource.trim_end_matches('.'), it.name));
+    let object = shell_quote(&format!("{}/{}", resource.trim_end_matches('.'), it.name));
     match it.namespace.as_str() {
         "" => object,
-        namespace => format!("{object} -n {}", quote(namespace.to_owned())),
+        namespace => format!("{object} -n {}", shell_quote(namespace)),
     }
 }
 
 /// Quotes an argument for a shell, if necessary.
-pub(crate) fn quote(text: String) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-./=".contains(c);
-    if text.chars().all(is_plain) {
-        text
+pub(crate) fn shell_quote(text: &str) -> String {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_./=".contains(c);
+    if !text.is_empty() && text.chars().all(is_plain) {
+        text.to_owned()
     } else {
         format!("'{}'", text.replace('\'', r"'\''"))
     }

@@ -155,6 +155,13 @@ async fn every_caller_gives_the_same_verdict_on_every_kind() {
             .1;
         assert_eq!(page.contains("Denied: "), is_denied, "{text}{page}");
 
+        // The webhook leaves the schema of a stop to the API server.
+        let reason = if text.contains("EmergencyStop") {
+            None
+        } else {
+            reason
+        };
+        let is_denied = reason.is_some();
         // The webhook judges the runs of a valid experiment when they start, and only warns now.
         let response = webhook_response(&text).await;
         let is_deferred = text.contains("SanctionedExperiment") && reason != Some("PolicyInvalid");

@@ -36,7 +36,7 @@ pub(super) struct CoverageArgs {
     /// Files with SanctionedExperiments, in addition to those of the cluster
     experiments: Vec<String>,
     #[command(flatten)]
-    cluster_policies: ClusterPolicyArgs,
+    pub(super) cluster_policies: ClusterPolicyArgs,
     /// Time to evaluate policies at, in RFC 3339 format. Defaults to the current time
     #[arg(long)]
     now: Option<Timestamp>,

@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use clap::{Args, Subcommand};
 
+use crate::inputs::project::{HasInputs, Inputs};
 use crate::run::disaster;
 use crate::run::disaster::{FindingLevel, ScenarioFinding};
 use crate::terminal::Outcome;
@@ -51,6 +52,15 @@ enum Command {
     ///
     /// With a cluster, also shows whether its runs would be allowed and when one last passed.
     Coverage(Box<CoverageArgs>),
+}
+
+impl HasInputs for DrArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        match &mut self.command {
+            Command::Coverage(args) => args.cluster_policies.inputs(),
+            Command::Validate { .. } | Command::Import(_) => Inputs::default(),
+        }
+    }
 }
 
 impl DrArgs {

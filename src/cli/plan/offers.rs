@@ -19,6 +19,7 @@ use crate::object::Object;
 use crate::report::backups::{missing_crd_hint, title};
 use crate::report::footer;
 use crate::report::{self, ReportedObject, VERSION};
+use crate::supervise::stop::shell_quote;
 use crate::terminal::Format;
 use crate::terminal::sanitize::write_sanitized;
 use crate::terminal::style::Paint;
@@ -171,15 +172,6 @@ fn to_yaml(value: &Value) -> String {
     // A value parsed from YAML or JSON can always be serialized as YAML.
     let text = serde_saphyr::to_string(value).unwrap_or_default();
     text.trim_end().to_owned()
-}
-
-/// Quotes `text` as a single shell argument.
-fn shell_quote(text: &str) -> String {
-    let plain = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
-    if !text.is_empty() && text.chars().all(plain) {
-        return text.to_owned();
-    }
-    format!("'{}'", text.replace('\'', r"'\''"))
 }
 
 /// Writes the offers.

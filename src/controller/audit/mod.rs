@@ -4,7 +4,6 @@
 //! the CLI uses it too. The `results` are rendered as a `report` per object, and `sync` writes the
 //! reports that have changed.
 
-mod timer;
 mod sync;
 mod report;
 mod results;
@@ -24,28 +23,36 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use kube::Client;
+use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
-use super::leader::LeaderTask;
+use super::leader::{LeaderTask, task};
+use super::passes::{Pace, Passes};
+use super::queue::{Requeue, hash_of};
 use crate::admit::account;
 use crate::admit::view::View;
 use crate::config::Config;
 use crate::inventory::RESTORE_DRILL_LABEL;
 use crate::k8s::Clock;
 use crate::k8s::backup::{BackupCoverage, Injector, backup_coverage};
+use crate::k8s::changes::Changes;
 use crate::k8s::stored_runs::list_experiments;
 use crate::k8s::view::ViewSource;
 use crate::object::{Object, ObjectRef};
 use crate::policy::Violation;
+use crate::policy::spec::GROUP;
 use crate::request::User;
 use status::LastAudit;
 use sync::DesiredReports;
-use timer::AuditTimer;
 
-/// Interval at which the loop checks whether an audit is due.
-const POLL_INTERVAL: Duration = Duration::from_secs(2);
-/// Delay before retrying to delete reports when audits are disabled.
-const CLEANUP_RETRY_DELAY: Duration = Duration::from_mins(1);
+const PACE: Pace = Pace {
+    timeout: Duration::from_hours(1),
+    ..Pace::new("audit", Duration::from_secs(2))
+};
+/// Quiet period after a policy change. A directory of policies is applied one object at a time.
+const DEBOUNCE: Duration = Duration::from_secs(5);
+/// Delay before a failed audit or cleanup is retried.
+const RETRY_DELAY: Duration = Duration::from_mins(1);
 
 /// Audits existing objects and maintains their reports.
 pub struct Auditor {
@@ -57,6 +64,7 @@ pub struct Auditor {
     interval: Duration,
     last_audit: LastAudit,
     findings: Mutex<Findings>,
+    findings_changed: watch::Sender<()>,
 }
 
 /// Breaches and stalled Schedules, by the object whose report shows them.
@@ -84,6 +92,7 @@ impl Auditor {
             interval: config.audit,
             last_audit: LastAudit::default(),
             findings: Mutex::default(),
+            findings_changed: watch::Sender::new(()),
         }
     }
 
@@ -95,7 +104,11 @@ impl Auditor {
 
     /// Replaces the findings of the supervisor. A change triggers an audit.
     pub(crate) fn set_findings(&self, findings: Findings) {
-        *self.findings() = findings;
+        let hash = hash_findings(&findings);
+        let before = std::mem::replace(&mut *self.findings(), findings);
+        if hash != hash_findings(&before) {
+            self.findings_changed.send_replace(());
+        }
     }
 
     fn findings(&self) -> MutexGuard<'_, Findings> {
@@ -105,11 +118,10 @@ impl Auditor {
     /// Returns the leader task that runs the audits.
     #[must_use]
     pub fn leader_task(self: &Arc<Self>) -> LeaderTask {
-        let auditor = Arc::clone(self);
-        Box::new(move || {
-            let auditor = Arc::clone(&auditor);
-            Box::pin(async move { auditor.run().await })
-        })
+        task(
+            Arc::clone(self),
+            |auditor| async move { auditor.run().await },
+        )
     }
 
     /// Audits and writes reports until cancelled.
@@ -118,29 +130,34 @@ impl Auditor {
             self.disable().await;
             return std::future::pending().await;
         }
-        let (mut timer, mut last_problem) = (AuditTimer::new(self.interval), None);
-        let mut reported = hash_findings(&Findings::new());
+        let triggers = [self.views.changes(), Changes::of(&self.findings_changed)];
+        let mut passes = Passes::new(PACE, triggers);
+        let specs = || hash_specs(&self.views.whole());
+        let (mut last_specs, mut last_problem) = (None, None);
         loop {
-            let view = self.views.view((self.now)());
-            // Existing reports are left alone while the inventory is unavailable.
-            let available = view.inventory.unavailable().is_none();
-            let findings = hash_findings(&self.findings());
-            if available && (timer.is_due(&self.views.whole()) || findings != reported) {
-                reported = findings;
-                let written = self.audit_once(view).await;
-                timer.record_attempt(written.is_ok());
-                let problem = match written {
-                    Ok(true) => None,
-                    Ok(false) => Some(status::no_report_api_message()),
-                    Err(why) => Some(why),
+            let pass = async {
+                let (view, specs) = (self.views.view((self.now)()), specs());
+                // Existing reports are left alone while the inventory is unavailable.
+                if view.inventory.unavailable().is_some() {
+                    return Requeue::After(PACE.pause);
+                }
+                if last_specs.replace(specs).is_some_and(|last| last != specs) {
+                    return Requeue::After(DEBOUNCE.min(self.interval));
+                }
+                let (problem, delay) = match self.audit_once(view).await {
+                    Ok(true) => (None, self.interval),
+                    Ok(false) => (Some(status::no_report_api_message()), self.interval),
+                    Err(why) => (Some(why), self.interval.min(RETRY_DELAY)),
                 };
                 // Log a problem only when it changes, not on every audit.
-                if let Some(problem) = problem.as_ref().filter(|_| problem != last_problem) {
+                if problem.is_some() && problem != last_problem {
                     tracing::warn!(problem, "failed to write audit reports");
                 }
                 last_problem = problem;
-            }
-            sleep(POLL_INTERVAL).await;
+                Requeue::After(delay)
+            };
+            let inputs = || hash_of((specs(), hash_findings(&self.findings())));
+            passes.run(inputs, pass).await;
         }
     }
 
@@ -151,7 +168,7 @@ impl Auditor {
             sync::sync_reports(&self.client, &DesiredReports::default(), (self.now)()).await
         {
             tracing::debug!(why, "failed to delete audit reports");
-            sleep(CLEANUP_RETRY_DELAY).await;
+            sleep(RETRY_DELAY).await;
         }
     }
 
@@ -281,5 +298,14 @@ fn hash_findings(findings: &Findings) -> u64 {
             .iter()
             .map(move |it| (object, it.reason, &it.policy))
     });
-    super::queue::hash_of(each.collect::<Vec<_>>())
+    hash_of(each.collect::<Vec<_>>())
+}
+
+/// Hashes the specs of policies, exemptions and defaults. Status updates do not change the hash.
+fn hash_specs(objects: &[Arc<Object>]) -> u64 {
+    let specs: Vec<_> = (objects.iter())
+        .filter(|object| object.reference().group == GROUP && !object.is(GROUP, "EmergencyStop"))
+        .map(|object| (object.reference(), object.at(&["spec"])))
+        .collect();
+    hash_of(specs)
 }

@@ -7,41 +7,35 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use kube::api::{
-    ApiResource, DeleteParams, DynamicObject, Patch, PatchParams, PostParams, Preconditions,
-};
-use kube::{Api, Client};
-use serde_json::{Value, json};
+use kube::Client;
+use serde_json::json;
 use tokio::time::Instant;
 
 use super::missing::MissingDefaults;
 use super::plan::plan_database;
 use super::status::{DefaultsCoverage, status};
 use super::steps::Step;
-use crate::backup::spec::{BackupDefaults, BackupDefaultsStatus};
+use crate::backup::spec::BackupDefaultsStatus;
 use crate::controller::passes::{Pace, Passes};
 use crate::controller::queue::Requeue;
 use crate::k8s::backup::injector::Injector;
 use crate::k8s::backup::queries::{QueryResult, QueryResults, watched_namespaces};
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::changes::Changes;
-use crate::k8s::resources::of_kind;
-use crate::object::{Object, ObjectRef};
+use crate::k8s::dynamic::DynamicClient;
+use crate::object::Object;
 use crate::telemetry::metrics::{Family, Sample, metrics};
 
 /// Interval between passes while something waits for what no watch reports: a Secret, a plugin, the
 /// end of a grace period, or a request that failed.
 const RETRY_INTERVAL: Duration = Duration::from_secs(15);
+/// Interval between passes otherwise. No watch reports that a Secret or a plugin was deleted.
+const RESYNC_INTERVAL: Duration = Duration::from_hours(1);
 /// Total time allowed for the queries of one pass.
 const QUERY_BUDGET: Duration = Duration::from_secs(10);
 
 /// Operators update the status of databases often, and a pass may get Secrets.
-const PACE: Pace = Pace {
-    name: "backups",
-    pause: Duration::from_secs(5),
-    timeout: Duration::from_mins(2),
-    max_backoff: RETRY_INTERVAL,
-};
+const PACE: Pace = Pace::new("backups", Duration::from_secs(5));
 
 /// Runs the backup controller until cancelled.
 pub async fn run(client: Client, injector: Arc<Injector>, cache: impl Fn() -> Arc<BackupCache>) {
@@ -56,7 +50,7 @@ pub(crate) async fn run_on(
     cache: impl Fn() -> Arc<BackupCache>,
 ) {
     let mut reconciler = BackupReconciler {
-        client,
+        client: DynamicClient::new(client),
         injector,
         missing_defaults: MissingDefaults::default(),
     };
@@ -65,7 +59,7 @@ pub(crate) async fn run_on(
         let pass = async {
             let cache = cache();
             if cache.unavailable_reason().is_none() && reconciler.reconcile(&cache).await {
-                Requeue::Never
+                Requeue::After(RESYNC_INTERVAL)
             } else {
                 Requeue::After(RETRY_INTERVAL)
             }
@@ -87,13 +81,13 @@ impl CacheVersion {
 }
 
 struct BackupReconciler {
-    client: Client,
+    client: DynamicClient,
     injector: Arc<Injector>,
     missing_defaults: MissingDefaults,
 }
 
 impl BackupReconciler {
-    /// Returns whether nothing is left to do until the cache changes.
+    /// Returns whether nothing is left to do.
     async fn reconcile(&mut self, cache: &BackupCache) -> bool {
         let deadline = Instant::now() + QUERY_BUDGET;
         let (mut results, mut is_settled) = (watched_namespaces(cache), true);
@@ -155,48 +149,19 @@ impl BackupReconciler {
             Step::Change(target, _) => ("update", target),
             Step::Remove(target, _) => ("delete", target),
         };
-        let Some(api) = self.api_for(reference) else {
-            return;
-        };
         let result = match step {
-            Step::Create(object) => match serde_json::from_value(object.value().clone()) {
-                Ok(object) => api.create(&PostParams::default(), &object).await.map(drop),
-                Err(error) => Err(kube::Error::SerdeError(error)),
-            },
-            Step::Change(target, patch) => {
-                let (params, patch) = (PatchParams::default(), Patch::Merge(patch));
-                api.patch(&target.name, &params, &patch).await.map(drop)
-            }
-            Step::Remove(target, uid) => {
-                let params = DeleteParams::default().preconditions(Preconditions {
-                    uid: Some(uid.clone()),
-                    resource_version: None,
-                });
-                api.delete(&target.name, &params).await.map(drop)
-            }
+            Step::Create(object) => self.client.create(object, false).await.map(drop),
+            Step::Change(target, patch) => self.client.patch(target, patch).await,
+            Step::Remove(target, uid) => self.client.delete(target, uid, None).await,
         };
         match result {
             Ok(()) => tracing::info!(%reference, what, "applied change to backup object"),
             // The name belongs to someone else's object, or another writer was faster.
-            Err(kube::Error::Api(status)) if [404, 409].contains(&status.code) => {}
+            Err(error) if error.is_not_found() || error.is_conflict() => {}
             Err(error) => {
                 tracing::warn!(%reference, %error, what, "failed to apply change to backup object");
             }
         }
-    }
-
-    fn api_for(&self, it: &ObjectRef) -> Option<Api<DynamicObject>> {
-        let rows = of_kind(&it.group, &it.kind);
-        let row = rows.iter().find(|row| row.kind == it.kind)?;
-        let resource = ApiResource {
-            group: it.group.clone(),
-            version: it.version.clone(),
-            api_version: it.api_version(),
-            kind: it.kind.clone(),
-            plural: row.plural.to_owned(),
-        };
-        let client = self.client.clone();
-        Some(Api::namespaced_with(client, &it.namespace, &resource))
     }
 
     /// Updates the status of a BackupDefaults if it has changed. Returns false if that fails.
@@ -213,15 +178,14 @@ impl BackupReconciler {
             return true;
         }
         let name = &defaults.reference().name;
-        let api: Api<BackupDefaults> = Api::all(self.client.clone());
-        let (params, patch) = (
-            PatchParams::default(),
-            Patch::Merge(json!({"metadata": version_precondition(defaults), "status": after})),
-        );
-        match api.patch_status(name, &params, &patch).await {
-            Ok(_) => return true,
+        match self
+            .client
+            .merge_status(defaults, &json!(after), true)
+            .await
+        {
+            Ok(()) => return true,
             // Another writer updated part of the status. The next pass retries.
-            Err(kube::Error::Api(status)) if status.code == 409 => {}
+            Err(error) if error.is_conflict() => {}
             Err(error) => {
                 tracing::warn!(name, %error, "failed to update BackupDefaults status");
             }
@@ -245,11 +209,6 @@ fn coverage_samples((defaults, coverage): &(&Object, DefaultsCoverage)) -> [Samp
     .map(sample)
 }
 
-/// Returns the patch metadata that sets a `resourceVersion` precondition.
-pub(super) fn version_precondition(object: &Object) -> Value {
-    json!({"resourceVersion": object.value().pointer("/metadata/resourceVersion")})
-}
-
 #[cfg(test)]
 mod tests {
     use std::convert::Infallible;
@@ -269,7 +228,7 @@ mod tests {
         let client = Client::new(tower::service_fn(never), "default");
         let mut reconciler = BackupReconciler {
             injector: Arc::new(Injector::new(client.clone(), &Accounts::default())),
-            client,
+            client: DynamicClient::new(client),
             missing_defaults: MissingDefaults::default(),
         };
         let mut cluster = ClusterCache::default();
@@ -279,7 +238,7 @@ mod tests {
             cluster.put(Object::new(defaults).unwrap());
         }
         let cache = BackupCache::from_cluster(&cluster);
-        timeout(RETRY_INTERVAL, reconciler.reconcile(&cache))
+        timeout(Duration::from_secs(1), reconciler.reconcile(&cache))
             .await
             .unwrap_err();
         let exposition = metrics().encode();

@@ -11,18 +11,18 @@ use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::api::core::v1::Secret;
-use kube::api::{Patch, PatchParams};
 use kube::{Api, Client};
 use serde_json::json;
 
 use super::bucket::{BucketError, S3Credentials, probe};
-use super::reconcile::{CacheVersion, version_precondition};
+use super::reconcile::CacheVersion;
 use crate::backup::STORAGE_REACHABLE;
-use crate::backup::spec::{BackupDefaults, BackupDefaultsSpec, BackupDefaultsStatus};
+use crate::backup::spec::{BackupDefaultsSpec, BackupDefaultsStatus};
 use crate::controller::passes::{Pace, Passes};
 use crate::controller::queue::Requeue;
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::changes::Changes;
+use crate::k8s::dynamic::{ApiError, DynamicClient};
 use crate::object::Object;
 use crate::policy::spec::condition::Condition;
 
@@ -31,10 +31,8 @@ const VERIFY_ANNOTATION: &str = "firebreak.dev/verify-storage";
 /// Interval at which the age of the results is checked, while any verification is enabled.
 const EXPIRY_INTERVAL: Duration = Duration::from_secs(15);
 const PACE: Pace = Pace {
-    name: "backup storage",
-    pause: Duration::from_secs(5),
     timeout: Duration::from_mins(10),
-    max_backoff: EXPIRY_INTERVAL,
+    ..Pace::new("backup storage", Duration::from_secs(5))
 };
 /// Time for which a successful verification is valid.
 const SUCCESS_TTL: SignedDuration = SignedDuration::from_hours(24);
@@ -93,7 +91,7 @@ fn is_due(defaults: &Object, now: Timestamp) -> bool {
     })
 }
 
-async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> kube::Result<()> {
+async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> Result<(), ApiError> {
     let name = &defaults.reference().name;
     let value = defaults.spec().value().cloned().unwrap_or_default();
     let Ok(spec) = serde_json::from_value::<BackupDefaultsSpec>(value) else {
@@ -118,16 +116,14 @@ async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> kube
     conditions.push(condition(&result, defaults.generation(), Timestamp::now()));
     // The precondition keeps this write and the writer of the rest of the status from overwriting
     // each other.
-    let patch =
-        json!({"metadata": version_precondition(defaults), "status": {"conditions": conditions}});
-    let (api, params) = (
-        Api::<BackupDefaults>::all(client.clone()),
-        PatchParams::default(),
+    let (client, status) = (
+        DynamicClient::new(client.clone()),
+        json!({"conditions": conditions}),
     );
-    match api.patch_status(name, &params, &Patch::Merge(patch)).await {
+    match client.merge_status(defaults, &status, true).await {
         // The next pass verifies the updated object.
-        Err(kube::Error::Api(status)) if status.code == 409 => Ok(()),
-        value => value.map(drop),
+        Err(error) if error.is_conflict() => Ok(()),
+        result => result,
     }
 }
 

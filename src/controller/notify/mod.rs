@@ -13,9 +13,11 @@ use futures::future::join_all;
 use k8s_openapi::api::core::v1::Secret;
 use kube::{Api, Client};
 use serde_json::json;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, timeout};
 
-use super::leader::LeaderTask;
+use super::leader::{LeaderTask, task};
+use super::passes::{Pace, Passes};
+use super::queue::Requeue;
 use super::run::RunCaches;
 use crate::k8s::Clock;
 use crate::k8s::dynamic::{ApiError, DynamicClient, with_timeout};
@@ -59,36 +61,32 @@ pub(crate) struct Notifier {
 
 impl Notifier {
     pub(crate) fn leader_task(self) -> LeaderTask {
-        let notifier = Arc::new(self);
-        Box::new(move || {
-            let it = Arc::clone(&notifier);
-            Box::pin(async move {
-                let routes = Mirror::new(it.client.clone(), ROUTE, "notificationroutes");
-                tokio::join!(routes.run(), Box::pin(it.run(&routes)));
-            })
+        task(Arc::new(self), |this| async move {
+            let routes = Mirror::new(this.client.clone(), ROUTE, "notificationroutes");
+            tokio::join!(routes.run(), Box::pin(this.run(&routes)));
         })
     }
 
     async fn run(&self, routes: &Mirror) {
         let started = Instant::now();
-        let [mut changed_routes, mut runs, mut stops] =
-            [routes, &self.caches.runs, &self.caches.stops].map(Mirror::changes);
+        let triggers = [routes, &self.caches.runs, &self.caches.stops].map(Mirror::changes);
+        let mut passes = Passes::new(Pace::new("notifications", PASS_INTERVAL), triggers);
         loop {
-            let all = routes.last_known().unwrap_or_default();
-            let failures: Vec<Sample> = all.iter().map(|it| failures(it)).collect();
-            metrics().replace(&[Family::NotificationFailures], &failures);
-            if let Some(sources) = (!all.is_empty()).then(|| self.sources()).flatten() {
-                let is_complete =
-                    started.elapsed() > WARM_UP && sources.view.inventory.unavailable().is_none();
-                self.reconcile_all(&all, &sources, is_complete).await;
-            }
-            sleep(PASS_INTERVAL).await;
-            tokio::select! {
-                () = changed_routes.next() => {}
-                () = runs.next() => {}
-                () = stops.next() => {}
-                () = sleep(RESYNC_INTERVAL) => {}
-            }
+            let pass = async {
+                let all = routes.last_known().unwrap_or_default();
+                let failures: Vec<Sample> = all.iter().map(|route| failures(route)).collect();
+                metrics().replace(&[Family::NotificationFailures], &failures);
+                if all.is_empty() {
+                    return Requeue::Never;
+                }
+                if let Some(sources) = self.sources() {
+                    let is_available = sources.view.inventory.unavailable().is_none();
+                    let is_complete = started.elapsed() > WARM_UP && is_available;
+                    self.reconcile_all(&all, &sources, is_complete).await;
+                }
+                Requeue::After(RESYNC_INTERVAL)
+            };
+            passes.on_change(pass).await;
         }
     }
 

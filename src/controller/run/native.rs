@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use crate::fault::PROGRAM_LABELS;
 use crate::inventory::{Inventory, Owner};
 use crate::object::Object;
+use crate::operators::DATABASE_OPERATORS;
 use crate::run::observed::{Member, TargetingError, TargetingErrorReason};
 use crate::run::pin::{
     FENCE_ANNOTATION, MANAGED_BY, RUN_LABEL, RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL, RunRef,
@@ -15,12 +16,6 @@ use crate::run::pin::{
 use crate::run::spec::native::{NativeSpec, PartitionDirection, PartitionSpec, StressSpec};
 use crate::run::spec::status::{UndoAction, UndoStatus};
 
-/// Labels that can identify an individual pod.
-const IDENTITY_LABELS: [&str; 3] = [
-    "statefulset.kubernetes.io/pod-name",
-    "cnpg.io/instanceName",
-    "apps.kubernetes.io/pod-index",
-];
 /// Seconds that a stress Job may live beyond its duration, since its pods may have to pull their
 /// image. firebreak normally ends the Job; this deadline ends it otherwise.
 const DEADLINE_MARGIN_SECONDS: u64 = 180;
@@ -130,7 +125,14 @@ fn unique_selector<'m>(
             same_namespace && !is_target && has_value
         })
     };
-    let found = IDENTITY_LABELS.into_iter().find_map(|key| {
+    let mut keys = std::iter::once("statefulset.kubernetes.io/pod-name")
+        .chain(
+            DATABASE_OPERATORS
+                .iter()
+                .filter_map(|operator| operator.member_label),
+        )
+        .chain(["apps.kubernetes.io/pod-index"]);
+    let found = keys.find_map(|key| {
         let values: Option<BTreeSet<String>> =
             members.iter().map(|member| label(member, key)).collect();
         let values = values.filter(|values| !values.is_empty() && !matches_others(key, values))?;

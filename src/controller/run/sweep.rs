@@ -6,13 +6,14 @@ use std::time::Duration;
 
 use futures::future::OptionFuture;
 use serde_json::Value;
-use tokio::time::{sleep, timeout};
 
 use super::Scheduler;
 use super::caches::RunSnapshot;
 use super::changes::{CHANGED_BY, CHANGED_KINDS, restore};
 use super::metrics::record_orphans;
 use super::observe::CREATED_KINDS;
+use crate::controller::passes::{Pace, Passes};
+use crate::controller::queue::Requeue;
 use crate::fault::PROGRAM_LABELS;
 use crate::inventory::RESTORE_DRILL_LABEL;
 use crate::k8s::dynamic::ApiError;
@@ -35,12 +36,16 @@ const SWEEP_INTERVAL: Duration = Duration::from_secs(15);
 impl Scheduler {
     /// Finds and cleans up leftover objects.
     pub(super) async fn sweep_loop(&self) {
-        let mut changes = self.caches.runs.changes();
+        let pace = Pace::new("sweep", Duration::ZERO);
+        let mut passes = Passes::new(pace, [self.caches.runs.changes()]);
         loop {
-            let Some(snapshot) = self.caches.snapshot() else {
-                drop(timeout(SWEEP_INTERVAL, changes.next()).await);
-                continue;
-            };
+            let is_synced = || u64::from(self.caches.snapshot().is_some());
+            passes.run(is_synced, self.sweep_all()).await;
+        }
+    }
+
+    async fn sweep_all(&self) -> Requeue {
+        if let Some(snapshot) = self.caches.snapshot() {
             let (objects, mut leftovers) = (self.views.whole(), LeftoverCounts::default());
             for object in objects.iter() {
                 let it = object.reference();
@@ -66,8 +71,8 @@ impl Scheduler {
                 }
             }
             record_orphans(&leftovers);
-            sleep(SWEEP_INTERVAL).await;
         }
+        Requeue::After(SWEEP_INTERVAL)
     }
 
     /// Deletes an object that a finished or deleted run created, or restores one that it changed.

@@ -4,11 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::time::{Instant, sleep, sleep_until};
+use tokio::time::{Instant, sleep};
 
 use super::Supervisor;
 use crate::admit::view::View;
 use crate::controller::audit::Findings;
+use crate::controller::passes::{Pace, Passes};
+use crate::controller::queue::Requeue;
 use crate::k8s::chaos;
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::BreachAction;
@@ -62,30 +64,36 @@ impl Drop for GaugeGuard {
 
 impl Supervisor {
     pub(super) async fn breach_loop(&self) {
-        let (mut changes, mut memory, _guard) =
-            (self.views.changes(), Memory::default(), GaugeGuard);
+        let (mut memory, _guard) = (Memory::default(), GaugeGuard);
+        let pace = Pace::new("breaches", Duration::ZERO);
+        let mut passes = Passes::new(pace, [self.views.changes()]);
         loop {
-            let (view, objects) = (self.views.view((self.now)()), self.views.whole());
-            let started = Instant::now();
-            let mut pause = Duration::ZERO;
-            // Nothing is known without an inventory, so the last findings stay as they are.
-            if view.inventory.unavailable().is_none() {
-                let (cached, now) = (view.clone(), (self.now)());
-                let pass =
-                    tokio::task::spawn_blocking(move || examine(&cached, &objects, now)).await;
-                pause = started
-                    .elapsed()
-                    .saturating_mul(PAUSE_FACTOR)
-                    .min(LIVE_INTERVAL);
-                Box::pin(self.act(pass.unwrap_or_default(), &view, &mut memory)).await;
-            }
-            sleep(pause).await;
-            let is_idle = view.inventory.active().is_empty();
-            tokio::select! {
-                () = changes.next() => {}
-                () = sleep_until(started + if is_idle { IDLE_INTERVAL } else { LIVE_INTERVAL }) => {}
-            }
+            passes.on_change(self.find_breaches(&mut memory)).await;
         }
+    }
+
+    async fn find_breaches(&self, memory: &mut Memory) -> Requeue {
+        let (view, objects) = (self.views.view((self.now)()), self.views.whole());
+        let started = Instant::now();
+        // Nothing is known without an inventory, so the last findings stay as they are.
+        if view.inventory.unavailable().is_none() {
+            let (cached, now) = (view.clone(), (self.now)());
+            let pass = tokio::task::spawn_blocking(move || examine(&cached, &objects, now)).await;
+            let pause = started.elapsed().saturating_mul(PAUSE_FACTOR);
+            Box::pin(self.act(pass.unwrap_or_default(), &view, memory)).await;
+            sleep(pause.min(LIVE_INTERVAL)).await;
+        }
+        let is_idle = view.inventory.active().is_empty();
+        let interval = if is_idle {
+            IDLE_INTERVAL
+        } else {
+            LIVE_INTERVAL
+        };
+        Requeue::After(
+            interval
+                .saturating_sub(started.elapsed())
+                .max(Duration::from_millis(1)),
+        )
     }
 
     async fn act(&self, mut pass: Pass, view: &View, memory: &mut Memory) {

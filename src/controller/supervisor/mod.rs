@@ -12,7 +12,7 @@ use std::sync::Arc;
 use kube::Client;
 
 use super::audit::Auditor;
-use super::leader::LeaderTask;
+use super::leader::{LeaderTask, task};
 use super::notify::Announcements;
 use super::run::{RunCaches, Scheduler};
 use crate::k8s::Clock;
@@ -49,11 +49,8 @@ impl Supervisor {
             announcements,
             now,
         });
-        Box::new(move || {
-            let it = Arc::clone(&supervisor);
-            Box::pin(async move {
-                tokio::join!(it.stop_loop(), it.poll_stops(), it.breach_loop());
-            })
+        task(supervisor, |this| async move {
+            tokio::join!(this.stop_loop(), this.poll_stops(), this.breach_loop());
         })
     }
 }

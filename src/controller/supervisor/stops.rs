@@ -6,7 +6,8 @@ use std::time::Duration;
 use tokio::time::sleep;
 
 use super::Supervisor;
-use crate::controller::queue::{Requeue, WorkQueue, hash_of};
+use crate::controller::passes::{Pace, Passes};
+use crate::controller::queue::{Requeue, hash_of};
 use crate::controller::run::STOP_POLL_INTERVAL;
 use crate::fault;
 use crate::inventory::{ActiveStop, Inventory};
@@ -23,43 +24,35 @@ use crate::supervise::stop::StopCause;
 
 /// Maximum number of objects in a status, which must fit into etcd.
 const MAX_LISTED_OBJECTS: usize = 500;
-/// Minimum time between two passes, each of which lists all chaos.
-const MIN_INTERVAL: Duration = Duration::from_millis(500);
-/// Maximum delay between passes while something is still stopping.
-const MAX_BACKOFF: Duration = Duration::from_secs(15);
+/// Each pass lists all chaos, and may have to patch a lot of it.
+const PACE: Pace = Pace {
+    timeout: Duration::from_mins(10),
+    ..Pace::new("stops", Duration::from_millis(500))
+};
 /// Interval between passes once everything has stopped. Argo Workflows are not watched.
 const RESYNC_INTERVAL: Duration = Duration::from_mins(1);
-/// Key in the work queue. One pass handles all stops.
-const PASS: &str = "stops";
 
 impl Supervisor {
     pub(super) async fn stop_loop(&self) {
-        let (mut stops, mut runs) = (self.caches.stops.changes(), self.caches.runs.changes());
-        let mut views = self.views.changes();
-        let mut queue = WorkQueue::new(MAX_BACKOFF);
+        let (stops, runs) = (self.caches.stops.changes(), self.caches.runs.changes());
+        let mut passes = Passes::new(PACE, [stops, runs, self.views.changes()]);
+        let active = || {
+            let snapshot = self.caches.snapshot()?;
+            let stops = snapshot.stops.ok().filter(|stops| !stops.is_empty())?;
+            Some((stops, snapshot.runs))
+        };
         loop {
-            let snapshot = self.caches.snapshot();
-            let active = snapshot.and_then(|it| Some((it.stops.ok()?, it.runs)));
-            let Some((all, open)) = active.filter(|(stops, _)| !stops.is_empty()) else {
-                queue.retain(|_| false);
-                tokio::select! {
-                    () = stops.next() => {}
-                    () = runs.next() => {}
+            let pass = async {
+                match active() {
+                    None => Requeue::Never,
+                    Some((stops, runs)) if self.enforce(&stops, &runs).await => {
+                        Requeue::After(RESYNC_INTERVAL)
+                    }
+                    Some(_) => Requeue::Backoff,
                 }
-                continue;
             };
-            if queue.start(PASS, self.inputs(&all, &open)) {
-                let is_settled = self.enforce(&all, &open).await;
-                let resync = Requeue::After(RESYNC_INTERVAL);
-                queue.finish(PASS, if is_settled { resync } else { Requeue::Backoff });
-                sleep(MIN_INTERVAL).await;
-            }
-            tokio::select! {
-                () = queue.next_deadline() => {}
-                () = stops.next() => {}
-                () = runs.next() => {}
-                () = views.next() => {}
-            }
+            let inputs = || active().map_or(0, |(stops, runs)| self.inputs(&stops, &runs));
+            passes.run(inputs, pass).await;
         }
     }
 

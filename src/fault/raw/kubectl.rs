@@ -6,10 +6,10 @@ use super::patch::WorkloadPatch;
 use super::{FaultKind, fault};
 use crate::fault::shell::Command;
 use crate::fault::{
-    Action, DATABASE_RESOURCES, DatabaseResource, Effect, Fault, FaultTarget, Lifetime, Mode,
-    Namespaces, NodeQuery, NodeTarget, OwnerQuery, POLICY_LABELS, PodField, PodQuery, Scaling,
-    Target,
+    Action, Effect, Fault, FaultTarget, Lifetime, Mode, Namespaces, NodeQuery, NodeTarget,
+    OwnerQuery, POLICY_LABELS, PodField, PodQuery, Scaling, Target,
 };
+use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
 use crate::selector::Operator;
 
 /// Subcommands that disrupt nothing.
@@ -116,7 +116,7 @@ impl KubectlCall<'_> {
         let objects = self.objects(args)?;
         let mut faults = Vec::new();
         for (resource, names) in objects {
-            let supported = DATABASE_RESOURCES.iter();
+            let supported = DATABASE_OPERATORS.iter();
             let databases: Vec<_> = supported
                 .clone()
                 .filter(|it| it.is_called(resource))
@@ -144,7 +144,7 @@ impl KubectlCall<'_> {
     /// Returns the fault of deleting the custom resources of databases.
     fn delete_database(
         &self,
-        resource: &DatabaseResource,
+        resource: &DatabaseOperator,
         names: Option<Vec<String>>,
         pods: PodQuery,
     ) -> Fault {

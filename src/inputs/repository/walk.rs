@@ -91,7 +91,7 @@ impl PathFilter {
     /// visited once. Hidden files and directories are skipped.
     pub(crate) fn walk(&self, root: &Path) -> DirListing {
         let canonical = root.canonicalize().unwrap_or_default();
-        let in_repository = canonical.ancestors().any(|it| it.join(".git").exists());
+        let in_repository = super::kustomization::git_root(root).is_some();
         let visited = Arc::new(Mutex::new(BTreeSet::from([canonical])));
         let (filter, start) = (self.clone(), root.to_owned());
         let is_wanted = move |entry: &DirEntry| {

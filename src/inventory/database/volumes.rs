@@ -18,6 +18,7 @@ use crate::inventory::lenient::{text, timestamp};
 use crate::inventory::store::Store;
 use crate::inventory::world::{World, namespace};
 use crate::object::Object;
+use crate::operators::DATABASE_OPERATORS;
 
 /// A kind that records the copy of a PersistentVolumeClaim. Its fields are JSON pointers.
 struct CopyKind {
@@ -79,9 +80,6 @@ const POD_VOLUME_BACKUP: CopyKind = CopyKind {
     is_velero: true,
 };
 
-/// Labels of the snapshots that operators take. Their backup objects say whether those are usable.
-const OPERATOR_LABELS: [&str; 2] = ["cnpg.io/backupName", "physicalbackup.k8s.mariadb.com/name"];
-
 /// The complete copies of one PersistentVolumeClaim.
 #[derive(Debug, Default)]
 struct ClaimCopies {
@@ -116,9 +114,12 @@ impl VolumeCopies {
                     Some(Value::Bool(found)) => found.to_string() == expected,
                     found => found.is_some_and(|found| found == expected),
                 });
-        let is_operators = OPERATOR_LABELS
-            .iter()
-            .any(|key| object.label(key).is_some());
+        // An operator's backup objects say whether its snapshots are usable.
+        let is_operators = (DATABASE_OPERATORS.iter()).any(|operator| {
+            operator
+                .snapshot_label
+                .is_some_and(|key| object.label(key).is_some())
+        });
         if !is_complete || is_operators || object.is_terminating() {
             return;
         }

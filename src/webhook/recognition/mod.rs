@@ -16,9 +16,10 @@ use tokio::time::Instant;
 
 use super::denials::Denials;
 use crate::admit::view::View;
-use crate::fault::{self, DATABASE_RESOURCES, Recognition};
+use crate::fault::{self, Recognition};
 use crate::judge::controller::{self, Check};
 use crate::judge::{Decision, Verdict};
+use crate::operators::DATABASE_OPERATORS;
 use crate::request::{Request, User};
 use crate::telemetry::metrics::{Family, metrics};
 pub(crate) use authorizer::Authorizer;
@@ -104,7 +105,7 @@ impl ControllerRecognizer {
     /// Returns true if a database's operator writes its custom resource.
     pub(crate) async fn is_operator(&self, request: &Request) -> bool {
         let (user, target) = (&request.user, &request.target);
-        let resources = DATABASE_RESOURCES
+        let resources = DATABASE_OPERATORS
             .iter()
             .filter(|it| it.group == target.group);
         let checks =
