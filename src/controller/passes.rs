@@ -54,16 +54,20 @@ impl Passes {
 
     /// Runs `pass` as soon as it is due: at once the first time, and then when the hash of its
     /// `inputs` has changed, or at the time that the previous pass asked for.
-    pub(super) async fn run(
+    pub(super) fn run(
         &mut self,
         mut inputs: impl FnMut() -> u64,
         pass: impl Future<Output = Requeue>,
-    ) {
-        sleep_until(self.not_before).await;
-        while !self.queue.start(self.pace.name, inputs()) {
-            self.queue.next_event(&mut self.triggers).await;
+    ) -> impl Future<Output = ()> {
+        // A pass is a large future, which each level of `async` would copy.
+        let pass = Box::pin(pass);
+        async move {
+            sleep_until(self.not_before).await;
+            while !self.queue.start(self.pace.name, inputs()) {
+                self.queue.next_event(&mut self.triggers).await;
+            }
+            self.finish(pass).await;
         }
-        self.finish(pass).await;
     }
 
     /// Like [`Self::run`], for a controller to which every change of its triggers matters.
@@ -73,7 +77,7 @@ impl Passes {
             self.queue.next_event(&mut self.triggers).await;
             self.wakeups += 1;
         }
-        self.finish(pass).await;
+        self.finish(Box::pin(pass)).await;
     }
 
     async fn finish(&mut self, pass: impl Future<Output = Requeue>) {

@@ -91,7 +91,7 @@ pub(super) fn scheduler(config: &Config, deps: &ServerDeps) -> Arc<Scheduler> {
 /// Returns the leader task that creates and reconciles ExperimentRuns.
 pub(super) fn scheduler_task(scheduler: &Arc<Scheduler>) -> LeaderTask {
     task(Arc::clone(scheduler), |scheduler| async move {
-        scheduler.run_leader().await
+        scheduler.run_leader().await;
     })
 }
 
