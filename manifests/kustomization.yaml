@@ -16,6 +16,7 @@ resources:
   - crds/sanctionedexperiments.yaml
   - serviceaccount.yaml
   - rbac.yaml
+  - confinement.yaml
   - configmap.yaml
   - service.yaml
   - quota.yaml

@@ -79,7 +79,7 @@ backups:
   failurePolicy: Ignore
   # Timeout of the mutating webhook. Its API lookups can take up to two seconds.
   timeoutSeconds: 5
-  # Names of the backup storage Secrets that firebreak may get, in any namespace. List those that your BackupDefaults use.
+  # Names of the backup storage Secrets that firebreak may read, in any namespace. List those that your BackupDefaults use.
   secrets:
     - percona-backup-minio-credentials
 
@@ -139,6 +139,11 @@ rbac:
   # Let firebreak end the chaos of other tools, for an EmergencyStop or a policy with `onBreach: Abort`. This allows it to
   # patch chaos objects, Jobs, CronJobs and Argo workflows, and to delete NetworkPolicies, in all namespaces.
   stopChaos: true
+  # On Kubernetes 1.30 or later, install the ValidatingAdmissionPolicies that limit what firebreak's ServiceAccount may
+  # write, and that keep stopped chaos paused while firebreak is down; see docs/security.md.
+  confine: true
+  # Add firebreak-team-viewer to the built-in ClusterRole view, and firebreak-author to edit; see docs/teams.md.
+  aggregateToDefaultRoles: false
 
 podDisruptionBudget:
   enabled: true

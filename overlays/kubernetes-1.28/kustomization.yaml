@@ -14,3 +14,12 @@ patches:
       group: admissionregistration.k8s.io
       kind: MutatingWebhookConfiguration
       name: firebreak
+  # These versions have no ValidatingAdmissionPolicy in v1.
+  - patch: |
+      $patch: delete
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingAdmissionPolicy
+      metadata:
+        name: any
+    target:
+      kind: ValidatingAdmissionPolicy|ValidatingAdmissionPolicyBinding

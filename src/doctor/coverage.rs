@@ -37,6 +37,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
             .iter()
             .map(|it| policy(it, observed, inventory)),
     );
+    findings.extend((!set.is_empty()).then(|| teams(&set)));
     let before = findings.len();
     for (_, group) in inventory.groups() {
         let found = group.database.as_deref();
@@ -61,6 +62,17 @@ fn emergency_stops(observed: &Observation) -> impl Iterator<Item = Finding> {
                 "when the incident is over, run `firebreak resume --stop {name}`"
             ))
     })
+}
+
+fn teams(set: &PolicySet) -> Finding {
+    if set.isolates_teams() {
+        return Check::Teams.finding(Status::Ok, "a policy isolates teams");
+    }
+    let message =
+        "teams are not isolated: objects in one namespace can affect databases in another";
+    Check::Teams
+        .finding(Status::Note, message)
+        .fix("set `spec.teams.isolate: true` in a policy; see docs/teams.md")
 }
 
 fn denies(policy: &Policy) -> bool {
@@ -215,6 +227,14 @@ mod tests {
             pod
         });
         pods.chain([set]).collect()
+    }
+
+    #[test]
+    fn team_isolation_is_reported() {
+        for (isolate, status) in [(true, Status::Ok), (false, Status::Note)] {
+            let observed = Observation::with([policy(&json!({"teams": {"isolate": isolate}}))]);
+            observed.assert_finds(Check::Teams, status, "isolate");
+        }
     }
 
     #[test]

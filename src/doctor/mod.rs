@@ -17,6 +17,7 @@ mod coverage;
 mod controllers;
 mod permissions;
 mod stops;
+mod confinement;
 
 use std::io::Write;
 
@@ -67,6 +68,7 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
     findings.extend(stops::check_daemons(&inventory));
     if observed.is_installed() {
         findings.extend(permissions::check(observed, &inventory));
+        findings.push(confinement::check(observed));
         findings.push(webhook::check_deletions(observed));
     }
     findings

@@ -37,6 +37,8 @@ pub(super) struct Observation {
     pub(super) granted: Result<BTreeMap<Access, bool>, String>,
     /// `Err` if the user may not impersonate firebreak's ServiceAccount.
     pub(super) stop_dry_runs: Result<StopDryRuns, String>,
+    /// Whether the API server denied a write that this ServiceAccount must not make.
+    pub(super) is_confined: Result<bool, String>,
 }
 
 /// One webhook of a configuration.
@@ -123,6 +125,7 @@ mod tests {
                 experiments: Ok(Vec::new()),
                 granted: Ok(granted.collect()),
                 stop_dry_runs: Ok(Vec::new()),
+                is_confined: Ok(true),
             }
         }
 

@@ -19,7 +19,7 @@ use tokio::time::timeout;
 
 use super::access::{self, Access};
 use super::observation::{DryRun, Observation, Webhook};
-use super::stops;
+use super::{confinement, stops};
 use crate::admit::ping;
 use crate::fault::Accounts;
 use crate::inputs::live::LiveClusterArgs;
@@ -28,6 +28,7 @@ use crate::inventory::ClusterCache;
 use crate::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::k8s::watch::ListedKind;
 use crate::manifests::{NAME, NAMESPACE};
+use crate::operate::runs::whoami;
 use crate::policy::spec::{BlastRadiusPolicy, GROUP, VERSION};
 use crate::request::User;
 use crate::tls::cert_info::CertInfo;
@@ -66,6 +67,7 @@ pub(super) fn observe(
         let dynamic = DynamicClient::new(client.clone());
         let experiments = dynamic.list(&kind, "", Consistency::Cached).await;
         let needed = access::needed(&served, experiments.as_deref().unwrap_or_default());
+        let account = Box::pin(impersonate(live, &namespace)).await;
         Observation {
             now: Timestamp::now(),
             deletion_webhooks: read_webhooks(&client, "firebreak-deletions").await,
@@ -75,7 +77,11 @@ pub(super) fn observe(
             unrecognized: list_unrecognized(&client).await,
             experiments: experiments.map_err(|error| error.to_string()),
             granted: review_all(&client, &namespace, needed).await,
-            stop_dry_runs: Box::pin(stops::dry_runs(&dynamic, live, &namespace)).await,
+            is_confined: match &account {
+                Ok(account) => Box::pin(confinement::is_confined(account, &namespace)).await,
+                Err(error) => Err(error.clone()),
+            },
+            stop_dry_runs: Box::pin(stops::dry_runs(&dynamic, account)).await,
             namespace,
             served,
             cluster,
@@ -84,7 +90,21 @@ pub(super) fn observe(
     })
 }
 
-async fn send<T>(request: impl Future<Output = kube::Result<T>>) -> Result<T, String> {
+/// Returns a client that acts as firebreak's ServiceAccount.
+async fn impersonate(live: &LiveClusterArgs, namespace: &str) -> Result<Client, String> {
+    let mut impersonated = live.clone();
+    impersonated.read_as = Some(User::service_account(namespace, NAME).name);
+    impersonated.read_as_group.clear();
+    let client = impersonated
+        .client()
+        .await
+        .map_err(|error| format!("{error:#}"))?;
+    let user = whoami(client.clone()).await;
+    user.map_err(|error| error.root_cause().to_string())?;
+    Ok(client)
+}
+
+pub(super) async fn send<T>(request: impl Future<Output = kube::Result<T>>) -> Result<T, String> {
     match timeout(REQUEST_TIMEOUT, Box::pin(request)).await {
         Ok(Ok(response)) => Ok(response),
         Ok(Err(kube::Error::Api(status))) => Err(status.message.clone()),
@@ -113,7 +133,7 @@ fn summarize(webhook: ValidatingWebhook) -> Webhook {
     }
 }
 
-fn dry_run() -> PostParams {
+pub(super) fn dry_run() -> PostParams {
     PostParams {
         dry_run: true,
         ..PostParams::default()

@@ -19,6 +19,7 @@ pub(super) enum Check {
     Certificate,
     Cluster,
     Policies,
+    Teams,
     Databases,
     Tools,
     Operators,
@@ -26,6 +27,7 @@ pub(super) enum Check {
     Stops,
     Runs,
     Probes,
+    Confinement,
     Deletions,
 }
 

@@ -3,16 +3,14 @@
 
 use std::collections::BTreeMap;
 
+use kube::Client;
+
 use super::observation::{Observation, StopDryRuns};
 use super::report::{Check, Finding, Status};
 use super::webhook::REINSTALL;
-use crate::inputs::live::LiveClusterArgs;
 use crate::inventory::{Inventory, Origin};
 use crate::k8s::chaos;
 use crate::k8s::dynamic::DynamicClient;
-use crate::manifests::NAME;
-use crate::operate::runs::whoami;
-use crate::request::User;
 use crate::supervise::attempt::{Attempt, StopErrorKind};
 use crate::supervise::existing::ExistingChaos;
 use crate::supervise::stop::{StopCause, StopMethod};
@@ -21,8 +19,7 @@ use crate::supervise::stop::{StopCause, StopMethod};
 /// ServiceAccount. The API server calls no webhook for an object that does not exist.
 pub(super) async fn dry_runs(
     client: &DynamicClient,
-    live: &LiveClusterArgs,
-    namespace: &str,
+    account: Result<Client, String>,
 ) -> Result<StopDryRuns, String> {
     let listing = chaos::list(client).await;
     let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
@@ -48,16 +45,7 @@ pub(super) async fn dry_runs(
     if samples.is_empty() {
         return Ok(Vec::new());
     }
-    let mut impersonated = live.clone();
-    impersonated.read_as = Some(User::service_account(namespace, NAME).name);
-    impersonated.read_as_group.clear();
-    let client = impersonated
-        .client()
-        .await
-        .map_err(|error| format!("{error:#}"))?;
-    let user = whoami(client.clone()).await;
-    user.map_err(|error| error.root_cause().to_string())?;
-    let client = DynamicClient::new(client).dry_run();
+    let client = DynamicClient::new(account?).dry_run();
     let cause = StopCause {
         by: "firebreak doctor".to_owned(),
         reason: String::new(),

@@ -52,6 +52,7 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
         ("Policies", "Ok"),
         ("Permissions", "Ok"),
         ("Stops", "Ok"),
+        ("Confinement", "Ok"),
         ("Deletions", "Note"),
     ];
     let report = expect(&flags, 0, &healthy);
@@ -64,18 +65,12 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
     let deletions = cluster.register(deletions, guarded.guards.balancer.port(), None);
     expect(&flags, 0, &[("Deletions", "Ok")]);
 
+    check_unconfined(cluster, &flags);
+
     let policy = ["blastradiuspolicy", "guarded"];
     let abort = json!({"spec": {"onBreach": "Abort"}}).to_string();
-    cluster
-        .kubectl(
-            &[
-                &["patch"],
-                &policy[..],
-                &["--type=merge", "--patch", &abort],
-            ]
-            .concat(),
-        )
-        .succeeds();
+    let patch = ["patch", "--type=merge", "--patch", &abort];
+    cluster.kubectl(&[&patch[..], &policy].concat()).succeeds();
     cluster
         .kubectl(&["delete", "clusterrolebinding", "firebreak-stops"])
         .succeeds();
@@ -97,6 +92,12 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
         .kubectl(&["delete", "clusterrolebinding", "doctor"])
         .succeeds();
     assert_nothing_was_stored(cluster);
+}
+
+fn check_unconfined(cluster: &TestCluster, flags: &[&str]) {
+    let binding = "validatingadmissionpolicybinding/firebreak-confinement";
+    cluster.kubectl(&["delete", binding]).succeeds();
+    expect(flags, 0, &[("Confinement", "Warning")]);
 }
 
 /// Returns the configuration that guards deletions, with the address and CA of the registered one.

@@ -210,6 +210,8 @@ pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
             .kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)])
             .succeeds();
     }
+    let older = cluster.kubectl(&["kustomize", &path("overlays/kubernetes-1.28")]);
+    assert!(!older.succeeds().contains("kind: ValidatingAdmissionPolicy"));
     let text = cluster
         .kubectl(&["kustomize", &path("overlays/cert-manager")])
         .succeeds();
@@ -260,7 +262,7 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
         &["patch", "validatingwebhookconfigurations/firebreak"],
         &["patch", "mutatingwebhookconfigurations/firebreak"],
         &[
-            "get",
+            "list",
             "secrets/percona-backup-minio-credentials",
             other_namespace,
         ],
@@ -285,7 +287,7 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
         ],
         &["create", "blastledgers.firebreak.dev", other_namespace],
         &[
-            "list",
+            "get",
             "secrets/percona-backup-minio-credentials",
             other_namespace,
         ],
@@ -403,6 +405,35 @@ fn assert_run_values_match_manifests(cluster: &TestCluster) {
     assert_eq!(added, expected);
 }
 
+fn assert_rbac_values_apply(cluster: &TestCluster) {
+    // A null removes the value, as `--reuse-values` from an older release does.
+    for (flag, namespace) in [
+        ("--set=rbac.confine=null", Some("firebreak")),
+        ("--namespace=other", Some("other")),
+        ("--set=rbac.confine=false", None),
+        ("--kube-version=1.29.9", None),
+    ] {
+        let mut chart = render_chart(cluster, &[flag]);
+        chart.retain(|(kind, _), _| kind.starts_with("ValidatingAdmissionPolicy"));
+        let condition = chart.values().next();
+        let condition = condition
+            .and_then(|policy| policy["spec"]["matchConditions"][0]["expression"].as_str());
+        let expected = namespace.map(|name| {
+            format!("request.userInfo.username == 'system:serviceaccount:{name}:firebreak'")
+        });
+        assert_eq!(condition, expected.as_deref(), "{flag}");
+    }
+    let chart = render_chart(cluster, &["--set=rbac.aggregateToDefaultRoles=true"]);
+    for (role, built_in) in [
+        ("firebreak-team-viewer", "view"),
+        ("firebreak-author", "edit"),
+    ] {
+        let role = &chart[&("ClusterRole".to_owned(), role.to_owned())];
+        let label = format!("rbac.authorization.k8s.io/aggregate-to-{built_in}");
+        assert_eq!(role["metadata"]["labels"][label], "true");
+    }
+}
+
 /// Upgrades a release with the optional values, and checks what they grant.
 fn check_optional_values(cluster: &TestCluster, chart: &str) {
     let values = "--set=runs.enabled=true,runs.namespaces={default},runs.probeNamespaces={default},\
@@ -446,6 +477,7 @@ pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluste
     run_helm(cluster, &["lint", "--strict", &chart]);
     assert_chart_matches_manifest(cluster);
     assert_run_values_match_manifests(cluster);
+    assert_rbac_values_apply(cluster);
 
     let namespace_flag = "--namespace=firebreak";
     remove(cluster);

@@ -131,6 +131,12 @@ fn chart_has_the_same_crds_and_certificates() {
 }
 
 #[test]
+fn chart_has_the_same_confinement() {
+    let original = source("manifests/confinement.yaml").text;
+    assert_up_to_date("manifests/chart/files/confinement.yaml", &original);
+}
+
+#[test]
 fn chart_has_the_same_monitoring_objects() {
     for name in [
         "dashboard.json",

@@ -10,6 +10,10 @@
 {{- if hasKey $object.metadata "namespace" }}
 {{- $_ := set $object.metadata "namespace" $root.Release.Namespace }}
 {{- end }}
+{{- $builtIn := get (dict "firebreak-team-viewer" "view" "firebreak-author" "edit") $object.metadata.name }}
+{{- if and $builtIn $root.Values.rbac.aggregateToDefaultRoles }}
+{{- $_ := set $object.metadata.labels (printf "rbac.authorization.k8s.io/aggregate-to-%s" $builtIn) "true" }}
+{{- end }}
 {{- range $object.subjects }}
 {{- $_ := set . "namespace" $root.Release.Namespace }}
 {{- end }}

@@ -18,7 +18,7 @@ use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
 use crate::inventory::{Inventory, Origin};
 use crate::k8s::chaos;
-use crate::k8s::dynamic::{ApiError, DynamicClient};
+use crate::k8s::dynamic::{self, ApiError, DynamicClient};
 use crate::object::Object;
 use crate::run::sanctioned::RESUMED_AFTER;
 use crate::run::spec::{EmergencyStop, ExperimentRun, SanctionedExperiment};
@@ -29,6 +29,8 @@ use crate::terminal::sanitize::{print_diagnostic, sanitize_text};
 
 /// Delay before the first object is resumed, so that the webhook has seen the stop go.
 const RELEASE_DELAY: Duration = Duration::from_secs(1);
+/// Field manager whose updates the ValidatingAdmissionPolicy `firebreak-stops` leaves to the webhook.
+const FIELD_MANAGER: &str = "firebreak-resume";
 
 /// Arguments of `resume`.
 #[derive(Debug, Clone, Args)]
@@ -210,12 +212,20 @@ async fn restart(
 /// Resumes an object. An update is admitted unjudged while the webhook is down, so a dry run that the
 /// webhook must deny comes first.
 async fn unpause(client: &DynamicClient, object: &Object, patch: &Value) -> Result<(), ApiError> {
+    let (api, name) = (client.api(object.reference())?, &object.reference().name);
+    let send = async |patch: &Value, dry_run: bool| {
+        let params = PatchParams {
+            dry_run,
+            field_manager: Some(FIELD_MANAGER.to_owned()),
+            ..PatchParams::default()
+        };
+        let patched = dynamic::with_timeout(api.patch(name, &params, &Patch::Merge(patch))).await;
+        patched.map(drop)
+    };
     let mut dry_run = patch.clone();
     dry_run["metadata"]["annotations"][ping::ANNOTATION] = json!("true");
-    match client.dry_run_patch(object.reference(), &dry_run).await {
-        Err(error) if error.to_string().contains(ping::RESPONSE) => {
-            client.patch(object.reference(), patch).await
-        }
+    match send(&dry_run, true).await {
+        Err(error) if error.to_string().contains(ping::RESPONSE) => send(patch, false).await,
         Err(error) => Err(error),
         Ok(()) => {
             let message = "it cannot be judged now: firebreak's webhook does not respond";

@@ -56,6 +56,7 @@ pub(crate) const FAMILIES: &[KindFamily] = &[
     ] },
     KindFamily { group: "pxc.percona.com", version: "v1", status: true, cluster_wide: false, kinds: &[
         ("PerconaXtraDBCluster", "perconaxtradbclusters"), ("PerconaXtraDBClusterBackup", "perconaxtradbclusterbackups"),
+        ("PerconaXtraDBClusterRestore", "perconaxtradbclusterrestores"),
     ] },
     KindFamily { group: "ps.percona.com", version: "v1", status: true, cluster_wide: false, kinds: &[
         ("PerconaServerMySQL", "perconaservermysqls"), ("PerconaServerMySQLBackup", "perconaservermysqlbackups"),

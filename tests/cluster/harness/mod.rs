@@ -27,6 +27,7 @@ use std::fs;
 use std::future::Future;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, Once, OnceLock};
 use std::time::Instant;
 
@@ -42,9 +43,8 @@ pub(crate) use kubectl::{Kubectl, KubectlOutput};
 pub(crate) use process::Process;
 pub(crate) use until::{WAIT_TIMEOUT, assert_stays, is_timeout, retry_timeouts, until, within};
 
-/// Number of the temporary cluster that a single test may start. Pooled clusters have lower
-/// numbers.
-const TEMPORARY_NUMBER: usize = 99;
+/// Number of the next temporary cluster. Pooled clusters have lower numbers.
+static NEXT_TEMPORARY: AtomicUsize = AtomicUsize::new(99);
 
 /// A running control plane, with helpers for tests.
 pub(crate) struct TestCluster {
@@ -95,7 +95,8 @@ impl TestCluster {
     /// Runs `test` on a new cluster, which is then discarded with everything in it. Starting a
     /// cluster is faster than cleaning up a full one.
     pub(crate) fn with_temporary_cluster(&self, test: impl FnOnce(&Self)) {
-        let temporary = Self::start(self.control_plane.binaries().clone(), TEMPORARY_NUMBER);
+        let number = NEXT_TEMPORARY.fetch_add(1, Ordering::Relaxed);
+        let temporary = Self::start(self.control_plane.binaries().clone(), number);
         let result = catch_unwind(AssertUnwindSafe(|| test(&temporary)));
         temporary.shutdown(result.is_err());
         if let Err(failure) = result {

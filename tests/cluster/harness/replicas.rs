@@ -218,17 +218,18 @@ impl TestCluster {
         ]
     }
 
-    /// Returns a kubeconfig for the shipped ServiceAccount, and applies the shipped RBAC rules.
+    /// Returns a kubeconfig for the shipped ServiceAccount, and applies its RBAC rules and confinement.
     fn guard_kubeconfig(&self, proxy_port: Option<u16>) -> Value {
         let mut kubeconfig = self.service_account_kubeconfig("firebreak", "firebreak");
         if let Some(port) = proxy_port {
             kubeconfig["clusters"][0]["cluster"]["server"] =
                 json!(format!("https://127.0.0.1:{port}"));
         }
-        let rbac = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/rbac.yaml");
-        let file = rbac.to_str().expect("the path should be UTF-8");
-        let apply = ["apply", "--server-side", "--force-conflicts", "-f", file];
-        self.kubectl(&apply).succeeds();
+        for name in ["confinement", "rbac"] {
+            let file = format!("{}/manifests/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
+            let apply = ["apply", "--server-side", "--force-conflicts", "-f", &file];
+            self.kubectl(&apply).succeeds();
+        }
         until("the ClusterRole has aggregated its rules", || {
             let role = self.get("/apis/rbac.authorization.k8s.io/v1/clusterroles/firebreak");
             let has_rules = role["rules"]

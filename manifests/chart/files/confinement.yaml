@@ -1,0 +1,266 @@
+# Rules that the API server enforces without firebreak. They need Kubernetes 1.30 or later. See docs/security.md.
+# Defaults are spelled out, so that applying this file again changes nothing.
+---
+# Limits the writes of firebreak's ServiceAccount to fields and objects, which RBAC cannot do. No other user is affected.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-confinement
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: is-firebreak
+      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: ["", admissionregistration.k8s.io, apps]
+        resources: [deployments, mutatingwebhookconfigurations, nodes, pods, statefulsets, validatingwebhookconfigurations]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+      - apiGroups: ["", argoproj.io, batch, firebreak.dev, networking.k8s.io]
+        resources: [cronjobs, cronworkflows, experimentruns, jobs, networkpolicies, persistentvolumeclaims, secrets, workflows]
+        operations: [CREATE, UPDATE, DELETE]
+        apiVersions: ["*"]
+        scope: "*"
+      - apiGroups:
+          - chaos-mesh.org
+          - chaosblade.io
+          - k8s.mariadb.com
+          - litmuschaos.io
+          - mysql.oracle.com
+          - openreports.io
+          - pgv2.percona.com
+          - postgres-operator.crunchydata.com
+          - postgresql.cnpg.io
+          - ps.percona.com
+          - psmdb.percona.com
+          - pxc.percona.com
+          - wgpolicyk8s.io
+        resources: ["*"]
+        operations: [CREATE, UPDATE, DELETE]
+        apiVersions: ["*"]
+        scope: "*"
+  variables:
+    - name: resource
+      expression: request.resource.resource
+    # Ownership is read from the stored object, so that a request cannot claim it.
+    - name: metadata
+      expression: "(oldObject == null ? object : oldObject).metadata"
+    - name: labels
+      expression: variables.metadata.?labels.orValue({})
+    - name: scratchName
+      expression: "'^restore-[0-9a-f]{12}$'"
+    - name: isOfRun
+      expression: >-
+        ['firebreak.dev/run-uid', 'firebreak.dev/restore-drill'].exists(key, key in variables.labels) ||
+        'firebreak.dev/fence' in variables.metadata.?annotations.orValue({})
+    - name: isDatabase
+      expression: variables.resource in ['clusters', 'perconaxtradbclusterrestores', 'perconaxtradbclusters', 'postgresclusters']
+    # Objects that firebreak may create, change and delete: runs, scratch databases, its reports and backup schedules, and
+    # the Secret of its certificate. A Secret of another type could be filled with a ServiceAccount token.
+    - name: isOwn
+      expression: >-
+        variables.resource == 'experimentruns' ||
+        variables.isDatabase && variables.metadata.name.matches(variables.scratchName) ||
+        (variables.resource.endsWith('reports') || variables.resource in ['physicalbackups', 'scheduledbackups']) &&
+          variables.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'firebreak' ||
+        variables.resource == 'secrets' &&
+          (oldObject != null || object.type == 'Opaque' && authorizer.requestResource.check('update').allowed())
+    # Fields that firebreak may change in other objects.
+    - name: writable
+      expression: >-
+        ['metadata', 'metadata.annotations', 'metadata.generation', 'metadata.labels', 'metadata.managedFields', 'metadata.resourceVersion', 'spec'] +
+        {
+          'deployments': ['spec.replicas'],
+          'mutatingwebhookconfigurations': ['webhooks'],
+          'nodes': ['spec.unschedulable'],
+          'podhttpchaos': ['spec.rules'],
+          'podiochaos': ['spec.actions'],
+          'podnetworkchaos': ['spec.ipsets', 'spec.iptables', 'spec.tcs'],
+          'pods': ['annotation controller.kubernetes.io/pod-deletion-cost'],
+          'postgresclusters': ['annotation postgres-operator.crunchydata.com/pgbackrest-backup'],
+          'statefulsets': ['spec.replicas'],
+          'validatingwebhookconfigurations': ['webhooks']
+        }[?variables.resource].orValue([]) +
+        (variables.resource in ['deployments', 'nodes', 'pods', 'statefulsets']
+          ? ['label firebreak.dev/changed-by', 'label firebreak.dev/run', 'annotation firebreak.dev/change', 'annotation firebreak.dev/run-namespace']
+          : []) +
+        (request.resource.group != 'admissionregistration.k8s.io'
+          ? ['annotation firebreak.dev/emergency-stop', 'annotation firebreak.dev/stop-reason', 'annotation firebreak.dev/stopped-by']
+          : []) +
+        (variables.isOfRun || variables.metadata.?ownerReferences.orValue([]).exists(owner, owner.name.matches(variables.scratchName))
+          ? ['metadata.finalizers', 'annotation chaos-mesh.chaos-mesh.org/cleanFinalizer']
+          : [])
+    # Fields that it may only set to the value that ends chaos, by API group.
+    - name: switches
+      expression: >-
+        {
+          'argoproj.io': {'spec.shutdown': 'Stop', 'spec.suspend': 'true'},
+          'batch': {'spec.suspend': 'true'},
+          'chaos-mesh.org': {'annotation experiment.chaos-mesh.org/pause': 'true', 'annotation workflow.chaos-mesh.org/abort': 'true'},
+          'litmuschaos.io': {'spec.engineState': 'stop', 'spec.scheduleState': 'halt'}
+        }[?request.resource.group].orValue({})
+    - name: versions
+      expression: >-
+        [oldObject, object].map(version, {
+          '': dyn(version),
+          'annotation ': dyn(version.metadata.?annotations.orValue({})),
+          'label ': dyn(version.metadata.?labels.orValue({})),
+          'metadata.': dyn(version.metadata),
+          'spec.': dyn(version.?spec.orValue({}))
+        })
+    - name: before
+      expression: variables.versions[0]
+    - name: after
+      expression: variables.versions[1]
+    - name: forbiddenChanges
+      expression: >-
+        variables.after.map(part,
+          (variables.before[part].filter(key, !(key in variables.after[part])) +
+            variables.after[part].filter(key,
+              variables.before[part][?key] != variables.after[part][?key] &&
+              !(part + key in variables.switches && variables.switches[part + key] == string(variables.after[part][key])))
+          ).map(key, part + key).filter(field, !(field in variables.writable))
+        ).filter(fields, size(fields) > 0)
+  validations:
+    - expression: request.operation != 'UPDATE' || variables.isOwn || size(variables.forbiddenChanges) == 0
+      messageExpression: "'firebreak may not make this change to ' + string(variables.forbiddenChanges[0][0])"
+      reason: Forbidden
+    - expression: >-
+        !variables.resource.endsWith('webhookconfigurations') ||
+        object.?webhooks.orValue([]).map(webhook, webhook.name) == oldObject.?webhooks.orValue([]).map(webhook, webhook.name) &&
+        object.?webhooks.orValue([]).all(webhook, oldObject.webhooks.exists(old,
+          size(webhook) == size(old) && webhook.all(key, key == 'clientConfig' || webhook[?key] == old[?key]) &&
+          ['service', 'url'].all(key, webhook.clientConfig[?key] == old.clientConfig[?key])))
+      message: firebreak may change only the caBundle of a webhook
+      reason: Forbidden
+    - expression: >-
+        request.operation != 'UPDATE' || !(variables.resource in ['podhttpchaos', 'podiochaos', 'podnetworkchaos']) ||
+        ['actions', 'ipsets', 'iptables', 'rules', 'tcs'].all(key,
+          object.spec[?key].orValue([]).all(rule, rule in oldObject.spec[?key].orValue([])))
+      message: firebreak may only remove Chaos Mesh's rules for a pod
+      reason: Forbidden
+    - expression: >-
+        request.operation != 'CREATE' || variables.isOwn ||
+        (variables.resource == 'persistentvolumeclaims' ? request.dryRun :
+          !variables.isDatabase && variables.resource != 'secrets' && 'firebreak.dev/run' in variables.labels)
+      message: firebreak may create only its own objects and those of a run
+      reason: Forbidden
+    - expression: >-
+        request.operation != 'DELETE' || variables.isOwn || variables.isOfRun && !variables.isDatabase ||
+        request.resource.group in ['chaos-mesh.org', 'chaosblade.io', 'litmuschaos.io'] ||
+        variables.resource == 'networkpolicies' && ['chaos-experiment', 'chaos-type', 'chaos', 'chaosUID'].exists(key,
+          !(variables.labels[?key].orValue('no') in ['disabled', 'Disabled', 'false', 'False', 'no', 'none', 'off'])) ||
+        variables.resource == 'persistentvolumeclaims' &&
+          ['app.kubernetes.io/instance', 'cnpg.io/cluster', 'postgres-operator.crunchydata.com/cluster'].exists(key,
+            variables.labels[?key].orValue('').matches(variables.scratchName))
+      message: firebreak may delete only chaos, its own objects and those of a run
+      reason: Forbidden
+    - expression: variables.resource != 'perconaxtradbclusterrestores' || object == null || object.spec.pxcCluster == object.metadata.name
+      message: firebreak may restore only into a scratch database
+      reason: Forbidden
+    # The operator runs a Job with these settings. A run's backup copies them from the database's own schedule.
+    - expression: >-
+        variables.resource != 'physicalbackups' || object == null ||
+        ['args', 'podMetadata', 'podSecurityContext', 'securityContext', 'serviceAccountName', 'stagingStorage'].all(key,
+          !(key in object.spec) || oldObject != null && object.spec[?key] == oldObject.spec[?key]) &&
+          !object.spec.?storage.?volume.?hostPath.hasValue() ||
+        authorizer.group('batch').resource('jobs').namespace(request.namespace).check('create').allowed()
+      message: firebreak may configure the pod of a backup only where it may create Jobs
+      reason: Forbidden
+    # With `approval: Once`, firebreak copies the experiment's approval to each run.
+    - expression: >-
+        variables.resource != 'experimentruns' || object == null ||
+        (oldObject == null
+          ? !has(object.spec.approvedBy) && !('firebreak.dev/approver' in object.metadata.?annotations.orValue({}))
+          : object.spec.?approvedBy == oldObject.spec.?approvedBy && ['firebreak.dev/approver', 'firebreak.dev/requester'].all(key,
+              object.metadata.?annotations[?key] == oldObject.metadata.?annotations[?key])) ||
+        object.spec.?frozen.?approval.orValue('') == 'Once' && object.spec.?approvedBy.orValue('').matches('^firebreak[.]dev/approved: [0-9]+$')
+      message: firebreak may not approve a run
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-confinement
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-confinement
+  validationActions: [Deny]
+---
+# Keeps what an EmergencyStop has paused from being restarted while that stop exists. The webhook cannot do so while it is down.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-stops
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  # This policy applies to every user, so an error, such as a missing CRD, must not deny anything.
+  failurePolicy: Ignore
+  paramKind: {apiVersion: firebreak.dev/v1alpha1, kind: EmergencyStop}
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [argoproj.io, batch, litmuschaos.io]
+        resources: [chaosengines, chaosschedules, cronjobs, cronworkflows, jobs, workflows]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+      - apiGroups: [chaos-mesh.org]
+        resources: ["*"]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  matchConditions:
+    - name: paused-by-this-stop
+      expression: oldObject.metadata.?annotations[?'firebreak.dev/emergency-stop'].orValue('') == params.metadata.name
+    - name: not-being-deleted
+      expression: "!has(oldObject.metadata.deletionTimestamp)"
+    # A tool's controller copies the state of a parent to its children.
+    - name: not-owned-by-a-tool
+      expression: "!oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.apiVersion.matches('^(chaos-mesh[.]org|litmuschaos[.]io)/'))"
+    # That command first checks that the webhook responds, and leaves the decision to it.
+    - name: not-firebreak-resume
+      expression: request.?options.?fieldManager.orValue('') != 'firebreak-resume'
+  variables:
+    - name: stopped
+      expression: >-
+        [oldObject, object].map(version,
+          request.resource.group == 'chaos-mesh.org' ? version.metadata.?annotations[?(
+            version.kind == 'Workflow' ? 'workflow.chaos-mesh.org/abort' : 'experiment.chaos-mesh.org/pause')].orValue('') == 'true' :
+          version.kind == 'ChaosEngine' ? version.spec.?engineState.orValue('') == 'stop' :
+          version.kind == 'ChaosSchedule' ? !(version.spec.?scheduleState.orValue('') in ['', 'active']) :
+          version.kind == 'Workflow' ? version.spec.?shutdown.orValue('') != '' :
+          version.spec.?suspend.orValue(false) == true)
+  validations:
+    - expression: variables.stopped != [true, false]
+      messageExpression: >-
+        'chaos is stopped by EmergencyStop ' + params.metadata.name + '; release it with `firebreak resume --stop ' + params.metadata.name + '`'
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-stops
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-stops
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+  validationActions: [Deny]
