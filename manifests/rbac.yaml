@@ -536,7 +536,7 @@ rules:
   resources:
   - secrets
   verbs:
-  - get
+  - list
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -1973,6 +1973,2037 @@ rules:
   - get
   - list
   - watch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-team-viewer
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  - replicationcontrollers
+  - services
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - acid.zalan.do
+  resources:
+  - operatorconfigurations
+  - postgresqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - deployments
+  - replicasets
+  - statefulsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps.k8s.appscode.com
+  resources:
+  - petsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - rollouts
+  - workflows
+  - workflowtemplates
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ceph.rook.io
+  resources:
+  - cephclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - awschaos
+  - azurechaos
+  - blockchaos
+  - dnschaos
+  - gcpchaos
+  - httpchaos
+  - iochaos
+  - jvmchaos
+  - kernelchaos
+  - networkchaos
+  - physicalmachinechaos
+  - physicalmachines
+  - podchaos
+  - podhttpchaos
+  - podiochaos
+  - podnetworkchaos
+  - schedules
+  - statuschecks
+  - stresschaos
+  - timechaos
+  - workflownodes
+  - workflows
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - cilium.io
+  resources:
+  - ciliumnetworkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse-keeper.altinity.com
+  resources:
+  - clickhousekeeperinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse.altinity.com
+  resources:
+  - clickhouseinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.pingcap.com
+  resources:
+  - pds
+  - tikvgroups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.strimzi.io
+  resources:
+  - strimzipodsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - crd.projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - elasticsearch.k8s.elastic.co
+  resources:
+  - elasticsearches
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  - restoretests
+  - sanctionedexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8s.mariadb.com
+  resources:
+  - backups
+  - mariadbs
+  - maxscales
+  - physicalbackups
+  - pointintimerecoveries
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - krkn.krkn-chaos.dev
+  resources:
+  - krknairuns
+  - krkngraphruns
+  - krknscenarioruns
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosexperiments
+  - chaosresults
+  - chaosschedules
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - minio.min.io
+  resources:
+  - tenants
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - moco.cybozu.com
+  resources:
+  - mysqlclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mongodbcommunity.mongodb.com
+  resources:
+  - mongodbcommunities
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mysql.oracle.com
+  resources:
+  - innodbclusters
+  - mysqlbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.istio.io
+  resources:
+  - virtualservices
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.opster.io
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.org
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pgv2.percona.com
+  resources:
+  - perconapgbackups
+  - perconapgclusters
+  - perconapgrestores
+  - perconapgupgrades
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pingcap.com
+  resources:
+  - iochaos
+  - kernelchaos
+  - networkchaos
+  - podchaos
+  - stresschaos
+  - tidbclusters
+  - timechaos
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - planetscale.com
+  resources:
+  - vitessshards
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  - clusters
+  - failoverquorums
+  - poolers
+  - scheduledbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ps.percona.com
+  resources:
+  - perconaservermysqlbackups
+  - perconaservermysqlclustersets
+  - perconaservermysqlrestores
+  - perconaservermysqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - psmdb.percona.com
+  resources:
+  - perconaservermongodbbackups
+  - perconaservermongodbrestores
+  - perconaservermongodbs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pxc.percona.com
+  resources:
+  - perconaxtradbclusterbackups
+  - perconaxtradbclusterrestores
+  - perconaxtradbclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - rabbitmq.com
+  resources:
+  - rabbitmqclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - snapshot.storage.k8s.io
+  resources:
+  - volumesnapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - stackgres.io
+  resources:
+  - sgclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - upstream.pgv2.percona.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - velero.io
+  resources:
+  - backups
+  - datauploads
+  - podvolumebackups
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - workloads.kubeblocks.io
+  resources:
+  - instancesets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - list
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-author
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  - replicationcontrollers
+  - services
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - acid.zalan.do
+  resources:
+  - operatorconfigurations
+  - postgresqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - deployments
+  - replicasets
+  - statefulsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps.k8s.appscode.com
+  resources:
+  - petsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - rollouts
+  - workflows
+  - workflowtemplates
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ceph.rook.io
+  resources:
+  - cephclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - awschaos
+  - azurechaos
+  - blockchaos
+  - dnschaos
+  - gcpchaos
+  - httpchaos
+  - iochaos
+  - jvmchaos
+  - kernelchaos
+  - networkchaos
+  - physicalmachinechaos
+  - physicalmachines
+  - podchaos
+  - podhttpchaos
+  - podiochaos
+  - podnetworkchaos
+  - schedules
+  - statuschecks
+  - stresschaos
+  - timechaos
+  - workflownodes
+  - workflows
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - cilium.io
+  resources:
+  - ciliumnetworkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse-keeper.altinity.com
+  resources:
+  - clickhousekeeperinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse.altinity.com
+  resources:
+  - clickhouseinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.pingcap.com
+  resources:
+  - pds
+  - tikvgroups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.strimzi.io
+  resources:
+  - strimzipodsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - crd.projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - elasticsearch.k8s.elastic.co
+  resources:
+  - elasticsearches
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  - restoretests
+  - sanctionedexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8s.mariadb.com
+  resources:
+  - backups
+  - mariadbs
+  - maxscales
+  - physicalbackups
+  - pointintimerecoveries
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - krkn.krkn-chaos.dev
+  resources:
+  - krknairuns
+  - krkngraphruns
+  - krknscenarioruns
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosexperiments
+  - chaosresults
+  - chaosschedules
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - minio.min.io
+  resources:
+  - tenants
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - moco.cybozu.com
+  resources:
+  - mysqlclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mongodbcommunity.mongodb.com
+  resources:
+  - mongodbcommunities
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mysql.oracle.com
+  resources:
+  - innodbclusters
+  - mysqlbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.istio.io
+  resources:
+  - virtualservices
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.opster.io
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.org
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pgv2.percona.com
+  resources:
+  - perconapgbackups
+  - perconapgclusters
+  - perconapgrestores
+  - perconapgupgrades
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pingcap.com
+  resources:
+  - iochaos
+  - kernelchaos
+  - networkchaos
+  - podchaos
+  - stresschaos
+  - tidbclusters
+  - timechaos
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - planetscale.com
+  resources:
+  - vitessshards
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  - clusters
+  - failoverquorums
+  - poolers
+  - scheduledbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ps.percona.com
+  resources:
+  - perconaservermysqlbackups
+  - perconaservermysqlclustersets
+  - perconaservermysqlrestores
+  - perconaservermysqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - psmdb.percona.com
+  resources:
+  - perconaservermongodbbackups
+  - perconaservermongodbrestores
+  - perconaservermongodbs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pxc.percona.com
+  resources:
+  - perconaxtradbclusterbackups
+  - perconaxtradbclusterrestores
+  - perconaxtradbclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - rabbitmq.com
+  resources:
+  - rabbitmqclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - snapshot.storage.k8s.io
+  resources:
+  - volumesnapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - stackgres.io
+  resources:
+  - sgclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - upstream.pgv2.percona.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - velero.io
+  resources:
+  - backups
+  - datauploads
+  - podvolumebackups
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - workloads.kubeblocks.io
+  resources:
+  - instancesets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - list
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - sanctionedexperiments
+  verbs:
+  - create
+  - delete
+  - patch
+  - update
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - create
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-approver
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  - replicationcontrollers
+  - services
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - acid.zalan.do
+  resources:
+  - operatorconfigurations
+  - postgresqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - deployments
+  - replicasets
+  - statefulsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps.k8s.appscode.com
+  resources:
+  - petsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - rollouts
+  - workflows
+  - workflowtemplates
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ceph.rook.io
+  resources:
+  - cephclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - awschaos
+  - azurechaos
+  - blockchaos
+  - dnschaos
+  - gcpchaos
+  - httpchaos
+  - iochaos
+  - jvmchaos
+  - kernelchaos
+  - networkchaos
+  - physicalmachinechaos
+  - physicalmachines
+  - podchaos
+  - podhttpchaos
+  - podiochaos
+  - podnetworkchaos
+  - schedules
+  - statuschecks
+  - stresschaos
+  - timechaos
+  - workflownodes
+  - workflows
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - cilium.io
+  resources:
+  - ciliumnetworkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse-keeper.altinity.com
+  resources:
+  - clickhousekeeperinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse.altinity.com
+  resources:
+  - clickhouseinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.pingcap.com
+  resources:
+  - pds
+  - tikvgroups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.strimzi.io
+  resources:
+  - strimzipodsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - crd.projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - elasticsearch.k8s.elastic.co
+  resources:
+  - elasticsearches
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  - restoretests
+  - sanctionedexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8s.mariadb.com
+  resources:
+  - backups
+  - mariadbs
+  - maxscales
+  - physicalbackups
+  - pointintimerecoveries
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - krkn.krkn-chaos.dev
+  resources:
+  - krknairuns
+  - krkngraphruns
+  - krknscenarioruns
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosexperiments
+  - chaosresults
+  - chaosschedules
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - minio.min.io
+  resources:
+  - tenants
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - moco.cybozu.com
+  resources:
+  - mysqlclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mongodbcommunity.mongodb.com
+  resources:
+  - mongodbcommunities
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mysql.oracle.com
+  resources:
+  - innodbclusters
+  - mysqlbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.istio.io
+  resources:
+  - virtualservices
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.opster.io
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.org
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pgv2.percona.com
+  resources:
+  - perconapgbackups
+  - perconapgclusters
+  - perconapgrestores
+  - perconapgupgrades
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pingcap.com
+  resources:
+  - iochaos
+  - kernelchaos
+  - networkchaos
+  - podchaos
+  - stresschaos
+  - tidbclusters
+  - timechaos
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - planetscale.com
+  resources:
+  - vitessshards
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  - clusters
+  - failoverquorums
+  - poolers
+  - scheduledbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ps.percona.com
+  resources:
+  - perconaservermysqlbackups
+  - perconaservermysqlclustersets
+  - perconaservermysqlrestores
+  - perconaservermysqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - psmdb.percona.com
+  resources:
+  - perconaservermongodbbackups
+  - perconaservermongodbrestores
+  - perconaservermongodbs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pxc.percona.com
+  resources:
+  - perconaxtradbclusterbackups
+  - perconaxtradbclusterrestores
+  - perconaxtradbclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - rabbitmq.com
+  resources:
+  - rabbitmqclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - snapshot.storage.k8s.io
+  resources:
+  - volumesnapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - stackgres.io
+  resources:
+  - sgclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - upstream.pgv2.percona.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - velero.io
+  resources:
+  - backups
+  - datauploads
+  - podvolumebackups
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - workloads.kubeblocks.io
+  resources:
+  - instancesets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - list
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - approve
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-on-call
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  - nodes
+  - pods
+  - replicationcontrollers
+  - services
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - acid.zalan.do
+  resources:
+  - operatorconfigurations
+  - postgresqls
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - deployments
+  - replicasets
+  - statefulsets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - apps.k8s.appscode.com
+  resources:
+  - petsets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - clusterworkflowtemplates
+  - cronworkflows
+  - rollouts
+  - workflowtemplates
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - ceph.rook.io
+  resources:
+  - cephclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaosblade.io
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - cilium.io
+  resources:
+  - ciliumclusterwidenetworkpolicies
+  - ciliumnetworkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - clickhouse-keeper.altinity.com
+  resources:
+  - clickhousekeeperinstallations
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - clickhouse.altinity.com
+  resources:
+  - clickhouseinstallations
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - core.pingcap.com
+  resources:
+  - pds
+  - tikvgroups
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - core.strimzi.io
+  resources:
+  - strimzipodsets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - crd.projectcalico.org
+  resources:
+  - globalnetworkpolicies
+  - networkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - elasticsearch.k8s.elastic.co
+  resources:
+  - elasticsearches
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - backupdefaults
+  - blastradiuspolicies
+  - databaseprofiles
+  - emergencystops
+  - exemptions
+  - restoretests
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - k8s.mariadb.com
+  resources:
+  - backups
+  - mariadbs
+  - maxscales
+  - physicalbackups
+  - pointintimerecoveries
+  - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - krkn-chaos.krkn-chaos.dev
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - krkn.krkn-chaos.dev
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - minio.min.io
+  resources:
+  - tenants
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - moco.cybozu.com
+  resources:
+  - mysqlclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - mongodbcommunity.mongodb.com
+  resources:
+  - mongodbcommunities
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - mysql.oracle.com
+  resources:
+  - innodbclusters
+  - mysqlbackups
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - networking.istio.io
+  resources:
+  - virtualservices
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - opensearch.opster.io
+  resources:
+  - opensearchclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - opensearch.org
+  resources:
+  - opensearchclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - pgv2.percona.com
+  resources:
+  - perconapgbackups
+  - perconapgclusters
+  - perconapgrestores
+  - perconapgupgrades
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - pingcap.com
+  resources:
+  - iochaos
+  - kernelchaos
+  - networkchaos
+  - podchaos
+  - stresschaos
+  - tidbclusters
+  - timechaos
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - planetscale.com
+  resources:
+  - vitessshards
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - policy.networking.k8s.io
+  resources:
+  - adminnetworkpolicies
+  - baselineadminnetworkpolicies
+  - clusternetworkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  - clusters
+  - failoverquorums
+  - poolers
+  - scheduledbackups
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - projectcalico.org
+  resources:
+  - globalnetworkpolicies
+  - networkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - ps.percona.com
+  resources:
+  - perconaservermysqlbackups
+  - perconaservermysqlclustersets
+  - perconaservermysqlrestores
+  - perconaservermysqls
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - psmdb.percona.com
+  resources:
+  - perconaservermongodbbackups
+  - perconaservermongodbrestores
+  - perconaservermongodbs
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - pxc.percona.com
+  resources:
+  - perconaxtradbclusterbackups
+  - perconaxtradbclusterrestores
+  - perconaxtradbclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - rabbitmq.com
+  resources:
+  - rabbitmqclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - rbac.authorization.k8s.io
+  resources:
+  - clusterrolebindings
+  - clusterroles
+  - rolebindings
+  - roles
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - snapshot.storage.k8s.io
+  resources:
+  - volumesnapshots
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - stackgres.io
+  resources:
+  - sgclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - upstream.pgv2.percona.com
+  resources:
+  - postgresclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - velero.io
+  resources:
+  - backups
+  - datauploads
+  - podvolumebackups
+  - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - workloads.kubeblocks.io
+  resources:
+  - instancesets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - apiextensions.k8s.io
+  resources:
+  - customresourcedefinitions
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  - historypages
+  - sanctionedexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - workflows
+  verbs:
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - list
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - emergencystops
+  verbs:
+  - create
+  - delete
+  - get
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -58,7 +58,8 @@ pub(super) struct DenialsArgs {
 
 impl DenialsArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let records = Records::read(&self.cluster, &[HISTORY_PAGE], "")?;
+        let cluster = self.cluster.for_team(self.namespace.as_deref())?;
+        let records = Records::read(&cluster, &[HISTORY_PAGE], "")?;
         if records.pages.is_empty() && !records.gaps.is_empty() {
             bail!("{}", records.gaps.join("; "));
         }
@@ -84,6 +85,9 @@ impl DenialsArgs {
                 let report = json!({"version": report::VERSION, "since": filter.since,
                     "oldest": records.first_denial(), "dropped": dropped, "denials": denials});
                 report::write(out, &report)?;
+            }
+            Format::Text if denials.is_empty() && !records.gaps.is_empty() => {
+                writeln!(out, "no denials found in what could be read")?;
             }
             Format::Text if denials.is_empty() => {
                 writeln!(

@@ -9,6 +9,7 @@
 )]
 
 mod params;
+mod permissions;
 mod source;
 mod calendar;
 mod databases;
@@ -21,7 +22,7 @@ mod server;
 use std::io::Write;
 use std::time::Duration;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use clap::Args;
 use jiff::Timestamp;
 use tokio::runtime::Runtime;
@@ -40,6 +41,9 @@ pub(crate) use source::Source;
 pub(crate) struct UiArgs {
     #[command(flatten)]
     cluster: ClusterArgs,
+    /// Show only this namespace. Defaults to all, or to that of the context if you may not read all
+    #[arg(long, short)]
+    namespace: Option<String>,
     /// Port on 127.0.0.1. Defaults to a free one
     #[arg(long, default_value_t = 0, hide_default_value = true)]
     port: u16,
@@ -52,14 +56,15 @@ impl UiArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let ClusterArgs { world, live } = &self.cluster;
         if !self.cluster.is_live()? && !world.is_empty() {
+            ensure!(
+                self.namespace.is_none(),
+                "--namespace requires a live cluster, expected --context"
+            );
             let manifests = read_world(&ManifestReader::default(), world)?;
             let source = Source::world(manifests, world.join(", "), self.now)?;
             return serve(async || Ok(source), self.port, out);
         }
-        let source = async || {
-            let (client, name) = (live.client().await?, live.describe().await?);
-            Ok(Source::live(live.clone(), &client, name))
-        };
+        let source = async || Box::pin(Source::live(live, self.namespace.clone())).await;
         serve(source, self.port, out)
     }
 }

@@ -31,7 +31,8 @@ pub(super) fn now(snapshot: &Snapshot, params: &Params) -> Value {
     let Snapshot {
         view, records, now, ..
     } = snapshot;
-    let policies = Some(&*view.policies).filter(|_| view.inventory.unavailable().is_none());
+    let policies = Some(&*view.policies)
+        .filter(|_| view.inventory.unavailable().is_none() && snapshot.team.is_none());
     let chaos = chaos::rows(
         snapshot.objects.iter().map(AsRef::as_ref),
         &view.inventory,

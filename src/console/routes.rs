@@ -77,6 +77,7 @@ pub(super) fn route(console: &Console, path: &str, is_post: bool, params: &Param
         ("runs", false) => Some(pages::runs(snapshot, params)),
         ("run", false) => pages::run(snapshot, params),
         ("denials", false) => Some(pages::denials(snapshot, params)),
+        ("policies" | "what-if" | "what-if-policy", _) if snapshot.team.is_some() => None,
         ("policies", false) => Some(pages::policies(snapshot, params)),
         ("what-if", _) => Some(what_if::chaos(snapshot, params)),
         ("what-if-policy", _) => Some(what_if::policy(snapshot, params, &source.examples)),
@@ -95,7 +96,7 @@ pub(super) fn route(console: &Console, path: &str, is_post: bool, params: &Param
         "query": if is_post { String::new() } else { params.to_query() },
         "source": source.name, "example": is_example, "live": source.access().is_some(),
         "problems": snapshot.problems, "stops": snapshot.stops.iter().map(StopRow::from).collect::<Vec<_>>(),
-        "webhook": source.webhook(),
+        "webhook": source.webhook(), "team": snapshot.team, "allowed": source.allowed_actions(),
         "renderedAt": Timestamp::now().as_microsecond(),
     });
     if let (Some(context), Value::Object(common)) = (context.as_object_mut(), common) {
@@ -119,7 +120,7 @@ fn report(snapshot: &Snapshot, params: &Params) -> Option<Report> {
     Some(Report::of_period(&Period {
         since: params.since(snapshot.now)?,
         until: snapshot.now,
-        namespace: "",
+        namespace: snapshot.team.as_deref().unwrap_or_default(),
         records: &snapshot.records,
         inventory: &snapshot.view.inventory,
         objects: snapshot.policy_objects(EXEMPTION).collect(),

@@ -9,6 +9,7 @@ use kube::Client;
 use serde::Serialize;
 use tokio::sync::watch::{Receiver, channel};
 
+use super::permissions::Permissions;
 use crate::admit::view::View;
 use crate::inputs::DEFAULT_POLICIES;
 use crate::inputs::cluster::split_policies;
@@ -17,29 +18,37 @@ use crate::inputs::location::PolicyOrigin;
 use crate::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::inputs::policies::{ActivePolicies, PolicyOverride};
 use crate::inputs::records::{RecordParser, Records, not_installed};
+use crate::inputs::team;
 use crate::inputs::webhook_state::WebhookState;
 use crate::inventory::Origin;
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{EMERGENCY_STOP, RUN_KIND};
 use crate::k8s::view::ViewSource as _;
-use crate::k8s::watch::{Mirror, Watch, WatchSettings};
+use crate::k8s::watch::{Mirror, Watch, WatchSettings, namespaced_client};
 use crate::object::Object;
+use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::sanctioned::KIND;
 use crate::run::spec::EmergencyStop;
+use crate::run::spec::history::HistoryPageSpec;
 use crate::run::spec::stop::EmergencyStopSpec;
 use crate::supervise::existing::ExistingChaos;
 
 /// Interval between the dry runs that check whether the webhook responds.
 const PING_INTERVAL: Duration = Duration::from_secs(5);
 
+/// Interval between lists of the Events of a namespace.
+const EVENTS_INTERVAL: Duration = Duration::from_secs(5);
+
+/// The mirrored kinds. The first `NAMESPACED_KINDS` are namespaced.
 const MIRRORED: [(&str, &str); 4] = [
-    (EMERGENCY_STOP, "emergencystops"),
     (RUN_KIND, "experimentruns"),
     (KIND, "sanctionedexperiments"),
+    (EMERGENCY_STOP, "emergencystops"),
     (HISTORY_PAGE, "historypages"),
 ];
+const NAMESPACED_KINDS: usize = 2;
 
 pub(crate) struct Source {
     /// Name of the cluster or world.
@@ -47,7 +56,44 @@ pub(crate) struct Source {
     /// Chaos objects that stand for what users submit. Only the demo has any.
     pub(super) examples: Vec<Object>,
     data: Data,
+    team: Option<Team>,
     parser: Mutex<RecordParser>,
+}
+
+/// The only namespace that is read, and its denials.
+struct Team {
+    namespace: String,
+    denials: Receiver<Result<Arc<HistoryPageSpec>, (ProblemKind, String)>>,
+}
+
+impl Team {
+    fn start(client: Client, namespace: String) -> Self {
+        let (sender, denials) = channel(Err((ProblemKind::Loading, "listing Events".to_owned())));
+        let polled = namespace.clone();
+        tokio::spawn(async move {
+            while !sender.is_closed() {
+                let page = team::denials(&client, &polled).await.map(Arc::new);
+                drop(sender.send(
+                    page.map_err(|error| failure(format!("failed to list Events: {error}"))),
+                ));
+                tokio::time::sleep(EVENTS_INTERVAL).await;
+            }
+        });
+        Self { namespace, denials }
+    }
+
+    /// Adds the denials, and marks as unknown what lies outside the namespace.
+    fn complete(
+        &self,
+        view: &mut View,
+        records: &mut Records,
+    ) -> Result<(), (ProblemKind, String)> {
+        let gap = team::gap(&self.namespace);
+        view.policies = Arc::new(PolicySet::unknown(&gap));
+        records.gaps.extend([gap, team::HISTORY_GAP.to_owned()]);
+        records.pages.push(self.denials.borrow().clone()?);
+        Ok(())
+    }
 }
 
 enum Data {
@@ -56,6 +102,7 @@ enum Data {
         watch: Arc<Watch>,
         mirrors: Vec<Arc<Mirror>>,
         webhook: Receiver<WebhookState>,
+        permissions: Arc<Permissions>,
     },
     World {
         view: View,
@@ -68,6 +115,8 @@ enum Data {
 /// Everything that one page is rendered from.
 pub(super) struct Snapshot {
     pub(super) now: Timestamp,
+    /// The namespace, if only one is read.
+    pub(super) team: Option<String>,
     pub(super) view: View,
     /// Objects that include all chaos objects, policies and Exemptions.
     pub(super) objects: Arc<Vec<Arc<Object>>>,
@@ -94,15 +143,32 @@ enum ProblemKind {
 
 impl Source {
     /// Starts to watch a cluster, on the current runtime.
-    pub(super) fn live(access: LiveClusterArgs, client: &Client, name: String) -> Self {
+    pub(super) async fn live(
+        access: &LiveClusterArgs,
+        namespace: Option<String>,
+    ) -> anyhow::Result<Self> {
+        let (mut client, name) = (access.client().await?, access.describe().await?);
+        let permissions = Permissions::new(client.clone());
+        // The header of a page is not updated, so its emergency stop is checked before the first one.
+        let (own, ()) = tokio::join!(team::namespace(&client, None), permissions.check_stops());
+        let team = namespace
+            .or(own)
+            .map(|namespace| Team::start(client.clone(), namespace));
+        if let Some(team) = &team {
+            client = namespaced_client(client, &team.namespace);
+        }
         let (watch, running) = Watch::new(client.clone(), WatchSettings::default());
         tokio::spawn(running);
-        let mirrors =
-            MIRRORED.map(|(kind, plural)| Arc::new(Mirror::new(client.clone(), kind, plural)));
+        let mut mirrors = Vec::from(
+            MIRRORED.map(|(kind, plural)| Arc::new(Mirror::new(client.clone(), kind, plural))),
+        );
+        if team.is_some() {
+            mirrors.truncate(NAMESPACED_KINDS);
+        }
         for mirror in mirrors.clone() {
             tokio::spawn(async move { mirror.run().await });
         }
-        let mirrors = mirrors.into();
+        tokio::spawn(Arc::clone(&permissions).run(mirrors.clone()));
         let (sender, webhook) = channel(WebhookState::NotVerified);
         let client = DynamicClient::new(client.clone());
         tokio::spawn(async move {
@@ -110,15 +176,17 @@ impl Source {
                 tokio::time::sleep(PING_INTERVAL).await;
             }
         });
-        Self::new(
-            name,
-            Data::Live {
-                access,
-                watch,
-                mirrors,
-                webhook,
-            },
-        )
+        let data = Data::Live {
+            access: access.clone(),
+            watch,
+            mirrors,
+            webhook,
+            permissions,
+        };
+        Ok(Self {
+            team,
+            ..Self::new(name, data)
+        })
     }
 
     /// Loads a world. Like `check`, it uses the built-in policies if the world has none.
@@ -153,6 +221,7 @@ impl Source {
             name,
             examples: Vec::new(),
             data,
+            team: None,
             parser: Mutex::default(),
         }
     }
@@ -178,8 +247,16 @@ impl Source {
         }
     }
 
+    /// Returns the actions that the user may take, unless the source is a world.
+    pub(super) fn allowed_actions(&self) -> Option<Vec<String>> {
+        match &self.data {
+            Data::Live { permissions, .. } => Some(permissions.allowed()),
+            Data::World { .. } => None,
+        }
+    }
+
     pub(super) fn snapshot(&self) -> Snapshot {
-        let (now, view, objects, own, mut problems) = match &self.data {
+        let (now, mut view, objects, own, mut problems) = match &self.data {
             Data::World { view, objects, now } => {
                 let now = now.unwrap_or_else(Timestamp::now);
                 (
@@ -200,14 +277,8 @@ impl Source {
                 (now, view, watch.whole(), own.flatten().collect(), problems)
             }
         };
-        let stops = own.iter().filter(|it| it.is(GROUP, EMERGENCY_STOP));
-        let stops = stops.map(|it| {
-            let unreadable =
-                || EmergencyStop::new(&it.reference().name, EmergencyStopSpec::default());
-            serde_json::from_value(it.value().clone()).unwrap_or_else(|_| unreadable())
-        });
-        let stops = stops.collect();
-        let records = self
+        let stops = read_stops(&own);
+        let mut records = self
             .parser
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
@@ -218,6 +289,9 @@ impl Source {
                 .iter()
                 .map(|it| (ProblemKind::Unreadable, it.clone())),
         );
+        if let Some(team) = &self.team {
+            problems.extend(team.complete(&mut view, &mut records).err());
+        }
         problems.sort_by_key(|it| it.0);
         problems.dedup_by_key(|it| it.0);
         // What cannot be read is not loading.
@@ -232,9 +306,30 @@ impl Source {
             view,
             objects,
             records,
+            team: self.team.as_ref().map(|team| team.namespace.clone()),
             stops,
             problems: problems.collect(),
         }
+    }
+}
+
+fn read_stops(objects: &[Arc<Object>]) -> Vec<EmergencyStop> {
+    let stops = objects
+        .iter()
+        .filter(|object| object.is(GROUP, EMERGENCY_STOP));
+    let stops = stops.map(|stop| {
+        let unreadable =
+            || EmergencyStop::new(&stop.reference().name, EmergencyStopSpec::default());
+        serde_json::from_value(stop.value().clone()).unwrap_or_else(|_| unreadable())
+    });
+    stops.collect()
+}
+
+fn failure(message: String) -> (ProblemKind, String) {
+    if message.to_lowercase().contains("forbidden") {
+        (ProblemKind::Forbidden, message)
+    } else {
+        (ProblemKind::Disconnected, message)
     }
 }
 
@@ -243,17 +338,6 @@ fn live_problems(
     view: &View,
     mirrors: &[Arc<Mirror>],
 ) -> Vec<(ProblemKind, String)> {
-    let failure = |message: String| {
-        let is_forbidden = message.to_lowercase().contains("forbidden");
-        (
-            if is_forbidden {
-                ProblemKind::Forbidden
-            } else {
-                ProblemKind::Disconnected
-            },
-            message,
-        )
-    };
     let of_mirror = |(mirror, (kind, _)): (&Arc<Mirror>, (&str, &str))| match mirror.error() {
         Some(error) => Some(failure(format!("failed to list {kind}s: {error}"))),
         None if !mirror.is_listed() => Some((ProblemKind::Loading, format!("listing {kind}s"))),

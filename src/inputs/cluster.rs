@@ -9,9 +9,11 @@ use super::live::{LiveClusterArgs, LiveClusterState};
 use super::manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure};
 use super::policies::{ReadOptions, WorldPolicies, is_policy_kind};
 use super::policy_files::{PolicyFiles, valid_profiles};
+use super::team;
 use crate::inventory::{ClusterCache, Inventory, Origin, PROFILE, RESTORE_TEST};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
+use crate::terminal::sanitize::print_diagnostic;
 
 pub use crate::compat::cli_paths::cli_inputs_cluster::*;
 
@@ -101,6 +103,33 @@ impl ClusterArgs {
         let mut world = read_world(&ManifestReader::default(), &self.world)?;
         PolicyFiles::collect(&world, None, with_policies)?;
         Ok(split_with_profiles(&mut world, Origin::Recorded, profiles))
+    }
+
+    /// Applies [`LiveClusterArgs::for_team`], unless a world is selected.
+    pub(crate) fn for_team(&self, requested: Option<&str>) -> anyhow::Result<Self> {
+        if !self.world.is_empty() {
+            return Ok(self.clone());
+        }
+        Ok(Self {
+            world: Vec::new(),
+            live: self.live.for_team(requested)?,
+        })
+    }
+
+    /// Like [`Self::read_inventory`], but falls back to one namespace and says so. The name of the
+    /// `database` may include that namespace.
+    pub(crate) fn read_visible_inventory(
+        &self,
+        profiles: &[Object],
+        namespace: Option<&str>,
+        database: Option<&str>,
+    ) -> anyhow::Result<Inventory> {
+        let prefix = database.and_then(|name| Some(name.split_once('/')?.0));
+        let cluster = self.for_team(prefix.or(namespace))?;
+        if let Some(namespace) = cluster.live.team() {
+            print_diagnostic(&team::gap(namespace));
+        }
+        cluster.read_inventory(profiles)
     }
 
     /// Reads the inventory of the world or else of the live cluster, which defaults to the current

@@ -8,16 +8,18 @@ use std::sync::OnceLock;
 
 use anyhow::{Context as _, bail};
 use kube::{Client, Config};
+use serde_json::json;
 use tokio::runtime::Runtime;
 use tokio::time::error::Elapsed;
 
 use super::cluster::is_cluster_state_kind;
 use super::location::{InputFailure, SourceLocation};
 use super::policies::{ReadOptions, WorldPolicies};
+use super::team;
 use crate::fault;
 use crate::inventory::{ClusterCache, RESTORE_TEST};
 use crate::k8s::client::{ClientOptions, ConfigSource, client, config};
-use crate::k8s::watch::{ListedKind, ServedKind, read_with_profiles};
+use crate::k8s::watch::{ListedKind, ServedKind, namespaced_client, read_with_profiles};
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::terminal::sanitize::print_diagnostic;
@@ -44,6 +46,9 @@ pub struct LiveClusterArgs {
     /// Cached kubeconfig. A pipe, as in `--kubeconfig <(...)`, can be read only once.
     #[arg(skip)]
     known: OnceLock<Box<Config>>,
+    /// The namespace to read instead of the cluster.
+    #[arg(skip)]
+    team: Option<String>,
 }
 
 /// State read from a live cluster.
@@ -71,6 +76,21 @@ impl LiveClusterArgs {
     /// Whether neither a context nor a kubeconfig was given.
     pub(crate) fn is_unnamed(&self) -> bool {
         self.context.is_none() && self.kubeconfig.is_none()
+    }
+
+    /// Limits reads to one namespace if the user may not read more; see [`team::namespace`].
+    pub(crate) fn for_team(&self, requested: Option<&str>) -> anyhow::Result<Self> {
+        let team =
+            self.with_client(async |client| Box::pin(team::namespace(&client, requested)).await)?;
+        Ok(Self {
+            team,
+            ..self.clone()
+        })
+    }
+
+    /// Returns the namespace that reads are limited to.
+    pub(crate) fn team(&self) -> Option<&str> {
+        self.team.as_deref()
     }
 
     /// Reads the cluster, including its policies if `with_policies` is set. A kind that cannot be
@@ -113,6 +133,11 @@ impl LiveClusterArgs {
         }
         for profile in options.profiles {
             state.cluster.put_borrowed(profile);
+        }
+        if let Some(name) = &self.team {
+            let namespace =
+                json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
+            state.cluster.put(Object::new(namespace)?);
         }
         Ok(state)
     }
@@ -177,7 +202,11 @@ impl LiveClusterArgs {
     }
 
     pub(crate) async fn client(&self) -> anyhow::Result<Client> {
-        client(self.config().await?, &self.access())
+        let client = client(self.config().await?, &self.access())?;
+        Ok(match &self.team {
+            Some(namespace) => namespaced_client(client, namespace),
+            None => client,
+        })
     }
 
     async fn config(&self) -> anyhow::Result<Config> {

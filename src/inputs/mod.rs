@@ -23,6 +23,7 @@ pub(crate) mod scenarios;
 pub mod examples;
 pub mod lookup;
 pub mod windows;
+pub(crate) mod team;
 pub(crate) mod records;
 pub(crate) mod webhook_state;
 

@@ -12,6 +12,7 @@ use kube::api::ListParams;
 use super::cluster::{ClusterArgs, read_world};
 use super::lookup::{has_status, with_timeout};
 use super::manifest::ManifestReader;
+use super::team;
 use crate::fault::ReferencedObjects;
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{self, RUN_KIND, StoredRun, firebreak_ref};
@@ -131,19 +132,30 @@ impl Records {
         }
         cluster.live.try_with_client(async |client| {
             let (mut objects, mut gaps) = (Vec::new(), Vec::new());
-            for kind in kinds {
+let mut from_events = None;
+for kind in kinds {
                 let namespace = if *kind == HISTORY_PAGE { "" } else { namespace };
-                match list(&client, kind, namespace).await {
+let listed = list(&client, kind, namespace).await;
+if let (HISTORY_PAGE, Some(namespace), Err(error)) = (*kind, cluster.live.team(), &listed)
+    && has_status(error, &[403])
+    && let Ok(page) = team::denials(&client, namespace).await
+{
+    from_events = Some(Arc::new(page));
+    gaps.push(format!("in namespace {namespace}, {}", team::HISTORY_GAP));
+    continue;
+}
+match listed {
                     Ok(listed) => objects.extend(listed),
                     Err(error) if has_status(&error, &[403]) => gaps.push(format!(
-                        "failed to list {kind}s: {error}; ask for the ClusterRole firebreak-console"
+                        "failed to list {kind}s: {error}; ask for the ClusterRole firebreak-console, or pass your own --namespace"
                     )),
                     Err(error) if has_status(&error, &[404]) => gaps.push(not_installed(kind)),
                     Err(error) => return Err(error),
                 }
             }
             let mut records = RecordParser::default().parse(objects);
-            records.gaps.append(&mut gaps);
+records.pages.extend(from_events);
+records.gaps.append(&mut gaps);
             Ok(records)
         })
     }

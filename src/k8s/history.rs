@@ -14,11 +14,45 @@ use crate::run::spec::history::{HistoryPage, HistoryPageSpec};
 /// Number of attempts to write a page that another replica writes too.
 const MAX_ATTEMPTS: usize = 4;
 
-/// Adds entries to a page, which is created if necessary.
+/// Annotation with the last batch of each recent writer of a page, newest first.
+const LAST_BATCHES: &str = "firebreak.dev/last-batches";
+const MAX_WRITERS: usize = 32;
+
+/// Identity of a write, by which a retry recognizes that only the response was lost.
+#[derive(Clone, Copy)]
+pub(crate) struct BatchId {
+    pub(crate) writer: u64,
+    pub(crate) sequence: u64,
+}
+
+impl BatchId {
+    /// Records the batch on a page. Returns false if the page already has it.
+    fn record(self, page: &mut HistoryPage) -> bool {
+        let writer = format!("{:x}:", self.writer);
+        let own = format!("{writer}{}", self.sequence);
+        let stored = page
+            .annotations_mut()
+            .entry(LAST_BATCHES.to_owned())
+            .or_default();
+        let is_new = stored.split_whitespace().all(|batch| batch != own);
+        let others = stored
+            .split_whitespace()
+            .filter(|batch| !batch.starts_with(&writer));
+        let batches: Vec<&str> = std::iter::once(own.as_str())
+            .chain(others)
+            .take(MAX_WRITERS)
+            .collect();
+        *stored = batches.join(" ");
+        is_new
+    }
+}
+
+/// Adds entries to a page, which is created if necessary. Denials are summed, so they need a `batch`.
 pub(crate) async fn append(
     client: &Client,
     name: &str,
     entries: &HistoryPageSpec,
+    batch: Option<BatchId>,
 ) -> Result<(), ApiError> {
     let (api, params) = (
         Api::<HistoryPage>::all(client.clone()),
@@ -29,6 +63,9 @@ pub(crate) async fn append(
         let stored = with_timeout(api.get_opt(name)).await?;
         let empty = || HistoryPage::new(name, HistoryPageSpec::default());
         let mut page = stored.clone().unwrap_or_else(empty);
+        if batch.is_some_and(|batch| !batch.record(&mut page)) {
+            return Ok(());
+        }
         page.spec.merge(entries);
         result = match stored {
             Some(stored) if stored.spec == page.spec => Ok(()),
@@ -56,7 +93,7 @@ pub(crate) async fn archive(client: &Client, runs: &[&StoredRun]) -> Result<(), 
         page.runs.push(summary);
     }
     for (name, page) in &pages {
-        append(client, name, page).await?;
+        append(client, name, page, None).await?;
     }
     Ok(())
 }

@@ -13,6 +13,7 @@ use crate::fault;
 use crate::inventory::watched_group_kinds;
 use crate::k8s::resources::Resource;
 use crate::k8s::resources::{ANY, AdmissionClass, of_kind, resources};
+use crate::k8s::watch::TEAM_RESOURCES;
 use crate::policy::spec::GROUP;
 use crate::run::pin;
 use crate::run::spec::restore::RestoreMethod;
@@ -49,6 +50,10 @@ pub fn roles_and_bindings() -> Vec<Value> {
         role("ClusterRole", NOTIFICATIONS, &route_rules()),
         role("ClusterRole", "firebreak-viewer", &viewer_rules()),
         role("ClusterRole", "firebreak-console", &console_rules()),
+        role("ClusterRole", "firebreak-team-viewer", &team_rules(&[])),
+        role("ClusterRole", "firebreak-author", &author_rules()),
+        role("ClusterRole", "firebreak-approver", &approver_rules()),
+        role("ClusterRole", "firebreak-on-call", &on_call_rules()),
         with_firebreak_namespace(role("Role", NOTIFICATIONS, &route_secret_rules())),
         with_firebreak_namespace(role("Role", NAME, &namespace_rules())),
         binding("ClusterRole", NAME),
@@ -67,23 +72,16 @@ pub fn roles_and_bindings() -> Vec<Value> {
 
 /// Grants `verbs` on the watched kinds and on firebreak's own kinds.
 fn watch_rules(verbs: &[&str]) -> Value {
-    let mut groups = BTreeMap::<&str, BTreeSet<&str>>::new();
-    let rules = resources().filter(|row| row.guard == AdmissionClass::Rule);
-    let rules = rules.map(|row| (row.group, row.kind));
-    for (group, kind) in watched_group_kinds().chain(rules) {
-        let plurals = of_kind(group, kind).into_iter().map(|row| row.plural);
-        groups.entry(group).or_default().extend(plurals);
+    let own = resources().filter(|row| row.guard == AdmissionClass::Rule);
+    let kinds = watched_group_kinds().chain(own.map(|row| (row.group, row.kind)));
+    let mut rules = rules_by_group(kinds, verbs);
+    for rule in &mut rules {
+        // The wildcard sorts first.
+        if rule["resources"][0] == ANY {
+            rule["resources"] = json!([ANY]);
+        }
     }
-    let rule = |(group, plurals): (&str, BTreeSet<&str>)| {
-        let has_wildcard = plurals.contains(ANY);
-        let plurals: Vec<&str> = if has_wildcard {
-            vec![ANY]
-        } else {
-            plurals.into_iter().collect()
-        };
-        rule(group, &plurals, verbs)
-    };
-    groups.into_iter().map(rule).collect()
+    Value::Array(rules)
 }
 
 /// Rules for read-only users of a live cluster: the watched kinds, SanctionedExperiments, Argo
@@ -114,6 +112,41 @@ fn console_rules() -> Value {
     watched
         .chain([crds, rule(GROUP, &own, &["get", "list", "watch"])])
         .collect()
+}
+
+/// Rules for reading a team's namespace, followed by `actions`. Its Events hold the denials.
+fn team_rules(actions: &[Value]) -> Value {
+    let kinds = TEAM_RESOURCES.iter().map(|row| (row.group, row.kind));
+    let mut rules = rules_by_group(kinds, &["get", "list", "watch"]);
+    rules.push(rule("", &["events"], &["list"]));
+    rules.extend_from_slice(actions);
+    Value::Array(rules)
+}
+
+fn author_rules() -> Value {
+    let write = ["create", "delete", "patch", "update"];
+    team_rules(&[
+        rule(GROUP, &["sanctionedexperiments"], &write),
+        rule(GROUP, &["experimentruns"], &["create", "patch"]),
+    ])
+}
+
+/// The webhook checks the custom verb `approve`.
+fn approver_rules() -> Value {
+    team_rules(&[rule(GROUP, &["experimentruns"], &["approve", "patch"])])
+}
+
+/// Rules for seeing all chaos and having the server stop it. They leave out [`stop_rules`], with
+/// which a user could rewrite any CronJob.
+fn on_call_rules() -> Value {
+    let mut rules = console_rules().as_array().cloned().unwrap_or_default();
+    rules.extend([
+        rule("argoproj.io", &["workflows"], &["list"]),
+        rule("", &["events"], &["list"]),
+        rule(GROUP, &["emergencystops"], &["create", "delete", "get"]),
+        rule(GROUP, &["experimentruns"], &["patch"]),
+    ]);
+    Value::Array(rules)
 }
 
 fn history_rules() -> Value {
@@ -176,11 +209,12 @@ fn webhook_rules() -> Value {
     ])
 }
 
-/// Grants `get`, in all namespaces, on the storage Secrets that the shipped BackupDefaults name.
-/// RBAC cannot allow checking that a Secret exists without allowing reading it.
+/// Grants `list`, in all namespaces, on the storage Secrets that the shipped BackupDefaults name.
+/// RBAC cannot allow checking that a Secret exists without allowing reading it. Probes use `get`, so
+/// the API server refuses them these Secrets.
 fn secret_rules() -> Value {
     json!([with_resource_names(
-        rule("", &["secrets"], &["get"]),
+        rule("", &["secrets"], &["list"]),
         BACKUP_SECRETS
     )])
 }

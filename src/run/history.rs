@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::Offset;
+use serde_json::Value;
 
 use super::spec::history::{DenialRecord, HistoryPageSpec, RunSummary};
 use super::spec::run::ExperimentRunSpec;
@@ -29,6 +30,8 @@ const MAX_MESSAGE_BYTES: usize = 400;
 const MAX_NAME_BYTES: usize = 253;
 const MAX_LIST_ITEM_BYTES: usize = 63;
 const MAX_LIST_ITEMS: usize = 6;
+/// Length at which the message of an Event is cut.
+const MAX_NOTE_BYTES: usize = 1_000;
 
 /// Returns the date of a time in UTC.
 pub(crate) fn date_of(time: Timestamp) -> Date {
@@ -77,6 +80,51 @@ impl DenialRecord {
             }
         }
         self
+    }
+
+    /// Returns the message of the denial's Event, which [`Self::from_event`] parses.
+    pub(crate) fn event_note(&self) -> String {
+        let Self {
+            reasons, policies, ..
+        } = self.clone().bounded();
+        let suffix = format!(
+            " [reasons: {}; policies: {}]",
+            reasons.join(","),
+            policies.join(",")
+        );
+        let outcome = if self.audit {
+            "would be denied"
+        } else {
+            "denied"
+        };
+        let mut note = format!("{outcome} for {}: {}", self.user, self.message);
+        note.truncate(note.floor_char_boundary(MAX_NOTE_BYTES.saturating_sub(suffix.len())));
+        note + &suffix
+    }
+
+    /// Reads an Event of the core API, if it reports a denial. Those of earlier releases have no reasons.
+    pub(crate) fn from_event(event: &Value) -> Option<Self> {
+        let text = |pointer: &str| event.pointer(pointer).and_then(Value::as_str);
+        let time = |pointer: &str| text(pointer)?.parse().ok().map(Rfc3339Time);
+        let list = |names: &str| names.split_terminator(',').map(str::to_owned).collect();
+        let (outcome, note) = text("/message")?.split_once("denied for ")?;
+        let (user, note) = note.split_once(": ")?;
+        let (message, suffix) = note.rsplit_once(" [reasons: ").unwrap_or((note, ""));
+        let (reasons, policies) = suffix.split_once("; policies: ").unwrap_or_default();
+        let first = time("/eventTime")?;
+        Some(Self {
+            first,
+            last: time("/series/lastObservedTime").unwrap_or(first),
+            count: event["series"]["count"].as_u64().unwrap_or(1),
+            user: user.to_owned(),
+            kind: text("/involvedObject/kind")?.to_owned(),
+            namespace: text("/involvedObject/namespace")?.to_owned(),
+            name: text("/involvedObject/name").unwrap_or_default().to_owned(),
+            audit: !outcome.is_empty(),
+            reasons: list(reasons),
+            policies: list(policies.trim_end_matches(']')),
+            message: message.to_owned(),
+        })
     }
 
     fn is_repeat_of(&self, other: &Self) -> bool {

@@ -2,6 +2,7 @@
 //! each replica writes them at a limited rate.
 
 use std::collections::BTreeMap;
+use std::hash::{BuildHasher as _, RandomState};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -10,7 +11,9 @@ use kube::Client;
 use tokio::sync::{Notify, mpsc};
 use tokio::time::sleep;
 
-use crate::k8s::{Task, history};
+use crate::k8s::Task;
+use crate::k8s::dynamic::ApiError;
+use crate::k8s::history::{self, BatchId};
 use crate::run::history::{DENIALS, page_name};
 use crate::run::spec::history::{DenialRecord, HistoryPageSpec};
 
@@ -79,22 +82,75 @@ impl Unwritten {
 
     async fn write_loop(&self, client: &Client) {
         let mut last_error = None;
+        let mut batch = BatchId {
+            writer: RandomState::new().hash_one(DENIALS),
+            sequence: 0,
+        };
         loop {
             self.added.notified().await;
             let pages =
                 std::mem::take(&mut *self.pages.lock().unwrap_or_else(PoisonError::into_inner));
             for (name, page) in pages {
-                let error = history::append(client, &name, &page).await.err();
-                if let Some(error) = error.as_ref().filter(|_| error != last_error) {
-                    tracing::warn!(name, %error, "failed to write HistoryPage");
+                batch.sequence += 1;
+                // A failed write may have been stored, so it is retried without the newer denials.
+                loop {
+                    let error = history::append(client, &name, &page, Some(batch))
+                        .await
+                        .err();
+                    if let Some(error) = error.as_ref().filter(|_| error != last_error) {
+                        tracing::warn!(name, %error, "failed to write HistoryPage");
+                    }
+                    last_error = error;
+                    // Without the CRD or the permission, there is no history.
+                    if last_error.as_ref().is_none_or(ApiError::is_permanent) {
+                        break;
+                    }
+                    sleep(WRITE_INTERVAL).await;
                 }
-                // Without the CRD or the permission, there is no history.
-                if error.as_ref().is_some_and(|it| !it.is_permanent()) {
-                    self.update(name, |newer| newer.merge(&page));
-                }
-                last_error = error;
             }
             sleep(WRITE_INTERVAL).await;
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use http::{Method, Request, Response};
+    use kube::client::Body;
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    /// Stores every write of a page, and loses its response.
+    async fn respond(
+        page: Arc<Mutex<Value>>,
+        request: Request<Body>,
+    ) -> Result<Response<Body>, &'static str> {
+        if request.method() == Method::GET {
+            return Ok(Response::new(
+                page.lock().unwrap().to_string().into_bytes().into(),
+            ));
+        }
+        let body = request.into_body().collect_bytes().await.unwrap();
+        *page.lock().unwrap() = serde_json::from_slice(&body).unwrap();
+        Err("connection reset")
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn retried_write_does_not_count_twice() {
+        let page = Arc::new(Mutex::new(json!({"metadata": {}, "spec": {}})));
+        let stored = Arc::clone(&page);
+        let service = tower::service_fn(move |request| respond(Arc::clone(&stored), request));
+        let (client, mut tasks) = (Client::new(service, "default"), Vec::new());
+        let replicas = [(); 2].map(|()| DenialHistory::start(client.clone(), &mut tasks));
+        tokio::spawn(futures::future::join_all(tasks));
+        let denial = json!({"first": "2026-11-21T10:00:00Z", "last": "2026-11-21T10:00:00Z",
+            "count": 1, "user": "jane", "kind": "PodChaos", "name": "kill"});
+        for replica in replicas.iter().cycle().take(6) {
+            replica.add(serde_json::from_value(denial.clone()).unwrap());
+            sleep(Duration::from_secs(3)).await;
+        }
+        sleep(WRITE_INTERVAL * 10).await;
+        assert_eq!(page.lock().unwrap()["spec"]["denials"][0]["count"], 6);
     }
 }

@@ -3,7 +3,9 @@
 //! Repeated denials with one cause share one Event, whose count is updated periodically. No
 //! response waits for an Event, and a failed write is retried.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -22,9 +24,7 @@ use crate::policy::{Enforcement, Violation};
 use crate::request::Request;
 use crate::run::spec::history::DenialRecord;
 
-/// Maximum number of denials that wait to be reported.
-const QUEUE_CAPACITY: usize = 256;
-/// Maximum number of causes tracked at once. Further causes are only logged.
+/// Maximum number of causes tracked at once.
 const MAX_CAUSES: usize = 256;
 /// Minimum time between two writes of one Event.
 const MIN_WRITE_INTERVAL: Duration = Duration::from_secs(20);
@@ -38,16 +38,23 @@ const WRITE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Queue of denials to report as Events.
 #[derive(Debug, Clone)]
 pub struct Denials {
-    events: mpsc::Sender<Denial>,
+    causes: Causes,
+    /// Wakes the task that writes the Events.
+    wake: mpsc::Sender<()>,
     history: Option<DenialHistory>,
 }
 
-/// The denied object, with the policies and reasons that denied it.
+/// The recent denials. They are aggregated as they arrive, because one flood could fill a channel.
+#[derive(Debug, Clone, Default)]
+struct Causes(Arc<Mutex<BTreeMap<Cause, Occurrences>>>);
+
+/// The denied object and user, with the policies and reasons that denied it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Cause {
     /// The `reason` and the `action` of the Event.
     kind: [&'static str; 2],
     object: ObjectRef,
+    user: String,
     reasons: Vec<(String, String)>,
 }
 
@@ -59,6 +66,7 @@ struct Denial {
 }
 
 /// The denials with one cause.
+#[derive(Debug, Clone)]
 struct Occurrences {
     note: String,
     first: Timestamp,
@@ -73,14 +81,15 @@ struct Occurrences {
 impl Denials {
     /// Returns the queue and the task that drains it. `instance` is the name of this replica.
     pub fn new(client: Client, instance: &str) -> (Self, impl Future<Output = ()> + Send + use<>) {
-        let (sender, receiver) = mpsc::channel(QUEUE_CAPACITY);
+        let (wake, receiver) = mpsc::channel(1);
         let recorder = EventRecorder {
             client,
             instance: instance.to_owned(),
-            causes: BTreeMap::new(),
+            causes: Causes::default(),
         };
         let denials = Self {
-            events: sender,
+            causes: recorder.causes.clone(),
+            wake,
             history: None,
         };
         (denials, recorder.run(receiver))
@@ -105,10 +114,10 @@ impl Denials {
         let Some(record) = denial_record(request, verdict, at) else {
             return;
         };
-        let (kind, outcome) = if record.audit {
-            (["ChaosWouldBeDenied", "Audited"], "would be denied")
+        let kind = if record.audit {
+            ["ChaosWouldBeDenied", "Audited"]
         } else {
-            (["ChaosDenied", "Denied"], "denied")
+            ["ChaosDenied", "Denied"]
         };
         let reason = |it: &Violation| (it.policy.clone(), it.reason_name().to_owned());
         let mut reasons: Vec<_> = denying(verdict).into_iter().map(reason).collect();
@@ -118,9 +127,10 @@ impl Denials {
             cause: Cause {
                 kind,
                 object: regarding(request),
+                user: request.user.name.clone(),
                 reasons,
             },
-            note: format!("{outcome} for {}: {}", record.user, record.message),
+            note: record.event_note(),
             at,
         });
         if let Some(history) = &self.history {
@@ -133,15 +143,16 @@ impl Denials {
         let cause = Cause {
             kind: ["ControllerNotRecognized", "Authorize"],
             object: regarding(request),
+            user: request.user.name.clone(),
             reasons: Vec::new(),
         };
         self.send(Denial { cause, note, at });
     }
 
     fn send(&self, denial: Denial) {
-        if self.events.try_send(denial).is_err() {
-            tracing::debug!("dropped denial Event: the queue is full");
-        }
+        self.causes.add(denial);
+        // If the channel is full, the task wakes anyway.
+        let _ = self.wake.try_send(());
     }
 }
 
@@ -218,24 +229,66 @@ fn regarding(request: &Request) -> ObjectRef {
     target
 }
 
-/// Aggregates denials by cause, and writes their Events.
+impl Causes {
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<Cause, Occurrences>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn add(&self, Denial { cause, note, at }: Denial) {
+        let (mut causes, now) = (self.lock(), Instant::now());
+        causes.retain(|_, entry| now.duration_since(entry.last_received) < CAUSE_TTL);
+        let entry = causes.entry(cause.clone()).or_insert_with(|| Occurrences {
+            note: String::new(),
+            first: at,
+            last: at,
+            count: 0,
+            written: 0,
+            last_received: now,
+            last_attempt: None,
+        });
+        entry.note = note;
+        entry.last = entry.last.max(at);
+        entry.count = entry.count.saturating_add(1);
+        entry.last_received = now;
+        if causes.len() > MAX_CAUSES
+            && let Some(dropped) = cause_to_drop(&causes, &cause)
+        {
+            causes.remove(&dropped);
+        }
+    }
+}
+
+/// Chooses a cause of the busiest user in the busiest namespace, so that a flood silences nobody else.
+/// That is `new` if it is part of the flood, which limits the number of Events, or else the oldest.
+fn cause_to_drop(causes: &BTreeMap<Cause, Occurrences>, new: &Cause) -> Option<Cause> {
+    let (mut namespaces, mut users) = (BTreeMap::new(), BTreeMap::new());
+    for cause in causes.keys() {
+        *namespaces.entry(&cause.object.namespace).or_insert(0) += 1;
+        *users.entry(&cause.user).or_insert(0) += 1;
+    }
+    let busiest = causes.iter().max_by_key(|&(cause, entry)| {
+        (
+            namespaces.get(&cause.object.namespace),
+            users.get(&cause.user),
+            cause == new,
+            Reverse(entry.last_received),
+        )
+    });
+    busiest.map(|(cause, _)| cause.clone())
+}
+
+/// Writes the Events of the causes.
 struct EventRecorder {
     client: Client,
     instance: String,
-    causes: BTreeMap<Cause, Occurrences>,
+    causes: Causes,
 }
 
 impl EventRecorder {
     /// Runs until all senders are dropped.
-    async fn run(mut self, mut queue: mpsc::Receiver<Denial>) {
+    async fn run(self, mut wake: mpsc::Receiver<()>) {
         loop {
-            let next = timeout(FLUSH_INTERVAL, queue.recv()).await;
-            let closed = matches!(next, Ok(None));
-            let first = next.ok().flatten();
-            let more = std::iter::from_fn(|| queue.try_recv().ok());
-            for denial in first.into_iter().chain(more) {
-                self.add(denial);
-            }
+            let closed = matches!(timeout(FLUSH_INTERVAL, wake.recv()).await, Ok(None));
             self.flush().await;
             if closed {
                 return;
@@ -243,36 +296,22 @@ impl EventRecorder {
         }
     }
 
-    fn add(&mut self, Denial { cause, note, at }: Denial) {
+    /// Returns the causes whose Event is out of date and not rate-limited.
+    fn due(&self) -> Vec<(Cause, Occurrences)> {
+        let is_recent = |at: Instant| at.elapsed() < MIN_WRITE_INTERVAL;
         self.causes
-            .retain(|_, it| it.last_received.elapsed() < CAUSE_TTL);
-        if self.causes.len() >= MAX_CAUSES && !self.causes.contains_key(&cause) {
-            return;
-        }
-        let entry = self.causes.entry(cause).or_insert_with(|| Occurrences {
-            note: String::new(),
-            first: at,
-            last: at,
-            count: 0,
-            written: 0,
-            last_received: Instant::now(),
-            last_attempt: None,
-        });
-        entry.note = note;
-        entry.last = entry.last.max(at);
-        entry.count = entry.count.saturating_add(1);
-        entry.last_received = Instant::now();
+            .lock()
+            .iter()
+            .filter(|(_, entry)| {
+                entry.written != entry.count && !entry.last_attempt.is_some_and(is_recent)
+            })
+            .map(|(cause, entry)| (cause.clone(), entry.clone()))
+            .collect()
     }
 
-    /// Writes every Event that is out of date and not rate-limited.
-    async fn flush(&mut self) {
-        for (cause, entry) in &mut self.causes {
-            let is_recent = |at: Instant| at.elapsed() < MIN_WRITE_INTERVAL;
-            if entry.written == entry.count || entry.last_attempt.is_some_and(is_recent) {
-                continue;
-            }
-            entry.last_attempt = Some(Instant::now());
-            let event = event(&self.instance, cause, entry);
+    async fn flush(&self) {
+        for (cause, entry) in self.due() {
+            let event = event(&self.instance, &cause, &entry);
             let write = async {
                 let exists = match entry.written {
                     0 => event.create(self.client.clone()).await.map(|()| true),
@@ -281,8 +320,13 @@ impl EventRecorder {
                 exists.map_err(|error| error.to_string())
             };
             let result = timeout(WRITE_TIMEOUT, write).await;
+            let mut causes = self.causes.lock();
+            let Some(current) = causes.get_mut(&cause) else {
+                continue;
+            };
+            current.last_attempt = Some(Instant::now());
             match result.unwrap_or_else(|_| Err("timed out".to_owned())) {
-                Ok(exists) => entry.written = if exists { entry.count } else { 0 },
+                Ok(exists) => current.written = if exists { entry.count } else { 0 },
                 Err(why) => tracing::debug!(object = %cause.object, why, "failed to write Event"),
             }
         }

@@ -431,7 +431,7 @@ fn unprotected_database_objects() -> Vec<Object> {
     objects.filter(wanted).collect()
 }
 
-const SECRET_PATH: &str = "/api/v1/namespaces/shop/secrets/percona-backup-minio-credentials";
+const SECRET_PATH: &str = "/api/v1/namespaces/shop/secrets?fieldSelector=metadata.name%3Dpercona-backup-minio-credentials";
 
 #[tokio::test(flavor = "multi_thread")]
 async fn backup_plan_covers_databases_of_a_live_cluster() {

@@ -151,7 +151,12 @@ fn runbook_jsonpath_fields_exist_in_the_crds() {
 }
 
 /// Roles that have a rule for every watched kind.
-const WATCH_ROLES: [&str; 3] = ["firebreak-watch", "firebreak-viewer", "firebreak-console"];
+const WATCH_ROLES: [&str; 4] = [
+    "firebreak-watch",
+    "firebreak-team-viewer",
+    "firebreak-viewer",
+    "firebreak-console",
+];
 
 /// Formats a role and its scope as the page does.
 fn role_label(role: &Value, all: &[Value]) -> String {
@@ -166,6 +171,20 @@ fn role_label(role: &Value, all: &[Value]) -> String {
     format!("`{name}`{scope}")
 }
 
+/// Formats a rule that a role for users shares with the role that it extends.
+fn inherited_label(rule: &Value, role: &Value, all: &[Value]) -> Option<String> {
+    let name = match as_string(&role["metadata"]["name"]) {
+        "firebreak-author" | "firebreak-approver" => "firebreak-team-viewer",
+        "firebreak-on-call" => "firebreak-console",
+        _ => return None,
+    };
+    let base = all.iter().find(|base| base["metadata"]["name"] == name)?;
+    base["rules"]
+        .as_array()?
+        .contains(rule)
+        .then(|| format!("those of `{name}`"))
+}
+
 /// Formats an RBAC rule as the page does.
 fn rule_label(rule: &Value, role: &Value) -> String {
     let (verbs, resources) = (
@@ -174,6 +193,7 @@ fn rule_label(rule: &Value, role: &Value) -> String {
     );
     let watching = WATCH_ROLES.contains(&as_string(&role["metadata"]["name"]));
     let is_extra = resources == ["customresourcedefinitions"]
+        || resources == ["events"]
         || resources == ["workflows"]
         || resources.iter().any(|it| it == "historypages");
     if watching && !is_extra {
@@ -199,9 +219,12 @@ fn documented_rbac_rules_match_the_manifests() {
     let mut actual = BTreeSet::new();
     for it in &all {
         let rules = it["rules"].as_array().into_iter().flatten();
-        actual.extend(rules.map(|one| [role_label(it, &all), rule_label(one, it)]));
+        let label = |rule| inherited_label(rule, it, &all).unwrap_or_else(|| rule_label(rule, it));
+        actual.extend(rules.map(|rule| [role_label(it, &all), label(rule)]));
     }
-    let rows = table(SECURITY_PAGE, "<!-- rights -->");
+    let rows = [SECURITY_PAGE, "docs/roles.md"]
+        .map(|page| table(page, "<!-- rights -->"))
+        .concat();
     assert!(rows.iter().all(|[.., purpose]| !purpose.is_empty()));
     let documented = rows.into_iter().map(|[role, rule, _]| [role, rule]);
     assert_same_rows(SECURITY_PAGE, &documented.collect(), &actual);

@@ -114,7 +114,9 @@ def test_user_sees_and_does_only_what_rbac_allows(page: Page) -> None:
         with served("ui", f"--kubeconfig={KUBECONFIG}", "--read-as=onlooker") as link:
             visit(page, link + "experiments")
             expect(page.locator("#alerts").get_by_role("status")).to_have_count(0)
-            page.get_by_role("link", name="Run browsed").click()
+            expect(page.get_by_role("row", name="browsed")).to_be_visible()
+            expect(page.locator("a[href^=confirm]")).to_have_count(0)
+            visit(page, link + "confirm?action=run&name=guarded/browsed")
             page.get_by_role("button", name="Confirm").click()
             expect(page.get_by_role("alert")).to_contain_text('User "onlooker" cannot create')
     finally:

@@ -24,6 +24,7 @@ struct State {
     unresponsive: bool,
     /// Collection paths that can be listed even when they are empty.
     defined: BTreeSet<String>,
+    forbidden: BTreeSet<String>,
     writes: Vec<(String, Value)>,
 }
 
@@ -62,6 +63,11 @@ impl FakeApi {
         self.state().unresponsive = unresponsive;
     }
 
+    /// Rejects requests for exactly this path.
+    pub(crate) fn forbid(&self, path: &str) {
+        self.state().forbidden.insert(path.to_owned());
+    }
+
     /// Registers a kind by its collection path, or removes it with all its objects.
     pub(crate) fn define(&self, path: &str, exists: bool) {
         let mut state = self.state();
@@ -94,6 +100,9 @@ impl FakeApi {
 
     fn handle(&self, method: &Method, path: &str, body: Value) -> (StatusCode, Value) {
         let mut state = self.state();
+        if state.forbidden.contains(path) {
+            return failure(StatusCode::FORBIDDEN, "Forbidden");
+        }
         if *method == Method::GET {
             return match state.objects.get(path) {
                 Some(object) => (StatusCode::OK, object.clone()),

@@ -112,3 +112,40 @@ async fn audit_mode_reports_what_it_would_deny() {
     assert_eq!(created[0]["reason"], "ChaosWouldBeDenied");
     assert_eq!(created[0]["related"]["name"], "trial");
 }
+
+#[tokio::test(start_paused = true)]
+async fn flood_silences_no_other_namespace_or_user() {
+    let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
+    let now = examples::now();
+    let verdict = judge(&inventory, &policies(), &kill("all"), now);
+    let (mut elsewhere, mut colleague) = (kill("elsewhere"), kill("colleague"));
+    elsewhere.target.namespace = "shop".to_owned();
+    colleague.user = User::named("jane");
+    for writer_keeps_up in [true, false] {
+        let api = FakeApi::default();
+        let (denials, task) = Denials::new(api.client(), "firebreak-0");
+        let task = tokio::spawn(task);
+        let mut requests: Vec<_> = (0..800)
+            .map(|number| kill(&format!("kill-{number}")))
+            .collect();
+        requests.splice(400..400, [elsewhere.clone(), colleague.clone()]);
+        for request in &requests {
+            denials.report(request, &verdict, now);
+            if writer_keeps_up {
+                sleep(Duration::from_millis(10)).await;
+            }
+        }
+        drop(denials);
+        task.await.unwrap();
+        let writes = api.writes();
+        assert!(writes.len() <= 258, "{} Events", writes.len());
+        for name in ["elsewhere", "colleague"] {
+            assert!(
+                writes
+                    .iter()
+                    .any(|(_, event)| event["regarding"]["name"] == name),
+                "{name}"
+            );
+        }
+    }
+}

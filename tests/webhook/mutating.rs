@@ -199,6 +199,17 @@ async fn backup_path_is_new_for_each_creation_and_constant_in_dry_runs() {
 }
 
 #[tokio::test]
+async fn storage_secret_is_read_with_either_list_or_get() {
+    for forbidden in [SECRET, "/api/v1/namespaces/shop/secrets"] {
+        let api = api();
+        api.forbid(forbidden);
+        let webhook = mutating_webhook(&api, &backup_cache(&[defaults("default")]));
+        let response = create_database(&webhook).await;
+        assert!(response["patch"].is_string(), "{forbidden}: {response}");
+    }
+}
+
+#[tokio::test]
 async fn missing_dependency_yields_warning_and_no_patch() {
     let without = |path: &str| {
         let api = api();

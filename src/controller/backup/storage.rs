@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::api::core::v1::Secret;
-use kube::{Api, Client};
+use kube::Client;
 use serde_json::json;
 
 use super::bucket::{BucketError, S3Credentials, probe};
@@ -20,6 +20,7 @@ use crate::backup::STORAGE_REACHABLE;
 use crate::backup::spec::{BackupDefaultsSpec, BackupDefaultsStatus};
 use crate::controller::passes::{Pace, Passes};
 use crate::controller::queue::Requeue;
+use crate::k8s::backup::RawClient;
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::changes::Changes;
 use crate::k8s::dynamic::{ApiError, DynamicClient};
@@ -138,14 +139,17 @@ async fn probe_storage(
     spec: &BackupDefaultsSpec,
 ) -> Result<(), BucketError> {
     let s3 = &spec.storage.s3;
-    let secrets: Api<Secret> = Api::namespaced(client.clone(), namespace);
+    let api = RawClient(client.clone());
     let missing = |message: String| BucketError {
         reason: "NoKeys",
         message,
     };
     let secret_name = format!("Secret {namespace}/{}", s3.credentials_secret);
-    let secret = secrets.get(&s3.credentials_secret).await;
+    let secret = api
+        .storage_secret::<Secret>(namespace, &s3.credentials_secret, false)
+        .await;
     let secret = secret.map_err(|error| missing(format!("{secret_name}: {error}")))?;
+    let secret = secret.ok_or_else(|| missing(format!("{secret_name} not found")))?;
     let data = secret.data.unwrap_or_default();
     let key = |key: &str| {
         let value = data

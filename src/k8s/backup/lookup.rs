@@ -42,6 +42,39 @@ impl RawClient {
         let request = request.body(Vec::new()).map_err(kube::Error::HttpError)?;
         self.0.request(request).await
     }
+
+    /// Reads a storage Secret with a list, which is all that `firebreak-backups` grants. Users' own
+    /// roles may grant `get` instead.
+    pub(crate) async fn storage_secret<T: DeserializeOwned>(
+        &self,
+        namespace: &str,
+        name: &str,
+        metadata_only: bool,
+    ) -> kube::Result<Option<T>> {
+        if !is_valid_name(namespace) || !is_valid_name(name) {
+            return Ok(None);
+        }
+        let [as_list, as_object] = if metadata_only {
+            [METADATA_LIST, METADATA]
+        } else {
+            ["application/json"; 2]
+        };
+        let path = format!("/api/v1/namespaces/{namespace}/secrets");
+        let listed = self
+            .get::<List<T>>(&list_by_name(&path, name), as_list)
+            .await;
+        let found = match listed {
+            Err(kube::Error::Api(status)) if status.code == 403 => self
+                .get(&format!("{path}/{name}"), as_object)
+                .await
+                .map(Some),
+            listed => listed.map(|list| list.into_items().next()),
+        };
+        match found {
+            Err(kube::Error::Api(status)) if status.code == 404 => Ok(None),
+            found => found,
+        }
+    }
 }
 
 /// Returns the path of a list that selects one object by name.
@@ -133,15 +166,8 @@ impl ApiLookup {
     }
 
     async fn secret(&self, namespace: &str, name: &str) -> kube::Result<QueryResult> {
-        if !is_valid_name(namespace) || !is_valid_name(name) {
-            return Ok(QueryResult::Secret(SecretState::Absent));
-        }
-        let path = format!("/api/v1/namespaces/{namespace}/secrets/{name}");
-        let secret = match self.api.get::<PartialSecret>(&path, METADATA).await {
-            Ok(partial) => secret_keys(&partial),
-            Err(kube::Error::Api(status)) if status.code == 404 => SecretState::Absent,
-            Err(error) => return Err(error),
-        };
+        let found = self.api.storage_secret(namespace, name, true).await?;
+        let secret = found.as_ref().map_or(SecretState::Absent, secret_keys);
         Ok(QueryResult::Secret(secret))
     }
 

@@ -13,4 +13,5 @@ pub(crate) mod coverage;
 
 pub use coverage::{BackupCoverage, backup_coverage};
 pub use injector::Injector;
+pub(crate) use lookup::RawClient;
 pub use queries::{BackupQuery, QueryFuture, QueryResult, QuerySource};

@@ -18,12 +18,14 @@ mod list_watch;
 mod cache;
 mod kinds;
 mod mirror;
+mod namespaced;
 
 pub use cache::policies;
 pub use health::{WatchState, WatchStatus};
 pub(crate) use list_once::read_with_profiles;
 pub use list_once::{ListedKind, read};
 pub(crate) use mirror::{Mirror, Objects};
+pub(crate) use namespaced::{TEAM_RESOURCES, namespaced_client};
 pub use served::ServedKind;
 
 use crate::k8s::changes::Changes;

@@ -212,7 +212,7 @@ fn transport_error(error: &kube::Error) -> WatchError {
 }
 
 /// Percent-encodes a query parameter value.
-fn percent_encode(text: &str) -> String {
+pub(super) fn percent_encode(text: &str) -> String {
     let escape = |byte: u8| match byte {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b'~' => {
             char::from(byte).to_string()

@@ -12,6 +12,7 @@ use super::table::{age, targets};
 use crate::blast;
 use crate::fault::{self, Experiment, Lifetime, PodRules, StatusCheck, Tool};
 use crate::inputs::lookup::elapsed;
+use crate::inputs::team;
 use crate::inventory::{ClusterCache, Inventory, Origin, PodId};
 use crate::judge::end_with_workflow;
 use crate::k8s::dynamic::DynamicClient;
@@ -91,12 +92,17 @@ pub(super) struct ChaosOverview {
 }
 
 /// Returns the chaos that exists in `namespace` or targets it. The rest of the cluster is read only if
-/// any chaos is live.
-pub(super) async fn fetch(client: &Client, namespace: Option<&str>) -> ChaosOverview {
+/// any chaos is live. If the client reads only the namespace `team`, breaches are unknown.
+pub(super) async fn fetch(
+    client: &Client,
+    namespace: Option<&str>,
+    team: Option<&str>,
+) -> ChaosOverview {
     let chaos::ChaosListing {
         objects,
         mut errors,
     } = chaos::list(&DynamicClient::new(client.clone())).await;
+    errors.extend(team.map(team::gap));
     let partial = Inventory::from_objects(&objects, Origin::Recorded);
     let existing = ExistingChaos::find(objects.iter(), &partial);
     let paused = existing
@@ -124,7 +130,7 @@ pub(super) async fn fetch(client: &Client, namespace: Option<&str>) -> ChaosOver
     let mut rows = rows(
         objects.iter(),
         &inventory,
-        policies.as_ref(),
+        policies.as_ref().filter(|_| team.is_none()),
         Timestamp::now(),
     );
     rows.retain(|row| {

@@ -234,6 +234,18 @@ impl StatusArgs {
     /// Fails if the status cannot be read. With `--watch`, failed polls after the first are
     /// reported and retried.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        if self.all_namespaces || self.run.is_some() {
+            return self.show(out);
+        }
+        let live = self.live.for_team(self.namespace.as_deref())?;
+        Self {
+            live,
+            ..self.clone()
+        }
+        .show(out)
+    }
+
+    fn show(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         self.live.try_with_client(async |client| {
             if let Some(name) = &self.run {
                 let name = NamespacedName::parse(name, self.namespace.as_deref(), &client)?;
@@ -267,7 +279,7 @@ impl StatusArgs {
         let namespace = self.namespace.as_deref().filter(|_| !self.all_namespaces);
         let dynamic = DynamicClient::new(client.clone());
         tokio::join!(
-            Box::pin(chaos::fetch(client, namespace)),
+            Box::pin(chaos::fetch(client, namespace, self.live.team())),
             Box::pin(WebhookState::check(&dynamic))
         )
     }

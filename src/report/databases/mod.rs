@@ -44,8 +44,11 @@ pub(crate) struct DatabasesArgs {
 impl DatabasesArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let overrides = PolicyOverride::read(&self.policy)?;
-        let inventory = self.cluster.read_inventory(overrides.profiles())?;
-        let groups = select(&inventory, self.namespace.as_deref(), self.name.as_deref())?;
+        let (namespace, name) = (self.namespace.as_deref(), self.name.as_deref());
+        let inventory =
+            self.cluster
+                .read_visible_inventory(overrides.profiles(), namespace, name)?;
+        let groups = select(&inventory, namespace, name)?;
         let describe = |group: &Group| DatabaseReport::new(group, &inventory);
         let report = DatabasesReport {
             version: super::VERSION,

@@ -76,8 +76,11 @@ pub(crate) fn default_rule() -> BackupRule {
 impl BackupsArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let overrides = PolicyOverride::read(&self.policy)?;
-        let inventory = self.cluster.read_inventory(overrides.profiles())?;
-        let groups = select(&inventory, self.namespace.as_deref(), self.name.as_deref())?;
+        let (namespace, name) = (self.namespace.as_deref(), self.name.as_deref());
+        let inventory =
+            self.cluster
+                .read_visible_inventory(overrides.profiles(), namespace, name)?;
+        let groups = select(&inventory, namespace, name)?;
         let now = self.now.unwrap_or_else(Timestamp::now);
         let groups = groups.into_iter();
         let databases = groups.filter_map(|it| Freshness::of(&inventory, it, now));

@@ -23,6 +23,7 @@ use crate::inputs::manifest::ManifestSet;
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::records::Records;
 use crate::inputs::scenarios::read_scenarios;
+use crate::inputs::team;
 use crate::k8s::stored_runs::{RUN_KIND, StoredRun};
 use crate::object::Object;
 use crate::report;
@@ -236,10 +237,13 @@ impl ReportArgs {
 
     fn period_report(&self, now: Timestamp) -> anyhow::Result<Report> {
         let scenarios = self.scenarios.as_deref().map(read_scenarios).transpose()?;
-        let namespace = self.namespace.as_deref().unwrap_or_default();
-        let records = Records::read(&self.cluster, &[RUN_KIND, KIND, HISTORY_PAGE], namespace)?;
+        let requested = self.namespace.as_deref();
+        let cluster = self.cluster.for_team(requested)?;
+        let namespace = requested.or(cluster.live.team()).unwrap_or_default();
+        let mut records = Records::read(&cluster, &[RUN_KIND, KIND, HISTORY_PAGE], namespace)?;
+        records.gaps.extend(cluster.live.team().map(team::gap));
         let (inventory, policies) = if self.cluster.world.is_empty() {
-            let state = self.cluster.live.read(true)?;
+            let state = cluster.live.read(true)?;
             (state.cluster.inventory(), state.permitted)
         } else {
             self.cluster.read(&mut ManifestSet::default(), true)?
