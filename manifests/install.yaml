@@ -1078,6 +1078,36 @@ spec:
                 - Warn
                 - Audit
                 type: string
+              teams:
+                description: >-
+                  Rules for a cluster that several teams share. They apply only with the
+                  enforcement `Deny`.
+                properties:
+                  isolate:
+                    description: |-
+                      Isolates the namespaces that `protects.namespaces` selects. An object in another namespace cannot
+                      back up, restore or reserve their databases, and the author of a SanctionedExperiment needs the
+                      RBAC permission for its fault.
+                    type: boolean
+                  secondPerson:
+                    description: |-
+                      Objects that a second user must approve: `Runs` on the protected pods, and `Exemptions` from
+                      this policy.
+                    items:
+                      description: Objects that can need approval.
+                      enum:
+                      - Runs
+                      - Exemptions
+                      type: string
+                    maxItems: 2
+                    type: array
+                  trustedNamespaces:
+                    description: Namespaces whose objects may still back up, restore and reserve those databases.
+                    items:
+                      type: string
+                    maxItems: 64
+                    type: array
+                type: object
               variables:
                 description: |-
                   Named CEL expressions for use in rules, for example as `variables.owner`. A variable can
@@ -1944,7 +1974,9 @@ spec:
                 - allow
                 type: object
               approvedBy:
-                description: Name of the approver.
+                description: |-
+                  Name of the approver, as a comment. The annotations `firebreak.dev/author` and
+                  `firebreak.dev/approver` hold the authenticated users.
                 maxLength: 256
                 minLength: 1
                 pattern: \S
@@ -1984,6 +2016,23 @@ spec:
                 x-kubernetes-validations:
                 - message: at least one of kinds, namespaces and names must be set
                   rule: has(self.kinds) || has(self.namespaces) || has(self.names)
+              only:
+                description: Narrows the exemption further than `objects` can.
+                properties:
+                  experiment:
+                    description: Name of the SanctionedExperiment whose runs are exempt. Defaults to any chaos.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                  targets:
+                    description: |-
+                      Databases and workloads for which violations are lifted, each as `KIND/NAMESPACE/NAME`.
+                      Defaults to all.
+                    items:
+                      type: string
+                    minItems: 1
+                    type: array
+                type: object
               permits:
                 description: |-
                   Violations to lift, as denials print them: a reason such as `QuorumLost`, a limit such as
@@ -2056,7 +2105,7 @@ spec:
                 type: string
               uses:
                 description: |-
-                  Number of admitted requests for which the exemption lifted a violation. Dry runs are not
+                  Number of admitted requests and runs for which the exemption lifted a violation. Dry runs are not
                   counted.
                 minimum: 0.0
                 type: integer
@@ -2135,7 +2184,9 @@ spec:
                 description: Set to true to abort the run.
                 type: boolean
               approvedBy:
-                description: Name of the user who approved the run.
+                description: |-
+                  Set this to approve the run. Its text is a comment: the annotation `firebreak.dev/approver` holds
+                  the authenticated user.
                 maxLength: 253
                 minLength: 1
                 type: string
@@ -5284,7 +5335,7 @@ spec:
                 pattern: ^[A-Za-z0-9._-]+$
                 type: string
               events:
-                description: Events to send. Defaults to all.
+                description: Events to send. Defaults to all except `ExemptionCreated` and `StopReleased`.
                 items:
                   description: Type of a notification.
                   enum:
@@ -5296,6 +5347,8 @@ spec:
                   - BackupStale
                   - ExemptionExpiring
                   - Test
+                  - ExemptionCreated
+                  - StopReleased
                   type: string
                 maxItems: 16
                 type: array
@@ -5418,6 +5471,8 @@ spec:
                       - BackupStale
                       - ExemptionExpiring
                       - Test
+                      - ExemptionCreated
+                      - StopReleased
                       type: string
                     id:
                       description: Identifier, which is the same for every attempt.
@@ -8383,7 +8438,7 @@ rules:
   resources:
   - secrets
   verbs:
-  - get
+  - list
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -9822,6 +9877,2037 @@ rules:
   - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-team-viewer
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  - replicationcontrollers
+  - services
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - acid.zalan.do
+  resources:
+  - operatorconfigurations
+  - postgresqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - deployments
+  - replicasets
+  - statefulsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps.k8s.appscode.com
+  resources:
+  - petsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - rollouts
+  - workflows
+  - workflowtemplates
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ceph.rook.io
+  resources:
+  - cephclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - awschaos
+  - azurechaos
+  - blockchaos
+  - dnschaos
+  - gcpchaos
+  - httpchaos
+  - iochaos
+  - jvmchaos
+  - kernelchaos
+  - networkchaos
+  - physicalmachinechaos
+  - physicalmachines
+  - podchaos
+  - podhttpchaos
+  - podiochaos
+  - podnetworkchaos
+  - schedules
+  - statuschecks
+  - stresschaos
+  - timechaos
+  - workflownodes
+  - workflows
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - cilium.io
+  resources:
+  - ciliumnetworkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse-keeper.altinity.com
+  resources:
+  - clickhousekeeperinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse.altinity.com
+  resources:
+  - clickhouseinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.pingcap.com
+  resources:
+  - pds
+  - tikvgroups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.strimzi.io
+  resources:
+  - strimzipodsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - crd.projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - elasticsearch.k8s.elastic.co
+  resources:
+  - elasticsearches
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  - restoretests
+  - sanctionedexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8s.mariadb.com
+  resources:
+  - backups
+  - mariadbs
+  - maxscales
+  - physicalbackups
+  - pointintimerecoveries
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - krkn.krkn-chaos.dev
+  resources:
+  - krknairuns
+  - krkngraphruns
+  - krknscenarioruns
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosexperiments
+  - chaosresults
+  - chaosschedules
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - minio.min.io
+  resources:
+  - tenants
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - moco.cybozu.com
+  resources:
+  - mysqlclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mongodbcommunity.mongodb.com
+  resources:
+  - mongodbcommunities
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mysql.oracle.com
+  resources:
+  - innodbclusters
+  - mysqlbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.istio.io
+  resources:
+  - virtualservices
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.opster.io
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.org
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pgv2.percona.com
+  resources:
+  - perconapgbackups
+  - perconapgclusters
+  - perconapgrestores
+  - perconapgupgrades
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pingcap.com
+  resources:
+  - iochaos
+  - kernelchaos
+  - networkchaos
+  - podchaos
+  - stresschaos
+  - tidbclusters
+  - timechaos
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - planetscale.com
+  resources:
+  - vitessshards
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  - clusters
+  - failoverquorums
+  - poolers
+  - scheduledbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ps.percona.com
+  resources:
+  - perconaservermysqlbackups
+  - perconaservermysqlclustersets
+  - perconaservermysqlrestores
+  - perconaservermysqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - psmdb.percona.com
+  resources:
+  - perconaservermongodbbackups
+  - perconaservermongodbrestores
+  - perconaservermongodbs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pxc.percona.com
+  resources:
+  - perconaxtradbclusterbackups
+  - perconaxtradbclusterrestores
+  - perconaxtradbclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - rabbitmq.com
+  resources:
+  - rabbitmqclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - snapshot.storage.k8s.io
+  resources:
+  - volumesnapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - stackgres.io
+  resources:
+  - sgclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - upstream.pgv2.percona.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - velero.io
+  resources:
+  - backups
+  - datauploads
+  - podvolumebackups
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - workloads.kubeblocks.io
+  resources:
+  - instancesets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - list
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-author
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  - replicationcontrollers
+  - services
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - acid.zalan.do
+  resources:
+  - operatorconfigurations
+  - postgresqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - deployments
+  - replicasets
+  - statefulsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps.k8s.appscode.com
+  resources:
+  - petsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - rollouts
+  - workflows
+  - workflowtemplates
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ceph.rook.io
+  resources:
+  - cephclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - awschaos
+  - azurechaos
+  - blockchaos
+  - dnschaos
+  - gcpchaos
+  - httpchaos
+  - iochaos
+  - jvmchaos
+  - kernelchaos
+  - networkchaos
+  - physicalmachinechaos
+  - physicalmachines
+  - podchaos
+  - podhttpchaos
+  - podiochaos
+  - podnetworkchaos
+  - schedules
+  - statuschecks
+  - stresschaos
+  - timechaos
+  - workflownodes
+  - workflows
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - cilium.io
+  resources:
+  - ciliumnetworkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse-keeper.altinity.com
+  resources:
+  - clickhousekeeperinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse.altinity.com
+  resources:
+  - clickhouseinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.pingcap.com
+  resources:
+  - pds
+  - tikvgroups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.strimzi.io
+  resources:
+  - strimzipodsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - crd.projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - elasticsearch.k8s.elastic.co
+  resources:
+  - elasticsearches
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  - restoretests
+  - sanctionedexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8s.mariadb.com
+  resources:
+  - backups
+  - mariadbs
+  - maxscales
+  - physicalbackups
+  - pointintimerecoveries
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - krkn.krkn-chaos.dev
+  resources:
+  - krknairuns
+  - krkngraphruns
+  - krknscenarioruns
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosexperiments
+  - chaosresults
+  - chaosschedules
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - minio.min.io
+  resources:
+  - tenants
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - moco.cybozu.com
+  resources:
+  - mysqlclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mongodbcommunity.mongodb.com
+  resources:
+  - mongodbcommunities
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mysql.oracle.com
+  resources:
+  - innodbclusters
+  - mysqlbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.istio.io
+  resources:
+  - virtualservices
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.opster.io
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.org
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pgv2.percona.com
+  resources:
+  - perconapgbackups
+  - perconapgclusters
+  - perconapgrestores
+  - perconapgupgrades
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pingcap.com
+  resources:
+  - iochaos
+  - kernelchaos
+  - networkchaos
+  - podchaos
+  - stresschaos
+  - tidbclusters
+  - timechaos
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - planetscale.com
+  resources:
+  - vitessshards
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  - clusters
+  - failoverquorums
+  - poolers
+  - scheduledbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ps.percona.com
+  resources:
+  - perconaservermysqlbackups
+  - perconaservermysqlclustersets
+  - perconaservermysqlrestores
+  - perconaservermysqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - psmdb.percona.com
+  resources:
+  - perconaservermongodbbackups
+  - perconaservermongodbrestores
+  - perconaservermongodbs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pxc.percona.com
+  resources:
+  - perconaxtradbclusterbackups
+  - perconaxtradbclusterrestores
+  - perconaxtradbclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - rabbitmq.com
+  resources:
+  - rabbitmqclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - snapshot.storage.k8s.io
+  resources:
+  - volumesnapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - stackgres.io
+  resources:
+  - sgclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - upstream.pgv2.percona.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - velero.io
+  resources:
+  - backups
+  - datauploads
+  - podvolumebackups
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - workloads.kubeblocks.io
+  resources:
+  - instancesets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - list
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - sanctionedexperiments
+  verbs:
+  - create
+  - delete
+  - patch
+  - update
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - create
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-approver
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  - replicationcontrollers
+  - services
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - acid.zalan.do
+  resources:
+  - operatorconfigurations
+  - postgresqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - deployments
+  - replicasets
+  - statefulsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - apps.k8s.appscode.com
+  resources:
+  - petsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - rollouts
+  - workflows
+  - workflowtemplates
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ceph.rook.io
+  resources:
+  - cephclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - awschaos
+  - azurechaos
+  - blockchaos
+  - dnschaos
+  - gcpchaos
+  - httpchaos
+  - iochaos
+  - jvmchaos
+  - kernelchaos
+  - networkchaos
+  - physicalmachinechaos
+  - physicalmachines
+  - podchaos
+  - podhttpchaos
+  - podiochaos
+  - podnetworkchaos
+  - schedules
+  - statuschecks
+  - stresschaos
+  - timechaos
+  - workflownodes
+  - workflows
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - cilium.io
+  resources:
+  - ciliumnetworkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse-keeper.altinity.com
+  resources:
+  - clickhousekeeperinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - clickhouse.altinity.com
+  resources:
+  - clickhouseinstallations
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.pingcap.com
+  resources:
+  - pds
+  - tikvgroups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - core.strimzi.io
+  resources:
+  - strimzipodsets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - crd.projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - elasticsearch.k8s.elastic.co
+  resources:
+  - elasticsearches
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  - restoretests
+  - sanctionedexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8s.mariadb.com
+  resources:
+  - backups
+  - mariadbs
+  - maxscales
+  - physicalbackups
+  - pointintimerecoveries
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - krkn.krkn-chaos.dev
+  resources:
+  - krknairuns
+  - krkngraphruns
+  - krknscenarioruns
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosexperiments
+  - chaosresults
+  - chaosschedules
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - minio.min.io
+  resources:
+  - tenants
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - moco.cybozu.com
+  resources:
+  - mysqlclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mongodbcommunity.mongodb.com
+  resources:
+  - mongodbcommunities
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - mysql.oracle.com
+  resources:
+  - innodbclusters
+  - mysqlbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.istio.io
+  resources:
+  - virtualservices
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.opster.io
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - opensearch.org
+  resources:
+  - opensearchclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pgv2.percona.com
+  resources:
+  - perconapgbackups
+  - perconapgclusters
+  - perconapgrestores
+  - perconapgupgrades
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pingcap.com
+  resources:
+  - iochaos
+  - kernelchaos
+  - networkchaos
+  - podchaos
+  - stresschaos
+  - tidbclusters
+  - timechaos
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - planetscale.com
+  resources:
+  - vitessshards
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  - clusters
+  - failoverquorums
+  - poolers
+  - scheduledbackups
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - projectcalico.org
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ps.percona.com
+  resources:
+  - perconaservermysqlbackups
+  - perconaservermysqlclustersets
+  - perconaservermysqlrestores
+  - perconaservermysqls
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - psmdb.percona.com
+  resources:
+  - perconaservermongodbbackups
+  - perconaservermongodbrestores
+  - perconaservermongodbs
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - pxc.percona.com
+  resources:
+  - perconaxtradbclusterbackups
+  - perconaxtradbclusterrestores
+  - perconaxtradbclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - rabbitmq.com
+  resources:
+  - rabbitmqclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - snapshot.storage.k8s.io
+  resources:
+  - volumesnapshots
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - stackgres.io
+  resources:
+  - sgclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - upstream.pgv2.percona.com
+  resources:
+  - postgresclusters
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - velero.io
+  resources:
+  - backups
+  - datauploads
+  - podvolumebackups
+  - restores
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - workloads.kubeblocks.io
+  resources:
+  - instancesets
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - list
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - approve
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-on-call
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  - nodes
+  - pods
+  - replicationcontrollers
+  - services
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - acid.zalan.do
+  resources:
+  - operatorconfigurations
+  - postgresqls
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - deployments
+  - replicasets
+  - statefulsets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - apps.k8s.appscode.com
+  resources:
+  - petsets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - clusterworkflowtemplates
+  - cronworkflows
+  - rollouts
+  - workflowtemplates
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - ceph.rook.io
+  resources:
+  - cephclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaos.datadoghq.com
+  resources:
+  - disruptioncrons
+  - disruptionrollouts
+  - disruptions
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaosblade.io
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaosmeta.io
+  resources:
+  - experiments
+  - loadtests
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - chaostoolkit.org
+  resources:
+  - chaosexperiments
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - cilium.io
+  resources:
+  - ciliumclusterwidenetworkpolicies
+  - ciliumnetworkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - clickhouse-keeper.altinity.com
+  resources:
+  - clickhousekeeperinstallations
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - clickhouse.altinity.com
+  resources:
+  - clickhouseinstallations
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - core.pingcap.com
+  resources:
+  - pds
+  - tikvgroups
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - core.strimzi.io
+  resources:
+  - strimzipodsets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - crd.projectcalico.org
+  resources:
+  - globalnetworkpolicies
+  - networkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - elasticsearch.k8s.elastic.co
+  resources:
+  - elasticsearches
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - backupdefaults
+  - blastradiuspolicies
+  - databaseprofiles
+  - emergencystops
+  - exemptions
+  - restoretests
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - inject.chaosmeta.io
+  resources:
+  - experiments
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - k8s.mariadb.com
+  resources:
+  - backups
+  - mariadbs
+  - maxscales
+  - physicalbackups
+  - pointintimerecoveries
+  - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - k8up.io
+  resources:
+  - snapshots
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - khaos.stackzoo.io
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - krkn-chaos.krkn-chaos.dev
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - krkn.krkn-chaos.dev
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - "*"
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - minio.min.io
+  resources:
+  - tenants
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - moco.cybozu.com
+  resources:
+  - mysqlclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - mongodbcommunity.mongodb.com
+  resources:
+  - mongodbcommunities
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - mysql.oracle.com
+  resources:
+  - innodbclusters
+  - mysqlbackups
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - networking.istio.io
+  resources:
+  - virtualservices
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - opensearch.opster.io
+  resources:
+  - opensearchclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - opensearch.org
+  resources:
+  - opensearchclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - pgv2.percona.com
+  resources:
+  - perconapgbackups
+  - perconapgclusters
+  - perconapgrestores
+  - perconapgupgrades
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - pingcap.com
+  resources:
+  - iochaos
+  - kernelchaos
+  - networkchaos
+  - podchaos
+  - stresschaos
+  - tidbclusters
+  - timechaos
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - planetscale.com
+  resources:
+  - vitessshards
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - policy.networking.k8s.io
+  resources:
+  - adminnetworkpolicies
+  - baselineadminnetworkpolicies
+  - clusternetworkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - postgres-operator.crunchydata.com
+  resources:
+  - postgresclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  - clusters
+  - failoverquorums
+  - poolers
+  - scheduledbackups
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - projectcalico.org
+  resources:
+  - globalnetworkpolicies
+  - networkpolicies
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - ps.percona.com
+  resources:
+  - perconaservermysqlbackups
+  - perconaservermysqlclustersets
+  - perconaservermysqlrestores
+  - perconaservermysqls
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - psmdb.percona.com
+  resources:
+  - perconaservermongodbbackups
+  - perconaservermongodbrestores
+  - perconaservermongodbs
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - pxc.percona.com
+  resources:
+  - perconaxtradbclusterbackups
+  - perconaxtradbclusterrestores
+  - perconaxtradbclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - rabbitmq.com
+  resources:
+  - rabbitmqclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - rbac.authorization.k8s.io
+  resources:
+  - clusterrolebindings
+  - clusterroles
+  - rolebindings
+  - roles
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - snapshot.storage.k8s.io
+  resources:
+  - volumesnapshots
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - stackgres.io
+  resources:
+  - sgclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - upstream.pgv2.percona.com
+  resources:
+  - postgresclusters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - velero.io
+  resources:
+  - backups
+  - datauploads
+  - podvolumebackups
+  - restores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - volsync.backube
+  resources:
+  - replicationsources
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - workloads.kubeblocks.io
+  resources:
+  - instancesets
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - apiextensions.k8s.io
+  resources:
+  - customresourcedefinitions
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  - historypages
+  - sanctionedexperiments
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - workflows
+  verbs:
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - list
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - emergencystops
+  verbs:
+  - create
+  - delete
+  - get
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   labels:
@@ -10067,6 +12153,272 @@ subjects:
 - kind: ServiceAccount
   name: firebreak
   namespace: firebreak
+# Rules that the API server enforces without firebreak. They need Kubernetes 1.30 or later. See docs/security.md.
+# Defaults are spelled out, so that applying this file again changes nothing.
+---
+# Limits the writes of firebreak's ServiceAccount to fields and objects, which RBAC cannot do. No other user is affected.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-confinement
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: is-firebreak
+      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: ["", admissionregistration.k8s.io, apps]
+        resources: [deployments, mutatingwebhookconfigurations, nodes, pods, statefulsets, validatingwebhookconfigurations]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+      - apiGroups: ["", argoproj.io, batch, firebreak.dev, networking.k8s.io]
+        resources: [cronjobs, cronworkflows, experimentruns, jobs, networkpolicies, persistentvolumeclaims, secrets, workflows]
+        operations: [CREATE, UPDATE, DELETE]
+        apiVersions: ["*"]
+        scope: "*"
+      - apiGroups:
+          - chaos-mesh.org
+          - chaosblade.io
+          - k8s.mariadb.com
+          - litmuschaos.io
+          - mysql.oracle.com
+          - openreports.io
+          - pgv2.percona.com
+          - postgres-operator.crunchydata.com
+          - postgresql.cnpg.io
+          - ps.percona.com
+          - psmdb.percona.com
+          - pxc.percona.com
+          - wgpolicyk8s.io
+        resources: ["*"]
+        operations: [CREATE, UPDATE, DELETE]
+        apiVersions: ["*"]
+        scope: "*"
+  variables:
+    - name: resource
+      expression: request.resource.resource
+    # Ownership is read from the stored object, so that a request cannot claim it.
+    - name: metadata
+      expression: "(oldObject == null ? object : oldObject).metadata"
+    - name: labels
+      expression: variables.metadata.?labels.orValue({})
+    - name: scratchName
+      expression: "'^restore-[0-9a-f]{12}$'"
+    - name: isOfRun
+      expression: >-
+        ['firebreak.dev/run-uid', 'firebreak.dev/restore-drill'].exists(key, key in variables.labels) ||
+        'firebreak.dev/fence' in variables.metadata.?annotations.orValue({})
+    - name: isDatabase
+      expression: variables.resource in ['clusters', 'perconaxtradbclusterrestores', 'perconaxtradbclusters', 'postgresclusters']
+    # Objects that firebreak may create, change and delete: runs, scratch databases, its reports and backup schedules, and
+    # the Secret of its certificate. A Secret of another type could be filled with a ServiceAccount token.
+    - name: isOwn
+      expression: >-
+        variables.resource == 'experimentruns' ||
+        variables.isDatabase && variables.metadata.name.matches(variables.scratchName) ||
+        (variables.resource.endsWith('reports') || variables.resource in ['physicalbackups', 'scheduledbackups']) &&
+          variables.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'firebreak' ||
+        variables.resource == 'secrets' &&
+          (oldObject != null || object.type == 'Opaque' && authorizer.requestResource.check('update').allowed())
+    # Fields that firebreak may change in other objects.
+    - name: writable
+      expression: >-
+        ['metadata', 'metadata.annotations', 'metadata.generation', 'metadata.labels', 'metadata.managedFields', 'metadata.resourceVersion', 'spec'] +
+        {
+          'deployments': ['spec.replicas'],
+          'mutatingwebhookconfigurations': ['webhooks'],
+          'nodes': ['spec.unschedulable'],
+          'podhttpchaos': ['spec.rules'],
+          'podiochaos': ['spec.actions'],
+          'podnetworkchaos': ['spec.ipsets', 'spec.iptables', 'spec.tcs'],
+          'pods': ['annotation controller.kubernetes.io/pod-deletion-cost'],
+          'postgresclusters': ['annotation postgres-operator.crunchydata.com/pgbackrest-backup'],
+          'statefulsets': ['spec.replicas'],
+          'validatingwebhookconfigurations': ['webhooks']
+        }[?variables.resource].orValue([]) +
+        (variables.resource in ['deployments', 'nodes', 'pods', 'statefulsets']
+          ? ['label firebreak.dev/changed-by', 'label firebreak.dev/run', 'annotation firebreak.dev/change', 'annotation firebreak.dev/run-namespace']
+          : []) +
+        (request.resource.group != 'admissionregistration.k8s.io'
+          ? ['annotation firebreak.dev/emergency-stop', 'annotation firebreak.dev/stop-reason', 'annotation firebreak.dev/stopped-by']
+          : []) +
+        (variables.isOfRun || variables.metadata.?ownerReferences.orValue([]).exists(owner, owner.name.matches(variables.scratchName))
+          ? ['metadata.finalizers', 'annotation chaos-mesh.chaos-mesh.org/cleanFinalizer']
+          : [])
+    # Fields that it may only set to the value that ends chaos, by API group.
+    - name: switches
+      expression: >-
+        {
+          'argoproj.io': {'spec.shutdown': 'Stop', 'spec.suspend': 'true'},
+          'batch': {'spec.suspend': 'true'},
+          'chaos-mesh.org': {'annotation experiment.chaos-mesh.org/pause': 'true', 'annotation workflow.chaos-mesh.org/abort': 'true'},
+          'litmuschaos.io': {'spec.engineState': 'stop', 'spec.scheduleState': 'halt'}
+        }[?request.resource.group].orValue({})
+    - name: versions
+      expression: >-
+        [oldObject, object].map(version, {
+          '': dyn(version),
+          'annotation ': dyn(version.metadata.?annotations.orValue({})),
+          'label ': dyn(version.metadata.?labels.orValue({})),
+          'metadata.': dyn(version.metadata),
+          'spec.': dyn(version.?spec.orValue({}))
+        })
+    - name: before
+      expression: variables.versions[0]
+    - name: after
+      expression: variables.versions[1]
+    - name: forbiddenChanges
+      expression: >-
+        variables.after.map(part,
+          (variables.before[part].filter(key, !(key in variables.after[part])) +
+            variables.after[part].filter(key,
+              variables.before[part][?key] != variables.after[part][?key] &&
+              !(part + key in variables.switches && variables.switches[part + key] == string(variables.after[part][key])))
+          ).map(key, part + key).filter(field, !(field in variables.writable))
+        ).filter(fields, size(fields) > 0)
+  validations:
+    - expression: request.operation != 'UPDATE' || variables.isOwn || size(variables.forbiddenChanges) == 0
+      messageExpression: "'firebreak may not make this change to ' + string(variables.forbiddenChanges[0][0])"
+      reason: Forbidden
+    - expression: >-
+        !variables.resource.endsWith('webhookconfigurations') ||
+        object.?webhooks.orValue([]).map(webhook, webhook.name) == oldObject.?webhooks.orValue([]).map(webhook, webhook.name) &&
+        object.?webhooks.orValue([]).all(webhook, oldObject.webhooks.exists(old,
+          size(webhook) == size(old) && webhook.all(key, key == 'clientConfig' || webhook[?key] == old[?key]) &&
+          ['service', 'url'].all(key, webhook.clientConfig[?key] == old.clientConfig[?key])))
+      message: firebreak may change only the caBundle of a webhook
+      reason: Forbidden
+    - expression: >-
+        request.operation != 'UPDATE' || !(variables.resource in ['podhttpchaos', 'podiochaos', 'podnetworkchaos']) ||
+        ['actions', 'ipsets', 'iptables', 'rules', 'tcs'].all(key,
+          object.spec[?key].orValue([]).all(rule, rule in oldObject.spec[?key].orValue([])))
+      message: firebreak may only remove Chaos Mesh's rules for a pod
+      reason: Forbidden
+    - expression: >-
+        request.operation != 'CREATE' || variables.isOwn ||
+        (variables.resource == 'persistentvolumeclaims' ? request.dryRun :
+          !variables.isDatabase && variables.resource != 'secrets' && 'firebreak.dev/run' in variables.labels)
+      message: firebreak may create only its own objects and those of a run
+      reason: Forbidden
+    - expression: >-
+        request.operation != 'DELETE' || variables.isOwn || variables.isOfRun && !variables.isDatabase ||
+        request.resource.group in ['chaos-mesh.org', 'chaosblade.io', 'litmuschaos.io'] ||
+        variables.resource == 'networkpolicies' && ['chaos-experiment', 'chaos-type', 'chaos', 'chaosUID'].exists(key,
+          !(variables.labels[?key].orValue('no') in ['disabled', 'Disabled', 'false', 'False', 'no', 'none', 'off'])) ||
+        variables.resource == 'persistentvolumeclaims' &&
+          ['app.kubernetes.io/instance', 'cnpg.io/cluster', 'postgres-operator.crunchydata.com/cluster'].exists(key,
+            variables.labels[?key].orValue('').matches(variables.scratchName))
+      message: firebreak may delete only chaos, its own objects and those of a run
+      reason: Forbidden
+    - expression: variables.resource != 'perconaxtradbclusterrestores' || object == null || object.spec.pxcCluster == object.metadata.name
+      message: firebreak may restore only into a scratch database
+      reason: Forbidden
+    # The operator runs a Job with these settings. A run's backup copies them from the database's own schedule.
+    - expression: >-
+        variables.resource != 'physicalbackups' || object == null ||
+        ['args', 'podMetadata', 'podSecurityContext', 'securityContext', 'serviceAccountName', 'stagingStorage'].all(key,
+          !(key in object.spec) || oldObject != null && object.spec[?key] == oldObject.spec[?key]) &&
+          !object.spec.?storage.?volume.?hostPath.hasValue() ||
+        authorizer.group('batch').resource('jobs').namespace(request.namespace).check('create').allowed()
+      message: firebreak may configure the pod of a backup only where it may create Jobs
+      reason: Forbidden
+    # With `approval: Once`, firebreak copies the experiment's approval to each run.
+    - expression: >-
+        variables.resource != 'experimentruns' || object == null ||
+        (oldObject == null
+          ? !has(object.spec.approvedBy) && !('firebreak.dev/approver' in object.metadata.?annotations.orValue({}))
+          : object.spec.?approvedBy == oldObject.spec.?approvedBy && ['firebreak.dev/approver', 'firebreak.dev/requester'].all(key,
+              object.metadata.?annotations[?key] == oldObject.metadata.?annotations[?key])) ||
+        object.spec.?frozen.?approval.orValue('') == 'Once' && object.spec.?approvedBy.orValue('').matches('^firebreak[.]dev/approved: [0-9]+$')
+      message: firebreak may not approve a run
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-confinement
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-confinement
+  validationActions: [Deny]
+---
+# Keeps what an EmergencyStop has paused from being restarted while that stop exists. The webhook cannot do so while it is down.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-stops
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  # This policy applies to every user, so an error, such as a missing CRD, must not deny anything.
+  failurePolicy: Ignore
+  paramKind: {apiVersion: firebreak.dev/v1alpha1, kind: EmergencyStop}
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [argoproj.io, batch, litmuschaos.io]
+        resources: [chaosengines, chaosschedules, cronjobs, cronworkflows, jobs, workflows]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+      - apiGroups: [chaos-mesh.org]
+        resources: ["*"]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  matchConditions:
+    - name: paused-by-this-stop
+      expression: oldObject.metadata.?annotations[?'firebreak.dev/emergency-stop'].orValue('') == params.metadata.name
+    - name: not-being-deleted
+      expression: "!has(oldObject.metadata.deletionTimestamp)"
+    # A tool's controller copies the state of a parent to its children.
+    - name: not-owned-by-a-tool
+      expression: "!oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.apiVersion.matches('^(chaos-mesh[.]org|litmuschaos[.]io)/'))"
+    # That command first checks that the webhook responds, and leaves the decision to it.
+    - name: not-firebreak-resume
+      expression: request.?options.?fieldManager.orValue('') != 'firebreak-resume'
+  variables:
+    - name: stopped
+      expression: >-
+        [oldObject, object].map(version,
+          request.resource.group == 'chaos-mesh.org' ? version.metadata.?annotations[?(
+            version.kind == 'Workflow' ? 'workflow.chaos-mesh.org/abort' : 'experiment.chaos-mesh.org/pause')].orValue('') == 'true' :
+          version.kind == 'ChaosEngine' ? version.spec.?engineState.orValue('') == 'stop' :
+          version.kind == 'ChaosSchedule' ? !(version.spec.?scheduleState.orValue('') in ['', 'active']) :
+          version.kind == 'Workflow' ? version.spec.?shutdown.orValue('') != '' :
+          version.spec.?suspend.orValue(false) == true)
+  validations:
+    - expression: variables.stopped != [true, false]
+      messageExpression: >-
+        'chaos is stopped by EmergencyStop ' + params.metadata.name + '; release it with `firebreak resume --stop ' + params.metadata.name + '`'
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-stops
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-stops
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+  validationActions: [Deny]
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -11466,3 +13818,115 @@ webhooks:
     scope: Namespaced
   sideEffects: None
   timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Fail
+  matchConditions:
+  - expression: "oldObject == null || object.spec != oldObject.spec || ([\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"] + ['firebreak.dev/approved']).exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
+    name: edits-or-approves
+  matchPolicy: Equivalent
+  name: author.identity.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - exemptions
+    scope: Cluster
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - sanctionedexperiments
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Fail
+  matchConditions:
+  - expression: "request.kind.kind == 'EmergencyStop' ? [\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != '' && (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject == null ? request.userInfo.username : (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))) : [\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : '')) || (object != null && has(object.spec) && has(object.spec.approvedBy) ? object.spec.approvedBy : '') != (oldObject != null && has(oldObject.spec) && has(oldObject.spec.approvedBy) ? oldObject.spec.approvedBy : '')"
+    name: approves-or-names-a-user
+  matchPolicy: Equivalent
+  name: approver.identity.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - emergencystops
+    scope: Cluster
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - experimentruns
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "[\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].all(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') == '')"
+    name: names-no-user
+  matchPolicy: Equivalent
+  name: creator.identity.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - emergencystops
+    scope: Cluster
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - experimentruns
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 2

@@ -21,6 +21,7 @@ kind: BlastRadiusPolicy
 metadata:
   name: default
 spec:
+  teams: {isolate: true}
   limits:
     minHealthy: 1
     maxSharePercent: 50

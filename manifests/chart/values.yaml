@@ -83,7 +83,7 @@ backups:
   secrets:
     - percona-backup-minio-credentials
 
-# Anyone who can write a SanctionedExperiment acts with the access that this section grants; see docs/security.md.
+# Unless a policy isolates teams, anyone who can write a SanctionedExperiment injects faults with this access; see docs/teams.md.
 runs:
   # Let firebreak run experiments: binds the ClusterRole firebreak-injections, and opens the egress below.
   enabled: false

@@ -67,7 +67,7 @@ spec:
                 pattern: ^[A-Za-z0-9._-]+$
                 type: string
               events:
-                description: Events to send. Defaults to all.
+                description: Events to send. Defaults to all except `ExemptionCreated` and `StopReleased`.
                 items:
                   description: Type of a notification.
                   enum:
@@ -79,6 +79,8 @@ spec:
                   - BackupStale
                   - ExemptionExpiring
                   - Test
+                  - ExemptionCreated
+                  - StopReleased
                   type: string
                 maxItems: 16
                 type: array
@@ -201,6 +203,8 @@ spec:
                       - BackupStale
                       - ExemptionExpiring
                       - Test
+                      - ExemptionCreated
+                      - StopReleased
                       type: string
                     id:
                       description: Identifier, which is the same for every attempt.

@@ -9,6 +9,8 @@ pub(crate) mod policy_preview;
 mod experiment;
 pub(crate) mod windows;
 pub(crate) mod audit;
+pub(crate) mod access;
+pub(crate) mod identities;
 
 use jiff::Timestamp;
 

@@ -184,7 +184,7 @@ impl PreviewContext<'_> {
         let mut experiment = native::experiment(spec, &run, targets);
         native::size_stress(&mut experiment, spec, self.inventory);
         let value = json!({"apiVersion": run.api_version(), "kind": run.kind,
-            "metadata": {"namespace": run.namespace, "name": run.name}});
+            "metadata": {"namespace": run.namespace, "name": run.name}, "spec": {"experiment": run.name}});
         let object = Object::new(value).map_err(|error| error.to_string())?;
         let request = Request::create(object, User::named(self.user));
         let verdict = judge_without_object(

@@ -12,22 +12,23 @@ use jiff::Timestamp;
 use crate::admit::{Context, admit};
 use crate::calendar::parse_own_duration;
 use crate::fault::{Experiment, Lifetime};
+use crate::identity::{APPROVER, AUTHOR};
 use crate::inputs::policies::{ActivePolicies, PolicyOverride};
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::repository::RepositoryArgs;
 use crate::inputs::{InputArgs, SubmitterArgs};
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::{GROUP, VERSION};
-use crate::policy::{Enforcement, MAX_VALIDITY, Reason, Violation, permit, schema_errors};
+use crate::policy::{
+    Enforcement, MAX_VALIDITY, NOT_APPROVED, Reason, Violation, exemption_targets, permit,
+    schema_errors,
+};
 use crate::request::Request;
 use crate::run::sanctioned::{self, CompiledExperiment};
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::print_diagnostic;
 use crate::terminal::yaml_text::{UniqueNames, comment, list, scalar};
 use crate::yaml;
-
-/// Value of `approvedBy` without `--approved-by`.
-const NOT_APPROVED: &str = "not yet approved";
 
 /// Maximum length of the name of an Exemption that is generated.
 const MAX_NAME_LEN: usize = 63;
@@ -79,6 +80,10 @@ struct Denial {
     object: ObjectRef,
     /// Patterns for `objects.names`.
     names: Vec<String>,
+    /// Name of the object, if it is a SanctionedExperiment.
+    sanctioned: Option<String>,
+    /// Entries for `only.targets`.
+    targets: BTreeSet<String>,
     /// The faults, unless the object cannot be read or is a SanctionedExperiment.
     experiment: Option<Experiment>,
     /// Name of the user who submits the object; empty if unknown.
@@ -194,20 +199,38 @@ impl ExemptArgs {
         if permits.iter().any(|it| permit::risks_primary(it)) {
             text += "  # Confirms that the primary of a database may be hit.\n  primary: Allowed\n";
         }
+        denial.write_scope(&mut text)?;
+        writeln!(text, "  from: \"{from}\"\n  until: \"{until}\"")?;
+        Ok(text)
+    }
+}
+
+impl Denial {
+    /// Writes the fields that limit an Exemption to this object, its targets and its user.
+    fn write_scope(&self, text: &mut String) -> std::fmt::Result {
+        let Self { object, user, .. } = self;
         writeln!(text, "  objects:\n    kinds: {}", list([&object.kind]))?;
         if !object.namespace.is_empty() {
             writeln!(text, "    namespaces: {}", list([&object.namespace]))?;
         }
-        writeln!(text, "    names: {}", list(&denial.names))?;
+        writeln!(text, "    names: {}", list(&self.names))?;
+        if self.sanctioned.is_some() || !self.targets.is_empty() {
+            writeln!(text, "  only:")?;
+        }
+        if let Some(name) = &self.sanctioned {
+            writeln!(text, "    experiment: {}", scalar(name))?;
+        }
+        if !self.targets.is_empty() {
+            writeln!(text, "    targets: {}", list(&self.targets))?;
+        }
         // The runs of a schedule and the steps of a workflow are created by a controller.
-        let has_children =
-            |it: &Experiment| it.schedule.is_some() || object.kind.contains("Workflow");
-        let user = &denial.user;
-        if !user.is_empty() && experiment.as_ref().is_some_and(|it| !has_children(it)) {
+        let is_direct = |experiment: &Experiment| {
+            experiment.schedule.is_none() && !object.kind.contains("Workflow")
+        };
+        if !user.is_empty() && self.experiment.as_ref().is_some_and(is_direct) {
             writeln!(text, "  accounts:\n    allow: {}", list([user]))?;
         }
-        writeln!(text, "  from: \"{from}\"\n  until: \"{until}\"")?;
-        Ok(text)
+        Ok(())
     }
 }
 
@@ -230,14 +253,20 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
         ));
     }
     let verdict = ruling.verdict;
+    let violations: Vec<Violation> = verdict.enforced(Enforcement::Deny).cloned().collect();
+    let targets = (violations.iter().zip(verdict.assessment.iter().cycle()))
+        .flat_map(|(violation, assessed)| exemption_targets(violation, &assessed.blast, inventory))
+        .collect();
     let compiled =
         (written.filter(|object| object.is(GROUP, sanctioned::KIND))).and_then(|object| {
             CompiledExperiment::compile(object, inventory.referenced_objects()).ok()
         });
-    let mut denial = if let Some(compiled) = compiled {
+    let denial = if let Some(compiled) = compiled {
         let name = &compiled.name;
         Denial {
-            violations: verdict.violations,
+            violations,
+            targets,
+            sanctioned: Some(name.clone()),
             object: compiled.judged_object(&compiled.namespace, name),
             names: vec![name.clone(), format!("{name}-*")],
             experiment: None,
@@ -252,16 +281,15 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
         let prefix = prefix.filter(|_| object.name.is_empty());
         object.name += prefix.unwrap_or_default();
         Denial {
-            violations: verdict.violations,
+            violations,
+            targets,
+            sanctioned: None,
             names: vec![format!("{}{}", object.name, prefix.map_or("", |_| "*"))],
             object,
             experiment,
             user: request.user.name.clone(),
         }
     };
-    let is_denial =
-        |it: &Violation| it.enforcement == Enforcement::Deny && it.exempted_by.is_none();
-    denial.violations.retain(is_denial);
     let name = &denial.object.name;
     if !denial.violations.is_empty() && (name.is_empty() || name.contains('*')) {
         return Err(vec![format!("{name:?} is not a valid name")]);
@@ -290,7 +318,11 @@ fn verify(
         return Ok(unconditional);
     }
     let document = yaml::read(text, usize::MAX).pop().and_then(Result::ok);
-    let exemption = Object::new(document.context("failed to parse the Exemption")?.value)?;
+    let mut value = document.context("failed to parse the Exemption")?.value;
+    // Judge it as it will be once a second person has approved it.
+    value["metadata"]["annotations"][AUTHOR] = "author".into();
+    value["metadata"]["annotations"][APPROVER] = "approver".into();
+    let exemption = Object::new(value)?;
     let mut policies = context.policies.clone();
     let mut errors = schema_errors(&exemption);
     errors.extend(policies.add_exemption(&exemption).err().unwrap_or_default());

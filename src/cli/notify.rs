@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use anyhow::bail;
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
+use kube::api::{ApiResource, DynamicObject};
 use kube::api::{ListParams, Patch, PatchParams};
 use kube::{Api, ResourceExt};
 use serde_json::json;
@@ -51,9 +52,13 @@ struct TestArgs {
 impl NotifyArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let Command::Test(test) = &self.command;
-        let error = test
-            .live
-            .try_with_client(async |client| test.ask(Api::all(client)).await)?;
+        let error = test.live.try_with_client(async |client| {
+            test.ask(Api::all_with(
+                client,
+                &ApiResource::erase::<NotificationRoute>(&()),
+            ))
+            .await
+        })?;
         let result = error
             .as_ref()
             .map_or_else(|| "delivered".to_owned(), |it| format!("failed: {it}"));
@@ -68,7 +73,7 @@ impl NotifyArgs {
 
 impl TestArgs {
     /// Asks for a test, and returns its error if it failed.
-    async fn ask(&self, routes: Api<NotificationRoute>) -> anyhow::Result<Option<String>> {
+    async fn ask(&self, routes: Api<DynamicObject>) -> anyhow::Result<Option<String>> {
         let (name, started) = (&self.route, Instant::now());
         let all = with_timeout(routes.list_metadata(&ListParams::default())).await;
         let all: Vec<String> = all
@@ -85,12 +90,9 @@ impl TestArgs {
         with_timeout(routes.patch(name, &PatchParams::default(), &patch)).await?;
         while started.elapsed() < self.timeout {
             tokio::time::sleep(POLL_INTERVAL).await;
-            let status = with_timeout(routes.get(name))
-                .await?
-                .status
-                .unwrap_or_default();
-            if status.tested.as_ref() == Some(&id) {
-                return Ok(status.test_error);
+            let status = &with_timeout(routes.get(name)).await?.data["status"];
+            if status["tested"] == id {
+                return Ok(status["testError"].as_str().map(str::to_owned));
             }
         }
         let timeout = format_duration(self.timeout);

@@ -31,7 +31,7 @@ fn find(snapshot: &Snapshot, params: &Params) -> Option<(Action, Value)> {
         let run = snapshot.records.run(&name)?;
         Some(
             json!({"hypothesis": run.stored.experiment().map(|it| &it.hypothesis),
-            "target": run.summary.target, "fault": run.summary.fault}),
+            "request": run.stored.approval_request(), "target": run.summary.target, "fault": run.summary.fault}),
         )
     };
     let stop = || snapshot.stops.iter().find(|it| it.name_any() == name);

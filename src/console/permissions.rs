@@ -81,10 +81,11 @@ impl Permissions {
                 .map(|object| &object.reference().namespace)
                 .collect();
             for action in NAMESPACED_ACTIONS {
-                if !self.review(action, "").await {
-                    for namespace in &namespaces {
-                        self.review(action, namespace).await;
-                    }
+                if self.review(action, "").await {
+                    continue;
+                }
+                for namespace in &namespaces {
+                    self.review(action, namespace).await;
                 }
             }
             for object in &objects {

@@ -9,6 +9,7 @@ use super::server::Console;
 use super::source::Snapshot;
 use super::{actions, databases, pages, what_if};
 use crate::operate::status::StopRow;
+use crate::operate::status::stop_authors;
 use crate::policy::spec::EXEMPTION;
 use crate::report::runs::period::Period;
 use crate::report::runs::{Report, ReportFormat};
@@ -95,6 +96,7 @@ pub(super) fn route(console: &Console, path: &str, is_post: bool, params: &Param
         "page": name, "params": params, "csrf": console.csrf, "now": snapshot.now,
         "query": if is_post { String::new() } else { params.to_query() },
         "source": source.name, "example": is_example, "live": source.access().is_some(),
+        "stopAuthors": stop_authors(snapshot.stops.iter()),
         "problems": snapshot.problems, "stops": snapshot.stops.iter().map(StopRow::from).collect::<Vec<_>>(),
         "webhook": source.webhook(), "team": snapshot.team, "allowed": source.allowed_actions(),
         "renderedAt": Timestamp::now().as_microsecond(),

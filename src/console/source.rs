@@ -209,7 +209,7 @@ impl Source {
             others.filter(|it| it.reference().group == GROUP || chaos.contains(it.reference())),
         );
         let view = View {
-            inventory: Arc::new(inventory),
+            inventory: Arc::new(active.set.isolate(&inventory).into_owned()),
             policies: Arc::new(active.set),
         };
         let objects = Arc::new(objects.into_iter().map(Arc::new).collect());

@@ -43,7 +43,7 @@ pub enum Recognition {
     Looping,
 }
 
-/// An RBAC permission on all objects of a resource.
+/// An RBAC permission.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Permission {
     pub(crate) verb: &'static str,
@@ -52,6 +52,8 @@ pub(crate) struct Permission {
     pub(crate) resource: String,
     /// `None` means cluster-wide.
     pub(crate) namespace: Option<String>,
+    /// `None` means all objects.
+    pub(crate) name: Option<String>,
 }
 
 impl Permission {
@@ -66,6 +68,15 @@ impl Permission {
             group,
             resource: resource.to_owned(),
             namespace: namespace.map(str::to_owned),
+            name: None,
+        }
+    }
+
+    /// Limits the permission to one object.
+    pub(crate) fn on(self, name: &str) -> Self {
+        Self {
+            name: Some(name.to_owned()),
+            ..self
         }
     }
 

@@ -54,7 +54,7 @@ pub(crate) use litmus::{
 pub use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
 pub use parent::{child_creator_account, parent_of};
 pub use raw::read_opened;
-pub(crate) use raw::{is_granted, is_granted_on, is_marked as is_labelled_as_chaos};
+pub(crate) use raw::{ApiAccess, is_granted, is_granted_on, is_marked as is_labelled_as_chaos};
 pub use referenced::ReferencedObjects;
 pub use removal::read_removal;
 pub use spillover::Spillover;

@@ -135,15 +135,22 @@ impl ClusterArgs {
     /// Reads the inventory of the world or else of the live cluster, which defaults to the current
     /// context.
     pub(crate) fn read_inventory(&self, profiles: &[Object]) -> anyhow::Result<Inventory> {
-        let options = ReadOptions {
-            with_policies: false,
-            profiles,
+        let read = |with_policies| -> anyhow::Result<(Inventory, WorldPolicies)> {
+            let options = ReadOptions {
+                with_policies,
+                profiles,
+            };
+            if !self.world.is_empty() {
+                return self.read_with(&mut ManifestSet::default(), options);
+            }
+            let state = self.live.read_with(options)?;
+            Ok((state.cluster.inventory(), state.permitted))
         };
-        let inventory = if self.world.is_empty() {
-            self.live.read_with(options)?.cluster.inventory()
-        } else {
-            self.read_with(&mut ManifestSet::default(), options)?.0
-        };
+        let mut inventory = read(false)?.0;
+        // Policies need another permission, so they are read only if they matter.
+        if inventory.has_foreign_claims() {
+            inventory = read(true)?.1.isolate(&inventory);
+        }
         let invalid = inventory.invalid_profiles().first().map(String::as_str);
         if let Some(cause) = inventory.unavailable().or(invalid) {
             bail!("failed to read the cluster: {cause}");

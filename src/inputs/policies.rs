@@ -9,6 +9,7 @@ use super::manifest::{ManifestReader, ManifestSet};
 use super::policy_files::{PolicyFiles, valid_profiles};
 use crate::admit::configuration::unknown_kind;
 use crate::backup::{self, Defaults};
+use crate::inventory::Inventory;
 use crate::object::Object;
 use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
@@ -37,6 +38,17 @@ pub struct WorldPolicies {
 }
 
 impl WorldPolicies {
+    /// Applies the isolation of these policies to an inventory, or that of the built-in ones if there are none.
+    pub(crate) fn isolate(&self, inventory: &Inventory) -> Inventory {
+        let own = PolicySet::in_force(&self.found);
+        let policies = if own.is_empty() {
+            PolicySet::built_in()
+        } else {
+            &own
+        };
+        policies.isolate(inventory).into_owned()
+    }
+
     /// Validates the objects, even if others override them. Each is compiled separately, so
     /// duplicate names, such as from several clusters, are not an error.
     ///

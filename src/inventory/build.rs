@@ -19,12 +19,7 @@ use crate::fault::{NetworkPolicy, ReferencedObjects};
 use crate::selector::LabelSelector;
 
 pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -> Inventory {
-    let mut nodes: Vec<Node> = world.store.nodes.values().cloned().collect();
-    let mut pods = pods(world, &nodes);
-    if nodes.is_empty() {
-        nodes = infer_nodes(&pods);
-    }
-    assign_nodes(&mut pods, &mut nodes);
+    let (mut pods, nodes) = pods_and_nodes(world);
     let groups = groups(world, &mut pods);
     let profiles = world.store.profiles.values();
     let resources = Resources {
@@ -54,6 +49,7 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
         pods: Arc::new(pods),
         resources: Arc::new(resources),
         stops: Arc::new(stops.collect()),
+        foreign_claims: super::foreign::ForeignClaims::of(world),
         ..Inventory::default()
     };
     let services = services(world, &inventory);
@@ -61,6 +57,21 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
     let resources = Arc::make_mut(&mut inventory.resources);
     (resources.services, resources.budgets) = (services, budgets);
     inventory
+}
+
+/// Builds the groups that [`inventory`] would, with the same IDs.
+pub(super) fn groups_only(world: &World<'_>) -> Vec<Group> {
+    groups(world, &mut pods_and_nodes(world).0)
+}
+
+fn pods_and_nodes(world: &World<'_>) -> (Vec<Pod>, Vec<Node>) {
+    let mut nodes: Vec<Node> = world.store.nodes.values().cloned().collect();
+    let mut pods = pods(world, &nodes);
+    if nodes.is_empty() {
+        nodes = infer_nodes(&pods);
+    }
+    assign_nodes(&mut pods, &mut nodes);
+    (pods, nodes)
 }
 
 /// Returns the pods, sorted by namespace and name. A recorded pod overrides an assumed pod with the

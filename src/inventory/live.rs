@@ -4,6 +4,7 @@
 //! that never started reports "all recovered". The records, the desired phase and whether the fault
 //! is instantaneous are reliable.
 
+use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
@@ -14,6 +15,7 @@ use serde_json::Value;
 use super::active::{PausedRun, creation_time, workflow_steps};
 use super::records::{hits_machines, injection_times, is_injecting, pod, pods, records};
 use super::{ActiveExperiment, Inventory, ObjectVersion, PastExperiment, PodId, SelectionTime};
+use crate::fault::ApiAccess;
 use crate::fault::{self, Experiment, Fault, FaultTarget, PodRules, RUNS_OF_KRKN, Target};
 use crate::object::{Object, ObjectRef, namespace_or_default};
 
@@ -265,7 +267,7 @@ fn own_experiment(
 ///
 /// Declared chaos counts in full. An undeclared workload was judged by its effect on databases, and
 /// counts by that effect. Its faults with unknown targets, and workloads that run forever, count as
-/// normal cluster state.
+/// normal cluster state. So does a script that RBAC keeps from acting.
 fn relevant_faults(
     object: &Object,
     mut experiment: Experiment,
@@ -278,12 +280,24 @@ fn relevant_faults(
         fault::is_active_fault(fault) && !matches!(fault.aim, FaultTarget::Unknown(_))
     };
     experiment.faults.retain(is_resolved);
-    let mut faults = experiment.faults.iter();
-    let counts = fault::runs_once(object) && faults.any(|it| hits_a_database(it, inventory));
+    let access = LazyCell::new(|| ApiAccess::of(object, inventory.referenced_objects()));
+    let can_hit = |fault: &Fault| {
+        database_namespaces(fault, inventory)
+            .any(|namespace| access.iter().all(|access| access.permits(fault, namespace)))
+    };
+    let counts = fault::runs_once(object) && experiment.faults.iter().any(can_hit);
     counts.then_some(experiment)
 }
 
 pub(super) fn hits_a_database(fault: &Fault, inventory: &Inventory) -> bool {
+    database_namespaces(fault, inventory).next().is_some()
+}
+
+/// Returns the namespace of each database pod that a fault may hit.
+fn database_namespaces<'i>(
+    fault: &Fault,
+    inventory: &'i Inventory,
+) -> impl Iterator<Item = &'i str> {
     let selected = |target: &Target| {
         inventory
             .select(&target.selection, SelectionTime::Later)
@@ -310,8 +324,10 @@ pub(super) fn hits_a_database(fault: &Fault, inventory: &Inventory) -> bool {
         }
         FaultTarget::Unknown(_) => Vec::new(),
     };
-    let group = |pod: &PodId| inventory.group(inventory.pod(*pod).group);
-    pods.iter().any(|pod| group(pod).database.is_some())
+    pods.into_iter()
+        .map(|pod| inventory.group(inventory.pod(pod).group))
+        .filter(|group| group.database.is_some())
+        .map(|group| group.namespace.as_str())
 }
 
 /// Builds the history entry of a finished experiment. If a pod that it hit is gone, all of its

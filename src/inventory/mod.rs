@@ -45,6 +45,7 @@ mod chaos_daemons;
 mod build;
 mod index;
 mod derived;
+mod foreign;
 
 // Queries.
 mod select;
@@ -64,6 +65,7 @@ pub use database::{FamilyKind, ROLE_LABEL, engines, families};
 pub(crate) use database::{Sources, default_ports};
 pub(crate) use database::{changes_archive, parse_major_minor};
 pub use empty::EmptyWorkload;
+pub(crate) use foreign::TRUSTED_NAMESPACES;
 pub(crate) use group::names_kind;
 pub use group::{Database, Group, LastBackup, Quorum, Writer};
 pub use intern::{Labels, SharedStr};
@@ -143,6 +145,7 @@ pub struct Inventory {
     stops: Arc<Vec<ActiveStop>>,
     unavailable: Option<String>,
     trimmed_objects: Option<Arc<TrimmedObjects>>,
+    foreign_claims: Option<Arc<foreign::ForeignClaims>>,
 }
 
 /// Cluster state other than pods.

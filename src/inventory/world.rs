@@ -1,10 +1,11 @@
 //! Lookup of the objects that an inventory is built from, by kind, namespace and name.
 
-use std::cell::OnceCell;
-use std::collections::BTreeMap;
+use std::cell::{OnceCell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::database::VolumeCopies;
+use super::foreign::Claim;
 use super::kinds::Kind;
 use super::pod::PodFacts;
 use super::profile::{Resource, ResourceKind};
@@ -24,6 +25,9 @@ pub(super) struct World<'a> {
     /// Lookups of kinds that cannot be listed.
     pub(super) unlistable_lookups: UnlistableLookups<'a>,
     volume_copies: OnceCell<VolumeCopies>,
+    /// The claims across namespaces that were counted.
+    pub(super) claims: RefCell<BTreeSet<Claim>>,
+    pub(super) rejected_claims: BTreeSet<Claim>,
 }
 
 impl<'a> World<'a> {
@@ -34,6 +38,8 @@ impl<'a> World<'a> {
             unlistable,
             unlistable_lookups: UnlistableLookups::new(unlistable),
             volume_copies: OnceCell::new(),
+            claims: RefCell::default(),
+            rejected_claims: BTreeSet::new(),
         }
     }
 

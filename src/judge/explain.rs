@@ -134,6 +134,17 @@ fn describe_mode(mode: Mode) -> String {
     }
 }
 
+/// Names the Exemption that lifts each violation.
+pub(super) fn exemption_warnings(verdict: &Verdict) -> impl Iterator<Item = String> {
+    verdict.violations.iter().filter_map(|violation| {
+        let exemption = violation.exempted_by.as_ref()?;
+        Some(format!(
+            "{} is lifted by Exemption {exemption}",
+            violation.reason_name()
+        ))
+    })
+}
+
 /// Returns the warnings for a verdict, each truncated to the API server's limit.
 pub(super) fn warnings(
     assessment: &Assessment,
@@ -148,12 +159,7 @@ pub(super) fn warnings(
     }
     let warned = merge_violations(verdict.enforced(Enforcement::Warn));
     warnings.extend(warned.iter().map(MergedViolation::summary));
-    for violation in &verdict.violations {
-        if let Some(exemption) = &violation.exempted_by {
-            let reason = violation.reason_name();
-            warnings.push(format!("{reason} is lifted by Exemption {exemption}"));
-        }
-    }
+    warnings.extend(exemption_warnings(verdict));
     warnings.extend(experiment.notes.iter().map(note));
     warnings.extend(tool_warnings(verdict, context));
     warnings.extend(denied_runs_warning(assessment, verdict, context));

@@ -50,6 +50,7 @@ pub fn judge(
     request: &Request,
     now: Timestamp,
 ) -> Verdict {
+    let inventory = &*policies.isolate(inventory);
     let is_unchecked = policies.trust().recognition == Recognition::Unchecked
         && !fault::is_system_account(&request.user);
     let recognition = is_unchecked.then(|| controller::recognize_by_rbac(request, inventory));

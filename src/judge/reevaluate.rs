@@ -79,6 +79,7 @@ pub(crate) fn judge_without_object(
     policies: &PolicySet,
     now: Timestamp,
 ) -> Verdict {
+    let inventory = &*policies.isolate(inventory);
     let blast = blast::measure(&experiment, inventory);
     let case = PolicyCase {
         request,
@@ -89,6 +90,7 @@ pub(crate) fn judge_without_object(
     };
     let verdict = Verdict::of(request, policy::evaluate(policies, &case));
     Verdict {
+        warnings: explain::exemption_warnings(&verdict).collect(),
         headline: explain::headline(&experiment, &blast, inventory),
         assessment: Some(Box::new(Assessment { experiment, blast })),
         ..verdict

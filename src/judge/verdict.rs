@@ -1,5 +1,6 @@
 //! The result of judging a request.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use super::suggest::Suggestion;
@@ -135,6 +136,13 @@ impl Verdict {
     pub(crate) fn audited_denials(&self) -> impl Iterator<Item = &Violation> {
         let audited = self.enforced(Enforcement::Audit);
         audited.filter(|it| it.reason != Reason::SuspectedChaos)
+    }
+
+    /// Returns the names of the Exemptions that lift a violation.
+    pub(crate) fn exemptions(&self) -> BTreeSet<String> {
+        (self.violations.iter())
+            .filter_map(|violation| violation.exempted_by.clone())
+            .collect()
     }
 
     /// Whether the request is admitted only because a policy is in Audit mode.

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref, named_ref};
 use crate::fault::ReferencedObjects;
+use crate::identity::{self, APPROVER};
 use crate::object::{Object, ObjectRef, group_version};
 use crate::policy::spec::GROUP;
 use crate::run::native;
@@ -28,6 +29,12 @@ pub(crate) const EMERGENCY_STOP: &str = "EmergencyStop";
 pub(crate) const GENERATION: &str = "firebreak.dev/generation";
 /// Annotation that holds the time at which a user requested a run.
 pub(crate) const REQUESTED_AT: &str = "firebreak.dev/asked-for";
+
+/// Reason of a pending run whose message describes what an approval allows.
+pub(crate) const AWAITING_APPROVAL: &str = "AwaitingApproval";
+
+/// Start of the timeline entry that names an Exemption that admitted the run.
+pub(crate) const EXEMPTED_BY: &str = "admitted by Exemption ";
 
 /// Lists all objects of one of firebreak's kinds, from the API server's watch cache.
 pub(crate) async fn list_all(
@@ -122,12 +129,46 @@ impl StoredRun {
     }
 
     pub(crate) fn summary(&self) -> RunSummary {
-        RunSummary::new(
+        let mut summary = RunSummary::new(
             self.object.reference(),
             self.created(),
             &self.spec,
             &self.status,
+        );
+        if let Some(approver) = self.object.annotation(APPROVER) {
+            summary.approved_by = Some(approver.to_owned());
+        }
+        summary
+    }
+
+    /// Names the approver for display.
+    pub(crate) fn approver(&self) -> Option<String> {
+        identity::describe(
+            self.object.annotation(APPROVER),
+            self.spec.approved_by.as_deref(),
         )
+    }
+
+    /// Returns the names of the Exemptions that admitted the run.
+    pub(crate) fn exemptions(&self) -> Vec<&str> {
+        (self.status.timeline.iter())
+            .filter_map(|entry| entry.what.strip_prefix(EXEMPTED_BY))
+            .collect()
+    }
+
+    /// Returns the description of what an approval allows, while the run waits for one.
+    pub(crate) fn approval_request(&self) -> Option<&str> {
+        approval_request(&self.status)
+    }
+
+    /// Returns the frozen experiment as an object.
+    pub(crate) fn frozen_object(&self) -> Result<Object, String> {
+        let value = json!({
+                "apiVersion": format!("{GROUP}/{VERSION}"), "kind": KIND,
+                "metadata": {"name": self.spec.experiment, "namespace": self.namespace()},
+                "spec": self.object.at(&["spec", "frozen"]),
+        });
+        Object::new(value).map_err(|error| error.to_string())
     }
 
     /// Whether the run starts only once a user approves it.
@@ -136,12 +177,21 @@ impl StoredRun {
             .experiment()
             .is_some_and(|it| it.approval == ApprovalPolicy::Required);
         let is_pending = self.status.phase == RunPhase::Pending && !self.spec.abort;
-        is_required && is_pending && !self.spec.dry_run && self.spec.approved_by.is_none()
+        let is_missing = is_required && !self.spec.dry_run && self.spec.approved_by.is_none();
+        is_pending && (is_missing || self.approval_request().is_some())
     }
 
     /// Returns the experiment spec that was frozen when the run was created.
     pub(crate) fn experiment(&self) -> Option<&SanctionedExperimentSpec> {
         self.spec.frozen.as_deref()
+    }
+}
+
+/// Returns the description of what an approval allows, while a run waits for one.
+pub(crate) fn approval_request(status: &ExperimentRunStatus) -> Option<&str> {
+    match (status.phase, status.reason.as_deref()) {
+        (RunPhase::Pending, Some(AWAITING_APPROVAL)) => status.message.as_deref(),
+        _ => None,
     }
 }
 
@@ -251,14 +301,7 @@ fn compile_frozen(
     stored: &StoredRun,
     referenced: &ReferencedObjects,
 ) -> Result<CompiledExperiment, String> {
-    let value = json!({
-        "apiVersion": format!("{GROUP}/{VERSION}"),
-        "kind": KIND,
-        "metadata": {"name": stored.spec.experiment, "namespace": stored.namespace()},
-        "spec": stored.object.at(&["spec", "frozen"]),
-    });
-    let object = Object::new(value).map_err(|error| error.to_string())?;
-    compile(&object, referenced)
+    compile(&stored.frozen_object()?, referenced)
 }
 
 /// Returns an experiment without faults.

@@ -43,7 +43,7 @@ const ENTRIES: &[Entry] = &[
     },
 ];
 
-/// Builds the MutatingWebhookConfiguration.
+/// Builds the MutatingWebhookConfiguration, which also has the webhooks that record users.
 #[must_use]
 pub fn mutating_configuration(conditions: MatchConditionSupport) -> Value {
     let entries = ENTRIES.iter().map(|entry| webhook(entry, conditions));
@@ -51,7 +51,7 @@ pub fn mutating_configuration(conditions: MatchConditionSupport) -> Value {
         "apiVersion": "admissionregistration.k8s.io/v1",
         "kind": "MutatingWebhookConfiguration",
         "metadata": {"name": NAME, "labels": labels(), "annotations": annotations()},
-        "webhooks": entries.collect::<Vec<_>>(),
+        "webhooks": entries.chain(super::identities::webhooks(conditions)).collect::<Vec<_>>(),
     })
 }
 

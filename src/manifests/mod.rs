@@ -8,6 +8,7 @@
 pub mod conditions;
 pub mod entries;
 pub mod webhooks;
+mod identities;
 pub mod backups;
 pub mod rbac;
 

@@ -90,7 +90,10 @@ pub fn closed_windows(
     });
     let is_not_exempted = |it: &ClosedWindow| {
         let mut exemptions = policies.exemptions().iter();
-        !exemptions.any(|by| by.opens_window(&it.policy, it.reason, requester, start))
+        !exemptions.any(|by| {
+            !by.awaits_approval(&it.policy, policies)
+                && by.opens_window(&it.policy, it.reason, requester, start)
+        })
     };
     worst_first(blocking.filter(is_not_exempted).collect())
 }

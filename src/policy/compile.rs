@@ -11,11 +11,13 @@ use super::limits::{self, Limit};
 use super::protects::ProtectedSelector;
 use super::read::compile_spec;
 use super::rules::CompiledRules;
+use super::spec::added::TeamsSpec;
 use super::spec::limits::Limits;
 use super::spec::{BlastRadiusPolicySpec, BreachAction, EXEMPTION, GROUP, POLICY, VERSION};
 use super::windows::PolicyWindows;
 use crate::calendar::Windows;
 use crate::fault::{Accounts, ControllerTrust, Recognition};
+use crate::identity;
 use crate::object::{Field, Object, ObjectRef, Unreadable};
 use crate::request::Request;
 use crate::selector_text::{valid_key, valid_value};
@@ -51,6 +53,8 @@ pub struct Policy {
     pub(super) windows: Option<PolicyWindows>,
     /// CEL rules and match conditions.
     pub(super) rules: Arc<CompiledRules>,
+    /// Empty unless the enforcement is `Deny`.
+    pub(super) teams: TeamsSpec,
 }
 
 impl Policy {
@@ -277,12 +281,15 @@ impl PolicySet {
     }
 }
 
-/// Hashes the kind, name and spec of an object. The status is not included.
+/// Hashes the kind, name, spec and approval of an object. The status is not included.
 fn digest(object: &Object) -> u64 {
     let ObjectRef { kind, name, .. } = object.reference();
     let spec = object.value().get("spec");
     let mut hasher = DefaultHasher::new();
     (kind, name, spec.unwrap_or(&Value::Null).to_string()).hash(&mut hasher);
+    if identity::has_second_person(object, identity::AUTHOR) {
+        true.hash(&mut hasher);
+    }
     hasher.finish()
 }
 
@@ -290,6 +297,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
     let field = object.spec();
     let mut errors = validate_limits(&field.get("limits"), &spec.limits);
     let rules = CompiledRules::compile(&spec);
+    let teams = super::teams::compile(object, spec.enforcement.into(), &mut errors);
     let protects = ProtectedSelector::compile(&field.get("protects"), spec.protects.databases);
     let windows = spec.windows;
     let windows = windows.map(|it| PolicyWindows::compile(&field.get("windows"), it));
@@ -311,6 +319,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         active_limits: Vec::new(),
         windows,
         rules: Arc::new(rules),
+        teams,
     };
     Ok(Policy {
         active_limits: limits::limits_set_by(&policy),

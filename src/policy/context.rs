@@ -243,6 +243,10 @@ impl<'a> LimitContext<'a> {
         !self.reached.is_empty() || !self.faults.is_empty() || !self.case.blast.unknown.is_empty()
     }
 
+    pub(super) fn policies(&self) -> &'a PolicySet {
+        self.shared.policies
+    }
+
     pub(super) fn inventory(&self) -> &'a Inventory {
         self.case.inventory
     }

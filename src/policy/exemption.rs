@@ -4,16 +4,29 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use super::PolicySet;
 use super::account::{matches_glob, matches_user};
 use super::context::starts_later;
+use super::read::read_added;
+use super::spec::GROUP;
+use super::spec::added::ExemptionScope;
 use super::spec::exemption::ExemptionSpec;
 use super::{PolicyCase, Reason, Requester, Violation, permit};
+use crate::blast::BlastRadius;
 use crate::fault::{Experiment, Lifetime};
+use crate::identity::{self, APPROVER, AUTHOR};
+use crate::inventory::{GroupId, Inventory};
 use crate::object::{Object, ObjectRef, Unreadable};
 use crate::request::User;
 
 /// Maximum validity period of an exemption.
 pub(crate) const MAX_VALIDITY: Duration = Duration::from_hours(30 * 24);
+
+/// Value of `approvedBy` that `firebreak exempt` writes without `--approved-by`.
+pub(crate) const NOT_APPROVED: &str = "not yet approved";
+
+/// Annotation of a run's chaos object that names its SanctionedExperiment.
+pub(crate) const EXPERIMENT_ANNOTATION: &str = "firebreak.dev/experiment";
 
 /// Explanation and remedy for an experiment that keeps injecting faults on its own.
 const KEEPS_INJECTING: &str = "the experiment would keep injecting faults after it expires; use a Schedule or a \
@@ -32,17 +45,32 @@ pub struct Exemption {
     /// Name of the exemption.
     pub name: String,
     spec: ExemptionSpec,
+    only: ExemptionScope,
+    pub(crate) created: Option<Timestamp>,
+    pub(crate) author: Option<String>,
+    pub(crate) approver: Option<String>,
+    /// Whether a user other than its author has approved it.
+    pub(super) has_second_person: bool,
 }
 
 impl Exemption {
     pub(super) fn compile(object: &Object, spec: ExemptionSpec) -> Result<Self, Vec<Unreadable>> {
-        let errors = validate(object, &spec);
+        let mut errors = validate(object, &spec);
+        let only = read_added(object)
+            .map_err(|found| errors.extend(found))
+            .unwrap_or_default();
         if !errors.is_empty() {
             return Err(errors);
         }
         Ok(Self {
             name: object.reference().name.clone(),
             spec,
+            only,
+            created: (object.at(&["metadata", "creationTimestamp"]))
+                .and_then(|time| time.as_str()?.parse().ok()),
+            author: object.annotation(AUTHOR).map(str::to_owned),
+            approver: object.annotation(APPROVER).map(str::to_owned),
+            has_second_person: identity::has_second_person(object, AUTHOR),
         })
     }
 
@@ -80,6 +108,28 @@ impl Exemption {
         self.covers_violation(violation, case.now)
             && self.matches_user(&case.request.user)
             && (matches(&named(case)) || ancestors(case, parent).any(matches))
+            && self.is_in_scope(violation, case)
+    }
+
+    fn is_in_scope(&self, violation: &Violation, case: &PolicyCase<'_>) -> bool {
+        let experiment = case.request.object.as_ref().and_then(experiment_of);
+        (self.only.experiment.as_deref()).is_none_or(|name| Some(name) == experiment)
+            && self.only.targets.as_ref().is_none_or(|listed| {
+                let targets = exemption_targets(violation, case.blast, case.inventory);
+                targets.iter().all(|target| listed.contains(target))
+            })
+    }
+
+    /// Whether the exemption counts for nothing under this policy until a second person approves it.
+    pub(super) fn awaits_approval(&self, policy: &str, policies: &PolicySet) -> bool {
+        !self.has_second_person && policies.second_person_for_exemptions(policy)
+    }
+
+    pub(super) fn approval_hint(&self) -> String {
+        format!(
+            "a user other than its author must run `firebreak approve --exemption {}`",
+            self.name
+        )
     }
 
     /// Returns true if the exemption admits a requester although a window of `policy` is closed
@@ -160,22 +210,27 @@ impl Exemption {
 /// for example because the experiment would outlast it, adds that to the remedy.
 pub(super) fn lift(
     violation: &mut Violation,
-    exemptions: &[Exemption],
+    policies: &PolicySet,
     case: &PolicyCase<'_>,
     parent: Option<&ObjectRef>,
 ) {
+    let exemptions = policies.exemptions();
     let lifts = |it: &&Exemption| it.lifts(violation, case, parent);
     let matching = exemptions.iter().filter(lifts);
     let matching: Vec<&Exemption> = matching.collect();
-    let mut outlived = None;
+    let mut obstacle = None;
     for exemption in matching {
+        if exemption.awaits_approval(&violation.policy, policies) {
+            obstacle = obstacle.or(Some((&exemption.name, exemption.approval_hint())));
+            continue;
+        }
         let Some(explanation) = exemption.outlived_by(case.experiment, case.now) else {
             violation.exempted_by = Some(exemption.name.clone());
             return;
         };
-        outlived = outlived.or(Some((&exemption.name, explanation)));
+        obstacle = obstacle.or(Some((&exemption.name, explanation.to_owned())));
     }
-    let hint = match outlived {
+    let hint = match obstacle {
         Some((name, explanation)) => Some(format!(
             "Exemption {name} does not apply because {explanation}"
         )),
@@ -187,6 +242,34 @@ pub(super) fn lift(
         let all = [remedy, hint].into_iter().filter(|it| !it.is_empty());
         violation.remedy = all.collect::<Vec<_>>().join("; ");
     }
+}
+
+/// Returns the SanctionedExperiment that a run or its chaos object belongs to.
+fn experiment_of(object: &Object) -> Option<&str> {
+    if object.is(GROUP, "ExperimentRun") {
+        return object.at(&["spec", "experiment"])?.as_str();
+    }
+    object.annotation(EXPERIMENT_ANNOTATION)
+}
+
+/// Returns the entries that `only.targets` needs to lift a violation. One that concerns no single
+/// target, such as a long duration, needs every database in reach, or else every workload.
+pub(crate) fn exemption_targets(
+    violation: &Violation,
+    blast: &BlastRadius,
+    inventory: &Inventory,
+) -> Vec<String> {
+    let (databases, workloads): (Vec<GroupId>, Vec<GroupId>) = (blast.impacts.iter())
+        .map(|impact| impact.group)
+        .partition(|id| inventory.group(*id).database.is_some());
+    let groups = match violation.group {
+        Some(group) => vec![group],
+        None if databases.is_empty() => workloads,
+        None => databases,
+    };
+    (groups.into_iter().map(|id| inventory.group(id)))
+        .map(|group| format!("{}/{}/{}", group.kind, group.namespace, group.name))
+        .collect()
 }
 
 /// Returns the object of a case. In a file, `generateName` has not been resolved, so it serves as
@@ -279,6 +362,13 @@ fn validate(object: &Object, spec: &ExemptionSpec) -> Vec<Unreadable> {
         spec.primary.is_none() && permits_primary,
         "primary",
         "\"Allowed\", because spec.permits includes PrimaryAtRisk or database.primary",
+    );
+    let targets = field.get("only").get("targets").items().unwrap_or_default();
+    let is_target = |text: &str| text.split('/').map(str::is_empty).eq([false; 3]);
+    errors.extend(
+        (targets.iter())
+            .filter(|target| target.required_string().is_ok_and(|text| !is_target(text)))
+            .map(|target| target.unreadable("KIND/NAMESPACE/NAME")),
     );
     errors
 }

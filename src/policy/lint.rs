@@ -13,6 +13,17 @@ use crate::yaml;
 /// The built-in policies, as YAML.
 pub(crate) const BUILT_IN_POLICIES: &str = include_str!("../../policies/default.yaml");
 
+impl PolicySet {
+    pub(crate) fn built_in() -> &'static Self {
+        static BUILT_IN: LazyLock<PolicySet> = LazyLock::new(|| {
+            let documents = yaml::read(BUILT_IN_POLICIES, usize::MAX).into_iter();
+            let objects = documents.filter_map(|it| Object::new(it.ok()?.value).ok());
+            PolicySet::in_force(&objects.collect::<Vec<_>>())
+        });
+        &BUILT_IN
+    }
+}
+
 /// A likely mistake in a policy or exemption.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Lint {
@@ -31,6 +42,11 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
     let own = PolicySet::compile([object]).unwrap_or_default();
     let policies = own.policies().iter();
     let mut lints: Vec<Lint> = policies.filter_map(|it| unmatched(it, inventory)).collect();
+    lints.extend(
+        own.exemptions()
+            .iter()
+            .filter_map(|exemption| unapproved(exemption, known)),
+    );
     // Nothing can be said to be missing from a set that is incomplete.
     let is_complete = |it: &&PolicySet| it.broken().is_empty() && !it.is_outdated();
     if known.iter().all(is_complete) {
@@ -46,16 +62,37 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
 /// Returns a lint if the policy selects nothing. The built-in policies are meant for any cluster,
 /// with or without the namespaces and databases that they name.
 fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
-    static BUILT_IN: LazyLock<PolicySet> = LazyLock::new(|| {
-        let documents = yaml::read(BUILT_IN_POLICIES, usize::MAX).into_iter();
-        let objects = documents.filter_map(|it| Object::new(it.ok()?.value).ok());
-        PolicySet::in_force(&objects.collect::<Vec<_>>())
-    });
     let (field, problem) = policy.protects.unmatched(inventory)?;
     let is_same = |it: &Policy| it.name == policy.name && it.protects == policy.protects;
-    (!BUILT_IN.policies().iter().any(is_same)).then(|| Lint {
+    (!PolicySet::built_in().policies().iter().any(is_same)).then(|| Lint {
         field: format!("spec.protects.{field}"),
         message: format!("policy {} selects {problem}", policy.name),
+    })
+}
+
+fn unapproved(exemption: &super::Exemption, known: &[&PolicySet]) -> Option<Lint> {
+    let (name, spec) = (&exemption.name, exemption.spec());
+    let waits = |policy: &&String| {
+        known
+            .iter()
+            .any(|set| exemption.awaits_approval(policy, set))
+    };
+    let message = match spec.policies.iter().find(waits) {
+        Some(policy) => format!(
+            "Exemption {name} lifts nothing under policy {policy} yet: {}",
+            exemption.approval_hint()
+        ),
+        None if spec.approved_by == super::NOT_APPROVED && !exemption.has_second_person => {
+            format!(
+                "Exemption {name} takes effect although it is {}",
+                super::NOT_APPROVED
+            )
+        }
+        None => return None,
+    };
+    Some(Lint {
+        field: "spec.approvedBy".to_owned(),
+        message,
     })
 }
 

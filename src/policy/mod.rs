@@ -11,6 +11,7 @@ mod protects;
 mod account;
 mod windows;
 mod exemption;
+mod teams;
 mod lint;
 mod profile;
 
@@ -34,7 +35,7 @@ mod fixture;
 pub use closed_windows::{ClosedWindow, Requester, closed_windows, possibly_closed_windows};
 pub use compile::{Policy, PolicyError, PolicySet};
 pub use exemption::Exemption;
-pub(crate) use exemption::MAX_VALIDITY;
+pub(crate) use exemption::{EXPERIMENT_ANNOTATION, MAX_VALIDITY, NOT_APPROVED, exemption_targets};
 pub(crate) use freshness::{BackupProblem, DEFAULT_BACKUP_MAX_AGE, Freshness, age_of};
 pub use limits::limit_names;
 pub(crate) use lint::{BUILT_IN_POLICIES, lint};
@@ -91,12 +92,7 @@ pub fn evaluate(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
     violations.sort_by(|a, b| sort_key(a).cmp(&sort_key(b)));
     violations.dedup();
     for violation in &mut violations {
-        exemption::lift(
-            violation,
-            policies.exemptions(),
-            case,
-            common.parent.as_ref(),
-        );
+        exemption::lift(violation, policies, case, common.parent.as_ref());
     }
     violations
 }

@@ -47,6 +47,7 @@ const LIMITS: &[&str] = &[
     "protects",
     "respectBudgets",
     "suspectedChaos",
+    "teams.isolate",
     "windows",
     "windows.allow",
     "windows.blackouts",

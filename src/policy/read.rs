@@ -1,8 +1,12 @@
 //! Deserializes the spec of a firebreak resource, and reports all of its errors at once.
 
+use std::borrow::Cow;
+
+use serde::Deserialize as _;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use super::spec::added;
 use super::spec::crds::spec_schema;
 use super::spec::{GROUP, VERSION};
 use super::spelling::did_you_mean;
@@ -31,12 +35,12 @@ pub(crate) fn compile_spec<S: DeserializeOwned, T>(
 ) -> Result<T, Vec<Unreadable>> {
     let mut errors = header_errors(object);
     let written = object.spec().value().filter(|_| errors.is_empty());
-    if let Some(spec) = written.and_then(|it| S::deserialize(it).ok()) {
+    if let Some(spec) = written.and_then(|it| S::deserialize(&*without_added(object, it)).ok()) {
         return compile(object, spec);
     }
     let repaired = repair(object, &mut errors);
     let spec = repaired.spec().value().unwrap_or(&Value::Null);
-    let later = match serde_path_to_error::deserialize(spec) {
+    let later = match serde_path_to_error::deserialize(&*without_added(object, spec)) {
         Ok(spec) => match compile(&repaired, spec) {
             Ok(compiled) if errors.is_empty() => return Ok(compiled),
             result => result.err().unwrap_or_default(),
@@ -47,6 +51,35 @@ pub(crate) fn compile_spec<S: DeserializeOwned, T>(
     let later: Vec<Unreadable> = later.into_iter().filter(is_new).collect();
     errors.extend(later);
     Err(errors)
+}
+
+/// Returns the spec of an object without the field that its struct lacks.
+fn without_added<'v>(object: &Object, spec: &'v Value) -> Cow<'v, Value> {
+    let mut spec = Cow::Borrowed(spec);
+    if let Some(field) = added::field_of(&object.reference().kind)
+        && spec.get(field).is_some()
+        && let Some(fields) = spec.to_mut().as_object_mut()
+    {
+        fields.remove(field);
+    }
+    spec
+}
+
+/// Deserializes the field that the struct of an object's spec lacks.
+pub(super) fn read_added<T: DeserializeOwned + Default>(
+    object: &Object,
+) -> Result<T, Vec<Unreadable>> {
+    let field = object
+        .spec()
+        .get(added::field_of(&object.reference().kind).unwrap_or_default());
+    let parsed = Option::<T>::deserialize(field.value().unwrap_or(&Value::Null));
+    parsed.map(Option::unwrap_or_default).map_err(|error| {
+        let errors = schema_errors(object);
+        if errors.is_empty() {
+            return vec![Unreadable::new(field.path(), error.to_string(), "")];
+        }
+        errors
+    })
 }
 
 /// Returns the errors that the schema of its CRD finds in a firebreak resource.

@@ -25,7 +25,7 @@ pub(crate) fn evaluate_suspicion(policies: &PolicySet, case: &PolicyCase<'_>) ->
         let own = worst_case.iter().filter(|it| it.policy == policy.name);
         let own: Vec<&Violation> = own.filter(|it| it.exempted_by.is_none()).collect();
         let mut finding = summarize(policy, &own, case)?;
-        exemption::lift(&mut finding, policies.exemptions(), case, None);
+        exemption::lift(&mut finding, policies, case, None);
         Some(finding)
     };
     policies.policies().iter().filter_map(finding).collect()

@@ -284,6 +284,7 @@ impl Server {
         });
         let lookups = handlers::ClusterLookups {
             stops: StopCheck::new(client.clone()),
+            account: self.fence.account().to_owned(),
             controllers: ControllerRecognizer::new(client, self.denials.clone()),
         };
         let validating = Arc::new(ValidatingWebhook {

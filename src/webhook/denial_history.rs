@@ -92,24 +92,34 @@ impl Unwritten {
                 std::mem::take(&mut *self.pages.lock().unwrap_or_else(PoisonError::into_inner));
             for (name, page) in pages {
                 batch.sequence += 1;
-                // A failed write may have been stored, so it is retried without the newer denials.
-                loop {
-                    let error = history::append(client, &name, &page, Some(batch))
-                        .await
-                        .err();
-                    if let Some(error) = error.as_ref().filter(|_| error != last_error) {
-                        tracing::warn!(name, %error, "failed to write HistoryPage");
-                    }
-                    last_error = error;
-                    // Without the CRD or the permission, there is no history.
-                    if last_error.as_ref().is_none_or(ApiError::is_permanent) {
-                        break;
-                    }
-                    sleep(WRITE_INTERVAL).await;
-                }
+                write_batch(client, &name, &page, batch, &mut last_error).await;
             }
             sleep(WRITE_INTERVAL).await;
         }
+    }
+}
+
+/// Retries a batch without adding newer denials, because a failed write may have been stored.
+async fn write_batch(
+    client: &Client,
+    name: &str,
+    page: &HistoryPageSpec,
+    batch: BatchId,
+    last_error: &mut Option<ApiError>,
+) {
+    loop {
+        let error = history::append(client, name, page, Some(batch)).await.err();
+        if error != *last_error
+            && let Some(error) = &error
+        {
+            tracing::warn!(name, %error, "failed to write HistoryPage");
+        }
+        *last_error = error;
+        // Without the CRD or the permission, there is no history.
+        if last_error.as_ref().is_none_or(ApiError::is_permanent) {
+            return;
+        }
+        sleep(WRITE_INTERVAL).await;
     }
 }
 

@@ -8,14 +8,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use jiff::Timestamp;
-use kube::api::{Api, ListParams, Patch, PatchParams};
+use kube::api::{Api, ApiResource, ListParams, NotUsed, Patch, PatchParams};
 use kube::{Client, Error, ResourceExt as _};
 use serde_json::json;
 use tokio::sync::mpsc;
 use tokio::time::{sleep, timeout};
 
 use crate::judge::{Decision, Verdict};
-use crate::policy::spec::exemption::Exemption;
+use crate::policy::spec::exemption::{Exemption, ExemptionStatus};
 use crate::policy::spec::values::Rfc3339Time;
 use crate::request::Request;
 use crate::telemetry::metrics::{Family, metrics};
@@ -30,6 +30,8 @@ const MAX_RETRY_DELAY: Duration = Duration::from_millis(50);
 const WRITE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Interval at which failed writes are retried.
 const RETRY_INTERVAL: Duration = Duration::from_secs(5);
+
+type StoredExemption = kube::api::Object<NotUsed, ExemptionStatus>;
 
 /// Handle for counting uses of Exemptions.
 #[derive(Debug, Clone)]
@@ -53,16 +55,25 @@ impl ExemptionUsage {
     /// Returns the counter and the future that writes the counts.
     pub fn new(client: Client) -> (Self, impl Future<Output = ()> + Send + use<>) {
         let (sender, receiver) = mpsc::channel(QUEUE_CAPACITY);
-        (Self(sender), run_writer(receiver, Api::all(client)))
+        (
+            Self(sender),
+            run_writer(
+                receiver,
+                Api::all_with(client, &ApiResource::erase::<Exemption>(&())),
+            ),
+        )
     }
 
     /// Counts the Exemptions that waived violations of an admitted request. Ignores dry runs.
     pub fn count(&self, request: &Request, verdict: &Verdict, at: Timestamp) {
-        let violations = verdict.violations.iter();
-        let exemptions = violations.filter_map(|it| it.exempted_by.clone());
-        let exemptions: BTreeSet<String> = exemptions.collect();
-        let admitted = verdict.decision != Decision::Deny && !request.dry_run;
-        if !admitted || exemptions.is_empty() {
+        if verdict.decision != Decision::Deny && !request.dry_run {
+            self.add(verdict.exemptions(), at);
+        }
+    }
+
+    /// Counts one use of each of these Exemptions.
+    pub(crate) fn add(&self, exemptions: BTreeSet<String>, at: Timestamp) {
+        if exemptions.is_empty() {
             return;
         }
         for exemption in &exemptions {
@@ -75,7 +86,7 @@ impl ExemptionUsage {
 }
 
 /// Writes queued uses until all senders are dropped.
-async fn run_writer(mut receiver: mpsc::Receiver<UsageEvent>, exemptions: Api<Exemption>) {
+async fn run_writer(mut receiver: mpsc::Receiver<UsageEvent>, exemptions: Api<StoredExemption>) {
     let mut pending = BTreeMap::new();
     loop {
         let next = timeout(RETRY_INTERVAL, receiver.recv()).await;
@@ -102,7 +113,7 @@ fn add(pending: &mut BTreeMap<String, Tally>, UsageEvent { exemptions, at }: Usa
 
 /// Writes the pending counts, and returns those that failed.
 async fn flush(
-    exemptions: &Api<Exemption>,
+    exemptions: &Api<StoredExemption>,
     pending: BTreeMap<String, Tally>,
 ) -> BTreeMap<String, Tally> {
     let mut failed = BTreeMap::new();
@@ -121,7 +132,7 @@ async fn flush(
     failed
 }
 
-async fn write(exemptions: &Api<Exemption>, name: &str, tally: Tally) -> Result<(), String> {
+async fn write(exemptions: &Api<StoredExemption>, name: &str, tally: Tally) -> Result<(), String> {
     let by_name = ListParams::default().fields(&format!("metadata.name={name}"));
     for _ in 0..MAX_ATTEMPTS {
         let found = exemptions.list(&by_name).await;
@@ -144,7 +155,7 @@ async fn write(exemptions: &Api<Exemption>, name: &str, tally: Tally) -> Result<
 }
 
 /// Returns the status patch that adds `tally`, with a `resourceVersion` precondition.
-fn status_patch(exemption: &Exemption, tally: Tally) -> serde_json::Value {
+fn status_patch(exemption: &StoredExemption, tally: Tally) -> serde_json::Value {
     let before = exemption.status.clone().unwrap_or_default();
     let uses = before.uses.unwrap_or_default().saturating_add(tally.uses);
     let last = before

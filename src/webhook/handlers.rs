@@ -18,16 +18,19 @@ use super::exemption_usage::ExemptionUsage;
 use super::middleware::{Deadline, MAX_BODY_BYTES, TRUNCATED_BODY_BYTES};
 use super::recognition::ControllerRecognizer;
 use super::reservations::{JudgedRequest, Ledgers};
-use super::run::Fence;
+use super::run::{Fence, access_denial};
 use super::stops::StopCheck;
+use crate::admit::access::requirements;
+use crate::admit::identities::{APPROVAL_FIELD, identities};
 use crate::admit::{Context, Occasion, admit, own_object};
 use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
-use crate::judge::{Decision, Verdict};
+use crate::judge::{Decision, Verdict, forbid};
 use crate::k8s::Clock;
 use crate::k8s::backup::Injector;
 use crate::k8s::review;
 use crate::k8s::review::ReviewError;
 use crate::k8s::view::ViewSource;
+use crate::policy::Reason;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::recording::{JudgeInputs, Recorder, VerdictInputs};
 use crate::request::Request;
@@ -114,7 +117,8 @@ impl ValidatingWebhook {
         if let Some(object) = own_object(request) {
             let mut verdict = own_verdict(request, &*self.outlook, (self.now)());
             if let Some(lookups) = lookups.filter(|_| verdict.decision != Decision::Deny) {
-                let denial = super::run::drill_denial(request, &lookups.controllers.authorizer);
+                let required = requirements(request, &self.outlook.view((self.now)()));
+                let denial = access_denial(request, &required, &lookups.controllers.authorizer);
                 verdict = Box::pin(denial).await.unwrap_or(verdict);
             }
             // A policy without warnings does not depend on the cluster, so its recording can be replayed.
@@ -202,6 +206,8 @@ impl<S: Sync> FromRequestParts<S> for TraceParent {
 pub(crate) struct ClusterLookups {
     pub(crate) controllers: ControllerRecognizer,
     pub(crate) stops: StopCheck,
+    /// User name of firebreak's ServiceAccount.
+    pub(crate) account: String,
 }
 
 /// The lookups that [`with_lookups`] adds. Without them, controllers are recognized as in `check`, and only cached stops
@@ -213,7 +219,8 @@ pub(crate) fn with_lookups(routes: Router, lookups: ClusterLookups) -> Router {
     routes.layer(Extension(Arc::new(lookups)))
 }
 
-/// State of the mutating webhook, which adds backup defaults to databases.
+/// State of the mutating webhook, which adds backup defaults to databases and records users on
+/// firebreak's own objects.
 pub struct MutatingWebhook {
     /// Source of the cached cluster state.
     pub outlook: Arc<dyn ViewSource>,
@@ -241,6 +248,12 @@ async fn mutate(
     };
     let problem = match parse_review(&body) {
         Ok((uid, mut request)) => {
+            if let Some(lookups) = &lookups
+                && let Some(response) =
+                    Box::pin(record_users(&webhook, lookups, &uid, &request)).await
+            {
+                return reply(&response);
+            }
             review::read_managed_fields(&body, &mut request);
             // The API server generates a random UID for each review.
             assign_provisional_identity(&mut request, &uid, jiff::Timestamp::now());
@@ -254,6 +267,42 @@ async fn mutate(
         Some(uid) => reply(&review::allow_unparsed(uid, &problem)),
         None => invalid_review(&problem),
     }
+}
+
+/// Responds to a request on a kind whose users are recorded.
+async fn record_users(
+    webhook: &MutatingWebhook,
+    lookups: &ClusterLookups,
+    uid: &str,
+    request: &Request,
+) -> Option<review::ReviewResponse> {
+    let (object, started) = (own_object(request)?, Instant::now());
+    let view = webhook.outlook.view(jiff::Timestamp::now());
+    let identities = identities(request, &view, &lookups.account)?;
+    let denial = match &identities.denial {
+        Some(cause) => Some(forbid(
+            request,
+            Reason::AccountDenied,
+            APPROVAL_FIELD,
+            cause,
+        )),
+        None => {
+            access_denial(
+                request,
+                &identities.requirements,
+                &lookups.controllers.authorizer,
+            )
+            .await
+        }
+    };
+    let Some(denial) = denial else {
+        return Some(review::annotations_response(
+            uid.to_owned(),
+            identities.annotations(object),
+        ));
+    };
+    logging::log_verdict(uid, request, &denial, started.elapsed());
+    Some(review::verdict_response(uid.to_owned(), &denial))
 }
 
 async fn inject_defaults(

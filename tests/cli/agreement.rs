@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 use super::console::{Console, form};
 use crate::support::command::TempDir;
 use crate::support::shop::{LEDGER, POLICY, assert_output, kill_half, kill_one, shop};
+use crate::webhook::record;
 use crate::webhook::validating::{review, send};
 
 fn own(kind: &str, spec: &str) -> String {
@@ -94,18 +95,22 @@ fn parse(text: &str) -> Vec<Object> {
         .collect()
 }
 
+fn admission_review(text: &str) -> Value {
+    let object = parse(text).remove(0);
+    let reference = object.reference();
+    let mut body = review(&reference.kind, object.value());
+    body["request"]["kind"]["group"] = json!(reference.group);
+    body["request"]["namespace"] = json!(reference.namespace);
+    body
+}
+
 async fn webhook_response(text: &str) -> Value {
     let view = View {
         inventory: Inventory::from_objects(&parse(LEDGER), Origin::Manifests).into(),
         policies: PolicySet::compile(&parse(POLICY)).unwrap().into(),
     };
     let webhook = ValidatingWebhook::new(Arc::new(view), Arc::new(jiff::Timestamp::now));
-    let object = parse(text).remove(0);
-    let reference = object.reference();
-    let mut body = review(&reference.kind, object.value());
-    body["request"]["kind"]["group"] = json!(reference.group);
-    body["request"]["namespace"] = json!(reference.namespace);
-    let (_, reply) = send(Arc::new(webhook), body.to_string()).await;
+    let (_, reply) = send(Arc::new(webhook), admission_review(text).to_string()).await;
     serde_json::from_str::<Value>(&reply).unwrap()["response"].take()
 }
 
@@ -177,6 +182,77 @@ async fn every_caller_gives_the_same_verdict_on_every_kind() {
             );
         }
     }
+}
+
+/// `review` and `replay` report the objects whose verdict depends on the policies.
+#[tokio::test]
+async fn review_and_replay_agree_with_the_other_callers_on_every_kind() {
+    let dir = shop();
+    dir.add("lax.yaml", &own("BlastRadiusPolicy", "{}"));
+    let pods = (0..10).map(|ordinal| json!({"apiVersion": "v1", "kind": "Pod",
+        "metadata": {"name": format!("ledger-{ordinal}"), "namespace": "payments", "labels": {"app": "ledger"},
+            "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "ledger", "controller": true}]},
+        "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}));
+    let view = record::view(
+        [
+            parse(LEDGER),
+            parse(POLICY),
+            pods.map(|pod| Object::new(pod).unwrap()).collect(),
+        ]
+        .concat(),
+    );
+    let recording = record::recording_in(&dir.path().join("reviews"));
+    for (number, (text, reason)) in objects().into_iter().enumerate() {
+        dir.add("object.yaml", &text);
+        let output = dir.run(&[
+            "review",
+            "object.yaml",
+            "--world=world/ledger.yaml",
+            "--from=lax.yaml",
+            "--to=world/policy.yaml",
+        ]);
+        let limit = "MaxShareExceeded";
+        assert_eq!(
+            output.out.contains(limit),
+            reason == Some(limit),
+            "{text}{}",
+            output.describe()
+        );
+        let mut body = admission_review(&text);
+        body["request"]["uid"] = json!(format!("review-{number}"));
+        let response =
+            record::send_and_record(&view, &recording, &body, jiff::Timestamp::now()).await;
+        assert_eq!(
+            response["allowed"],
+            webhook_response(&text).await["allowed"],
+            "{text}"
+        );
+    }
+    assert_output(&dir.run(&["replay", "reviews"]), 0, &[" 0 changed"]);
+    assert_output(
+        &dir.run(&["replay", "reviews", "--policy=lax.yaml"]),
+        1,
+        &["MaxShareExceeded"],
+    );
+}
+
+#[test]
+fn init_writes_an_experiment_only_if_check_allows_it() {
+    let dir = shop();
+    let init = || dir.run(&["init", "experiment", "--world=world"]);
+    dir.add("object.yaml", &init().out);
+    let check = || dir.run(&["check", "object.yaml", "--world=world"]);
+    assert_output(&check(), 0, &["ledger-pod-delete"]);
+    dir.add(
+        "world/policy.yaml",
+        &own("BlastRadiusPolicy", "{limits: {minHealthy: 10}}"),
+    );
+    assert_output(&check(), 1, &["MinHealthyBreached"]);
+    assert!(
+        init().describe().contains("MinHealthyBreached"),
+        "{}",
+        init().describe()
+    );
 }
 
 #[tokio::test]

@@ -165,6 +165,7 @@ fn exemption_admits_only_the_object_and_its_reason_stays_text() {
     let expected = json!({
         "reason": reason, "approvedBy": "not yet approved", "policies": ["production"],
         "permits": ["BudgetExceeded", "MaxShareExceeded"],
+        "only": {"targets": ["StatefulSet/payments/ledger"]},
         "objects": {"kinds": ["PodChaos"], "namespaces": ["payments"], "names": ["kill-half"]},
         "from": "2026-11-21T12:00:00Z", "until": "2026-11-21T14:00:00Z",
     });

@@ -25,5 +25,6 @@ pub(crate) mod repository;
 pub(crate) mod runs;
 pub(crate) mod sanctioned;
 pub(crate) mod schedule;
-pub(crate) mod vocabulary;
+pub(crate) mod teams;
+mod vocabulary;
 pub(crate) mod without_cluster;

@@ -49,6 +49,7 @@ mod bypasses;
 mod cluster;
 mod backup_objects;
 mod backup_lifecycle;
+mod confinement;
 mod console;
 mod controllers;
 mod databases;
@@ -59,6 +60,7 @@ mod evidence;
 mod quick_start;
 mod gitops;
 mod history;
+mod identities;
 mod install;
 mod kill_loop;
 mod latency;
@@ -77,6 +79,7 @@ mod removal;
 mod reservations;
 mod restarts;
 mod restores;
+mod roles;
 mod rbac;
 #[path = "../support/s3.rs"]
 mod s3;
@@ -120,6 +123,9 @@ const TESTS: &[Test] = tests! {
         validating_admission_policies_deny_what_they_can_express;
     console: every_page_and_action_works_in_a_browser;
     history: denials_runs_and_notifications_survive_a_change_of_leader;
+    confinement: stolen_token_cannot_write, sync_cannot_undo_a_stop_while_firebreak_is_down;
+    roles: each_role_can_do_its_job_and_nothing_else, team_sees_only_its_namespaces;
+    identities: approvals_and_exemptions_name_real_users, author_needs_what_the_experiment_uses;
     bypasses: every_bypass_attempt_is_blocked;
     kill_loop: unreachable_guard_does_not_block_the_controller,
         hanging_guard_does_not_block_the_controller,
@@ -231,6 +237,7 @@ const LONG_TESTS: &[&str] = &[
     "reservations::concurrent_creations",
     "reservations::dry_runs",
     "reservations::orphaned",
+    "roles::",
     "scheduling::emergency_stop",
     "storage::",
 ];

@@ -248,7 +248,7 @@ pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster
         guarded.create("many", 2).unwrap_err();
     }
     cause_an_access_review(cluster);
-    guarded.delete_chaos();
+    delete_chaos_and_cause_a_ledger_read(&guarded);
     let port = guarded.guards.balancer.port();
     let mutating_webhook = cluster.register(webhook_configurations("backups.yaml"), port, None);
     prepare_backups(cluster);
@@ -281,6 +281,22 @@ pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster
     let mut delete = vec!["delete", "crd", "--wait=false"];
     delete.extend(names.iter().map(String::as_str));
     cluster.kubectl(&delete).succeeds();
+}
+
+/// Restores the reservation of the deleted chaos, because a denial by a cached ledger is confirmed
+/// with the API server.
+fn delete_chaos_and_cause_a_ledger_read(guarded: &GuardedCluster<'_>) {
+    let mut ledger = guarded.ledgers()[0].take();
+    guarded.delete_chaos();
+    ledger["metadata"] = json!({"name": ledger["metadata"]["name"], "namespace": "firebreak"});
+    ledger["spec"]["reservations"][0]["state"] = json!("Tentative");
+    guarded.cluster.apply(ledger.to_string());
+    within(SYNC_TIMEOUT, "the reservation denies other chaos", || {
+        let output = guarded
+            .dry_run(&crate::support::guarded::chaos("second", 1))
+            .describe();
+        crate::support::sandbox::ensure(output.contains("has not been observed yet"), &output)
+    });
 }
 
 pub(crate) fn only_the_lease_is_written_in_steady_state(cluster: &TestCluster) {

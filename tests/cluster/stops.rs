@@ -388,7 +388,11 @@ fn check_denials(foreign: &ForeignChaos<'_>) {
         ("chaos-cron", unsuspend),
     ];
     for (name, patch) in patches {
-        let path = format!("{}?dryRun=All", foreign.path(name));
+        // The ValidatingAdmissionPolicy admits this field manager, so the denial is the webhook's.
+        let path = format!(
+            "{}?dryRun=All&fieldManager=firebreak-resume",
+            foreign.path(name)
+        );
         wait_denied(&format!("resuming {name}"), denial, || {
             cluster.request("PATCH", &path, Some(&patch))
         });

@@ -288,7 +288,15 @@ fn backup_webhook_matches_only_databases_and_fails_open() {
         let configuration = mutating_configuration(conditions);
         let webhooks = configuration["webhooks"].as_array().unwrap();
         let mut operations = Vec::new();
-        for webhook in webhooks {
+        // The others record users on firebreak's own kinds.
+        let is_for_backups = |webhook: &&Value| {
+            webhook["rules"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .any(|rule| rule["apiGroups"] != json!(["firebreak.dev"]))
+        };
+        for webhook in webhooks.iter().filter(is_for_backups) {
             let fixed = [
                 ("failurePolicy", "Ignore"),
                 ("matchPolicy", "Equivalent"),
@@ -322,7 +330,7 @@ fn rbac_grants_only_the_secret_of_the_shipped_backup_defaults() {
     let role = document("manifests/rbac.yaml", "ClusterRole", "firebreak-backups");
     let defaults = document("policies/backup-defaults.yaml", "BackupDefaults", "default");
     let secret = &defaults["spec"]["storage"]["s3"]["credentialsSecret"];
-    let rule = json!({"apiGroups": [""], "resources": ["secrets"], "verbs": ["get"],
+    let rule = json!({"apiGroups": [""], "resources": ["secrets"], "verbs": ["list"],
         "resourceNames": [secret]});
     assert_eq!(role["rules"], json!([rule]));
 }

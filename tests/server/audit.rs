@@ -280,6 +280,22 @@ async fn policy_status_is_not_rewritten_in_steady_state() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn burst_of_policy_changes_causes_one_audit() {
+    let (api, source) = (FakeApi::default(), cluster());
+    set_crds_installed(&api, &REPORT_APIS[0], true);
+    source.put(chaos("all", "all"));
+    let _leader = start_leader(&api, &source, "10m");
+    sleep(REAUDIT_DELAY).await;
+    for max_pods in [3, 1, 3, 1, 3] {
+        source.put(policy(max_pods));
+        sleep(Duration::from_secs(3)).await;
+        assert_eq!(api.writes().len(), 1);
+    }
+    sleep(REAUDIT_DELAY).await;
+    assert_eq!(api.writes().len(), 2);
+}
+
+#[tokio::test(start_paused = true)]
 async fn report_is_written_only_when_its_results_change() {
     let (api, source) = (FakeApi::default(), cluster());
     let [open_reports, _] = &REPORT_APIS;

@@ -41,7 +41,7 @@ use crate::webhook::validating::send;
 const DOCUMENTED_REVIEWS: &str = "docs/recordings";
 
 /// Returns a view that retains its source objects for recording, with the default policies.
-fn view(world: Vec<Object>) -> View {
+pub(crate) fn view(world: Vec<Object>) -> View {
     let mut cluster = ClusterCache::recording();
     let parsed = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
     let shipped = parsed.manifests.into_iter().map(|it| it.object);
@@ -62,7 +62,7 @@ fn pxc() -> Vec<Object> {
     items.map(|it| Object::new(it.clone()).unwrap()).collect()
 }
 
-fn recording_in(dir: &Path) -> RecordingConfig {
+pub(crate) fn recording_in(dir: &Path) -> RecordingConfig {
     RecordingConfig {
         folder: dir.to_owned(),
         most: 1 << 30,
@@ -71,7 +71,7 @@ fn recording_in(dir: &Path) -> RecordingConfig {
 }
 
 /// Sends a review to a recording webhook, waits until it is recorded, and returns the response.
-async fn send_and_record(
+pub(crate) async fn send_and_record(
     view: &View,
     recording: &RecordingConfig,
     review: &Value,

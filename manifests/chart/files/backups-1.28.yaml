@@ -218,3 +218,73 @@ webhooks:
     scope: Namespaced
   sideEffects: None
   timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Fail
+  matchPolicy: Equivalent
+  name: author.identity.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - exemptions
+    scope: Cluster
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - sanctionedexperiments
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: creator.identity.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - emergencystops
+    scope: Cluster
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - experimentruns
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 2

@@ -230,3 +230,115 @@ webhooks:
     scope: Namespaced
   sideEffects: None
   timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Fail
+  matchConditions:
+  - expression: "oldObject == null || object.spec != oldObject.spec || ([\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"] + ['firebreak.dev/approved']).exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
+    name: edits-or-approves
+  matchPolicy: Equivalent
+  name: author.identity.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - exemptions
+    scope: Cluster
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - sanctionedexperiments
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Fail
+  matchConditions:
+  - expression: "request.kind.kind == 'EmergencyStop' ? [\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != '' && (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject == null ? request.userInfo.username : (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))) : [\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : '')) || (object != null && has(object.spec) && has(object.spec.approvedBy) ? object.spec.approvedBy : '') != (oldObject != null && has(oldObject.spec) && has(oldObject.spec.approvedBy) ? oldObject.spec.approvedBy : '')"
+    name: approves-or-names-a-user
+  matchPolicy: Equivalent
+  name: approver.identity.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - emergencystops
+    scope: Cluster
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - experimentruns
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "[\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].all(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') == '')"
+    name: names-no-user
+  matchPolicy: Equivalent
+  name: creator.identity.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - emergencystops
+    scope: Cluster
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - experimentruns
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 2

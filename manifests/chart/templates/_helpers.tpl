@@ -46,13 +46,18 @@ app.kubernetes.io/part-of: firebreak
 {{- if $namespace -}}
 {{- $_ := set $configuration.metadata "ownerReferences" (list (dict "apiVersion" "v1" "kind" "Namespace" "name" $root.Release.Namespace "uid" $namespace.metadata.uid)) -}}
 {{- end -}}
+{{- $enabled := list -}}
 {{- range $configuration.webhooks -}}
+{{- $addsBackups := hasSuffix ".database.firebreak.dev" .name -}}
+{{- if or $values.backups.enabled (not $addsBackups) -}}
+{{- $enabled = append $enabled . -}}
+{{- end -}}
 {{- $_ := set .clientConfig.service "namespace" $root.Release.Namespace -}}
 {{- $_ := set .clientConfig.service "port" (int $values.service.port) -}}
 {{- if and (eq $values.certificates.mode "Files") $values.certificates.caBundle -}}
 {{- $_ := set .clientConfig "caBundle" ($values.certificates.caBundle | b64enc) -}}
 {{- end -}}
-{{- if $.backups -}}
+{{- if $addsBackups -}}
 {{- $_ := set . "failurePolicy" $values.backups.failurePolicy -}}
 {{- $_ := set . "timeoutSeconds" (int $values.backups.timeoutSeconds) -}}
 {{- else if eq .failurePolicy "Fail" -}}
@@ -81,6 +86,7 @@ app.kubernetes.io/part-of: firebreak
 {{- $_ := set . "matchConditions" $conditions -}}
 {{- end -}}
 {{- end -}}
+{{- $_ := set $configuration "webhooks" $enabled -}}
 {{ toYaml $configuration }}
 {{- end }}
 

@@ -1,4 +1,2 @@
-{{- if .Values.backups.enabled }}
 {{- $variant := ternary "" "-1.28" .Values.webhooks.matchConditions -}}
 {{ include "firebreak.webhooks" (dict "root" . "file" (printf "files/backups%s.yaml" $variant) "backups" true) }}
-{{- end }}

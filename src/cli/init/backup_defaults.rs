@@ -9,6 +9,7 @@ use clap::builder::NonEmptyStringValueParser;
 use super::database::{DatabaseArgs, parse, write_with_steps};
 use crate::backup::{Defaults, Prerequisites};
 use crate::inventory::Group;
+use crate::run::restore::warnings::may_read_secret;
 use crate::run::sanctioned::MAX_NAME_LEN;
 use crate::terminal::Outcome;
 use crate::terminal::yaml_text::{UniqueNames, scalar};
@@ -54,8 +55,8 @@ impl BackupDefaultsArgs {
                     .secret_gap(namespace, secret, needs.secret_keys),
             );
             let rbac = inventory.referenced_objects();
-            if crate::run::restore::warnings::may_get_secret(namespace, secret, rbac) != Some(true)
-            {
+            let may_read = |verb| may_read_secret(verb, namespace, secret, rbac) == Some(true);
+            if !may_read("list") && !may_read("get") {
                 steps.push(format!(
                     "let firebreak get the Secret: add {secret} to the chart value backups.secrets"
                 ));

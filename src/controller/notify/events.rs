@@ -10,9 +10,11 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use jiff::Timestamp;
 use ring::digest::{SHA256, digest};
+use serde_json::Value;
 
 use crate::admit::view::View;
-use crate::inventory::ActiveStop;
+use crate::identity::{self, AUTHOR, REQUESTER};
+use crate::inventory::{ActiveStop, Inventory};
 use crate::k8s::stored_runs::{self, StoredRun, created};
 use crate::object::Object;
 use crate::policy::spec::limits::BackupRule;
@@ -21,7 +23,8 @@ use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness, Reason};
 use crate::run::advance::DURATION_OVER;
 use crate::run::outcome::{EXTERNAL_ABORTS, INTENDED_ABORTS};
 use crate::run::sanctioned::approval_command;
-use crate::run::spec::notification::{Notification, NotificationEvent, NotificationRouteSpec};
+use crate::run::spec::notification::{Event, NotificationEvent, NotificationRouteSpec};
+use crate::run::spec::outbox::Notification;
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
 use crate::run::spec::status::RunPhase;
 use crate::run::tick::STOPPED_AFTER_FAILURES;
@@ -39,13 +42,14 @@ const ID_BYTES: usize = 12;
 impl Notification {
     /// Creates a notification. `cause` distinguishes it from others of this type and subject.
     pub(crate) fn new(
-        event: NotificationEvent,
+        event: impl Into<Event>,
         subject: impl Display,
         cause: impl Display,
         time: Timestamp,
         mut message: String,
     ) -> Self {
-        let hash = digest(&SHA256, format!("{event:?}\n{subject}\n{cause}").as_bytes());
+        let event = event.into();
+        let hash = digest(&SHA256, format!("{event}\n{subject}\n{cause}").as_bytes());
         message.truncate(message.floor_char_boundary(MAX_MESSAGE_BYTES));
         Self {
             id: BASE64_URL_SAFE_NO_PAD.encode(hash.as_ref().get(..ID_BYTES).unwrap_or_default()),
@@ -109,11 +113,7 @@ pub(super) struct Sources {
 impl Sources {
     /// Returns the notifications that a route selects, oldest first. Those about what was over
     /// before the route was created are left out.
-    pub(super) fn for_route(
-        &self,
-        route: &NotificationRouteSpec,
-        created: Timestamp,
-    ) -> Vec<Notification> {
+    pub(super) fn for_route(&self, route: &Route, created: Timestamp) -> Vec<Notification> {
         let runs = self.runs.iter().flat_map(|it| self.of_run(it));
         let experiments = self
             .experiments
@@ -122,8 +122,8 @@ impl Sources {
         let mut all: Vec<Notification> = runs.chain(experiments).flatten().collect();
         all.extend(self.stops.iter().map(|it| self.of_stop(it)));
         all.extend(self.announcements.iter().cloned());
-        all.extend(self.stale_backups(route));
-        all.extend(self.expiring_exemptions(route));
+        all.extend(self.stale_backups(&route.spec));
+        all.extend(self.of_exemptions(&route.spec));
         all.retain(|it| it.time.0 >= created && !it.is_expired(self.now) && selects(route, it));
         all.sort_by_key(|it| it.time);
         all
@@ -144,9 +144,10 @@ impl Sources {
             Notification::new(event, it, run.uid(), time, message).in_namespaces(namespaces)
         };
         let hypothesis = frozen.map_or("unknown", |it| &it.hypothesis);
-        let approval = run.awaits_approval().then(|| {
-            let message =
-                format!("Hypothesis: {hypothesis}\nApprove it with: firebreak approve {name}");
+        let approval = run.approval_request().map(|request| {
+            let message = format!(
+                "Approve it with: firebreak approve {name}\n{request}\nHypothesis: {hypothesis}"
+            );
             new(NotificationEvent::ApprovalNeeded, self.now, message)
         });
         let is_breach = |reason: &str| {
@@ -168,7 +169,7 @@ impl Sources {
             let is_unverified = status.injection.iter().any(|it| !it.verified);
             let doubt = if is_unverified { " The fault was not verified." } else { "" };
             let message = format!(
-                "{outcome:?} ({reason}): {detail}{doubt}\nReport: firebreak report {name}\nHypothesis: {hypothesis}"
+                "{outcome:?} ({reason}): {detail}{doubt}\nReport: firebreak report {name}\n{}Hypothesis: {hypothesis}", accountability(run)
             );
             Notification {
                 outcome: Some(outcome),
@@ -205,18 +206,17 @@ impl Sources {
     }
 
     fn of_stop(&self, object: &Object) -> Notification {
-        let (stop, inventory) = (ActiveStop::read(object), &self.view.inventory);
-        let by = object.annotation(CREATED_BY).unwrap_or("unknown");
-        let (since, reason) = (created(object).unwrap_or(self.now), &stop.reason);
-        let message = format!(
-            "Chaos in its scope is denied and ended, since {since}.\nCreated by: {by}\nReason: {reason}"
+        let summary = format!(
+            "Chaos in its scope is denied and ended, since {}.",
+            created(object).unwrap_or(self.now)
         );
-        let (it, uid) = (object.reference(), object.uid().unwrap_or_default());
-        let namespaces = inventory.namespaces().map(|(name, _)| name);
-        let namespaces =
-            namespaces.filter(|it| !stop.covers_everything() && stop.reaches(it, inventory));
-        Notification::new(NotificationEvent::EmergencyStop, it, uid, self.now, message)
-            .in_namespaces(namespaces)
+        about_stop(
+            NotificationEvent::EmergencyStop.into(),
+            object,
+            &summary,
+            &self.view.inventory,
+            self.now,
+        )
     }
 
     fn stale_backups(&self, route: &NotificationRouteSpec) -> impl Iterator<Item = Notification> {
@@ -244,38 +244,140 @@ impl Sources {
         })
     }
 
-    fn expiring_exemptions(
-        &self,
-        route: &NotificationRouteSpec,
-    ) -> impl Iterator<Item = Notification> {
+    fn of_exemptions(&self, route: &NotificationRouteSpec) -> Vec<Notification> {
         let notice = route
             .exemption_notice
-            .map_or(DEFAULT_EXEMPTION_NOTICE, |it| it.0);
-        self.view
-            .policies
-            .exemptions()
-            .iter()
-            .filter_map(move |it| {
-                let (spec, subject) = (it.spec(), format!("Exemption {}", it.name));
-                let (until, event) = (spec.until.0, NotificationEvent::ExemptionExpiring);
-                let is_due = it.is_active(self.now)
-                    && until.duration_since(self.now).unsigned_abs() <= notice;
-                let message = format!(
-                    "It expires at {until}.\nApproved by: {}\nReason: {}",
-                    spec.approved_by, spec.reason
-                );
-                let namespaces = spec.objects.namespaces.iter().flatten().map(String::as_str);
-                is_due.then(|| {
-                    Notification::new(event, subject, until, self.now, message)
-                        .in_namespaces(namespaces)
-                })
-            })
+            .map_or(DEFAULT_EXEMPTION_NOTICE, |notice| notice.0);
+        let mut all = Vec::new();
+        for exemption in self.view.policies.exemptions() {
+            let (spec, until) = (exemption.spec(), exemption.spec().until.0);
+            let permits: Vec<&str> = spec
+                .permits
+                .iter()
+                .map(|permit| permit.0.as_str())
+                .collect();
+            let message = format!(
+                "It expires at {until}.\nPermits: {}\nAuthor: {}\nApproved by: {}\nReason: {}",
+                permits.join(", "),
+                exemption.author.as_deref().unwrap_or("not recorded"),
+                identity::describe(exemption.approver.as_deref(), Some(&spec.approved_by))
+                    .unwrap_or_default(),
+                spec.reason
+            );
+            let new = |event: Event, cause: Timestamp, time| {
+                Notification::new(
+                    event,
+                    format!("Exemption {}", exemption.name),
+                    cause,
+                    time,
+                    message.clone(),
+                )
+                .in_namespaces(spec.objects.namespaces.iter().flatten().map(String::as_str))
+            };
+            all.extend(
+                exemption
+                    .created
+                    .map(|time| new(Event::ExemptionCreated, time, time)),
+            );
+            if exemption.is_active(self.now)
+                && until.duration_since(self.now).unsigned_abs() <= notice
+            {
+                all.push(new(
+                    NotificationEvent::ExemptionExpiring.into(),
+                    until,
+                    self.now,
+                ));
+            }
+        }
+        all
     }
 }
 
-fn selects(route: &NotificationRouteSpec, it: &Notification) -> bool {
+/// Returns a line each for the requester, the approver and the Exemptions of a run, if it has them.
+fn accountability(run: &StoredRun) -> String {
+    let requester = run
+        .object
+        .annotation(REQUESTER)
+        .map(|user| format!("Requested by: {user}\n"));
+    let approver = run.approver().map(|user| format!("Approved by: {user}\n"));
+    let exemptions = run
+        .exemptions()
+        .into_iter()
+        .map(|name| format!("Exemption: {name}\n"));
+    requester
+        .into_iter()
+        .chain(approver)
+        .chain(exemptions)
+        .collect()
+}
+
+/// Returns the notification for an EmergencyStop that was deleted.
+pub(super) fn released(stop: &Object, inventory: &Inventory, now: Timestamp) -> Notification {
+    about_stop(
+        Event::StopReleased,
+        stop,
+        "It no longer denies chaos.",
+        inventory,
+        now,
+    )
+}
+
+fn about_stop(
+    event: Event,
+    object: &Object,
+    summary: &str,
+    inventory: &Inventory,
+    now: Timestamp,
+) -> Notification {
+    let stop = ActiveStop::read(object);
+    let author = identity::describe(object.annotation(AUTHOR), object.annotation(CREATED_BY));
+    let message = format!(
+        "{summary}\nCreated by: {}\nReason: {}",
+        author.as_deref().unwrap_or("unknown"),
+        stop.reason
+    );
+    let namespaces = (inventory.namespaces().map(|(name, _)| name))
+        .filter(|name| !stop.covers_everything() && stop.reaches(name, inventory));
+    Notification::new(
+        event,
+        object.reference(),
+        object.uid().unwrap_or_default(),
+        now,
+        message,
+    )
+    .in_namespaces(namespaces)
+}
+
+/// The spec of a NotificationRoute, whose struct cannot hold every [`Event`].
+pub(super) struct Route {
+    pub(super) spec: NotificationRouteSpec,
+    events: Vec<Event>,
+}
+
+impl Route {
+    pub(super) fn parse(mut spec: Value) -> serde_json::Result<Self> {
+        let events = spec
+            .as_object_mut()
+            .and_then(|fields| fields.remove("events"));
+        Ok(Self {
+            events: events
+                .map(serde_json::from_value)
+                .transpose()?
+                .unwrap_or_default(),
+            spec: serde_json::from_value(spec)?,
+        })
+    }
+}
+
+fn selects(
+    Route {
+        spec: route,
+        events,
+    }: &Route,
+    it: &Notification,
+) -> bool {
     let is_everywhere = route.namespaces.is_empty() || it.namespaces.is_empty();
-    (route.events.is_empty() || route.events.contains(&it.event))
+    (events.is_empty() && matches!(it.event, Event::Standard(_)) || events.contains(&it.event))
         && (route.outcomes.is_empty() || it.outcome.iter().all(|it| route.outcomes.contains(it)))
         && (is_everywhere || it.namespaces.iter().any(|it| route.namespaces.contains(it)))
 }
@@ -346,13 +448,10 @@ status:
         };
         let mut spec = route.clone();
         (spec["format"], spec["url"]) = (json!("Slack"), json!({"key": "url"}));
-        let found = sources.for_route(
-            &serde_json::from_value(spec).unwrap(),
-            created.parse().unwrap(),
-        );
+        let found = sources.for_route(&Route::parse(spec).unwrap(), created.parse().unwrap());
         found
             .iter()
-            .map(|it| format!("{:?} {}", it.event, it.subject))
+            .map(|it| format!("{} {}", it.event, it.subject))
             .collect()
     }
 

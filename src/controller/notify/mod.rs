@@ -27,13 +27,12 @@ use crate::k8s::watch::Mirror;
 use crate::object::Object;
 use crate::run::spec::notification::TEST_ANNOTATION;
 use crate::run::spec::notification::is_secret_key;
-use crate::run::spec::notification::{
-    Notification, NotificationEvent, NotificationRouteSpec, NotificationRouteStatus, SecretKeySpec,
-};
+use crate::run::spec::notification::{NotificationEvent, NotificationRouteSpec, SecretKeySpec};
+use crate::run::spec::outbox::{Notification, Outbox};
 use crate::telemetry::metrics::{Family, Sample, metrics};
 use crate::tls::http_client::fetch;
 pub(crate) use events::Announcements;
-use events::Sources;
+use events::{Route, Sources};
 use request::DeliveryError;
 
 pub(crate) const ROUTE: &str = "NotificationRoute";
@@ -71,8 +70,10 @@ impl Notifier {
         let started = Instant::now();
         let triggers = [routes, &self.caches.runs, &self.caches.stops].map(Mirror::changes);
         let mut passes = Passes::new(Pace::new("notifications", PASS_INTERVAL), triggers);
+        let mut stops = Vec::new();
         loop {
             let pass = async {
+                self.announce_released(&mut stops);
                 let all = routes.last_known().unwrap_or_default();
                 let failures: Vec<Sample> = all.iter().map(|route| failures(route)).collect();
                 metrics().replace(&[Family::NotificationFailures], &failures);
@@ -88,6 +89,22 @@ impl Notifier {
             };
             passes.on_change(pass).await;
         }
+    }
+
+    /// Announces the stops of the previous pass that are gone, and replaces them with the current ones.
+    fn announce_released(&self, previous: &mut Vec<Arc<Object>>) {
+        let Some(current) = self.caches.stops.last_known() else {
+            return;
+        };
+        let now = (self.now)();
+        for stop in previous
+            .iter()
+            .filter(|stop| current.iter().all(|other| other.uid() != stop.uid()))
+        {
+            self.announcements
+                .add(events::released(stop, &self.views.view(now).inventory, now));
+        }
+        *previous = current;
     }
 
     async fn reconcile_all(&self, routes: &[Arc<Object>], sources: &Sources, is_complete: bool) {
@@ -120,12 +137,11 @@ impl Notifier {
         sources: &Sources,
         is_complete: bool,
     ) -> Result<(), ApiError> {
-        let spec = serde_json::from_value(cached.value()["spec"].clone());
-        let spec: NotificationRouteSpec =
-            spec.map_err(|it| ApiError::Unavailable(format!("spec: {it}")))?;
-        let current = sources.for_route(&spec, created(cached).unwrap_or_default());
+        let parsed = Route::parse(cached.value()["spec"].clone())
+            .map_err(|error| ApiError::Unavailable(format!("spec: {error}")))?;
+        let current = sources.for_route(&parsed, created(cached).unwrap_or_default());
         let plan = |route: &Object| {
-            let stored: NotificationRouteStatus = stored_runs::status(route);
+            let stored: Outbox = stored_runs::status(route);
             let mut status = stored.clone();
             status.enqueue(&current, is_complete, sources.now);
             (
@@ -149,7 +165,7 @@ impl Notifier {
         let Some(notification) = next else {
             return Ok(());
         };
-        let result = self.deliver(&spec, &notification).await;
+        let result = self.deliver(&parsed.spec, &notification).await;
         if let Err(error) = &result {
             tracing::warn!(
                 route = route.reference().name,
@@ -157,12 +173,12 @@ impl Notifier {
                 "failed to deliver notification"
             );
         }
-        if notification.event == NotificationEvent::Test {
+        if notification.event == NotificationEvent::Test.into() {
             status.tested = route.annotation(TEST_ANNOTATION).map(str::to_owned);
             status.test_error = result.as_ref().err().map(|it| it.message.clone());
         }
         // A test that succeeds ends the backoff, and one that fails does not start it.
-        if result.is_ok() || notification.event != NotificationEvent::Test {
+        if result.is_ok() || notification.event != NotificationEvent::Test.into() {
             status.record(&notification.id, result, (self.now)());
         }
         match client.write_status(&route, &json!(status)).await {
@@ -219,7 +235,7 @@ impl Notifier {
 }
 
 fn failures(route: &Object) -> Sample {
-    let status: NotificationRouteStatus = stored_runs::status(route);
+    let status: Outbox = stored_runs::status(route);
     Sample {
         family: Family::NotificationFailures,
         labels: vec![route.reference().name.clone()],
@@ -228,11 +244,7 @@ fn failures(route: &Object) -> Sample {
 }
 
 /// Returns the test that a user has asked for, or else the notification that is due.
-fn next_to_send(
-    route: &Object,
-    status: &NotificationRouteStatus,
-    sources: &Sources,
-) -> Option<Notification> {
+fn next_to_send(route: &Object, status: &Outbox, sources: &Sources) -> Option<Notification> {
     let asked = route.annotation(TEST_ANNOTATION);
     let test = asked
         .filter(|_| asked != status.tested.as_deref())

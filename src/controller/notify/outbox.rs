@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use super::events::MAX_AGE;
 use super::request::DeliveryError;
 use crate::policy::spec::values::Rfc3339Time;
-use crate::run::spec::notification::{Notification, NotificationRouteStatus};
+use crate::run::spec::outbox::{Notification, Outbox};
 
 const MAX_PENDING: usize = 100;
 /// Maximum number of remembered IDs. Further events wait until others have ended.
@@ -16,7 +16,7 @@ const MAX_QUEUED: usize = 10_000;
 const FIRST_RETRY: Duration = Duration::from_secs(2);
 const MAX_RETRY: Duration = Duration::from_mins(15);
 
-impl NotificationRouteStatus {
+impl Outbox {
     /// Queues the events that are new, as far as there is room. If `current` is complete, the IDs
     /// of events that have ended are forgotten.
     pub(super) fn enqueue(&mut self, current: &[Notification], is_complete: bool, now: Timestamp) {
@@ -84,8 +84,7 @@ mod tests {
 
     #[test]
     fn burst_is_sent_once_and_in_order_through_a_bounded_queue() {
-        let (current, mut status, mut sent) =
-            (events(250), NotificationRouteStatus::default(), Vec::new());
+        let (current, mut status, mut sent) = (events(250), Outbox::default(), Vec::new());
         for _ in 0..300 {
             status.enqueue(&current, true, START);
             assert!(status.pending.len() <= MAX_PENDING);
@@ -103,8 +102,7 @@ mod tests {
 
     #[test]
     fn failures_back_off_until_the_notification_expires() {
-        let (mut status, mut now, mut delays) =
-            (NotificationRouteStatus::default(), START, Vec::new());
+        let (mut status, mut now, mut delays) = (Outbox::default(), START, Vec::new());
         status.enqueue(&events(1), true, now);
         while let Some(due) = status.due(now).cloned() {
             status.record(&due.id, Err("down".to_owned().into()), now);
@@ -124,7 +122,7 @@ mod tests {
 
     #[test]
     fn rejected_notification_does_not_block_the_next() {
-        let (current, mut status) = (events(2), NotificationRouteStatus::default());
+        let (current, mut status) = (events(2), Outbox::default());
         status.enqueue(&current, true, START);
         let rejection = DeliveryError {
             is_rejected: true,

@@ -13,8 +13,9 @@ use serde_json::{Value, json};
 
 use crate::object::escape_invisible;
 use crate::run::spec::notification::{
-    Notification, NotificationEvent, NotificationFormat, NotificationRouteSpec,
+    Event, NotificationEvent, NotificationFormat, NotificationRouteSpec,
 };
+use crate::run::spec::outbox::Notification;
 use crate::tls::http_client::HttpResponse;
 
 const MIN_KEY_BYTES: usize = 24;
@@ -77,7 +78,12 @@ pub(super) fn build(
 }
 
 /// Returns the title of an event, and the end of its CloudEvents type.
-fn names(event: NotificationEvent) -> (&'static str, &'static str) {
+fn names(event: Event) -> (&'static str, &'static str) {
+    let event = match event {
+        Event::ExemptionCreated => return ("Exemption created", "exemption.created"),
+        Event::StopReleased => return ("Emergency stop released", "emergency_stop.released"),
+        Event::Standard(event) => event,
+    };
     match event {
         NotificationEvent::RunFinished => ("Run finished", "run.finished"),
         NotificationEvent::ApprovalNeeded => ("Approval needed", "approval.needed"),

@@ -41,6 +41,14 @@ pub(super) async fn choose(
         reason: TargetingErrorReason::Invalid,
         message: cause.clone(),
     })?;
+    // The target or the policy may have appeared since the run was pending.
+    if let Some(policy) = super::approval::lacks_second_person(loaded, context.view) {
+        let message = format!("policy {policy} requires approval by a second person");
+        return Err(TargetingError {
+            reason: TargetingErrorReason::Denied,
+            message,
+        });
+    }
     let fence = format!("{:032x}", fastrand::u128(..));
     let group = context.view.inventory.group(context.group);
     let inventory = &context.view.inventory;

@@ -29,6 +29,7 @@ mod evidence;
 mod observe;
 mod pending_rules;
 mod sanction;
+mod approval;
 mod emergency_stop;
 mod checks;
 mod skew;
@@ -52,7 +53,7 @@ mod removal;
 mod measure;
 mod metrics;
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use kube::Client;
 
@@ -67,6 +68,7 @@ use crate::k8s::events::OnceEmitter;
 use crate::k8s::ledger_store::LedgerStore;
 use crate::k8s::view::ViewSource;
 use crate::probe::Prober;
+use crate::webhook::exemption_usage::ExemptionUsage;
 use reconcile::UnackedWrites;
 use reservation::RunReservations;
 use run_errors::RunErrors;
@@ -100,6 +102,8 @@ pub struct Scheduler {
     events: OnceEmitter,
     caches: Arc<RunCaches>,
     recovery_samples: recovery::RecoverySamples,
+    /// Started on first use, because it needs a runtime.
+    exemption_usage: OnceLock<ExemptionUsage>,
 }
 
 /// Drop guard that stops all probes when leadership ends. The next leader restarts them.
@@ -141,6 +145,7 @@ impl Scheduler {
             account,
             skew: ClockSkew::default(),
             recovery_samples: recovery::RecoverySamples::default(),
+            exemption_usage: OnceLock::new(),
         }
     }
 

@@ -13,27 +13,24 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use jiff::Timestamp;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::emergency_stop::Stops;
 use super::measure::{annotate, resilience_metrics};
 use super::metrics::record_transition;
 use super::recovery;
 use super::{ReplicaRole, Scheduler};
+use crate::admit::view::View;
 use crate::controller::queue::Requeue;
 use crate::inventory::Inventory;
 use crate::k8s::dynamic::ApiError;
-use crate::k8s::stored_runs::{
-    GENERATION, LoadedRun, REQUESTED_AT, RUN_KIND, StoredRun, compile, firebreak_ref,
-};
+use crate::k8s::stored_runs::{LoadedRun, RUN_KIND, StoredRun, firebreak_ref};
 use crate::object::Object;
-use crate::policy::spec::GROUP;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::advance::DURATION_OVER;
 use crate::run::effect::RunEffect;
 use crate::run::observed::Observed;
 use crate::run::plan::InjectionEvidence;
-use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use crate::run::target;
 use crate::run::{Step, advance};
@@ -141,9 +138,23 @@ impl Scheduler {
         if blocks_namespace_deletion(&stored, &view.inventory, (self.now)()) {
             return Ok(self.requeue_at(self.close_with_namespace(&stored).await?));
         }
+        if let Some(status) = self.approval_status(&mut loaded, &view) {
+            self.write_status(&stored, &status).await?;
+            return Ok(immediately);
+        }
         if loaded.spec.restore().is_some() || loaded.run.status.restore.is_some() {
             return Box::pin(self.reconcile_drill(loaded, stops, role)).await;
         }
+        Box::pin(self.reconcile_fault(loaded, &view, stops, role)).await
+    }
+
+    async fn reconcile_fault(
+        &self,
+        mut loaded: LoadedRun,
+        view: &View,
+        stops: &Stops,
+        role: ReplicaRole,
+    ) -> Result<Requeue, ApiError> {
         self.recovery_samples.restore(&mut loaded);
         let observed = Box::pin(self.observe(&loaded, stops, role)).await;
         self.record_probes(&loaded, &observed, role);
@@ -154,22 +165,25 @@ impl Scheduler {
         if self.recovery_samples.defer(&loaded, &step) {
             return Ok(self.requeue_after(&step, &loaded));
         }
-        annotate(&mut step.status, &loaded, series.flatten(), &view);
+        annotate(&mut step.status, &loaded, series.flatten(), view);
+        let exemptions = self.record_exemptions(&loaded, &mut step.status, view);
         if role == ReplicaRole::Any && !ends
             || !self
                 .store_status_or_end_fault(&mut loaded, &observed, &step)
                 .await?
         {
-            return Ok(immediately);
+            return Ok(Requeue::After(Duration::ZERO));
         }
+        self.count_exemptions(&loaded, exemptions, (self.now)());
         for effect in &step.effects {
             self.execute(&loaded, effect).await;
         }
         let before = &loaded.run.status.before;
-        let group = target::find_for_run(&loaded.spec, namespace, before, &view.inventory);
+        let group =
+            target::find_for_run(&loaded.spec, &loaded.run.namespace, before, &view.inventory);
         if let (Ok(group), ReplicaRole::Leader) = (group, role) {
             let now = (self.now)();
-            self.reservations.renew(&loaded, &view, group, now).await;
+            self.reservations.renew(&loaded, view, group, now).await;
         }
         Ok(self.requeue_after(&step, &loaded))
     }
@@ -321,27 +335,6 @@ impl Scheduler {
         }
     }
 
-    /// Copies the experiment's spec into a run that a user created, so that later edits to the
-    /// experiment do not affect it. Returns the requeue time.
-    async fn freeze(&self, stored: &StoredRun) -> Result<Option<Timestamp>, ApiError> {
-        let name = stored.spec.experiment.as_str();
-        let found = firebreak_ref(KIND, stored.namespace(), name);
-        let found = self.client.get(&found).await?;
-        let view = self.views.view((self.now)());
-        let sanctioned = match found {
-            None => Err(format!("{KIND}.{GROUP} {name:?} not found")),
-            Some(found) => compile(&found, view.inventory.referenced_objects()),
-        };
-        let patch = match sanctioned {
-            Ok(sanctioned) => freeze_patch(stored, &sanctioned)?,
-            Err(message) => return self.close_as_invalid(stored, &message).await,
-        };
-        match self.client.patch(stored.object.reference(), &patch).await {
-            Err(other) if !other.is_conflict() => Err(other),
-            Ok(()) | Err(_) => Ok(Some((self.now)())),
-        }
-    }
-
     /// Closes a run whose namespace waits for it. The sweep removes whatever it has left in other
     /// namespaces, and its reservations expire. Returns the requeue time.
     async fn close_with_namespace(
@@ -364,7 +357,7 @@ impl Scheduler {
     }
 
     /// Closes a run that cannot start. Returns the requeue time.
-    async fn close_as_invalid(
+    pub(super) async fn close_as_invalid(
         &self,
         stored: &StoredRun,
         message: &str,
@@ -402,22 +395,6 @@ fn is_last_sample_stale(loaded: &LoadedRun, now: Timestamp) -> bool {
     let watch = loaded.run.status.watch.as_ref();
     let last = watch.and_then(|it| it.last_sample);
     last.is_none_or(|last| now.duration_since(last.0).unsigned_abs() > loaded.run.plan.blind)
-}
-
-/// Returns the patch that freezes the current spec of the experiment in a run.
-fn freeze_patch(stored: &StoredRun, sanctioned: &CompiledExperiment) -> Result<Value, ApiError> {
-    let spec = serde_json::to_value(&sanctioned.spec);
-    let spec = spec.map_err(|error| ApiError::Unavailable(error.to_string()))?;
-    let mut patch = json!({
-        "metadata": {"resourceVersion": stored.resource_version(),
-            "annotations": {GENERATION: sanctioned.timetable.generation.to_string(),
-                REQUESTED_AT: stored.created().to_string()}},
-        "spec": {"frozen": spec},
-    });
-    if let (None, Some(by)) = (&stored.spec.approved_by, sanctioned.approved_by()) {
-        patch["spec"]["approvedBy"] = json!(by);
-    }
-    Ok(patch)
 }
 
 fn log_transition(run: &StoredRun, after: &ExperimentRunStatus) {

@@ -282,6 +282,22 @@ impl RunReservations {
     }
 }
 
+/// Judges the fault of a run on its pinned pods.
+pub(super) fn run_verdict(
+    loaded: &LoadedRun,
+    account: &str,
+    view: &View,
+    now: Timestamp,
+) -> Option<Verdict> {
+    let request = Request::create(ledger_object(loaded)?, User::named(account));
+    Some(verdict(
+        NativeFault::pinned(loaded, account).as_ref(),
+        &request,
+        view,
+        now,
+    ))
+}
+
 /// Judges the object that represents a run in the ledger. A native fault is judged as itself, not
 /// as its stand-in.
 fn verdict(fault: Option<&NativeFault>, request: &Request, view: &View, now: Timestamp) -> Verdict {

@@ -1,18 +1,45 @@
-//! Checks that the frozen spec of a run matches its SanctionedExperiment. A user who may create
+//! Freezes the spec of a SanctionedExperiment in a run, and checks that they match. A user who may create
 //! runs can put anything in `spec.frozen`, without being allowed to sanction experiments.
 
-use serde_json::Value;
+use jiff::Timestamp;
+use serde_json::{Value, json};
 
 use super::Scheduler;
+use super::approval::copy_approval;
 use crate::k8s::dynamic::ApiError;
-use crate::k8s::stored_runs::{LoadedRun, firebreak_ref};
+use crate::k8s::stored_runs::{
+    GENERATION, LoadedRun, REQUESTED_AT, StoredRun, compile, firebreak_ref,
+};
 use crate::object::Object;
 use crate::policy;
-use crate::run::sanctioned::KIND;
+use crate::policy::spec::GROUP;
+use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::spec::status::RunPhase;
 
 impl Scheduler {
+    /// Copies the experiment's spec into a run that a user created, so that later edits to the
+    /// experiment do not affect it. Returns the requeue time.
+    pub(super) async fn freeze(&self, stored: &StoredRun) -> Result<Option<Timestamp>, ApiError> {
+        let name = stored.spec.experiment.as_str();
+        let found = firebreak_ref(KIND, stored.namespace(), name);
+        let found = self.client.get(&found).await?;
+        let view = self.views.view((self.now)());
+        let sanctioned = match found {
+            None => Err(format!("{KIND}.{GROUP} {name:?} not found")),
+            Some(found) => compile(&found, view.inventory.referenced_objects())
+                .map(|sanctioned| (found, sanctioned)),
+        };
+        let patch = match sanctioned {
+            Ok((experiment, sanctioned)) => freeze_patch(stored, &experiment, &sanctioned)?,
+            Err(message) => return self.close_as_invalid(stored, &message).await,
+        };
+        match self.client.patch(stored.object.reference(), &patch).await {
+            Err(other) if !other.is_conflict() => Err(other),
+            Ok(()) | Err(_) => Ok(Some((self.now)())),
+        }
+    }
+
     /// Returns the reason why a pending run must not start. Once a run has started, changes to its
     /// experiment do not affect it.
     pub(super) async fn unsanctioned_reason(
@@ -33,6 +60,26 @@ impl Scheduler {
         let message = || format!("spec.frozen does not match {KIND} {name:?}; create a new run");
         Ok((!same).then(message))
     }
+}
+
+/// Returns the patch that freezes the current spec of the experiment in a run.
+fn freeze_patch(
+    stored: &StoredRun,
+    experiment: &Object,
+    sanctioned: &CompiledExperiment,
+) -> Result<Value, ApiError> {
+    let spec = serde_json::to_value(&sanctioned.spec);
+    let spec = spec.map_err(|error| ApiError::Unavailable(error.to_string()))?;
+    let mut patch = json!({
+        "metadata": {"resourceVersion": stored.resource_version(),
+            "annotations": {GENERATION: sanctioned.timetable.generation.to_string(),
+                REQUESTED_AT: stored.created().to_string()}},
+        "spec": {"frozen": spec},
+    });
+    if stored.spec.approved_by.is_none() {
+        copy_approval(experiment, sanctioned, &mut patch);
+    }
+    Ok(patch)
 }
 
 /// Fields that control when ticks start runs and do not affect an existing run. For example,

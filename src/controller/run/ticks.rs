@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::Scheduler;
+use super::approval::{copy_approval, copy_author};
 use super::caches::RunSnapshot;
 use super::emergency_stop::stop_reason;
 use super::history::since_resume;
@@ -338,11 +339,11 @@ fn run_manifest(
         frozen: Some(Box::new(sanctioned.spec.clone())),
         dry_run: false,
         abort: false,
-        approved_by: sanctioned.approved_by(),
+        approved_by: None,
     };
     let spec =
         serde_json::to_value(&spec).map_err(|error| ApiError::Unavailable(error.to_string()))?;
-    Ok(json!({
+    let mut run = json!({
         "apiVersion": it.api_version(), "kind": RUN_KIND,
         "metadata": {"name": name, "namespace": it.namespace,
             "annotations": {GENERATION: sanctioned.timetable.generation.to_string()},
@@ -352,7 +353,10 @@ fn run_manifest(
                 "controller": true, "blockOwnerDeletion": false,
             }]},
         "spec": spec,
-    }))
+    });
+    copy_author(object, &mut run);
+    copy_approval(object, sanctioned, &mut run);
+    Ok(run)
 }
 
 #[cfg(test)]

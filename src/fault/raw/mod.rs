@@ -4,6 +4,7 @@
 //! Without a chaos label or a recognized command, such an object looks like any other. It is then
 //! judged by its known effect on databases, and anything else is out of scope.
 
+mod access;
 mod apply;
 mod call;
 mod container;
@@ -21,6 +22,7 @@ mod script;
 mod node_tools;
 mod volume;
 
+pub(crate) use access::ApiAccess;
 pub use partition::read_opened;
 pub(super) use partition::{read_policy, read_third_party_policy};
 pub(crate) use rbac::{is_granted, is_granted_on};

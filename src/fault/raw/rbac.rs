@@ -15,8 +15,8 @@ use crate::selector::LabelSelector;
 
 const ROLE: (&str, &str) = (GROUP, "Role");
 const CLUSTER_ROLE: (&str, &str) = (GROUP, "ClusterRole");
-const ROLE_BINDING: (&str, &str) = (GROUP, "RoleBinding");
-const CLUSTER_ROLE_BINDING: (&str, &str) = (GROUP, "ClusterRoleBinding");
+pub(super) const ROLE_BINDING: (&str, &str) = (GROUP, "RoleBinding");
+pub(super) const CLUSTER_ROLE_BINDING: (&str, &str) = (GROUP, "ClusterRoleBinding");
 
 /// A risky permission with its namespace and object names.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,7 +30,7 @@ struct Grant {
 
 /// Risky RBAC permissions of a ServiceAccount.
 pub(super) struct AccountGrants {
-    account: String,
+    pub(super) account: String,
     grants: BTreeSet<Grant>,
 }
 
@@ -42,13 +42,9 @@ pub(super) fn grants_of(
     let referenced = workload.referenced;
     let known = referenced.knows(ROLE_BINDING) && referenced.knows(CLUSTER_ROLE_BINDING);
     (known && !workload.namespace.is_empty()).then_some(())?;
-    let name = ["serviceAccountName", "serviceAccount"]
-        .iter()
-        .find_map(|field| workload.pod.get(field).string().ok().flatten())
-        .filter(|name| !name.is_empty());
     let account = ServiceAccountRef {
         namespace: workload.namespace,
-        name: name.unwrap_or("default"),
+        name: workload.service_account(),
     };
     let grants = if mounts_own_token(workload) || receives_secrets(workload, container) {
         account.grants(referenced)
@@ -260,6 +256,26 @@ fn add_grants(rules: &[RbacRule], namespace: Option<&str>, grants: &mut BTreeSet
 }
 
 impl AccountGrants {
+    pub(super) fn of(namespace: &str, name: &str, referenced: &ReferencedObjects) -> Self {
+        let account = ServiceAccountRef { namespace, name };
+        Self {
+            account: account.user().name,
+            grants: account.grants(referenced),
+        }
+    }
+
+    /// Returns the permissions that hold in a namespace.
+    pub(super) fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &RiskyPermission> {
+        (self.grants.iter())
+            .filter(move |grant| {
+                grant
+                    .namespace
+                    .as_deref()
+                    .is_none_or(|own| own == namespace)
+            })
+            .map(|grant| &grant.permission)
+    }
+
     /// Returns the worst case: one fault for each distinct risk and target.
     pub(super) fn faults(&self, field: &str, lifetime: Lifetime) -> Vec<Fault> {
         if let Some(grant) = self

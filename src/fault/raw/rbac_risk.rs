@@ -34,6 +34,15 @@ pub(super) struct RiskyPermission {
 }
 
 impl RiskyPermission {
+    /// Returns false if the permission is certainly of no use for this action.
+    pub(super) fn may_cause(&self, action: Action) -> bool {
+        let is_indirect = matches!(self.risk, RbacRisk::Data | RbacRisk::Network);
+        action != Action::PodKill
+            || !is_indirect
+            || self.resource.starts_with("pods")
+            || self.resource.starts_with('*')
+    }
+
     /// Returns true if `resourceNames` of this resource are pod names.
     pub(super) fn targets_pods(&self) -> bool {
         ["pods", "pods/eviction"].contains(&self.resource.as_str())

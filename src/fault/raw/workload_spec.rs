@@ -84,6 +84,25 @@ pub(in crate::fault) fn has_known_container(object: &Object) -> bool {
         .is_ok_and(|it| it.marked || it.containers().any(|it| is_worth_parsing(&it)))
 }
 
+/// Returns the ServiceAccount of a workload whose only faults are the API requests of its scripts.
+pub(super) fn api_only_account<'a>(
+    object: &'a Object,
+    referenced: &'a ReferencedObjects,
+) -> Option<&'a str> {
+    let workload = WorkloadSpec::of(object, referenced).ok()?;
+    let is_api_only = workload.containers().all(|field| {
+        let container = ParsedContainer::parse(&field);
+        [
+            load::read(&workload, &container),
+            node_tools::read(&workload, &container),
+        ]
+        .into_iter()
+        .all(|findings| findings.is_ok_and(|findings| findings.faults.is_empty()))
+    });
+    let calls_api = workload.containers().any(|field| script::calls_api(&field));
+    (is_api_only && calls_api).then(|| workload.service_account())
+}
+
 fn to_experiment(object: &Object, findings: Findings) -> ReadResult {
     if findings.faults.is_empty() {
         return Ok(None);
@@ -206,6 +225,14 @@ impl<'a> WorkloadSpec<'a> {
             owners: None,
             referenced,
         }
+    }
+
+    pub(super) fn service_account(&self) -> &'a str {
+        ["serviceAccountName", "serviceAccount"]
+            .iter()
+            .find_map(|field| self.pod.get(field).string().ok().flatten())
+            .filter(|name| !name.is_empty())
+            .unwrap_or("default")
     }
 
     /// Returns the containers of all three types.

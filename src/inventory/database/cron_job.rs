@@ -3,6 +3,7 @@
 use super::backup::CompletedOperation;
 use super::pod_set::{COMPONENT_LABELS, INSTANCE_LABELS, NAME_LABELS};
 use super::workload_role::backs_up;
+use crate::inventory::foreign::{self, Claim};
 use crate::inventory::kinds::CRON_JOB;
 use crate::inventory::lenient::{is_true, list, text, timestamp};
 use crate::inventory::world::{World, namespace};
@@ -27,11 +28,14 @@ pub(super) struct ChartSelector<'c> {
 }
 
 impl<'c> BackupCronJobs<'c> {
-    /// Returns the CronJobs whose annotation lists a database with one of `names`.
-    pub(super) fn annotated(world: &World<'c>, ns: &str, names: &[&str]) -> Self {
-        let targets_database =
-            |it: &&Object| self::lists_database(it.annotation(BACKS_UP), ns, names);
-        Self(world.all(CRON_JOB).filter(targets_database).collect())
+    /// Returns the CronJobs whose annotation lists the database.
+    pub(super) fn annotated(world: &World<'c>, database: &NamedDatabase<'_>) -> Self {
+        Self(
+            world
+                .all(CRON_JOB)
+                .filter(|cron_job| database.is_listed_by(cron_job, BACKS_UP, world))
+                .collect(),
+        )
     }
 
     /// Adds the backup CronJobs that the database's chart creates.
@@ -109,8 +113,43 @@ pub(super) fn namespaced_name(cron_job: &Object) -> (String, String) {
     (namespace(cron_job).to_owned(), name)
 }
 
+/// A database that the annotation of a Job or CronJob may list.
+pub(super) struct NamedDatabase<'d> {
+    pub(super) namespace: &'d str,
+    pub(super) names: Vec<&'d str>,
+    /// Values of its annotation that lists trusted namespaces.
+    pub(super) trusted: Vec<&'d str>,
+}
+
+impl NamedDatabase<'_> {
+    /// Whether the annotation `key` of an object lists this database, and counts.
+    pub(super) fn is_listed_by(&self, object: &Object, key: &str, world: &World<'_>) -> bool {
+        if !lists_database(object.annotation(key), self.namespace, &self.names) {
+            return false;
+        }
+        let source = namespace(object);
+        if source == self.namespace
+            || self
+                .trusted
+                .iter()
+                .any(|value| foreign::lists(value, source))
+        {
+            return true;
+        }
+        let claim = Claim {
+            target: self.namespace.to_owned(),
+            source: source.to_owned(),
+        };
+        if world.rejected_claims.contains(&claim) {
+            return false;
+        }
+        world.claims.borrow_mut().insert(claim);
+        true
+    }
+}
+
 /// Whether an annotation value lists a database in namespace `ns` with one of `names`.
-pub(super) fn lists_database(annotation: Option<&str>, ns: &str, names: &[&str]) -> bool {
+fn lists_database(annotation: Option<&str>, ns: &str, names: &[&str]) -> bool {
     let mut annotation = annotation.unwrap_or_default().split([',', ' ']);
     annotation.any(|annotation| {
         let named = annotation.split_once('/');

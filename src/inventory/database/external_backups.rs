@@ -5,13 +5,14 @@ use jiff::Timestamp;
 use super::Evidence;
 use super::attest::{LAST_BACKUP, attested, attested_by_resource};
 use super::backup::{CompletedOperation, latest, newest_since, unknown_in_manifests};
-use super::cron_job::{BACKS_UP, BackupCronJobs, ChartSelector, namespaced_name};
+use super::cron_job::{BACKS_UP, BackupCronJobs, ChartSelector, NamedDatabase, namespaced_name};
 use super::engine::SENTINEL;
 use super::pod_set::{NAME_LABELS, PodSet};
 use super::release::DatabaseRelease;
 use super::restore_job::RestoreJobs;
 use super::velero::VeleroOperations;
 use super::volumes::DataVolumes;
+use crate::inventory::TRUSTED_NAMESPACES;
 use crate::inventory::kinds::VOLUME_SNAPSHOT;
 use crate::inventory::world::World;
 use crate::inventory::{Database, LastBackup, Origin};
@@ -38,10 +39,16 @@ impl<'o> ExternalBackups<'o> {
         let sets = || release.workloads.iter().map(|it| &it.set);
         let owners = sets().map(|set| set.owner.name.as_str());
         let alias = release.profile.as_ref().map(|it| it.name.as_str());
-        let names: Vec<&str> = owners.chain([release.name()]).chain(alias).collect();
-        let cron_jobs = BackupCronJobs::annotated(world, ns, &names)
+        let named = NamedDatabase {
+            namespace: ns,
+            names: owners.chain([release.name()]).chain(alias).collect(),
+            trusted: sets()
+                .flat_map(|set| set.annotation_values(world, TRUSTED_NAMESPACES))
+                .collect(),
+        };
+        let cron_jobs = BackupCronJobs::annotated(world, &named)
             .with_chart(world, &chart_selector(release, all));
-        let restore_jobs = RestoreJobs::annotated(world, ns, &names);
+        let restore_jobs = RestoreJobs::annotated(world, &named);
         let volumes = DataVolumes::of_release(release);
         let velero =
             VeleroOperations::of(world, &volumes, release.members().map(|member| member.pod));
@@ -116,7 +123,16 @@ impl<'o> ExternalBackups<'o> {
 /// backups: the operator cannot replay its log on them.
 pub(super) fn add_to_operators(evidence: &Evidence<'_>, database: &mut Database) {
     let (world, volumes) = (evidence.world, DataVolumes::of_operator(evidence));
-    let cron_jobs = BackupCronJobs::annotated(world, evidence.namespace, &[evidence.name]);
+    let named = NamedDatabase {
+        namespace: evidence.namespace,
+        names: vec![evidence.name],
+        trusted: Vec::from_iter(
+            evidence
+                .resource
+                .and_then(|resource| resource.annotation(TRUSTED_NAMESPACES)),
+        ),
+    };
+    let cron_jobs = BackupCronJobs::annotated(world, &named);
     let velero = VeleroOperations::of(world, &volumes, evidence.members().map(|(_, pod)| pod));
     let mut backups = attested_by_resource(evidence.resource);
     backups.extend(volumes.copied(world));

@@ -1,7 +1,7 @@
 //! Jobs that restore a database. They can be identified only by a user's annotation.
 
 use super::backup::{CompletedOperation, kind_and_name};
-use super::cron_job::lists_database;
+use super::cron_job::NamedDatabase;
 use crate::inventory::RESTORE_DRILL_LABEL;
 use crate::inventory::kinds::JOB;
 use crate::inventory::lenient::{condition, is_true};
@@ -15,11 +15,10 @@ pub(super) const RESTORES: &str = "firebreak.dev/restores";
 pub(super) struct RestoreJobs<'j>(Vec<&'j Object>);
 
 impl<'j> RestoreJobs<'j> {
-    /// Returns the Jobs whose annotation lists a database with one of `database_names`. The Job of
+    /// Returns the Jobs whose annotation lists the database. The Job of
     /// a drill restores into a scratch database, even if its template has the annotation.
-    pub(super) fn annotated(world: &World<'j>, ns: &str, database_names: &[&str]) -> Self {
-        let targets_database =
-            |it: &&Object| lists_database(it.annotation(RESTORES), ns, database_names);
+    pub(super) fn annotated(world: &World<'j>, database: &NamedDatabase<'_>) -> Self {
+        let targets_database = |job: &&Object| database.is_listed_by(job, RESTORES, world);
         let jobs = world.all(JOB).filter(targets_database);
         Self(
             jobs.filter(|it| it.label(RESTORE_DRILL_LABEL).is_none())

@@ -3,6 +3,7 @@
 mod response;
 mod uid;
 
+pub(crate) use response::annotations_response;
 pub use response::{
     ReviewResponse, allow_unparsed, deny_unparsed, injection_response, patch, verdict_response,
 };

@@ -83,6 +83,19 @@ pub fn injection_response(
     }))
 }
 
+/// Allows a request, and replaces the annotations of its object if there are new ones.
+pub(crate) fn annotations_response(uid: String, annotations: Option<Value>) -> ReviewResponse {
+    let patch = annotations
+        .map(|value| json!([{"op": "add", "path": "/metadata/annotations", "value": value}]));
+    ReviewResponse::new(AdmissionResponse {
+        uid,
+        allowed: true,
+        patch_type: patch.is_some().then_some("JSONPatch"),
+        patch: patch.map(|patch| STANDARD.encode(patch.to_string())),
+        ..AdmissionResponse::default()
+    })
+}
+
 /// Returns the mutating webhook's response to a review of which only the UID can be parsed. It
 /// allows the request unchanged.
 #[must_use]

@@ -219,9 +219,14 @@ impl CacheWriter {
     async fn publish(&mut self) -> anyhow::Result<()> {
         let cluster = std::mem::take(&mut self.cluster);
         let dirty_parts = std::mem::take(&mut self.dirty_parts);
+        let previous = Arc::clone(&self.policies);
         let task = tokio::task::spawn_blocking(move || {
-            let inventory = cluster.inventory();
             let policies = dirty_parts.policies.then(|| policies(&cluster));
+            let inventory = policies
+                .as_ref()
+                .unwrap_or(&previous)
+                .isolate(&cluster.inventory())
+                .into_owned();
             let backups = dirty_parts
                 .backups
                 .then(|| BackupCache::from_cluster(&cluster));

@@ -47,13 +47,7 @@ impl Action {
                 live,
             }
             .run(out),
-            Self::Approve(run) => ApproveArgs {
-                run,
-                namespace,
-                by: None,
-                live,
-            }
-            .run(out),
+            Self::Approve(run) => ApproveArgs::of_run(run, live).run(out),
             Self::Stop { run, reason } => StopArgs {
                 all: run.is_none(),
                 database: None,

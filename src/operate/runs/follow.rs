@@ -14,6 +14,7 @@ use kube::{Api, Client};
 
 use crate::calendar::format_duration;
 use crate::inputs::lookup::{NamespacedName, elapsed, has_status, with_timeout};
+use crate::k8s::stored_runs::approval_request;
 use crate::object::escape_to_one_line;
 use crate::run::spec::ExperimentRun;
 use crate::run::spec::sanctioned::ApprovalPolicy;
@@ -328,7 +329,8 @@ fn describe_observation(run: &ExperimentRun, status: &ExperimentRunStatus) -> St
 fn approval_hint(run: &ExperimentRun) -> String {
     let frozen = run.spec.frozen.as_ref();
     let required = frozen.is_some_and(|it| it.approval == ApprovalPolicy::Required);
-    if required && run.spec.approved_by.is_none() {
+    let is_asked = run.status.as_ref().and_then(approval_request).is_some();
+    if is_asked || required && run.spec.approved_by.is_none() {
         let run = NamespacedName::from_object(run);
         format!("waiting for approval: `firebreak approve {run}`")
     } else {

@@ -2,6 +2,7 @@
 //! state, and the leader in the cluster acts on it. Other chaos they stop and resume themselves.
 
 mod action;
+mod approve;
 pub mod follow;
 mod progress;
 mod resume;
@@ -38,6 +39,7 @@ use stop_all::{Scope, stop_all};
 use stop_object::{ChaosName, stop_object};
 
 pub(crate) use action::Action;
+pub use approve::ApproveArgs;
 pub(crate) use progress::render_objects;
 pub(crate) use resume::ResumeArgs;
 
@@ -95,21 +97,6 @@ pub struct StopArgs {
     /// Reason for stopping, recorded for other users to see
     #[arg(long, default_value = "")]
     reason: String,
-    #[command(flatten)]
-    live: LiveClusterArgs,
-}
-
-/// Arguments of `approve`.
-#[derive(Debug, Clone, Args)]
-pub struct ApproveArgs {
-    /// Run to approve, as NAME or NAMESPACE/NAME
-    run: String,
-    /// Namespace of the run. Defaults to the namespace of the kubeconfig context
-    #[arg(short, long)]
-    namespace: Option<String>,
-    /// Name of the approver. Defaults to your user name as reported by the API server
-    #[arg(long)]
-    by: Option<String>,
     #[command(flatten)]
     live: LiveClusterArgs,
 }
@@ -278,29 +265,6 @@ impl StopArgs {
             unfinished => format!("; unfinished runs: {}", unfinished.join(", ")),
         };
         bail!("specify a run or a chaos object, or --all to stop all chaos{unfinished}")
-    }
-}
-
-impl ApproveArgs {
-    /// Approves a run.
-    ///
-    /// # Errors
-    /// Fails if the run cannot be patched, or the approver cannot be determined.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        self.live.try_with_client(async |client| {
-            let run = NamespacedName::parse(&self.run, self.namespace.as_deref(), &client)?;
-            let by = match &self.by {
-                Some(by) => by.clone(),
-                None => whoami(client.clone()).await?,
-            };
-            let body = json!({"spec": {"approvedBy": by}});
-            let patched = patch_run(&client, &run, body).await?;
-            if is_finished(&patched) {
-                bail!("{run} has already finished and cannot be approved");
-            }
-            writeln!(out, "{run} approved by {by}")?;
-            Ok(Outcome::Fine)
-        })
     }
 }
 

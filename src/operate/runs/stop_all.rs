@@ -14,6 +14,7 @@ use tokio::time::{Instant, sleep};
 
 use super::progress::{POLL_INTERVAL, Progress, Selection};
 use super::whoami;
+use crate::identity::AUTHOR;
 use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, with_timeout};
 use crate::inputs::webhook_state::WebhookState;
 use crate::inventory::Inventory;
@@ -190,7 +191,11 @@ async fn create(
     let fallback = format!("{name}-{}", Timestamp::now().as_second());
     for name in [name, &fallback] {
         let mut stop = EmergencyStop::new(name, spec.clone());
-        stop.metadata.annotations = user.clone().map(|it| [(CREATED_BY.to_owned(), it)].into());
+        stop.metadata.annotations = user.as_ref().map(|user| {
+            [CREATED_BY, AUTHOR]
+                .map(|key| (key.to_owned(), user.clone()))
+                .into()
+        });
         match with_timeout(stops.create(&PostParams::default(), &stop)).await {
             Ok(_) => return Ok(stop),
             Err(error) if !has_status(&error, &[409]) => return Err(explain_not_installed(error)),

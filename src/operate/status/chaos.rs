@@ -188,10 +188,11 @@ pub(crate) async fn read_cluster(client: &Client) -> Result<(Inventory, PolicySe
         }
     }
     let inventory = cluster.inventory();
-    match inventory.unavailable() {
-        Some(error) => Err(error.to_owned()),
-        None => Ok((inventory, watch::policies(&cluster))),
+    if let Some(error) = inventory.unavailable() {
+        return Err(error.to_owned());
     }
+    let policies = watch::policies(&cluster);
+    Ok((policies.isolate(&inventory).into_owned(), policies))
 }
 
 fn row<'a>(

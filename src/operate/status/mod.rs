@@ -7,6 +7,7 @@ mod replay;
 mod run;
 pub mod table;
 
+use std::collections::BTreeMap;
 use std::io::Write;
 use std::time::{Duration, Instant};
 
@@ -16,6 +17,7 @@ use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt as _};
 use serde::Serialize;
 
+use crate::identity::{self, AUTHOR};
 use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, with_timeout};
 use crate::k8s::dynamic::DynamicClient;
@@ -24,6 +26,7 @@ use crate::run::spec::recovery::BoundsStatus;
 use crate::run::spec::status::{RunOutcome, RunPhase};
 use crate::run::spec::stop::StoppedObject;
 use crate::run::spec::{EmergencyStop, ExperimentRun};
+use crate::supervise::stop::CREATED_BY;
 use crate::terminal::sanitize::{print_diagnostic, sanitize_text};
 use crate::terminal::{Format, Outcome};
 use chaos::ChaosOverview;
@@ -98,6 +101,9 @@ struct FullStatus {
     paused: Vec<PausedRow>,
     /// Whether the validating webhook responds. Nothing is enforced unless it does.
     webhook: WebhookState,
+    /// The author of each EmergencyStop that has one, by name of the stop.
+    #[serde(rename = "stopAuthors", skip_serializing_if = "BTreeMap::is_empty")]
+    stop_authors: BTreeMap<String, String>,
 }
 
 impl From<StatusReport> for FullStatus {
@@ -106,6 +112,7 @@ impl From<StatusReport> for FullStatus {
             report,
             paused: Vec::new(),
             webhook: WebhookState::NotVerified,
+            stop_authors: BTreeMap::new(),
         }
     }
 }
@@ -183,6 +190,21 @@ pub struct SecondsRange {
     pub low: u64,
     /// Upper bound.
     pub high: u64,
+}
+
+/// Returns the author of each stop that has one, by name of the stop.
+pub(crate) fn stop_authors<'s>(
+    stops: impl Iterator<Item = &'s EmergencyStop>,
+) -> BTreeMap<String, String> {
+    stops
+        .filter_map(|stop| {
+            let annotation = |key| stop.annotations().get(key).map(String::as_str);
+            Some((
+                stop.name_any(),
+                identity::describe(annotation(AUTHOR), annotation(CREATED_BY))?,
+            ))
+        })
+        .collect()
 }
 
 impl From<&EmergencyStop> for StopRow {
@@ -306,7 +328,7 @@ impl StatusArgs {
             let finished = it.phase == RunPhase::Closed;
             (finished, std::cmp::Reverse(it.created), it.name.clone())
         });
-        Ok(FullStatus::from(StatusReport {
+        let report = StatusReport {
             version: VERSION,
             unseen: stops
                 .is_none()
@@ -317,7 +339,11 @@ impl StatusArgs {
             runs,
             chaos: Vec::new(),
             chaos_errors: Vec::new(),
-        }))
+        };
+        Ok(FullStatus {
+            stop_authors: stop_authors(stops.iter().flatten()),
+            ..report.into()
+        })
     }
 
     fn write_once(&self, report: &FullStatus, out: &mut dyn Write) -> anyhow::Result<()> {

@@ -2,11 +2,13 @@
 
 use std::io::Write;
 
+use kube::ResourceExt as _;
 use kube::{Api, Client};
 use serde::Serialize;
 use serde_json::Value;
 
 use super::RunRow;
+use crate::identity::{self, APPROVER, REQUESTER};
 use crate::inputs::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
 use crate::report::{self, VERSION};
 use crate::run::spec::ExperimentRun;
@@ -23,6 +25,8 @@ struct RunReport<'a> {
     run: RunRow,
     spec: &'a ExperimentRunSpec,
     status: &'a ExperimentRunStatus,
+    requester: Option<&'a str>,
+    approver: Option<&'a str>,
 }
 
 pub(super) async fn show(
@@ -43,6 +47,8 @@ pub(super) async fn show(
         version: VERSION,
         run: RunRow::from(&run),
         spec: &run.spec,
+        requester: run.annotations().get(REQUESTER).map(String::as_str),
+        approver: run.annotations().get(APPROVER).map(String::as_str),
         status: &run.status.clone().unwrap_or_default(),
     };
     match format {
@@ -102,6 +108,10 @@ impl RunReport<'_> {
         let breaches: Vec<String> = breaches
             .map(|it| format!("{}: {}", it.reason, it.seen))
             .collect();
+        let approver = identity::describe(self.approver, self.spec.approved_by.as_deref());
+        let message = run.message.as_ref().map(|text| text.replace('\n', "; "));
+        let chaos = (status.chaos_object.as_ref())
+            .map(|object| format!("{} {}/{}", object.kind, object.namespace, object.name));
         let facts = [
             ("Run", Some(format!("{}/{}", run.namespace, run.name))),
             ("Experiment", Some(run.experiment.clone())),
@@ -111,20 +121,15 @@ impl RunReport<'_> {
                 target.map(|it| format!("{} {}", it.kind, it.name)),
             ),
             ("Dry run", run.dry_run.then(|| "yes".to_owned())),
-            ("Approved by", self.spec.approved_by.clone()),
+            ("Requested by", self.requester.map(str::to_owned)),
+            ("Approved by", approver),
             ("Created", run.created.map(|it| it.to_string())),
             ("Phase", Some(format!("{:?}", run.phase))),
             ("Outcome", run.outcome.map(|it| format!("{it:?}"))),
             ("Reason", run.reason.clone()),
-            ("Message", run.message.clone()),
+            ("Message", message),
             ("Pods", Some(run.targets.join(", "))),
-            (
-                "Chaos object",
-                status
-                    .chaos_object
-                    .as_ref()
-                    .map(|it| format!("{} {}/{}", it.kind, it.namespace, it.name)),
-            ),
+            ("Chaos object", chaos),
             (
                 "Backup",
                 status.backup.as_ref().and_then(|it| it.name.clone()),

@@ -144,6 +144,9 @@ fn render_stop_changes(before: Option<&FullStatus>, report: &FullStatus) -> Stri
             "{}",
             Paint::failure(&describe_stop(stop, report.webhook))
         );
+        if let Some(author) = report.stop_authors.get(&stop.name) {
+            let _ = writeln!(text, "  created by {author}");
+        }
         if !stop.objects.is_empty() {
             let _ = writeln!(text, "{}", render_objects(&stop.objects));
         }

@@ -61,6 +61,7 @@ limits! {
     "protected" => reach::protected, |it| it.limits.protected;
     "optIn" => reach::opt_in, |it| it.limits.opt_in.is_some();
     "accounts" => reach::accounts, |it| it.limits.accounts.is_some();
+    "teams.isolate" => super::teams::foreign_reservations, |policy| policy.teams.isolate;
     "actions" => reach::actions, |it| it.limits.actions.is_some();
     "effects" => reach::effects, |_| true;
     "minHealthy" => amount::min_healthy, |it| it.limits.min_healthy.is_some();

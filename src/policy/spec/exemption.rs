@@ -38,11 +38,13 @@ pub use crate::compat::core_paths::policy_spec_exemption::*;
     "rule": "has(self.primary) == self.permits.exists(it, it == 'PrimaryAtRisk' || it == 'database.primary')",
     "message": "primary must be Allowed if and only if permits includes PrimaryAtRisk or database.primary",
 }]))]
+#[schemars(transform = super::added::add_to_exemption)]
 pub struct ExemptionSpec {
     /// Justification for the exemption, for the audit trail.
     #[schemars(length(min = 1, max = 1024), regex(pattern = r"\S"))]
     pub reason: String,
-    /// Name of the approver.
+    /// Name of the approver, as a comment. The annotations `firebreak.dev/author` and
+    /// `firebreak.dev/approver` hold the authenticated users.
     #[schemars(length(min = 1, max = 256), regex(pattern = r"\S"))]
     pub approved_by: String,
     /// Names of the policies whose violations are lifted.
@@ -105,7 +107,7 @@ pub struct ExemptionStatus {
     /// Lifecycle state: `Pending`, `Active` or `Expired`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub state: Option<ExemptionState>,
-    /// Number of admitted requests for which the exemption lifted a violation. Dry runs are not
+    /// Number of admitted requests and runs for which the exemption lifted a violation. Dry runs are not
     /// counted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub uses: Option<u32>,

@@ -1,5 +1,6 @@
 //! API types of BlastRadiusPolicy. Their serialized form is a stable API.
 
+pub(crate) mod added;
 pub mod condition;
 pub mod crds;
 pub mod exemption;
@@ -56,6 +57,7 @@ pub const EXEMPTION: &str = "Exemption";
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schemars(transform = added::add_to_policy)]
 pub struct BlastRadiusPolicySpec {
     /// Action to take on a violation: `Deny` rejects the request, `Warn` returns a warning, and
     /// `Audit` only records it. Defaults to `Deny`.

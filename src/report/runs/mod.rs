@@ -258,7 +258,7 @@ impl ReportArgs {
             until: now,
             namespace,
             records: &records,
-            inventory: &inventory,
+            inventory: &policies.isolate(&inventory),
             objects: policies.found.iter().collect(),
             scenarios: scenarios.as_ref().map_or(&[], |it| &it.scenarios),
         }))

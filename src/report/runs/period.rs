@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::chart::to_f64;
 use super::coverage::Coverage;
+use crate::identity::{self, APPROVER, AUTHOR};
 use crate::inputs::records::{DenialFilter, Records};
 use crate::inventory::Inventory;
 use crate::object::Object;
@@ -189,6 +190,7 @@ pub(crate) fn exemption(object: &Object) -> Value {
     let (spec, status) = (&object.value()["spec"], &object.value()["status"]);
     json!({"name": object.reference().name, "reason": spec["reason"], "approvedBy": spec["approvedBy"],
         "policies": spec["policies"], "permits": spec["permits"], "from": spec["from"], "until": spec["until"],
+        "author": object.annotation(AUTHOR), "approver": identity::describe(object.annotation(APPROVER), spec["approvedBy"].as_str()),
         "uses": status["uses"].as_u64().unwrap_or(0)})
 }
 

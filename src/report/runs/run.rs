@@ -5,6 +5,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::chart::to_f64;
+use crate::identity::REQUESTER;
 use crate::k8s::stored_runs::StoredRun;
 use crate::report::VERSION;
 use crate::run::spec::restore::RestoreSpec;
@@ -73,6 +74,9 @@ pub(crate) fn run_report(run: &StoredRun, now: Timestamp) -> Value {
         "message": status.message,
         "hypothesis": frozen.map(|it| &it.hypothesis),
         "approval": frozen.map(|it| it.approval),
+        "requester": run.object.annotation(REQUESTER),
+        "approver": run.approver(),
+        "exemptions": run.exemptions(),
         "policies": status.policy_names,
         "pods": status.pinned.clone().unwrap_or_default(),
         "chaosObject": chaos.map(|it| format!("{} {}/{}", it.kind, it.namespace, it.name)),

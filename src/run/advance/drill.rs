@@ -15,8 +15,8 @@ use crate::object::Object;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::observed::{Check, Observation, Observed};
 use crate::run::restore::Manifests;
+use crate::run::restore::Scratch;
 use crate::run::restore::checks::{Answer, seconds};
-use crate::run::restore::crunchy;
 use crate::run::restore::network::{ISOLATION_CHECK, Isolation};
 use crate::run::restore::progress::{Instance, Progress};
 use crate::run::restore::reason::{self, Ending};
@@ -300,7 +300,7 @@ impl Drill<'_> {
                 let next = next.or(instance.pods.is_empty().then_some(&instance.policies));
                 let live = next.into_iter().flatten().filter(|it| !it.is_terminating());
                 let nudge = (instance.objects.iter()).find_map(|object| {
-                    let patch = crunchy::nudge(object, transition.elapsed())?;
+                    let patch = Scratch::patch_while_terminating(object, transition.elapsed())?;
                     Some(DrillEffect::Nudge(Box::new(object.clone()), patch))
                 });
                 self.effect = nudge.or_else(|| Some(DrillEffect::Delete(live.cloned().collect())));

@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 use crate::fault::{self, Experiment, FaultTarget, Mode, ReferencedObjects, Target};
 use crate::inventory::{Inventory, PodId, SelectionTime};
 use crate::object::{Object, Unreadable};
+use crate::policy::EXPERIMENT_ANNOTATION;
 
 /// Label with the run's name, set on every object that a run creates.
 pub const RUN_LABEL: &str = "firebreak.dev/run";
@@ -139,6 +140,13 @@ pub fn template_object(
     }
     map.insert("metadata".to_owned(), metadata);
     Object::new(value).map_err(|error| invalid(&error.to_string()))
+}
+
+/// Annotates a template with the name of its experiment, by which Exemptions select its runs.
+pub(super) fn with_experiment_name(template: Object) -> Object {
+    let mut value = template.value().clone();
+    value["metadata"]["annotations"][EXPERIMENT_ANNOTATION] = json!(template.reference().name);
+    Object::new(value).unwrap_or(template)
 }
 
 /// Reads the experiment that a template describes.

@@ -9,7 +9,7 @@ mod fields;
 mod postgres;
 pub(crate) mod network;
 mod cnpg;
-pub(super) mod crunchy;
+mod crunchy;
 mod pxc;
 pub(crate) mod job;
 
@@ -168,6 +168,14 @@ impl<'a> Scratch<'a> {
     /// Returns the patch that an object of the instance needs before it is deleted.
     pub(crate) fn patch_before_deletion(self, object: &Object) -> Option<Value> {
         pxc::patch_before_deletion(object, &self.name())
+    }
+
+    /// Returns the patch for an object of an instance that has been terminating for `elapsed`.
+    pub(crate) fn patch_while_terminating(
+        object: &Object,
+        elapsed: std::time::Duration,
+    ) -> Option<Value> {
+        crunchy::nudge(object, elapsed)
     }
 
     fn object(self, kind: Kind, spec: &Value) -> Result<Object, Ending> {

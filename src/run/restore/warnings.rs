@@ -63,7 +63,7 @@ pub(crate) fn missing_roles(
     }
     let login = login(restore, spec, namespace);
     if let Some(SqlLogin { secret, .. }) = &login
-        && !may_get_secret(namespace, secret, rbac)?
+        && !may_read_secret("get", namespace, secret, rbac)?
     {
         missing.push(format!(
             "firebreak may not get Secret {secret} for the queries; add namespace {namespace} to the chart value runs.probeNamespaces"
@@ -72,13 +72,14 @@ pub(crate) fn missing_roles(
     Some(missing)
 }
 
-/// Whether firebreak may get a Secret. Returns `None` if the RBAC objects show no installation.
-pub(crate) fn may_get_secret(
+/// Whether firebreak may read a Secret with this verb. Returns `None` if the RBAC objects show no installation.
+pub(crate) fn may_read_secret(
+    verb: &'static str,
     namespace: &str,
     name: &str,
     rbac: &ReferencedObjects,
 ) -> Option<bool> {
-    let permission = Permission::new("get", "", "secrets", Some(namespace));
+    let permission = Permission::new(verb, "", "secrets", Some(namespace));
     is_granted_on(&installed_account(rbac)?, &permission, Some(name), rbac)
 }
 

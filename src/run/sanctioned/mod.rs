@@ -152,7 +152,7 @@ fn read_fault(
             let parsed = pin::template_object(template, &reference.namespace, &reference.name);
             let read = parsed.map_err(PinError::from).and_then(|parsed| {
                 let experiment = pin::experiment(&parsed, referenced)?;
-                Ok((parsed, experiment))
+                Ok((pin::with_experiment_name(parsed), experiment))
             });
             match read {
                 Ok((parsed, experiment)) => {

@@ -3,6 +3,7 @@
 pub mod history;
 pub mod native;
 pub mod notification;
+pub(crate) mod outbox;
 pub mod probe;
 pub mod recovery;
 pub mod restore;

@@ -40,7 +40,7 @@ pub struct NotificationRouteSpec {
     /// PEM bundle of the CAs to trust. Defaults to the public CAs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ca: Option<SecretKeySpec>,
-    /// Events to send. Defaults to all.
+    /// Events to send. Defaults to all except `ExemptionCreated` and `StopReleased`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
     pub events: Vec<NotificationEvent>,
@@ -89,6 +89,7 @@ pub struct SecretKeySpec {
 
 /// Type of a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(transform = add_optional_events)]
 pub enum NotificationEvent {
     /// A run has finished.
     RunFinished,
@@ -106,6 +107,38 @@ pub enum NotificationEvent {
     ExemptionExpiring,
     /// A user has asked for a test. It is sent whatever `events` says.
     Test,
+}
+
+/// Any type of notification. [`NotificationEvent`] cannot get more variants, because callers match it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Event {
+    ExemptionCreated,
+    StopReleased,
+    /// An event that routes send by default.
+    #[serde(untagged)]
+    Standard(NotificationEvent),
+}
+
+impl From<NotificationEvent> for Event {
+    fn from(event: NotificationEvent) -> Self {
+        Self::Standard(event)
+    }
+}
+
+impl std::fmt::Display for Event {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Standard(event) => write!(f, "{event:?}"),
+            Self::ExemptionCreated | Self::StopReleased => write!(f, "{self:?}"),
+        }
+    }
+}
+
+fn add_optional_events(schema: &mut schemars::Schema) {
+    if let Some(variants) = schema.get_mut("oneOf").and_then(|list| list.as_array_mut()) {
+        let events = [Event::ExemptionCreated, Event::StopReleased];
+        variants.extend(events.map(|event| serde_json::json!({"type": "string", "const": event})));
+    }
 }
 
 /// State of the deliveries of a route, from which a new leader continues.

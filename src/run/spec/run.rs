@@ -61,7 +61,8 @@ pub struct ExperimentRunSpec {
     /// Set to true to abort the run.
     #[serde(default)]
     pub abort: bool,
-    /// Name of the user who approved the run.
+    /// Set this to approve the run. Its text is a comment: the annotation `firebreak.dev/approver` holds
+    /// the authenticated user.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
     pub approved_by: Option<String>,

@@ -93,6 +93,7 @@ fn review(user: &User, permission: &Permission) -> SubjectAccessReview {
         resource: parts.next(),
         subresource: parts.next(),
         namespace: permission.namespace.clone(),
+        name: permission.name.clone(),
         ..ResourceAttributes::default()
     };
     SubjectAccessReview {

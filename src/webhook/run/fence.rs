@@ -47,6 +47,10 @@ impl Fence {
         }
     }
 
+    pub(crate) fn account(&self) -> &str {
+        &self.service_account
+    }
+
     /// Returns the verdict on the creation of an object that claims to belong to a run, or `None`
     /// if the request is to be judged normally.
     pub async fn verdict(&self, request: &Request) -> Option<Verdict> {

@@ -80,12 +80,27 @@ impl<'a> GuardedCluster<'a> {
         count: usize,
         settings: &ReplicaSettings<'_>,
     ) -> Self {
+        Self::with_webhooks(
+            cluster,
+            count,
+            settings,
+            webhook_configurations("webhooks.yaml"),
+        )
+    }
+
+    /// Like [`Self::start`], with these webhook configurations.
+    pub(crate) fn with_webhooks(
+        cluster: &'a TestCluster,
+        count: usize,
+        settings: &ReplicaSettings<'_>,
+        configurations: Vec<Value>,
+    ) -> Self {
         cluster.install_crds();
         cluster.ensure_nodes();
         cluster.create_stateful_set(GUARDED_NAMESPACE, "ledger", PODS);
         cluster.apply(POLICY);
         let balancer = Balancer::new(Vec::new());
-        let (configurations, port) = (webhook_configurations("webhooks.yaml"), balancer.port());
+        let port = balancer.port();
         let ca = settings.server_ca.map(TestCa::pem);
         let registration = cluster.register(configurations, port, ca.as_deref());
         Self {

@@ -36,7 +36,8 @@ pub(crate) fn run_helm(cluster: &TestCluster, arguments: &[&str]) -> String {
 pub(crate) fn all_objects(cluster: &TestCluster) -> BTreeSet<String> {
     let kinds = "namespaces,clusterroles,clusterrolebindings,customresourcedefinitions,\
                  mutatingwebhookconfigurations,validatingwebhookconfigurations,deployments,replicasets,pods,services,serviceaccounts,\
-                 configmaps,secrets,leases,roles,rolebindings,poddisruptionbudgets,networkpolicies,resourcequotas";
+                 configmaps,secrets,leases,roles,rolebindings,poddisruptionbudgets,networkpolicies,resourcequotas,\
+                 validatingadmissionpolicies,validatingadmissionpolicybindings";
     let get = [
         "get",
         kinds,

@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use crate::harness::nodes::stateful_set;
 use crate::harness::replicas::ReplicaSettings;
+use crate::harness::webhook::{webhook_configurations, with_max_timeouts};
 use crate::harness::{BackgroundTask, TestCluster, api_request, until};
 use crate::support::guarded::{GUARDED_NAMESPACE, GuardedCluster, PODS};
 use crate::support::run_history::{RunHistory, RunWatcher};
@@ -42,7 +43,13 @@ impl<'a> RunFixture<'a> {
     /// Starts `count` replicas that may inject in one namespace, or in all if `namespace` is
     /// `None`.
     pub(crate) fn start(cluster: &'a TestCluster, count: usize, namespace: Option<&str>) -> Self {
-        let guarded = GuardedCluster::start(cluster, count, &ReplicaSettings::default());
+        let webhooks = [
+            with_max_timeouts("backups.yaml"),
+            webhook_configurations("webhooks.yaml"),
+        ]
+        .concat();
+        let guarded =
+            GuardedCluster::with_webhooks(cluster, count, &ReplicaSettings::default(), webhooks);
         let (watcher, watch) = RunWatcher::start(cluster);
         cluster.apply(binding(namespace).to_string());
         guarded.wait_synced();

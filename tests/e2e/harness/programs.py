@@ -27,8 +27,9 @@ def current() -> Path:
 
 
 def released_source() -> Path:
-    """Returns the source tree of the last release."""
-    commit = (REPOSITORY / "tests/data/released/commit").read_text().strip()
+    """Returns the source tree of the release to upgrade from."""
+    last = (REPOSITORY / "tests/data/released/commit").read_text().strip()
+    commit = os.environ.get("FIREBREAK_RELEASED_COMMIT", last)
 
     def extract(directory: Path) -> None:
         run("bash", "-o", "pipefail", "-c", 'git archive "$1" | tar --extract --directory "$2"', "-", commit, directory)

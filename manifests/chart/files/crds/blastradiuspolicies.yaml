@@ -574,6 +574,36 @@ spec:
                 - Warn
                 - Audit
                 type: string
+              teams:
+                description: >-
+                  Rules for a cluster that several teams share. They apply only with the
+                  enforcement `Deny`.
+                properties:
+                  isolate:
+                    description: |-
+                      Isolates the namespaces that `protects.namespaces` selects. An object in another namespace cannot
+                      back up, restore or reserve their databases, and the author of a SanctionedExperiment needs the
+                      RBAC permission for its fault.
+                    type: boolean
+                  secondPerson:
+                    description: |-
+                      Objects that a second user must approve: `Runs` on the protected pods, and `Exemptions` from
+                      this policy.
+                    items:
+                      description: Objects that can need approval.
+                      enum:
+                      - Runs
+                      - Exemptions
+                      type: string
+                    maxItems: 2
+                    type: array
+                  trustedNamespaces:
+                    description: Namespaces whose objects may still back up, restore and reserve those databases.
+                    items:
+                      type: string
+                    maxItems: 64
+                    type: array
+                type: object
               variables:
                 description: |-
                   Named CEL expressions for use in rules, for example as `variables.owner`. A variable can

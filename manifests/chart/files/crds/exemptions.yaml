@@ -66,7 +66,9 @@ spec:
                 - allow
                 type: object
               approvedBy:
-                description: Name of the approver.
+                description: |-
+                  Name of the approver, as a comment. The annotations `firebreak.dev/author` and
+                  `firebreak.dev/approver` hold the authenticated users.
                 maxLength: 256
                 minLength: 1
                 pattern: \S
@@ -106,6 +108,23 @@ spec:
                 x-kubernetes-validations:
                 - message: at least one of kinds, namespaces and names must be set
                   rule: has(self.kinds) || has(self.namespaces) || has(self.names)
+              only:
+                description: Narrows the exemption further than `objects` can.
+                properties:
+                  experiment:
+                    description: Name of the SanctionedExperiment whose runs are exempt. Defaults to any chaos.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                  targets:
+                    description: |-
+                      Databases and workloads for which violations are lifted, each as `KIND/NAMESPACE/NAME`.
+                      Defaults to all.
+                    items:
+                      type: string
+                    minItems: 1
+                    type: array
+                type: object
               permits:
                 description: |-
                   Violations to lift, as denials print them: a reason such as `QuorumLost`, a limit such as
@@ -178,7 +197,7 @@ spec:
                 type: string
               uses:
                 description: |-
-                  Number of admitted requests for which the exemption lifted a violation. Dry runs are not
+                  Number of admitted requests and runs for which the exemption lifted a violation. Dry runs are not
                   counted.
                 minimum: 0.0
                 type: integer

@@ -58,7 +58,9 @@ spec:
                 description: Set to true to abort the run.
                 type: boolean
               approvedBy:
-                description: Name of the user who approved the run.
+                description: |-
+                  Set this to approve the run. Its text is a comment: the annotation `firebreak.dev/approver` holds
+                  the authenticated user.
                 maxLength: 253
                 minLength: 1
                 type: string

@@ -197,7 +197,15 @@ spec:
     native: {podDelete: {}}
     approval: Required
     recovery: {deadline: 60s}
-status: {phase: Pending}
+status:
+  phase: Pending
+  reason: AwaitingApproval
+  message: |-
+    Fault: PodKill on Cluster databases/pg-eu
+    Requested by: example-engineer
+    Targets: Primary
+    Primary: may be hit
+    Exemption: example-failover
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: HistoryPage

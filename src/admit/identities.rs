@@ -1,0 +1,171 @@
+//! Decides which users to record on a run, a SanctionedExperiment, an Exemption or an EmergencyStop.
+//! Whatever a request says in those annotations is replaced.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use super::access::Requirement;
+use super::own_object;
+use super::view::View;
+use crate::fault::Permission;
+use crate::identity::{ANNOTATIONS, APPROVER, AUTHOR, REQUESTER};
+use crate::object::Object;
+use crate::policy::spec::{EXEMPTION, GROUP};
+use crate::request::Request;
+use crate::run::sanctioned::{APPROVED_ANNOTATION, KIND, RUN_KIND};
+use crate::run::spec::sanctioned::SanctionedExperimentSpec;
+use crate::run::target;
+
+/// Field by which a run is approved.
+pub(crate) const APPROVAL_FIELD: &str = "spec.approvedBy";
+
+/// The users to record, and the conditions for that.
+#[derive(Debug, Default)]
+pub(crate) struct Identities {
+    /// User names by annotation.
+    pub(crate) users: BTreeMap<&'static str, String>,
+    pub(crate) requirements: Vec<Requirement>,
+    /// The reason why the sender may not approve, whatever RBAC says.
+    pub(crate) denial: Option<String>,
+}
+
+/// Returns `None` for a request on any other kind. `account` is firebreak's ServiceAccount.
+pub(crate) fn identities(request: &Request, view: &View, account: &str) -> Option<Identities> {
+    let (object, old) = (own_object(request)?, request.old_object.as_ref());
+    let user = &request.user.name;
+    let differs = |path: &[&str]| old.and_then(|old| old.at(path)) != object.at(path);
+    let sets = |path: &[&str]| differs(path) && object.at(path).is_some();
+    let mut result = Identities {
+        users: old.map(recorded).unwrap_or_default(),
+        ..Identities::default()
+    };
+    let only = |key| BTreeMap::from([(key, user.clone())]);
+    match object.reference().kind.as_str() {
+        // The controller copies the users of an experiment to its runs.
+        RUN_KIND if user == account => result.users = recorded(object),
+        RUN_KIND => {
+            if old.is_none() {
+                result.users = only(REQUESTER);
+            }
+            if sets(&["spec", "approvedBy"]) {
+                result.approve(request, view);
+                result.denial = self_approval(object, &result.users, view);
+            } else if differs(&["spec", "approvedBy"]) {
+                result.users.remove(APPROVER);
+            }
+        }
+        KIND => {
+            if is_rewritten(object, old, "suspend") {
+                result.users = only(AUTHOR);
+            }
+            if sets(&["metadata", "annotations", APPROVED_ANNOTATION]) {
+                result.approve(request, view);
+            }
+        }
+        EXEMPTION => {
+            let approves = object.annotation(APPROVER) == Some(user);
+            if is_rewritten(object, old, "approvedBy")
+                || approves && !result.users.contains_key(AUTHOR)
+            {
+                result.users = only(AUTHOR);
+            } else if approves && result.users.get(AUTHOR) != Some(user) {
+                result.users.insert(APPROVER, user.clone());
+            }
+        }
+        "EmergencyStop" if old.is_none() => result.users = only(AUTHOR),
+        "EmergencyStop" => {}
+        _ => return None,
+    }
+    Some(result)
+}
+
+impl Identities {
+    /// Records the sender as the approver of a run, or of all runs of an experiment.
+    fn approve(&mut self, request: &Request, view: &View) {
+        self.users.insert(APPROVER, request.user.name.clone());
+        let is_run = request.target.kind == RUN_KIND;
+        let verbs = [
+            (is_run && request.old_object.is_none()).then_some("patch"),
+            (view.policies.needs_approve_verb() || view.inventory.unavailable().is_some())
+                .then_some("approve"),
+        ];
+        let permissions = (verbs.into_iter().flatten()).map(|verb| {
+            Permission::new(
+                verb,
+                GROUP,
+                "experimentruns",
+                Some(&request.target.namespace),
+            )
+        });
+        let field = if is_run {
+            APPROVAL_FIELD
+        } else {
+            "metadata.annotations"
+        };
+        self.requirements
+            .extend(Requirement::each(field, "this is an approval", permissions));
+    }
+
+    /// Returns the annotations of an object with these users, unless it already has them.
+    pub(crate) fn annotations(&self, object: &Object) -> Option<Value> {
+        (recorded(object) != self.users).then(|| {
+            let existing = object.value()["metadata"]["annotations"].as_object();
+            (existing.into_iter().flatten())
+                .map(|(key, value)| (key.as_str(), value.clone()))
+                .filter(|(key, _)| !ANNOTATIONS.contains(key))
+                .chain(
+                    self.users
+                        .iter()
+                        .map(|(key, user)| (*key, user.as_str().into())),
+                )
+                .collect()
+        })
+    }
+}
+
+fn recorded(object: &Object) -> BTreeMap<&'static str, String> {
+    (ANNOTATIONS.into_iter())
+        .filter_map(|key| Some((key, object.annotation(key)?.to_owned())))
+        .collect()
+}
+
+/// Whether an object is new, or its spec has changed in more than the field `ignored`.
+fn is_rewritten(object: &Object, old: Option<&Object>, ignored: &str) -> bool {
+    let content = |object: &Object| {
+        let mut spec = object.value()["spec"]
+            .as_object()
+            .cloned()
+            .unwrap_or_default();
+        spec.remove(ignored);
+        spec
+    };
+    old.is_none_or(|old| content(old) != content(object))
+}
+
+/// Returns the policy that requires a second person for the runs of an experiment in a namespace.
+pub(crate) fn second_person_policy<'v>(
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+    view: &'v View,
+) -> Option<&'v str> {
+    if spec.restore().is_some() {
+        return None;
+    }
+    let group = target::find(spec, namespace, &view.inventory).ok()?;
+    (view.policies).second_person_for_runs(view.inventory.group(group), &view.inventory)
+}
+
+/// Explains why an approval would not count. The controller enforces that in any case.
+fn self_approval(run: &Object, users: &BTreeMap<&str, String>, view: &View) -> Option<String> {
+    let spec = serde_json::from_value(run.at(&["spec", "frozen"])?.clone()).ok()?;
+    let policy = second_person_policy(&spec, &run.reference().namespace, view)?;
+    let problem = match users.get(REQUESTER) {
+        None => "the requester of this run was not recorded; create a new run",
+        requester if requester == users.get(APPROVER) => "you requested this run",
+        Some(_) => return None,
+    };
+    Some(format!(
+        "policy {policy} requires a second person, and {problem}"
+    ))
+}

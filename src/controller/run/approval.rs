@@ -1,0 +1,209 @@
+//! Approvals and Exemptions of a run: what an approver is shown, and what is recorded.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use super::Scheduler;
+use super::reservation::run_verdict;
+use crate::admit::identities::second_person_policy;
+use crate::admit::view::View;
+use crate::admit::{Context, admit};
+use crate::identity::{self, APPROVER, AUTHOR, REQUESTER};
+use crate::k8s::stored_runs::{AWAITING_APPROVAL, EXEMPTED_BY, LoadedRun};
+use crate::object::Object;
+use crate::policy::Enforcement;
+use crate::policy::spec::values::Rfc3339Time;
+use crate::request::{Request, User};
+use crate::run::history::first_action;
+use crate::run::sanctioned::CompiledExperiment;
+use crate::run::spec::status::{ExperimentRunStatus, RunPhase, TimelineEntry};
+use crate::webhook::exemption_usage::ExemptionUsage;
+
+/// Maximum number of lines on the worst case. A node fault can reach many workloads.
+const MAX_IMPACT_LINES: usize = 3;
+
+/// Returns the policy that requires a second person for a run that has none.
+pub(super) fn lacks_second_person<'v>(loaded: &LoadedRun, view: &'v View) -> Option<&'v str> {
+    if loaded.run.spec.dry_run || identity::has_second_person(&loaded.stored.object, REQUESTER) {
+        return None;
+    }
+    second_person_policy(&loaded.spec, &loaded.run.namespace, view)
+}
+
+/// Copies the approval of an experiment with `approval: Once` to the manifest or patch of a run.
+pub(super) fn copy_approval(experiment: &Object, sanctioned: &CompiledExperiment, run: &mut Value) {
+    let Some(comment) = sanctioned.approved_by() else {
+        return;
+    };
+    run["spec"]["approvedBy"] = json!(comment);
+    if let Some(approver) = experiment.annotation(APPROVER) {
+        run["metadata"]["annotations"][APPROVER] = json!(approver);
+    }
+}
+
+/// Makes the author of an experiment the requester of a scheduled run.
+pub(super) fn copy_author(experiment: &Object, run: &mut Value) {
+    if let Some(author) = experiment.annotation(AUTHOR) {
+        run["metadata"]["annotations"][REQUESTER] = json!(author);
+    }
+}
+
+impl Scheduler {
+    /// Decides whether a pending run must wait for approval. Returns a new status if the stored one does
+    /// not say so, or no longer describes what is to be approved.
+    pub(super) fn approval_status(
+        &self,
+        loaded: &mut LoadedRun,
+        view: &View,
+    ) -> Option<ExperimentRunStatus> {
+        if loaded.run.status.phase != RunPhase::Pending || loaded.run.spec.dry_run {
+            return None;
+        }
+        let policy = lacks_second_person(loaded, view);
+        loaded.run.unapproved |= policy.is_some();
+        let (run, status) = (&loaded.run, &loaded.run.status);
+        let waits = run.unapproved && !run.spec.abort && !run.deleting;
+        let message = waits.then(|| self.approval_request(loaded, policy, view));
+        let is_ours = status
+            .reason
+            .as_deref()
+            .is_none_or(|reason| reason == AWAITING_APPROVAL);
+        (is_ours && message != status.message).then(|| ExperimentRunStatus {
+            reason: waits.then(|| AWAITING_APPROVAL.to_owned()),
+            message,
+            epoch: Some(status.epoch.unwrap_or(0).saturating_add(1)),
+            ..status.clone()
+        })
+    }
+
+    /// Describes the worst run that an approval allows, one fact on each line.
+    fn approval_request(&self, loaded: &LoadedRun, policy: Option<&str>, view: &View) -> String {
+        let spec = &loaded.spec;
+        let target = spec.subject().map(|subject| {
+            let namespace = subject
+                .namespace
+                .as_deref()
+                .unwrap_or(&loaded.run.namespace);
+            format!("{} {namespace}/{}", subject.kind, subject.name)
+        });
+        let mut lines = vec![
+            format!(
+                "Fault: {} on {}",
+                first_action(spec).unwrap_or("unknown"),
+                target.unwrap_or_default()
+            ),
+            format!(
+                "Requested by: {}",
+                loaded
+                    .stored
+                    .object
+                    .annotation(REQUESTER)
+                    .unwrap_or("not recorded")
+            ),
+        ];
+        lines.extend(policy.map(|name| format!("Second person: required by policy {name}")));
+        if let (None, Ok(experiment)) = (spec.restore(), loaded.stored.frozen_object()) {
+            lines.push(format!("Targets: {:?}", spec.targets));
+            lines.extend(self.worst_case(experiment, view));
+        }
+        lines.join("\n")
+    }
+
+    fn worst_case(&self, experiment: Object, view: &View) -> Vec<String> {
+        let context = Context {
+            account: &self.account,
+            ..Context::preview(&view.inventory, &view.policies)
+        };
+        let ruling = admit(
+            context,
+            &Request::create(experiment, User::default()),
+            (self.now)(),
+        );
+        let verdict = &ruling.verdict;
+        let Some(assessment) = &verdict.assessment else {
+            return vec![format!(
+                "Worst case: unknown: {}",
+                ruling.no_run().unwrap_or("the run cannot be judged now")
+            )];
+        };
+        let hits_primary = assessment.blast.impacts.iter().any(|impact| impact.primary);
+        let exemptions = Vec::from_iter(verdict.exemptions()).join(", ");
+        let denials: BTreeSet<&str> = verdict
+            .enforced(Enforcement::Deny)
+            .map(crate::policy::Violation::reason_name)
+            .collect();
+        let mut lines = vec![
+            format!(
+                "Primary: {}",
+                if hits_primary {
+                    "may be hit"
+                } else {
+                    "not hit"
+                }
+            ),
+            format!(
+                "Exemption: {}",
+                if exemptions.is_empty() {
+                    "none"
+                } else {
+                    &exemptions
+                }
+            ),
+        ];
+        lines.extend(
+            denials
+                .iter()
+                .map(|reason| format!("Would be denied: {reason}")),
+        );
+        lines.extend(
+            (verdict.headline.iter().take(MAX_IMPACT_LINES))
+                .map(|impact| format!("Worst case: {impact}")),
+        );
+        if let more @ 1.. = verdict.headline.len().saturating_sub(MAX_IMPACT_LINES) {
+            lines.push(format!("Worst case: and {more} more"));
+        }
+        lines
+    }
+
+    /// Adds the Exemptions that admit a run to the status with which it starts to inject, and returns them.
+    pub(super) fn record_exemptions(
+        &self,
+        loaded: &LoadedRun,
+        next: &mut ExperimentRunStatus,
+        view: &View,
+    ) -> BTreeSet<String> {
+        if (loaded.run.status.phase, next.phase) != (RunPhase::Reserving, RunPhase::Injecting) {
+            return BTreeSet::new();
+        }
+        let now = next.since.map_or_else(|| (self.now)(), |since| since.0);
+        let names = run_verdict(loaded, &self.account, view, now)
+            .map(|verdict| verdict.exemptions())
+            .unwrap_or_default();
+        next.timeline.extend(names.iter().map(|name| TimelineEntry {
+            at: Rfc3339Time(now),
+            phase: RunPhase::Injecting,
+            what: format!("{EXEMPTED_BY}{name}"),
+        }));
+        names
+    }
+
+    /// Counts the uses by a native fault. The webhook counts those by a chaos object.
+    pub(super) fn count_exemptions(
+        &self,
+        loaded: &LoadedRun,
+        names: BTreeSet<String>,
+        now: Timestamp,
+    ) {
+        if loaded.spec.native.is_none() || names.is_empty() {
+            return;
+        }
+        let usage = self.exemption_usage.get_or_init(|| {
+            let (usage, writer) = ExemptionUsage::new(self.client.client());
+            tokio::spawn(writer);
+            usage
+        });
+        usage.add(names, now);
+    }
+}

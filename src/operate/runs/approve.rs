@@ -1,0 +1,130 @@
+//! `firebreak approve`: shows what a run or an Exemption allows, and approves it.
+
+use std::io::Write;
+
+use anyhow::{Context as _, bail};
+use clap::Args;
+use kube::{Client, ResourceExt as _};
+use serde_json::json;
+
+use super::{is_finished, patch_run, whoami};
+use crate::identity::{APPROVER, AUTHOR};
+use crate::inputs::live::LiveClusterArgs;
+use crate::inputs::lookup::NamespacedName;
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::stored_runs::{approval_request, firebreak_ref, resource_version};
+use crate::policy::spec::EXEMPTION;
+use crate::report::runs::get_run;
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::sanitize_text;
+
+/// Arguments of `approve`.
+#[derive(Debug, Clone, Args)]
+pub struct ApproveArgs {
+    /// Run to approve, as NAME or NAMESPACE/NAME
+    run: String,
+    /// Namespace of the run. Defaults to the namespace of the kubeconfig context
+    #[arg(short, long)]
+    namespace: Option<String>,
+    /// Comment for `spec.approvedBy`. Defaults to your user name, which is recorded in any case
+    #[arg(long)]
+    by: Option<String>,
+    /// Approve the Exemption of this name instead of a run
+    #[arg(long, conflicts_with = "namespace")]
+    exemption: bool,
+    /// Show what would be approved, and do not approve it
+    #[arg(long)]
+    dry_run: bool,
+    #[command(flatten)]
+    live: LiveClusterArgs,
+}
+
+impl ApproveArgs {
+    pub(super) fn of_run(run: String, live: LiveClusterArgs) -> Self {
+        Self {
+            run,
+            namespace: None,
+            by: None,
+            exemption: false,
+            dry_run: false,
+            live,
+        }
+    }
+
+    /// Approves a run or an Exemption.
+    ///
+    /// # Errors
+    /// Fails if it cannot be patched, or the approver cannot be determined.
+    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let text = self.live.try_with_client(async |client| {
+            if self.exemption {
+                self.approve_exemption(client).await
+            } else {
+                self.approve_run(client).await
+            }
+        })?;
+        writeln!(out, "{}", sanitize_text(text.trim()))?;
+        Ok(Outcome::Fine)
+    }
+
+    async fn approve_run(&self, client: Client) -> anyhow::Result<String> {
+        let run = NamespacedName::parse(&self.run, self.namespace.as_deref(), &client)?;
+        if self.dry_run {
+            let stored = get_run(&client, &run).await?;
+            let request = stored.approval_request().map(str::to_owned);
+            return request.with_context(|| format!("{run} is not waiting for approval"));
+        }
+        let comment = match &self.by {
+            Some(by) => by.clone(),
+            None => whoami(client.clone()).await?,
+        };
+        let patched = patch_run(&client, &run, json!({"spec": {"approvedBy": comment}})).await?;
+        if is_finished(&patched) {
+            bail!("{run} has already finished and cannot be approved");
+        }
+        let request = patched.status.as_ref().and_then(approval_request);
+        let approver = patched.annotations().get(APPROVER).unwrap_or(&comment);
+        Ok(format!(
+            "{}\n{run} approved by {approver}",
+            request.unwrap_or_default()
+        ))
+    }
+
+    async fn approve_exemption(&self, client: Client) -> anyhow::Result<String> {
+        let (api, reference) = (
+            DynamicClient::new(client.clone()),
+            firebreak_ref(EXEMPTION, "", &self.run),
+        );
+        let exemption = api
+            .get(&reference)
+            .await
+            .map_err(anyhow::Error::msg)?
+            .with_context(|| format!("{reference} not found"))?;
+        let author = exemption.annotation(AUTHOR);
+        let shown = format!(
+            "author: {}\n{:#}",
+            author.unwrap_or("not recorded"),
+            exemption.value()["spec"]
+        );
+        if self.dry_run {
+            return Ok(shown);
+        }
+        let user = whoami(client).await?;
+        match author {
+            None => bail!("the author of {reference} was not recorded; create it again"),
+            Some(author) if author == user => {
+                bail!("you wrote {reference}, so another user must approve it")
+            }
+            Some(_) => {}
+        }
+        // The precondition ensures that the approved spec is the one that is shown.
+        let patch = json!({
+            "metadata": {"resourceVersion": resource_version(&exemption), "annotations": {APPROVER: user}},
+            "spec": {"approvedBy": self.by.as_ref().unwrap_or(&user)},
+        });
+        api.patch(&reference, &patch)
+            .await
+            .map_err(anyhow::Error::msg)?;
+        Ok(format!("{shown}\n{reference} approved by {user}"))
+    }
+}

@@ -1,0 +1,141 @@
+//! `spec.teams` of a policy: isolation of namespaces, and approval by a second person.
+
+use std::borrow::Cow;
+
+use super::context::{LimitContext, ReachedGroup};
+use super::read::read_added;
+use super::spec::added::{Approvable, TeamsSpec};
+use super::{Enforcement, Policy, PolicySet, Reason, Violation};
+use crate::fault::ApiAccess;
+use crate::inventory::{Group, Inventory, TRUSTED_NAMESPACES};
+use crate::object::{Object, Unreadable};
+use crate::selector_text::is_dns_label;
+
+pub(super) fn compile(
+    object: &Object,
+    enforcement: Enforcement,
+    errors: &mut Vec<Unreadable>,
+) -> TeamsSpec {
+    let teams: TeamsSpec = read_added(object)
+        .map_err(|found| errors.extend(found))
+        .unwrap_or_default();
+    let fields = object
+        .spec()
+        .get("teams")
+        .get("trustedNamespaces")
+        .items()
+        .unwrap_or_default();
+    errors.extend(
+        (fields.iter().zip(&teams.trusted_namespaces))
+            .filter(|(_, name)| !is_dns_label(name))
+            .map(|(field, _)| field.unreadable("the name of a namespace")),
+    );
+    if enforcement == Enforcement::Deny {
+        teams
+    } else {
+        TeamsSpec::default()
+    }
+}
+
+impl PolicySet {
+    /// Whether any policy isolates teams.
+    pub(crate) fn isolates_teams(&self) -> bool {
+        self.policies().iter().any(|policy| policy.teams.isolate)
+    }
+
+    /// Whether a namespace is isolated, or may be because the policies are not all known.
+    pub(crate) fn isolates(&self, namespace: &str, inventory: &Inventory) -> bool {
+        self.is_incomplete()
+            || self
+                .teams_of(namespace, inventory)
+                .any(|teams| teams.isolate)
+    }
+
+    /// Whether approving a run needs the verb `approve` in addition to `patch`.
+    pub(crate) fn needs_approve_verb(&self) -> bool {
+        self.is_incomplete()
+            || self.isolates_teams()
+            || self.with_second_person(Approvable::Runs).next().is_some()
+    }
+
+    /// Returns the name of a policy under which a run on this target needs a second person.
+    pub(crate) fn second_person_for_runs(
+        &self,
+        target: &Group,
+        inventory: &Inventory,
+    ) -> Option<&str> {
+        self.with_second_person(Approvable::Runs)
+            .find(|policy| policy.protects.covers(target, &[], inventory))
+            .map(|policy| policy.name.as_str())
+    }
+
+    /// Whether an Exemption from the policy of this name needs a second person.
+    pub(super) fn second_person_for_exemptions(&self, name: &str) -> bool {
+        self.with_second_person(Approvable::Exemptions)
+            .any(|policy| policy.name == name)
+    }
+
+    /// Returns the inventory without the backups and restores that isolation rules out.
+    pub(crate) fn isolate<'i>(&self, inventory: &'i Inventory) -> Cow<'i, Inventory> {
+        inventory.without_claims(|claim| self.excludes(&claim.target, &claim.source, inventory))
+    }
+
+    /// Whether the namespace `target` is isolated from the namespace `source`.
+    fn excludes(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
+        let mut trusted = self
+            .teams_of(target, inventory)
+            .flat_map(|teams| &teams.trusted_namespaces);
+        target != source
+            && self.teams_of(target, inventory).any(|teams| teams.isolate)
+            && !trusted.any(|name| name == source)
+            && !inventory.namespace_trusts(target, source)
+    }
+
+    fn is_incomplete(&self) -> bool {
+        self.is_outdated() || !self.broken().is_empty()
+    }
+
+    fn teams_of<'a>(
+        &'a self,
+        namespace: &str,
+        inventory: &'a Inventory,
+    ) -> impl Iterator<Item = &'a TeamsSpec> {
+        let namespace = inventory.namespace(namespace);
+        (self.policies().iter())
+            .filter(move |policy| policy.protects.covers_namespace(namespace))
+            .map(|policy| &policy.teams)
+    }
+
+    fn with_second_person(&self, objects: Approvable) -> impl Iterator<Item = &Policy> {
+        (self.policies().iter()).filter(move |policy| policy.teams.second_person.contains(&objects))
+    }
+}
+
+/// Denies declared chaos that would reserve another team's database, although RBAC gives its
+/// ServiceAccount no access there.
+pub(super) fn foreign_reservations(context: &LimitContext<'_>) -> Vec<Violation> {
+    let (case, inventory) = (context.case, context.inventory());
+    if !context.policy.teams.isolate || !case.experiment.declared || inventory.is_from_manifests() {
+        return Vec::new();
+    }
+    let source = &case.experiment.object.namespace;
+    let violation = |reached: &ReachedGroup<'_>| {
+        let (group, target) = (reached.group, reached.group.namespace.as_str());
+        if group.database.is_none() || !context.policies().excludes(target, source, inventory) {
+            return None;
+        }
+        let access = ApiAccess::of(
+            case.request.object.as_ref()?,
+            inventory.referenced_objects(),
+        )?;
+        let can_act = (case.experiment.faults.iter()).any(|fault| access.permits(fault, target));
+        (access.is_complete && !can_act).then(|| Violation {
+            message: format!("{group} belongs to another team, and {} has no permission for this fault there", access.account()),
+            remedy: format!("bind a role to it in namespace {target}, or annotate that namespace with {TRUSTED_NAMESPACES}={source}"),
+            measured: access.account().to_owned(),
+            group: Some(reached.impact.group),
+            ..context.violation(Reason::AccountDenied, "teams.isolate")
+        })
+    };
+    context.reached.iter().filter_map(violation).collect()
+}

@@ -1,0 +1,66 @@
+//! Checks the permissions of authors and approvers, with concurrent SubjectAccessReviews.
+
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use crate::admit::access::Requirement;
+use crate::fault::Permission;
+use crate::judge::{self, Verdict};
+use crate::policy::Reason;
+use crate::request::Request;
+use crate::webhook::recognition::Authorizer;
+
+const REVIEW_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Returns a denial if the sender of a request does not meet a requirement, or if that is unknown.
+pub(crate) async fn access_denial(
+    request: &Request,
+    requirements: &[Requirement],
+    authorizer: &Authorizer,
+) -> Option<Verdict> {
+    let permissions = requirements
+        .iter()
+        .flat_map(|required| &required.any_of)
+        .collect();
+    let decisions = authorizer
+        .decide(&request.user, permissions, Instant::now() + REVIEW_TIMEOUT)
+        .await;
+    let is_granted = |permission| decisions.get(permission) == Some(&Ok(true));
+    let unmet = requirements
+        .iter()
+        .find(|required| !required.any_of.iter().any(is_granted))?;
+    let needed = unmet
+        .any_of
+        .iter()
+        .map(describe)
+        .collect::<Vec<_>>()
+        .join(" or ");
+    let error =
+        (unmet.any_of.iter()).find_map(|permission| decisions.get(permission)?.as_ref().err());
+    let cause = match error {
+        Some(error) => format!("failed to check whether you may {needed}: {error}"),
+        None => format!("{}, so you must be allowed to {needed}", unmet.cause),
+    };
+    Some(judge::forbid(
+        request,
+        Reason::AccountDenied,
+        unmet.field,
+        &cause,
+    ))
+}
+
+fn describe(permission: &Permission) -> String {
+    let name = permission.name.as_ref().map(|name| format!("/{name}"));
+    let namespace = permission
+        .namespace
+        .as_ref()
+        .map(|name| format!(" in namespace {name}"));
+    format!(
+        "{} {}{}{}",
+        permission.verb,
+        permission.resource,
+        name.unwrap_or_default(),
+        namespace.unwrap_or_default()
+    )
+}
