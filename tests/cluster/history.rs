@@ -188,8 +188,9 @@ fn check_reports(cluster: &TestCluster, name: &str, file: &str) {
     let report: Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
     assert_eq!(
         (text(&report, "/run/approvedBy"), &report["policies"]),
-        ("approver", &json!(["guarded"]))
+        ("admin", &json!(["guarded"]))
     );
+    assert_eq!(report["approver"], "admin (comment: approver)");
     let changes = report["series"]["members"].as_array().unwrap();
     assert!(
         changes.len() >= 3 && changes[..3].iter().all(|it| it["state"] == "Ready"),

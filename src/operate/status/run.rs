@@ -10,6 +10,7 @@ use serde_json::Value;
 use super::RunRow;
 use crate::identity::{self, APPROVER, REQUESTER};
 use crate::inputs::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
+use crate::k8s::stored_runs::approval_request;
 use crate::report::{self, VERSION};
 use crate::run::spec::ExperimentRun;
 use crate::run::spec::run::ExperimentRunSpec;
@@ -109,7 +110,7 @@ impl RunReport<'_> {
             .map(|it| format!("{}: {}", it.reason, it.seen))
             .collect();
         let approver = identity::describe(self.approver, self.spec.approved_by.as_deref());
-        let message = run.message.as_ref().map(|text| text.replace('\n', "; "));
+        let request = approval_request(status).map(|text| text.replace('\n', "; "));
         let chaos = (status.chaos_object.as_ref())
             .map(|object| format!("{} {}/{}", object.kind, object.namespace, object.name));
         let facts = [
@@ -127,7 +128,7 @@ impl RunReport<'_> {
             ("Phase", Some(format!("{:?}", run.phase))),
             ("Outcome", run.outcome.map(|it| format!("{it:?}"))),
             ("Reason", run.reason.clone()),
-            ("Message", message),
+            ("Message", request.or_else(|| run.message.clone())),
             ("Pods", Some(run.targets.join(", "))),
             ("Chaos object", chaos),
             (
