@@ -6,6 +6,7 @@ use super::attempt::Attempt;
 use super::existing::{ChaosObject, ExistingChaos, has_running_pods};
 use super::remains::Remains;
 use crate::fault::{self, Lifetime, PodRules, STOP_LABEL, Tool};
+use crate::identity::AUTHOR;
 use crate::inventory::is_finished;
 use crate::object::{Object, ObjectRef};
 use crate::run::pin::RUN_UID_LABEL;
@@ -31,7 +32,7 @@ pub(crate) struct StopCause {
 impl StopCause {
     pub(crate) fn of_stop(stop: &Object) -> Self {
         let name = &stop.reference().name;
-        let creator = stop.annotation(CREATED_BY);
+        let creator = stop.annotation(AUTHOR).or(stop.annotation(CREATED_BY));
         let creator = creator.map_or_else(String::new, |it| format!(", created by {it}"));
         let reason = stop.at(&["spec", "reason"]).and_then(Value::as_str);
         Self {

@@ -106,65 +106,9 @@ impl Scheduler {
         lines.extend(policy.map(|name| format!("Second person: required by policy {name}")));
         if let (None, Ok(experiment)) = (spec.restore(), loaded.stored.frozen_object()) {
             lines.push(format!("Targets: {:?}", spec.targets));
-            lines.extend(self.worst_case(experiment, view));
+            lines.extend(worst_case(experiment, view, &self.account, (self.now)()));
         }
         lines.join("\n")
-    }
-
-    fn worst_case(&self, experiment: Object, view: &View) -> Vec<String> {
-        let context = Context {
-            account: &self.account,
-            ..Context::preview(&view.inventory, &view.policies)
-        };
-        let ruling = admit(
-            context,
-            &Request::create(experiment, User::default()),
-            (self.now)(),
-        );
-        let verdict = &ruling.verdict;
-        let Some(assessment) = &verdict.assessment else {
-            return vec![format!(
-                "Worst case: unknown: {}",
-                ruling.no_run().unwrap_or("the run cannot be judged now")
-            )];
-        };
-        let hits_primary = assessment.blast.impacts.iter().any(|impact| impact.primary);
-        let exemptions = Vec::from_iter(verdict.exemptions()).join(", ");
-        let denials: BTreeSet<&str> = verdict
-            .enforced(Enforcement::Deny)
-            .map(crate::policy::Violation::reason_name)
-            .collect();
-        let mut lines = vec![
-            format!(
-                "Primary: {}",
-                if hits_primary {
-                    "may be hit"
-                } else {
-                    "not hit"
-                }
-            ),
-            format!(
-                "Exemption: {}",
-                if exemptions.is_empty() {
-                    "none"
-                } else {
-                    &exemptions
-                }
-            ),
-        ];
-        lines.extend(
-            denials
-                .iter()
-                .map(|reason| format!("Would be denied: {reason}")),
-        );
-        lines.extend(
-            (verdict.headline.iter().take(MAX_IMPACT_LINES))
-                .map(|impact| format!("Worst case: {impact}")),
-        );
-        if let more @ 1.. = verdict.headline.len().saturating_sub(MAX_IMPACT_LINES) {
-            lines.push(format!("Worst case: and {more} more"));
-        }
-        lines
     }
 
     /// Adds the Exemptions that admit a run to the status with which it starts to inject, and returns them.
@@ -205,5 +149,116 @@ impl Scheduler {
             usage
         });
         usage.add(names, now);
+    }
+}
+
+fn worst_case(experiment: Object, view: &View, account: &str, now: Timestamp) -> Vec<String> {
+    let context = Context {
+        account,
+        ..Context::preview(&view.inventory, &view.policies)
+    };
+    let ruling = admit(context, &Request::create(experiment, User::default()), now);
+    let verdict = &ruling.verdict;
+    let Some(assessment) = &verdict.assessment else {
+        return vec![format!(
+            "Worst case: unknown: {}",
+            ruling.no_run().unwrap_or("the run cannot be judged now")
+        )];
+    };
+    let hits_primary = assessment.blast.impacts.iter().any(|impact| impact.primary);
+    let exemptions = Vec::from_iter(verdict.exemptions()).join(", ");
+    let denials: BTreeSet<&str> = verdict
+        .enforced(Enforcement::Deny)
+        .map(crate::policy::Violation::reason_name)
+        .collect();
+    let mut lines = vec![
+        format!(
+            "Primary: {}",
+            if hits_primary {
+                "may be hit"
+            } else {
+                "not hit"
+            }
+        ),
+        format!(
+            "Exemption: {}",
+            if exemptions.is_empty() {
+                "none"
+            } else {
+                &exemptions
+            }
+        ),
+    ];
+    lines.extend(
+        denials
+            .iter()
+            .map(|reason| format!("Would be denied: {reason}")),
+    );
+    lines.extend(
+        (verdict.headline.iter().take(MAX_IMPACT_LINES))
+            .map(|impact| format!("Worst case: {impact}")),
+    );
+    if let more @ 1.. = verdict.headline.len().saturating_sub(MAX_IMPACT_LINES) {
+        lines.push(format!("Worst case: and {more} more"));
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fault::ReferencedObjects;
+    use crate::inventory::{Inventory, Origin};
+    use crate::policy::PolicySet;
+
+    const FAILOVER: &str = include_str!("../../../tests/data/teams/failover.yaml");
+
+    fn parse(text: &str) -> Vec<Object> {
+        (crate::yaml::read(text, usize::MAX).into_iter())
+            .map(|document| Object::new(document.unwrap().value).unwrap())
+            .collect()
+    }
+
+    #[test]
+    fn approver_is_shown_whether_the_primary_may_be_hit() {
+        let world = parse(include_str!("../../../tests/data/teams/vaults.yaml"));
+        let view = View {
+            inventory: Inventory::from_objects(&world, Origin::Recorded).into(),
+            policies: PolicySet::default().into(),
+        };
+        for (targets, expected) in [
+            ("Primary", "may be hit"),
+            ("Any", "may be hit"),
+            ("Replicas", "not hit"),
+        ] {
+            let experiment = parse(&FAILOVER.replace("Primary", targets)).remove(0);
+            let lines = worst_case(experiment, &view, "firebreak", Timestamp::UNIX_EPOCH);
+            assert_eq!(lines[0], format!("Primary: {expected}"), "{targets}");
+        }
+    }
+
+    #[test]
+    fn scheduled_run_has_a_second_person_only_if_another_user_approved_this_generation() {
+        for (approver, approved, expected) in [
+            ("bob", "2", true),
+            ("alice", "2", false),
+            ("bob", "1", false),
+        ] {
+            let mut value = parse(FAILOVER).remove(0).into_value();
+            value["spec"]["approval"] = json!("Once");
+            value["metadata"]["generation"] = json!(2);
+            value["metadata"]["annotations"] =
+                json!({AUTHOR: "alice", APPROVER: approver, "firebreak.dev/approved": approved});
+            let experiment = Object::new(value).unwrap();
+            let sanctioned =
+                CompiledExperiment::compile(&experiment, ReferencedObjects::NONE).unwrap();
+            let mut run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun"});
+            copy_author(&experiment, &mut run);
+            copy_approval(&experiment, &sanctioned, &mut run);
+            assert_eq!(
+                identity::has_second_person(&Object::new(run).unwrap(), REQUESTER),
+                expected
+            );
+        }
     }
 }
