@@ -121,7 +121,9 @@ impl Verdict {
     fn exception(&self, command: &str) -> Option<String> {
         let denials: Vec<&Violation> = self.enforced(Enforcement::Deny).collect();
         let first = denials.first()?;
-        if let Some(fixed) = denials.iter().find(|it| it.reason.needs_no_policy()) {
+        let is_fixed =
+            |denial: &&&Violation| denial.reason.needs_no_policy() || denial.policy.is_empty();
+        if let Some(fixed) = denials.iter().find(is_fixed) {
             // An invalid policy needs a fix and a transient failure needs a retry, not an exception.
             let is_obvious =
                 fixed.reason == Reason::PolicyInvalid || Reason::TRANSIENT.contains(&fixed.reason);

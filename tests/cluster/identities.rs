@@ -94,7 +94,10 @@ fn expect(cluster: &TestCluster, user: &str, object: &Value, denial: Option<&str
             kubectl(cluster, user, &["create", "--dry-run=server"], object),
             denial,
         ) {
-            (Err(error), Some(denial)) => ensure(error.contains(denial), &error),
+            (Err(error), Some(denial)) => ensure(
+                error.contains(denial) && !error.contains("firebreak exempt"),
+                &error,
+            ),
             (result, _) => ensure(result.is_ok() && denial.is_none(), format!("{result:?}")),
         }
     });

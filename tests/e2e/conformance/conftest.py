@@ -12,7 +12,7 @@ from conformance.sandbox import CANCELLED
 from conformance.scenario import Isolation, Outcome, Scenario
 from harness.system import REPOSITORY
 
-JOBS = int(os.environ.get("CONFORMANCE_JOBS", "6"))
+JOBS = int(os.environ.get("CONFORMANCE_JOBS", "3"))
 
 
 def path_from(variable: str) -> Path | None:

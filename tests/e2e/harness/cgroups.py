@@ -8,6 +8,8 @@ from harness.system import until
 MOUNT = Path("/sys/fs/cgroup")
 # By default a cgroup competes for the CPU like a single process. The node counts as eight.
 CPU_WEIGHTS = {"cpu.shares": 8 * 1024, "cpu.weight": 8 * 100}
+# With cgroup v1, all pods together would count as one thread of the API server, which starves their webhooks.
+POD_SHARES = 4 * 1024
 
 
 class Cgroups:
@@ -28,6 +30,9 @@ class Cgroups:
             for name, weight in CPU_WEIGHTS.items():
                 if (directory / name).exists():
                     (directory / name).write_text(str(weight))
+            if (directory / "cpu.shares").exists():
+                (directory / "k8s.io").mkdir()
+                (directory / "k8s.io/cpu.shares").write_text(str(POD_SHARES))
 
     def add(self, pid: int) -> None:
         for directory in self.directories.values():
