@@ -58,7 +58,7 @@ spec:
     - name: scratchName
       expression: "'^restore-[0-9a-f]{12}$'"
     - name: isOfRun
-      expression: >-
+      expression: |-
         ['firebreak.dev/run-uid', 'firebreak.dev/restore-drill'].exists(key, key in variables.labels) ||
         'firebreak.dev/fence' in variables.metadata.?annotations.orValue({})
     - name: isDatabase
@@ -66,7 +66,7 @@ spec:
     # Objects that firebreak may create, change and delete: runs, scratch databases, its reports and backup schedules, and
     # the Secret of its certificate. A Secret of another type could be filled with a ServiceAccount token.
     - name: isOwn
-      expression: >-
+      expression: |-
         variables.resource == 'experimentruns' ||
         variables.isDatabase && variables.metadata.name.matches(variables.scratchName) ||
         (variables.resource.endsWith('reports') || variables.resource in ['physicalbackups', 'scheduledbackups']) &&
@@ -75,7 +75,7 @@ spec:
           (oldObject != null || object.type == 'Opaque' && authorizer.requestResource.check('update').allowed())
     # Fields that firebreak may change in other objects.
     - name: writable
-      expression: >-
+      expression: |-
         ['metadata', 'metadata.annotations', 'metadata.generation', 'metadata.labels', 'metadata.managedFields', 'metadata.resourceVersion', 'spec'] +
         {
           'deployments': ['spec.replicas'],
@@ -100,7 +100,7 @@ spec:
           : [])
     # Fields that it may only set to the value that ends chaos, by API group.
     - name: switches
-      expression: >-
+      expression: |-
         {
           'argoproj.io': {'spec.shutdown': 'Stop', 'spec.suspend': 'true'},
           'batch': {'spec.suspend': 'true'},
@@ -108,7 +108,7 @@ spec:
           'litmuschaos.io': {'spec.engineState': 'stop', 'spec.scheduleState': 'halt'}
         }[?request.resource.group].orValue({})
     - name: versions
-      expression: >-
+      expression: |-
         [oldObject, object].map(version, {
           '': dyn(version),
           'annotation ': dyn(version.metadata.?annotations.orValue({})),
@@ -121,7 +121,7 @@ spec:
     - name: after
       expression: variables.versions[1]
     - name: forbiddenChanges
-      expression: >-
+      expression: |-
         variables.after.map(part,
           (variables.before[part].filter(key, !(key in variables.after[part])) +
             variables.after[part].filter(key,
@@ -133,7 +133,7 @@ spec:
     - expression: request.operation != 'UPDATE' || variables.isOwn || size(variables.forbiddenChanges) == 0
       messageExpression: "'firebreak may not make this change to ' + string(variables.forbiddenChanges[0][0])"
       reason: Forbidden
-    - expression: >-
+    - expression: |-
         !variables.resource.endsWith('webhookconfigurations') ||
         object.?webhooks.orValue([]).map(webhook, webhook.name) == oldObject.?webhooks.orValue([]).map(webhook, webhook.name) &&
         object.?webhooks.orValue([]).all(webhook, oldObject.webhooks.exists(old,
@@ -141,19 +141,19 @@ spec:
           ['service', 'url'].all(key, webhook.clientConfig[?key] == old.clientConfig[?key])))
       message: firebreak may change only the caBundle of a webhook
       reason: Forbidden
-    - expression: >-
+    - expression: |-
         request.operation != 'UPDATE' || !(variables.resource in ['podhttpchaos', 'podiochaos', 'podnetworkchaos']) ||
         ['actions', 'ipsets', 'iptables', 'rules', 'tcs'].all(key,
           object.spec[?key].orValue([]).all(rule, rule in oldObject.spec[?key].orValue([])))
       message: firebreak may only remove Chaos Mesh's rules for a pod
       reason: Forbidden
-    - expression: >-
+    - expression: |-
         request.operation != 'CREATE' || variables.isOwn ||
         (variables.resource == 'persistentvolumeclaims' ? request.dryRun :
           !variables.isDatabase && variables.resource != 'secrets' && 'firebreak.dev/run' in variables.labels)
       message: firebreak may create only its own objects and those of a run
       reason: Forbidden
-    - expression: >-
+    - expression: |-
         request.operation != 'DELETE' || variables.isOwn || variables.isOfRun && !variables.isDatabase ||
         request.resource.group in ['chaos-mesh.org', 'chaosblade.io', 'litmuschaos.io'] ||
         variables.resource == 'networkpolicies' && ['chaos-experiment', 'chaos-type', 'chaos', 'chaosUID'].exists(key,
@@ -167,7 +167,7 @@ spec:
       message: firebreak may restore only into a scratch database
       reason: Forbidden
     # The operator runs a Job with these settings. A run's backup copies them from the database's own schedule.
-    - expression: >-
+    - expression: |-
         variables.resource != 'physicalbackups' || object == null ||
         ['args', 'podMetadata', 'podSecurityContext', 'securityContext', 'serviceAccountName', 'stagingStorage'].all(key,
           !(key in object.spec) || oldObject != null && object.spec[?key] == oldObject.spec[?key]) &&
@@ -176,7 +176,7 @@ spec:
       message: firebreak may configure the pod of a backup only where it may create Jobs
       reason: Forbidden
     # With `approval: Once`, firebreak copies the experiment's approval to each run.
-    - expression: >-
+    - expression: |-
         variables.resource != 'experimentruns' || object == null ||
         (oldObject == null
           ? !has(object.spec.approvedBy) && !('firebreak.dev/approver' in object.metadata.?annotations.orValue({}))
@@ -237,7 +237,7 @@ spec:
       expression: request.?options.?fieldManager.orValue('') != 'firebreak-resume'
   variables:
     - name: stopped
-      expression: >-
+      expression: |-
         [oldObject, object].map(version,
           request.resource.group == 'chaos-mesh.org' ? version.metadata.?annotations[?(
             version.kind == 'Workflow' ? 'workflow.chaos-mesh.org/abort' : 'experiment.chaos-mesh.org/pause')].orValue('') == 'true' :
