@@ -8,7 +8,7 @@ from harness.system import until
 MOUNT = Path("/sys/fs/cgroup")
 # By default a cgroup competes for the CPU like a single process. The node counts as eight.
 CPU_WEIGHTS = {"cpu.shares": 8 * 1024, "cpu.weight": 8 * 100}
-# With cgroup v1, all pods together would count as one thread of the API server, which starves their webhooks.
+# With cgroup v1, all pods together would count as one thread of the API server.
 POD_SHARES = 4 * 1024
 
 
