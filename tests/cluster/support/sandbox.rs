@@ -213,13 +213,21 @@ impl Drop for Sandbox<'_> {
     fn drop(&mut self) {
         let no_finalizers = json!({"metadata": {"finalizers": null}});
         let mut slow = Vec::new();
-        for object in self.created.get_mut().iter().rev() {
+        let created = self.created.take();
+        let is_own = |namespace: &Value| {
+            created.iter().any(|object| {
+                object["kind"] == "Namespace" && object["metadata"]["name"] == *namespace
+            })
+        };
+        for object in created.iter().rev() {
             let (kind, path) = (text(object, "/kind"), path_of(object));
             if ["Namespace", "CustomResourceDefinition"].contains(&kind) {
                 slow.push(format!("{kind}/{}", text(object, "/metadata/name")));
             } else if kind.contains("Chaos") || object["metadata"]["namespace"].is_null() {
                 drop(self.cluster.request("DELETE", &path, None));
                 drop(self.cluster.request("PATCH", &path, Some(&no_finalizers)));
+            } else if !is_own(&object["metadata"]["namespace"]) {
+                drop(self.cluster.request("DELETE", &path, None));
             }
         }
         let mut delete = vec!["delete", "--ignore-not-found", "--timeout=5m"];
