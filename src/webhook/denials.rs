@@ -258,7 +258,7 @@ impl Causes {
     }
 }
 
-/// Chooses a cause of the busiest user in the busiest namespace, so that a flood silences nobody else.
+/// Chooses a cause of the busiest user in the busiest namespace, so that a flood silences no other user.
 /// That is `new` if it is part of the flood, which limits the number of Events, or else the oldest.
 fn cause_to_drop(causes: &BTreeMap<Cause, Occurrences>, new: &Cause) -> Option<Cause> {
     let (mut namespaces, mut users) = (BTreeMap::new(), BTreeMap::new());
