@@ -4,7 +4,8 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::fields::{items, merged, pick, time, with_access_mode};
+use super::fields::{condition, items, merged, pick, time, with_access_mode};
+use super::progress::{Instance, Progress, failure, reported, text};
 use super::reason::{Ending, UNSUPPORTED};
 use super::{Blueprint, Kind, Restore, postgres};
 
@@ -159,4 +160,20 @@ fn latest_backup(restore: &Restore<'_>) -> Option<Timestamp> {
     let times = times.chain([reported]).filter_map(time);
     // An earlier backup belongs to a deleted Cluster of the same name.
     times.filter(|it| Some(*it) >= created).max()
+}
+
+pub(super) fn progress(instance: &Instance, cluster: &Value) -> Progress {
+    let status = &cluster["status"];
+    let phase = format!(
+        "{} {}",
+        text(&status["phase"]),
+        text(&status["phaseReason"])
+    );
+    if condition(cluster, "Ready")["status"] == "True" {
+        instance.ready_server(("cnpg.io/podRole", "instance"), None)
+    } else if phase.contains("unrecoverable") {
+        failure(&phase)
+    } else {
+        reported("Cluster", &phase)
+    }
 }

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::fields::{items, merged, pick, time};
+use super::fields::{condition, items, merged, pick, time};
+use super::progress::{Instance, Progress, failure, text};
 use super::reason::Ending;
 use super::{Blueprint, Kind, Restore, postgres};
 use crate::object::Object;
@@ -15,7 +16,7 @@ pub(super) const CLUSTER: Kind = (
     "PostgresCluster",
 );
 pub(super) const CLUSTER_LABEL: &str = "postgres-operator.crunchydata.com/cluster";
-pub(super) const ROLE_LABEL: &str = "postgres-operator.crunchydata.com/role";
+const ROLE_LABEL: &str = "postgres-operator.crunchydata.com/role";
 pub(super) const RESTORE_LABEL: &str = "postgres-operator.crunchydata.com/pgbackrest-restore";
 
 const COPIED: [&str; 8] = [
@@ -150,4 +151,15 @@ pub(crate) fn nudge(object: &Object, elapsed: Duration) -> Option<Value> {
     let retries = retries.to_string();
     (is_held && object.annotation(ANNOTATION) != Some(&retries))
         .then(|| json!({"metadata": {"uid": object.uid(), "annotations": {ANNOTATION: retries}}}))
+}
+
+pub(super) fn progress(instance: &Instance, cluster: &Value) -> Progress {
+    let restored = condition(cluster, "PostgresDataInitialized");
+    if restored["status"] == "True" {
+        instance.ready_server((ROLE_LABEL, "master"), None)
+    } else if restored["reason"] == "PGBackRestRestoreFailed" {
+        failure(&text(&restored["message"]))
+    } else {
+        Progress::Waiting("pgBackRest has not restored the data".to_owned())
+    }
 }

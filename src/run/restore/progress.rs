@@ -9,7 +9,7 @@ use super::fields::{condition, items, time};
 use super::reason::{
     Ending, POD_NOT_STARTED, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED, UNSCHEDULABLE, one_line,
 };
-use super::{crunchy, job, pxc};
+use super::{cnpg, crunchy, job, pxc};
 use crate::object::Object;
 use crate::run::observed::Member;
 use crate::run::spec::restore::{RestoreMethod, RestoreSpec};
@@ -85,9 +85,9 @@ impl Instance {
             return Progress::NeedsObject;
         };
         let progress = match method {
-            RestoreMethod::CloudNativePG => self.cnpg(first),
-            RestoreMethod::Crunchy => self.crunchy(first),
-            RestoreMethod::PerconaXtraDB => self.pxc(first),
+            RestoreMethod::CloudNativePG => cnpg::progress(self, first),
+            RestoreMethod::Crunchy => crunchy::progress(self, first),
+            RestoreMethod::PerconaXtraDB => pxc::progress(self, first),
             RestoreMethod::Job => self.job(first),
         };
         let failed = self.pods().filter(|pod| pod["status"]["phase"] == "Failed");
@@ -178,7 +178,11 @@ impl Instance {
     }
 
     /// Returns `Up` if a pod with this label is ready.
-    fn ready_server(&self, (key, value): (&str, &str), after: Option<Timestamp>) -> Progress {
+    pub(super) fn ready_server(
+        &self,
+        (key, value): (&str, &str),
+        after: Option<Timestamp>,
+    ) -> Progress {
         let mut servers = self
             .pods()
             .filter(|it| it["metadata"]["labels"][key] == value);
@@ -188,51 +192,6 @@ impl Instance {
                 server: Some(member(pod, &pod["spec"]["containers"][0])),
             },
             None => Progress::Waiting("the restored server is not ready".to_owned()),
-        }
-    }
-
-    fn cnpg(&self, cluster: &Value) -> Progress {
-        let status = &cluster["status"];
-        let phase = format!(
-            "{} {}",
-            text(&status["phase"]),
-            text(&status["phaseReason"])
-        );
-        if condition(cluster, "Ready")["status"] == "True" {
-            self.ready_server(("cnpg.io/podRole", "instance"), None)
-        } else if phase.contains("unrecoverable") {
-            failure(&phase)
-        } else {
-            reported("Cluster", &phase)
-        }
-    }
-
-    fn crunchy(&self, cluster: &Value) -> Progress {
-        let restored = condition(cluster, "PostgresDataInitialized");
-        if restored["status"] == "True" {
-            self.ready_server((crunchy::ROLE_LABEL, "master"), None)
-        } else if restored["reason"] == "PGBackRestRestoreFailed" {
-            failure(&text(&restored["message"]))
-        } else {
-            Progress::Waiting("pgBackRest has not restored the data".to_owned())
-        }
-    }
-
-    fn pxc(&self, cluster: &Value) -> Progress {
-        let state = text(&cluster["status"]["state"]);
-        let Some(restore) = self.objects.get(1).map(|it| &it.value()["status"]) else {
-            // The operator restores into the volume of a cluster that has started.
-            return match state.as_str() {
-                "ready" => Progress::NeedsObject,
-                _ => reported(pxc::CLUSTER.2, &state),
-            };
-        };
-        match text(&restore["state"]).as_str() {
-            "Succeeded" => {
-                self.ready_server((pxc::COMPONENT_LABEL, "pxc"), time(&restore["completed"]))
-            }
-            "Failed" => failure(&text(&restore["comments"])),
-            state => reported(pxc::RESTORE.2, state),
         }
     }
 
@@ -281,16 +240,16 @@ impl Instance {
     }
 }
 
-fn text(value: &Value) -> String {
+pub(super) fn text(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
-fn failure(cause: &str) -> Progress {
+pub(super) fn failure(cause: &str) -> Progress {
     let message = format!("the restore failed: {cause}");
     Progress::Ended(Ending::new(RESTORE_FAILED, message))
 }
 
-fn reported(kind: &str, state: &str) -> Progress {
+pub(super) fn reported(kind: &str, state: &str) -> Progress {
     Progress::Waiting(match state.trim() {
         "" => format!("the operator has not reported on the {kind}"),
         state => format!("the {kind} reports: {state}"),

@@ -4,6 +4,7 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::fields::{items, merged, pick, time, with_access_mode};
+use super::progress::{Instance, Progress, failure, reported, text};
 use super::reason::{Ending, UNSUPPORTED};
 use super::{Blueprint, Kind, Restore, is_scratch_name};
 use crate::inventory::{PERCONA_KEEP_JOB, parse_major_minor};
@@ -14,7 +15,7 @@ pub(super) const CLUSTER: Kind = (GROUP, "v1", "PerconaXtraDBCluster");
 pub(super) const RESTORE: Kind = (GROUP, "v1", "PerconaXtraDBClusterRestore");
 pub(super) const BACKUP: Kind = (GROUP, "v1", "PerconaXtraDBClusterBackup");
 pub(super) const CLUSTER_LABEL: &str = "app.kubernetes.io/instance";
-pub(super) const COMPONENT_LABEL: &str = "app.kubernetes.io/component";
+const COMPONENT_LABEL: &str = "app.kubernetes.io/component";
 
 /// Older operators write back a cluster's earlier spec when a restore ends, which can undo
 /// `patch_before_deletion`. An operator is never older than the `crVersion` that it runs.
@@ -186,4 +187,24 @@ pub(crate) fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
     };
     let patch = json!({"metadata": {"uid": job.uid(), "finalizers": others}});
     Some((restore, patch))
+}
+
+pub(super) fn progress(instance: &Instance, cluster: &Value) -> Progress {
+    let state = text(&cluster["status"]["state"]);
+    let Some(restore) = instance
+        .objects
+        .get(1)
+        .map(|object| &object.value()["status"])
+    else {
+        // The operator restores into the volume of a cluster that has started.
+        return match state.as_str() {
+            "ready" => Progress::NeedsObject,
+            _ => reported(CLUSTER.2, &state),
+        };
+    };
+    match text(&restore["state"]).as_str() {
+        "Succeeded" => instance.ready_server((COMPONENT_LABEL, "pxc"), time(&restore["completed"])),
+        "Failed" => failure(&text(&restore["comments"])),
+        state => reported(RESTORE.2, state),
+    }
 }
