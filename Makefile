@@ -69,6 +69,7 @@ test-long: ## run all random cases, the other cluster and end-to-end tests, and 
 	tests/runner
 	FIREBREAK_TIER=long cargo test --locked --test cluster
 	$(MAKE) e2e TESTS="-m 'not short'"
+	FIREBREAK_RELEASED_COMMIT=6695b20 FIREBREAK_RELEASED_PROGRAM= $(MAKE) e2e TESTS="-k upgrade"
 	$(MAKE) fuzz
 
 conformance: ## run the scenarios with the real Chaos Mesh, Litmus and Argo (see docs/dev/conformance.md); TESTS selects some

@@ -79,7 +79,7 @@ def test_runs_survive_an_upgrade_and_a_rollback(
         assert postgres.accepts_connections(standby)
         assert seen.lost == 0
 
-    roll_out("Upgrade from the last release during a partition", firebreak.upgrade, "firebreak")
+    roll_out("Upgrade from a release during a partition", firebreak.upgrade, "firebreak")
     roll_out("Rollback during a partition", firebreak.roll_back, "firebreak-released")
 
 

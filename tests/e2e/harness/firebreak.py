@@ -12,6 +12,7 @@ from harness.runs import Run
 from harness.system import E2E, REPOSITORY, Argument, CommandError, attempt, run, until
 
 CHART = "manifests/chart"
+RUNS_BY_HAND = E2E / "manifests/runs-by-hand.yaml"
 
 
 class Firebreak:
@@ -30,11 +31,16 @@ class Firebreak:
             self._installed = True
 
     def install_released(self) -> None:
-        """Replaces the installation with the last release."""
+        """Replaces the installation with a release."""
         self.uninstall()
         self._import(programs.released(), "firebreak-released")
-        values = ["--set=image.repository=firebreak-released", f"--values={E2E}/manifests/values.yaml"]
-        self._helm("install", "firebreak", programs.released_source() / CHART, "--create-namespace", *values)
+        chart = programs.released_source() / CHART
+        install = ("install", "firebreak", chart, "--create-namespace", "--set=image.repository=firebreak-released")
+        if "runs" in yaml.safe_load((chart / "values.yaml").read_text()):
+            self._helm(*install, f"--values={E2E}/manifests/values.yaml")
+        else:
+            self._helm(*install)
+            self._node.kubectl("apply", f"--filename={RUNS_BY_HAND}")
         self._protect()
 
     def upgrade(self) -> None:
@@ -52,6 +58,7 @@ class Firebreak:
     def uninstall(self) -> None:
         self._installed = False
         self._helm("uninstall", "firebreak", "--ignore-not-found")
+        self._node.kubectl("delete", "--ignore-not-found", f"--filename={RUNS_BY_HAND}")
         self._node.kubectl("delete", "--ignore-not-found", "namespace", "firebreak")
 
     def images(self) -> list[str]:
