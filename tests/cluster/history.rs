@@ -169,7 +169,7 @@ fn replace_leader(runs: &mut RunFixture<'_>, receiver: &Receiver) -> String {
         ensure(text(status, "/error").contains("429"), status)
     });
     let replica = &mut runs.guarded.guards.all[0];
-    replica.kill();
+    replica.take_down();
     cluster.delete_lease();
     replica.start_again();
     runs.guarded.guards.wait_ready();

@@ -226,7 +226,7 @@ pub(crate) fn approvals_and_exemptions_name_real_users(cluster: &TestCluster) {
 
     check_stop(&sandbox, &receiver);
     runs.wait_cleaned_up("first");
-    runs.guarded.guards.all[0].kill();
+    runs.guarded.guards.all[0].take_down();
     check_while_down(cluster, &run);
 }
 

@@ -105,11 +105,16 @@ impl Replica {
 
     /// Kills the replica and starts it again, without waiting for it to be ready.
     pub(crate) fn kill(&mut self) {
+        self.take_down();
+        self.process = start_process(&self.name, &self.dir, &self.command);
+    }
+
+    /// Kills the replica, and leaves it down.
+    pub(crate) fn take_down(&mut self) {
         self.process.signal("KILL");
         within(WAIT_TIMEOUT, "the guard exits after SIGKILL", || {
             self.process.exit_status().ok_or("still running")
         });
-        self.process = start_process(&self.name, &self.dir, &self.command);
     }
 
     /// Whether the replica's metrics report it as the leader.
