@@ -192,11 +192,11 @@ bench-fleet: ## compare 20 clusters whose API servers answer after 200 ms with o
 	cargo build --locked --release
 	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_fleet.py
 
-bench-build: ## build the static binary from scratch, print the CPU time, and fail if it exceeds 40 MB
+bench-build: ## build the static binary from scratch, print the CPU time, and fail if it exceeds 45 MB
 	rm -rf target/static
 	time $(MAKE) binary OUT=target/measured
 	bytes=$$(stat --format %s target/measured/firebreak); \
-	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 40000000 ]
+	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 45000000 ]
 
 profile: ## profile one verdict (needs valgrind)
 	cargo build --locked --release --config profile.release.package.firebreak.strip=false

@@ -74,7 +74,7 @@ spec:
               app.kubernetes.io/name: firebreak
       containers:
         - name: firebreak
-          image: firebreak:0.1.0
+          image: firebreak:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - serve
