@@ -20,10 +20,10 @@ jobs:
       ARGO_VERSION: v3.5.15
       KUBECONFIG: /tmp/conformance/kubeconfig
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: stable
           cache: false
@@ -78,7 +78,7 @@ jobs:
         run: |
           cat target/e2e-results.md >>"$GITHUB_STEP_SUMMARY" || true
           kind export logs /tmp/conformance/logs
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: logs

@@ -24,10 +24,10 @@ jobs:
     steps:
       - name: Check the variables
         run: ': "${REGISTRY:?set the repository variable REGISTRY to HOST/PATH}"'
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: stable
           cache: false

@@ -16,16 +16,16 @@ jobs:
       image: rust:bookworm
       options: --privileged --init
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The upgrade tests use the last release.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: stable
           cache: false
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/firebreak
           key: test-${{ hashFiles('Cargo.lock', '.ci/tools', 'tests/cluster/controlplane/**') }}
