@@ -1,4 +1,4 @@
-# Deletes one pod and expects the shop to recover within a minute. It runs on demand: see run.yaml.
+# Deletes one pod and expects the shop to recover within a minute. `firebreak run` starts it.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata: {name: one-pod-dies, namespace: shop}

@@ -64,7 +64,7 @@ webhooks:
   timeoutSeconds: 5
   # Requires Kubernetes 1.30 or later. If false, the API server sends requests unfiltered, which only adds traffic.
   matchConditions: true
-  # Also validate deletions and evictions of pods; see docs/install.md.
+  # Also validate deletions and evictions of pods; see docs/webhook-scope.md.
   guardDeletions: false
   # Namespaces in which workloads are not validated unless labelled as chaos, in addition to kube-system,
   # kube-node-lease and the release namespace.

@@ -65,6 +65,13 @@ def firebreak(installation: Firebreak, enforced: bool) -> Firebreak:
 
 
 @pytest.fixture
+def uninstalled(installation: Firebreak, enforced: bool) -> Iterator[Firebreak]:
+    installation.uninstall()
+    yield installation
+    installation.uninstall()
+
+
+@pytest.fixture
 def postgres(postgres_server: Postgres) -> Postgres:
     postgres_server.wait_healthy()
     return postgres_server

@@ -5,6 +5,7 @@ from harness.node import unsupported
 
 if __name__ == "__main__" and not unsupported():
     debian.root("node")
+    debian.root("registry")
     images.database("postgres")
     programs.go_binaries("node")
     programs.go_binaries("umoci")

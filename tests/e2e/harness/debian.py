@@ -1,4 +1,4 @@
-"""Root file systems from Debian's packages: one for the node, and one for each database image."""
+"""Root file systems from Debian's packages: for the node, the registry and each database image."""
 
 import hashlib
 from pathlib import Path
@@ -11,6 +11,7 @@ PACKAGES = {
     "postgres": "patroni pgbackrest postgresql-15 python3-psycopg2",
     "mariadb": "galera-4 iproute2 lsof mariadb-server procps python3-pymysql rsync",
     "redis": "curl redis-sentinel redis-server",
+    "registry": "docker-registry",
     "kills": "curl etcd-server nats-server patroni postgresql-15 python3-psycopg2 python3-pymongo python3-pymysql",
 }
 # Each run imports the images, so they leave out what is never used. LLVM and Z3 serve only PostgreSQL's JIT compiler.

@@ -35,7 +35,10 @@ class Firebreak:
         self.uninstall()
         self._import(programs.released(), "firebreak-released")
         chart = programs.released_source() / CHART
-        install = ("install", "firebreak", chart, "--create-namespace", "--set=image.repository=firebreak-released")
+        # Every archive is tagged with this tree's version.
+        tag = yaml.safe_load((REPOSITORY / CHART / "Chart.yaml").read_text())["appVersion"]
+        image = f"--set=image.repository=firebreak-released,image.tag={tag}"
+        install = ("install", "firebreak", chart, "--create-namespace", image)
         if "runs" in yaml.safe_load((chart / "values.yaml").read_text()):
             self._helm(*install, f"--values={E2E}/manifests/values.yaml")
         else:

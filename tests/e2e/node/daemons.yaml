@@ -19,3 +19,4 @@ kube-proxy: >-
   --conntrack-max-per-core 0 --conntrack-tcp-timeout-established 0 --conntrack-tcp-timeout-close-wait 0
 dns: ""
 kube-network-policies: --nfqueue-id 100 --netfilter-bug-1766-fix=false --metrics-bind-address 127.0.0.1:9080
+docker-registry: serve registry.yaml
