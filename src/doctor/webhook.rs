@@ -4,6 +4,7 @@ use jiff::SignedDuration;
 
 use super::observation::{DryRun, Observation, Webhook};
 use super::report::{Check, Finding, Status};
+use crate::inputs::webhook_state::CallFailure;
 use crate::inventory::Inventory;
 use crate::manifests::NAME;
 use crate::manifests::entries::ENTRIES;
@@ -64,13 +65,13 @@ fn reachability(observed: &Observation) -> Finding {
                 "{}; if they are ready, {REINSTALL}",
                 check_pods(observed)
             )),
-        DryRun::CallFailed(error) => Check::Webhook
+        DryRun::CallFailed(cause, error) => Check::Webhook
             .finding(
                 Status::Problem,
                 "the API server cannot call the webhook, so it rejects chaos and policies",
             )
             .details([error.clone()])
-            .fix(fix_failed_call(observed, error)),
+            .fix(fix_failed_call(observed, *cause)),
         DryRun::NotSent(error) => Check::Webhook.not_verified(
             "the dry run did not reach the webhook",
             error,
@@ -86,14 +87,14 @@ fn check_pods(observed: &Observation) -> String {
     )
 }
 
-fn fix_failed_call(observed: &Observation, error: &str) -> String {
-    if error.contains("x509") {
-        fix_certificate(observed)
-    } else if error.contains("not found") {
-        REINSTALL.to_owned()
-    } else {
-        let network = "let the API server reach their port 9443 (docs/install.md#managed-clusters)";
-        format!("{}; if they are ready, {network}", check_pods(observed))
+fn fix_failed_call(observed: &Observation, cause: CallFailure) -> String {
+    match cause {
+        CallFailure::Certificate => fix_certificate(observed),
+        CallFailure::MissingService => REINSTALL.to_owned(),
+        CallFailure::Connection => format!(
+            "{}; if they are ready, let the API server reach their port 9443 (docs/install.md#managed-clusters)",
+            check_pods(observed)
+        ),
     }
 }
 
@@ -172,7 +173,7 @@ fn certificate(observed: &Observation, webhooks: &[Webhook]) -> Finding {
     let remaining = expiry.duration_since(observed.now);
     match &observed.policy_dry_run {
         _ if remaining.is_negative() => bad(Status::Problem, format!("the CA expired on {date}")),
-        DryRun::CallFailed(error) if error.contains("x509") => bad(
+        DryRun::CallFailed(CallFailure::Certificate, _) => bad(
             Status::Problem,
             "the API server does not accept the serving certificate".to_owned(),
         ),
@@ -183,7 +184,7 @@ fn certificate(observed: &Observation, webhooks: &[Webhook]) -> Finding {
             Status::Ok,
             format!("the API server accepts the serving certificate; its CA is valid until {date}"),
         ),
-        DryRun::Admitted | DryRun::CallFailed(_) | DryRun::NotSent(_) => Check::Certificate
+        DryRun::Admitted | DryRun::CallFailed(..) | DryRun::NotSent(_) => Check::Certificate
             .finding(
                 Status::NotVerified,
                 "only a response of the webhook shows that its certificate is valid",
@@ -208,7 +209,7 @@ pub(super) fn check_deletions(observed: &Observation) -> Finding {
         (_, Ok(_)) if observed.policy_dry_run == DryRun::DeniedWithoutPing => check
             .finding(Status::NotVerified, "firebreak-deletions exists, but the server is too old to confirm that it is called")
             .fix("upgrade the server to the version of this command"),
-        (DryRun::Admitted | DryRun::CallFailed(_), Ok(_)) => check
+        (DryRun::Admitted | DryRun::CallFailed(..), Ok(_)) => check
             .finding(Status::Problem, "firebreak-deletions exists, but the webhook did not deny a dry run of an eviction")
             .fix("resolve any finding on the webhook, and compare this configuration's caBundle with that of firebreak"),
     }
@@ -218,6 +219,11 @@ pub(super) fn check_deletions(observed: &Observation) -> Finding {
 mod tests {
     use super::*;
 
+    fn failed_call(cause: &str) -> DryRun {
+        let error = format!("failed calling webhook \"policy.firebreak.dev\": {cause}");
+        DryRun::classify(Some(error))
+    }
+
     #[test]
     fn webhook_that_does_not_deny_the_dry_run_is_never_ok() {
         let mut observed = Observation::with([]);
@@ -225,7 +231,7 @@ mod tests {
         observed.policy_dry_run = DryRun::Admitted;
         observed.assert_finds(Check::Webhook, Status::Problem, "was admitted");
         observed.assert_finds(Check::Certificate, Status::NotVerified, "");
-        observed.policy_dry_run = DryRun::CallFailed("i/o timeout".to_owned());
+        observed.policy_dry_run = failed_call("i/o timeout");
         observed.assert_finds(Check::Webhook, Status::Problem, "port 9443");
         observed.policy_dry_run = DryRun::NotSent("forbidden".to_owned());
         observed.assert_finds(Check::Webhook, Status::NotVerified, "forbidden");
@@ -253,7 +259,7 @@ mod tests {
         let mut observed = Observation::with([]);
         observed.now = "2029-12-20T00:00:00Z".parse().unwrap();
         observed.assert_finds(Check::Certificate, Status::Warning, "expires on 2030-01-01");
-        observed.policy_dry_run = DryRun::CallFailed("x509: unknown authority".to_owned());
+        observed.policy_dry_run = failed_call("x509: unknown authority");
         observed.assert_finds(Check::Certificate, Status::Problem, "does not accept");
         observed.now = "2030-01-02T00:00:00Z".parse().unwrap();
         observed.assert_finds(Check::Certificate, Status::Problem, "expired");

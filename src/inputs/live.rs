@@ -14,6 +14,7 @@ use tokio::time::error::Elapsed;
 
 use super::cluster::is_cluster_state_kind;
 use super::location::{InputFailure, SourceLocation};
+use super::lookup::NoResponse;
 use super::policies::{ReadOptions, WorldPolicies};
 use super::team;
 use crate::fault;
@@ -200,7 +201,11 @@ impl LiveClusterArgs {
     ) -> anyhow::Result<Vec<ListedKind<T>>> {
         let read = async |client| read_with_profiles(&client, profiles, filter, put).await;
         let lists = self.with_client(read)?;
-        lists.with_context(|| format!("no response from the API server of {}", self.access().place))
+        lists.with_context(|| self.no_response())
+    }
+
+    fn no_response(&self) -> NoResponse {
+        NoResponse(format!("from the API server of {}", self.access().place))
     }
 
     /// Runs `call` with an API client and blocks until it completes.
@@ -264,10 +269,7 @@ impl LiveClusterArgs {
     ) -> anyhow::Result<T> {
         self.with_client(call)?.map_err(|error| {
             if error.is::<kube::Error>() || error.is::<Elapsed>() {
-                let config_source = self.access().place;
-                error.context(format!(
-                    "no response from the API server of {config_source}"
-                ))
+                error.context(self.no_response())
             } else {
                 error
             }

@@ -42,6 +42,18 @@ impl NotFound {
     }
 }
 
+/// The error for a cluster that is unreachable, or too slow.
+#[derive(Debug, thiserror::Error)]
+#[error("no response {0}")]
+pub(crate) struct NoResponse(pub(crate) String);
+
+/// Whether an error quotes the API server's refusal. The errors of lists have no other form, because
+/// `ClusterCache::set_list_error` takes a string.
+pub(crate) fn quotes_refusal(message: &str) -> bool {
+    let message = message.to_lowercase();
+    message.contains("forbidden") || message.contains("unauthorized")
+}
+
 /// Awaits an API request for at most `REQUEST_TIMEOUT`.
 ///
 /// # Errors

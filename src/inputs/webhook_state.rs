@@ -21,9 +21,30 @@ pub(crate) enum DryRun {
     /// It passed admission.
     Admitted,
     /// The API server failed to call the webhook.
-    CallFailed(String),
+    CallFailed(CallFailure, String),
     /// It was rejected before it could reach the webhook.
     NotSent(String),
+}
+
+/// The cause of a failed call of the webhook.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CallFailure {
+    Certificate,
+    MissingService,
+    Connection,
+}
+
+impl CallFailure {
+    /// Interprets the message of the API server, which has one status code for all causes.
+    fn classify(error: &str) -> Self {
+        if error.contains("x509") {
+            Self::Certificate
+        } else if error.contains("not found") {
+            Self::MissingService
+        } else {
+            Self::Connection
+        }
+    }
 }
 
 impl DryRun {
@@ -36,7 +57,7 @@ impl DryRun {
         if error.contains(ping::RESPONSE) {
             Self::Denied
         } else if is_ours && error.contains("failed calling webhook") {
-            Self::CallFailed(error)
+            Self::CallFailed(CallFailure::classify(&error), error)
         } else if is_ours && error.contains("denied the request") {
             Self::DeniedWithoutPing
         } else if error == format!("pods \"{DRY_RUN_NAME}\" not found") {
@@ -70,7 +91,7 @@ impl WebhookState {
             let error = client.create(&object, true).await.err();
             match DryRun::classify(error.map(|error| error.to_string())) {
                 DryRun::Denied | DryRun::DeniedWithoutPing => return Self::Responding,
-                DryRun::Admitted | DryRun::CallFailed(_) => state = Self::NotResponding,
+                DryRun::Admitted | DryRun::CallFailed(..) => state = Self::NotResponding,
                 DryRun::NotSent(_) => {}
             }
         }

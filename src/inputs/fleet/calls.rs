@@ -13,6 +13,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use super::responses::{ClusterState, ClusterStatus, Responses};
 use super::{Fleet, FleetCommand};
 use crate::calendar::format_duration;
+use crate::inputs::lookup::NoResponse;
 use crate::object::escape_to_one_line;
 use crate::terminal::sanitize::{print_diagnostic, redirect_diagnostics};
 
@@ -87,10 +88,11 @@ impl<T> Write for ClusterWriter<T> {
 }
 
 pub(crate) fn no_response(timeout: Duration) -> anyhow::Error {
-    anyhow!(
-        "no response within {}; --cluster-timeout allows more time",
-        format_duration(timeout)
-    )
+    let timeout = format_duration(timeout);
+    NoResponse(format!(
+        "within {timeout}; --cluster-timeout allows more time"
+    ))
+    .into()
 }
 
 impl Fleet {

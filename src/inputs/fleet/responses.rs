@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::inputs::lookup::{NotFound, has_status};
+use crate::inputs::lookup::{NoResponse, NotFound, has_status, quotes_refusal};
 use crate::object::escape_to_one_line;
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::print_diagnostic;
@@ -52,17 +52,12 @@ impl ClusterStatus {
     }
 
     pub(super) fn fail(&mut self, error: &anyhow::Error) {
-        // The errors of lists reach a command only as text.
         let message = format!("{error:#}");
-        let mentions = |word| message.to_lowercase().contains(word);
         self.state = if error.is::<NotFound>() {
             ClusterState::NotFound
-        } else if has_status(error, &[401, 403])
-            || mentions("forbidden")
-            || mentions("unauthorized")
-        {
+        } else if has_status(error, &[401, 403]) || quotes_refusal(&message) {
             ClusterState::Refused
-        } else if mentions("no response") {
+        } else if error.is::<NoResponse>() {
             ClusterState::Unreachable
         } else {
             ClusterState::Failed
