@@ -10,7 +10,7 @@ use super::flow::count_u32;
 use super::problem::Problem;
 use super::reach::{self, ResolvedFault, distinct, ids};
 use super::{BlastRadius, nearby_experiments};
-use crate::fault::{Action, Experiment, Fault, FaultTarget, Tool};
+use crate::fault::{Action, Experiment, Fault, FaultTarget, Tool, honors_blade_timeout};
 use crate::inventory::{CommitWait, Database, GroupId, Inventory, PodId, Writer};
 
 /// Actions that leave a pod's connections open and unanswered, if they take it down.
@@ -84,11 +84,10 @@ pub(crate) fn stalls(
 
 fn silences(fault: &Fault, tool: Tool) -> bool {
     // Most pod failures replace the image, which kills. Those that act on a node, and those that
-    // ChaosBlade ends by its `timeout`, suspend processes instead. Its others name their action as
-    // the duration field.
+    // ChaosBlade ends by its `timeout`, suspend processes instead.
     let is_freeze = fault.action == Action::PodFailure
         && (matches!(fault.aim, FaultTarget::Nodes(_))
-            || tool == Tool::ChaosBlade && !fault.duration_field.ends_with(".action"));
+            || tool == Tool::ChaosBlade && honors_blade_timeout(fault));
     fault.effect.takes_down() && (is_freeze || SILENCING_ACTIONS.contains(&fault.action))
 }
 
@@ -107,7 +106,7 @@ impl<'i> Members<'i> {
         let pods = &inventory.group(group).members;
         let database = inventory.group(group).database.as_deref()?;
         let primaries = match (database.replication.waits_for, &database.writer) {
-            (CommitWait::Nobody, _) => return None,
+            (CommitWait::Never, _) => return None,
             (CommitWait::All, _) | (_, Writer::Any { .. } | Writer::Untold { .. }) => None,
             (_, Writer::Known(primaries)) => Some(primaries.as_slice()),
         };

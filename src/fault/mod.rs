@@ -41,6 +41,7 @@ pub(crate) use bookkeeping::{
     writes_only_status,
 };
 pub(crate) use chaos_mesh::{POD_RULE_KINDS, PodRules};
+pub(crate) use chaosblade::honors_blade_timeout;
 pub use experiment::{
     Action, DependencyClass, EXTREME_LOSS, Effect, Experiment, Fault, FaultTarget, Intensity,
     Isolation, Lifetime, Note, Overlap, Recurrence, Tool,

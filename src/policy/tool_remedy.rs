@@ -7,7 +7,8 @@ use super::violation::quantity;
 use super::{Reason, Violation};
 use crate::calendar::format_duration;
 use crate::fault::{
-    self, Action, Fault, FaultTarget, Mode, Overlap, Spillover, Target, Tool, is_litmus_fault,
+    self, Action, Fault, FaultTarget, Mode, Overlap, Spillover, Target, Tool, honors_blade_timeout,
+    is_litmus_fault,
 };
 use crate::inventory::{Pod, PodId, SelectionTime, Writer};
 
@@ -245,11 +246,11 @@ fn shorten(context: &LimitContext<'_>, violation: &Violation) -> Option<Remedy> 
     let no_timer = "the tool never ends this fault by itself; use another fault, or create an \
         Exemption that permits DurationMissing";
     if experiment.tool == Tool::ChaosBlade {
-        return Some(if fault.duration_field.ends_with(".action") {
-            at(&violation.field, no_timer)
-        } else {
+        return Some(if honors_blade_timeout(fault) {
             let advice = format!("set the matcher timeout to {permitted} or less, and at least 1s");
             at(&violation.field, advice)
+        } else {
+            at(&violation.field, no_timer)
         });
     }
     let remedy = match (is_endless, fault.action) {

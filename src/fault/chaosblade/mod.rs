@@ -277,6 +277,12 @@ fn read_experiment(experiment: &Field<'_>, read: &mut Experiment) -> Result<Faul
     })
 }
 
+/// Whether ChaosBlade ends this fault of its own after the `timeout`. For the others, the reader
+/// names the action as the field that sets the duration.
+pub(crate) fn honors_blade_timeout(fault: &Fault) -> bool {
+    !fault.duration_field.ends_with(".action")
+}
+
 fn describe_unknown(scope: &str, target: &str, action: &str) -> String {
     let reason = if CODE_TARGETS.contains(&target) {
         "runs arbitrary code"
