@@ -37,9 +37,11 @@ pub(super) fn text<'v>(value: &'v Value, pointer: &str) -> &'v str {
     found.unwrap_or_default()
 }
 
-/// Returns the non-negative integer at a JSON pointer.
+/// Returns the non-negative integer at a JSON pointer. In a manifest, which no API server has
+/// validated, it may be in quotes.
 pub(super) fn count(value: &Value, pointer: &str) -> Option<u32> {
-    let number = at(value, pointer)?.as_u64()?;
+    let found = at(value, pointer)?;
+    let number = found.as_u64().or_else(|| found.as_str()?.parse().ok())?;
     Some(u32::try_from(number).unwrap_or(u32::MAX))
 }
 

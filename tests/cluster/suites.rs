@@ -77,7 +77,7 @@ fn suite(spec: &Value, experiment: &Value) -> Value {
 
 /// Waits until the status has these fields, of which `state` is the reason of `Ready`.
 fn wait_for(cluster: &TestCluster, expected: &Value) -> Value {
-    within(Duration::from_mins(20), &expected.to_string(), || {
+    within(Duration::from_mins(8), &expected.to_string(), || {
         sleep(Duration::from_millis(300));
         let mut status = cluster.get(SUITE)["status"].take();
         status["state"] = status["conditions"][0]["reason"].clone();

@@ -1,11 +1,13 @@
 //! Each kind of finding, with a case that has it and one that does not.
 
+use fastrand::Rng;
 use firebreak::inventory::{families, trim_for_recording};
 use firebreak::object::Object;
 use regex::Regex;
 use serde_json::{Value, json};
 
-use super::{HOST, World, ZONE, reasons};
+use super::{CNPG, HOST, World, ZONE, reasons};
+use crate::blast::worst_case::{cases, seeds};
 use crate::inventory::upstream_schemas::schemas;
 use crate::support::source::source;
 
@@ -49,6 +51,106 @@ fn only_hard_rules_that_select_the_members_keep_them_apart() {
             expected,
             "snapshot of {spec}"
         );
+    }
+}
+
+#[test]
+fn loss_is_named_by_its_worst_consequence() {
+    let waits_for =
+        |number: u32| json!({"method": "any", "number": number, "dataDurability": "preferred"});
+    let no_failover =
+        json!({"metadata": {"annotations": {"cnpg.io/reconciliationLoop": "disabled"}}});
+    let synchronous = |number| json!({"spec": {"postgresql": {"synchronous": waits_for(number)}}});
+    for (patch, reason, expected) in [
+        (json!({}), "TakesPrimary", ""),
+        (
+            no_failover,
+            "TakesPrimary",
+            "NodeLossTakesPrimary ZoneLossTakesPrimary",
+        ),
+        (synchronous(1), "BlocksWrites", ""),
+        (
+            synchronous(2),
+            "BlocksWrites",
+            "NodeLossBlocksWrites ZoneLossBlocksWrites",
+        ),
+    ] {
+        let mut world = World::with_postgres(&[0, 1, 2]);
+        world.patch("pg", &patch);
+        assert_eq!(
+            world.reasons(reason),
+            expected,
+            "{patch}: {}",
+            world.reasons("Loss")
+        );
+    }
+}
+
+#[test]
+fn size_in_quotes_is_read_as_a_number() {
+    let findings = |instances: Value| {
+        let mut world = World::default();
+        world.add(
+            CNPG,
+            "Cluster",
+            "pg",
+            json!({"spec": {"instances": instances}}),
+        );
+        world.reasons("")
+    };
+    assert_eq!(findings(json!("3")), findings(json!(3)));
+    assert_ne!(findings(json!("3")), findings(json!(1)));
+}
+
+/// Changes a string in up to three random places.
+fn mutate(rng: &mut Rng, text: &str) -> String {
+    let alphabet: Vec<char> = "0129-+:./@[]%TZ ,\t\n\0é\u{202e}💥".chars().collect();
+    let mut characters: Vec<char> = text.chars().collect();
+    for _ in 0..rng.u8(..4) {
+        let start = rng.usize(..=characters.len());
+        let end = characters.len().min(start + rng.usize(..4));
+        let inserted = vec![alphabet[rng.usize(..alphabet.len())]; rng.usize(..3).pow(4)];
+        characters.splice(start..end, inserted);
+    }
+    characters.into_iter().collect()
+}
+
+#[test]
+fn mutated_acceptance_is_applied_or_reported_and_any_endpoint_is_read() {
+    const DATABASES: usize = 200;
+    let acceptances = [
+        "2027-03-31 a cache",
+        "2027-03-31T12:00:00+01:00: a cache",
+        "9999-12-31 x",
+    ];
+    let endpoints = [
+        "https://user@minio.db.svc.cluster.local.:9000/path",
+        "10.96.0.9/24",
+        "http://[::1]:9000",
+    ];
+    for seed in seeds(cases().div_ceil(2_000)) {
+        let rng = &mut Rng::with_seed(seed);
+        let mut world = World::with_zones(&[0]);
+        for index in 0..DATABASES {
+            let name = format!("pg{index}");
+            world.postgres(&name, &[0]);
+            world.patch(&name, &store(&mutate(rng, endpoints[index % 3])));
+            let acceptance = mutate(rng, acceptances[index / 3 % 3]);
+            world.patch(&name, &json!({"metadata": {"annotations": {"firebreak.dev/accept-risk.NoBackup": acceptance}}}));
+        }
+        let findings = world.findings("");
+        let count = |matches: &dyn Fn(&Value) -> bool| {
+            findings.iter().filter(|finding| matches(finding)).count()
+        };
+        let accepted = count(&|finding| !finding["accepted"].is_null());
+        let invalid = count(&|finding| finding["reason"] == "AcceptanceInvalid");
+        let expired = count(&|finding| {
+            finding["evidence"]
+                .to_string()
+                .contains("acceptance expired")
+        });
+        assert!(accepted > 0 && invalid > 0, "seed {seed}");
+        assert_eq!(accepted + invalid + expired, DATABASES, "seed {seed}");
     }
 }
 

@@ -122,7 +122,7 @@ impl World {
             .run(&[&["risks", "--world=world.json", NOW], arguments].concat())
     }
 
-    /// Returns the findings whose reasons contain a text.
+    /// Returns the findings whose reasons contain a string.
     fn findings(&self, part: &str) -> Vec<Value> {
         let mut all = items(&self.run(&["-ojson"]).json()["findings"]).to_vec();
         all.retain(|finding| finding["reason"].as_str().unwrap().contains(part));

@@ -165,7 +165,7 @@ fn commit_wait(evidence: &Evidence<'_>) -> CommitWait {
         (number, lists_all && text(settings, "/method") == "any")
     };
     match number {
-        0 => CommitWait::Nobody,
+        0 => CommitWait::Never,
         _ if is_any => CommitWait::Any(number),
         _ => CommitWait::Chosen,
     }

@@ -121,7 +121,7 @@ fn commit_wait(evidence: &Evidence<'_>, topology: Topology) -> CommitWait {
     match topology {
         Topology::Galera => CommitWait::All,
         Topology::Replication if !is_asynchronous => CommitWait::Any(1),
-        Topology::Replication | Topology::Standalone | Topology::Unknown => CommitWait::Nobody,
+        Topology::Replication | Topology::Standalone | Topology::Unknown => CommitWait::Never,
     }
 }
 

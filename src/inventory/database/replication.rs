@@ -17,7 +17,7 @@ const GALERA_ENGINES: [&str; 2] = ["mariadb-galera", "percona-xtradb-cluster"];
 pub(crate) enum CommitWait {
     /// None, or any majority, which the quorum covers.
     #[default]
-    Nobody,
+    Never,
     /// Particular standbys. The database chooses them, so each standby may be one.
     Chosen,
     /// Any standbys of this number.
@@ -54,7 +54,7 @@ impl CommitWait {
     fn parse(value: &str) -> Self {
         let value = value.to_lowercase();
         match value.split_whitespace().collect::<Vec<_>>()[..] {
-            ["none" | "off" | "false"] | ["any" | "first", "0"] => Self::Nobody,
+            ["none" | "off" | "false"] | ["any" | "first", "0"] => Self::Never,
             ["all"] => Self::All,
             ["any", number] => number.parse().map_or(Self::Chosen, Self::Any),
             _ => Self::Chosen,
@@ -120,7 +120,7 @@ fn by_profile_or_engine(database: &Database) -> Replication {
         .as_ref()
         .and_then(|facts| facts.synchronous)
     {
-        Some(0) => CommitWait::Nobody.into(),
+        Some(0) => CommitWait::Never.into(),
         Some(_) if is_postgres(database) => CommitWait::Chosen.into(),
         Some(_) if matches!(database.writer, Writer::Any { .. }) => CommitWait::All.into(),
         Some(number) => CommitWait::Any(number).into(),

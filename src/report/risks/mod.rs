@@ -224,7 +224,7 @@ impl RisksArgs {
     }
 }
 
-/// Prefixes a text with the name of its cluster, if it has one.
+/// Prefixes a string with the name of its cluster, if it has one.
 fn in_cluster(cluster: &str, text: &str) -> String {
     if cluster.is_empty() {
         text.to_owned()
