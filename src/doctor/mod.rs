@@ -18,6 +18,7 @@ mod controllers;
 mod permissions;
 mod stops;
 mod confinement;
+mod rollback;
 
 use std::io::Write;
 
@@ -30,6 +31,7 @@ use crate::terminal::sanitize::sanitize_text;
 use crate::terminal::{Format, Outcome};
 use observation::Observation;
 use report::{DoctorReport, Finding};
+use rollback::Release;
 
 /// Arguments of `doctor`.
 #[derive(Debug, Clone, Args)]
@@ -37,6 +39,9 @@ pub(crate) struct DoctorArgs {
     /// Namespace that firebreak is installed in. Defaults to that of its webhook's Service
     #[arg(short, long)]
     namespace: Option<String>,
+    /// Check only whether stored objects would stop a rollback to this release
+    #[arg(long, value_enum, value_name = "VERSION")]
+    rollback_to: Option<Release>,
     /// Output format
     #[arg(
         long,
@@ -53,7 +58,11 @@ pub(crate) struct DoctorArgs {
 impl DoctorArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let observed = observe::observe(&self.live, self.namespace.as_deref())?;
-        let report = DoctorReport::new(observed.namespace.clone(), diagnose(&observed));
+        let findings = match self.rollback_to {
+            Some(release) => rollback::check(&observed.stored, release),
+            None => diagnose(&observed),
+        };
+        let report = DoctorReport::new(observed.namespace, findings);
         match self.format {
             Format::Text => write!(out, "{}", sanitize_text(&report.text()))?,
             Format::Json => crate::report::write(out, &report)?,
@@ -72,6 +81,7 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
         findings.extend(permissions::check(observed, &inventory));
         findings.push(confinement::check(observed));
         findings.push(webhook::check_deletions(observed));
+        findings.extend(rollback::summarize(&observed.stored));
     }
     findings
 }

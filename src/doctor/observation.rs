@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::access::Access;
+use super::rollback::StoredObjects;
 use crate::fault::Accounts;
 pub(super) use crate::inputs::webhook_state::DryRun;
 use crate::inventory::ClusterCache;
@@ -39,6 +40,8 @@ pub(super) struct Observation {
     pub(super) stop_dry_runs: Result<StopDryRuns, String>,
     /// Whether the API server denied a write that this ServiceAccount must not make.
     pub(super) is_confined: Result<bool, String>,
+    /// The objects of firebreak's own kinds that a rollback would affect.
+    pub(super) stored: StoredObjects,
 }
 
 /// One webhook of a configuration.
@@ -126,6 +129,7 @@ mod tests {
                 granted: Ok(granted.collect()),
                 stop_dry_runs: Ok(Vec::new()),
                 is_confined: Ok(true),
+                stored: StoredObjects::default(),
             }
         }
 

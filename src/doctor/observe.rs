@@ -19,7 +19,7 @@ use tokio::time::timeout;
 
 use super::access::{self, Access};
 use super::observation::{DryRun, Observation, Webhook};
-use super::{confinement, stops};
+use super::{confinement, rollback, stops};
 use crate::admit::ping;
 use crate::fault::Accounts;
 use crate::inputs::live::LiveClusterArgs;
@@ -82,6 +82,7 @@ pub(super) fn observe(
                 Err(error) => Err(error.clone()),
             },
             stop_dry_runs: Box::pin(stops::dry_runs(&dynamic, account)).await,
+            stored: Box::pin(rollback::list(&client)).await,
             namespace,
             served,
             cluster,

@@ -29,6 +29,7 @@ pub(super) enum Check {
     Probes,
     Confinement,
     Deletions,
+    Rollback,
 }
 
 /// Result of a check.

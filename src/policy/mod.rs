@@ -44,6 +44,7 @@ pub use limits::limit_names;
 pub(crate) use lint::{BUILT_IN_POLICIES, lint};
 pub(crate) use profile::{profile_errors, profile_state};
 pub use protects::ProtectedSelector;
+pub(crate) use protects::WORKLOAD_KINDS;
 pub use read::read;
 pub(crate) use read::{compile_spec, schema_errors};
 pub use spec::crds::{crds, tidied};

@@ -207,7 +207,7 @@ fn misspelling(selector: &LabelSelector, labels: &BTreeSet<(&str, &str)>) -> Str
 }
 
 /// Workload kinds that identify databases which are not managed by an operator.
-const WORKLOAD_KINDS: [&str; 5] = [
+pub(crate) const WORKLOAD_KINDS: [&str; 5] = [
     "DaemonSet",
     "Deployment",
     "Pod",

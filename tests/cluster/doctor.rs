@@ -71,6 +71,7 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
     let abort = json!({"spec": {"onBreach": "Abort"}}).to_string();
     let patch = ["patch", "--type=merge", "--patch", &abort];
     cluster.kubectl(&[&patch[..], &policy].concat()).succeeds();
+    check_rollback(&flags);
     cluster
         .kubectl(&["delete", "clusterrolebinding", "firebreak-stops"])
         .succeeds();
@@ -92,6 +93,18 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
         .kubectl(&["delete", "clusterrolebinding", "doctor"])
         .succeeds();
     assert_nothing_was_stored(cluster);
+}
+
+/// Expects a policy with `onBreach`, which 0.2.0 introduced.
+fn check_rollback(flags: &[&str]) {
+    let obstacle = "BlastRadiusPolicy guarded: unknown field spec.onBreach";
+    let report = expect(flags, 0, &[("Rollback", "Ok"), ("Rollback", "Note")]);
+    assert!(report.to_string().contains(obstacle), "{report}");
+    let to = |version| [flags, &["--rollback-to", version]].concat();
+    expect(&to("0.2.0"), 0, &[("Rollback", "Ok")]);
+    let report = expect(&to("0.1.0"), 1, &[("Rollback", "Problem")]);
+    let details = &report["findings"][0]["details"];
+    assert_eq!(*details, json!(["unknown field spec.onBreach"]));
 }
 
 fn check_unconfined(cluster: &TestCluster, flags: &[&str]) {

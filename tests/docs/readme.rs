@@ -115,7 +115,7 @@ fn uncheckable_command_is_an_error() {
     };
     assert!(check("curl https://example.org").is_err());
     assert!(check("make no-such-target").is_err());
-    assert!(check("docker build . && make no-such-target").is_err());
+    assert!(check("export A=b && make no-such-target").is_err());
     assert!(check("kubectl apply -f no/such/file.yaml").is_err());
     assert_eq!(check("make test"), Ok(()));
     assert_eq!(check("kubectl apply -f Cargo.toml"), Ok(()));
@@ -230,7 +230,7 @@ fn check(example: &Example) -> Result<(), String> {
         ["kubectl" | "helm", arguments @ ..] => arguments
             .iter()
             .try_for_each(|word| check_file_exists(word)),
-        ["export" | "docker" | "kind", ..]
+        ["export" | "install" | "sed" | "skopeo", ..]
         | ["git", "clone", ..]
         | ["cd", _]
         | ["cargo", "install", "--path", "."] => Ok(()),
@@ -241,10 +241,15 @@ fn check(example: &Example) -> Result<(), String> {
 /// Subcommands that need a cluster. Their arguments are only parsed.
 const CLUSTER_COMMANDS: [&str; 3] = ["doctor", "run", "status"];
 
+/// Command lines that read the current context. `tests/e2e/test_quick_start.py` runs them.
+const CLUSTER_LINES: [&str; 2] = ["risks", "init policy --context"];
+
 fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String> {
+    let arguments = arguments.split(" > ").next().unwrap_or_default().trim();
     let mut words = words(arguments);
     // The console serves until it is interrupted.
     let live = words.iter().any(|it| it == "--ui")
+        || CLUSTER_LINES.contains(&arguments)
         || words
             .first()
             .is_some_and(|it| CLUSTER_COMMANDS.contains(&it.as_str()));
@@ -296,7 +301,8 @@ fn check_make_target(target: &str) -> Result<(), String> {
 /// Checks that an argument that looks like a path in the repository exists.
 fn check_file_exists(word: &str) -> Result<(), String> {
     let not_a_repo_path = word.contains("://") || word.contains('=');
-    let not_a_repo_path = not_a_repo_path || !(word.contains('/') || word.contains(".yaml"));
+    // A file without a directory is one that an earlier command has written.
+    let not_a_repo_path = not_a_repo_path || !word.contains('/');
     if not_a_repo_path || root().join(word).exists() {
         return Ok(());
     }

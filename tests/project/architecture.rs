@@ -272,7 +272,13 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("prometheus", &["src/telemetry/metrics/"]),
     ("rcgen", TLS_USERS),
     ("pulldown_cmark", &["src/policy_test/markdown.rs"]),
-    ("regex", &["src/cel/functions/patterns/mod.rs"]),
+    (
+        "regex",
+        &[
+            "src/cel/functions/patterns/mod.rs",
+            "src/doctor/rollback.rs",
+        ],
+    ),
     ("ring", &["src/console/server.rs", "src/controller/notify/"]),
     ("rustls", TLS_USERS),
     ("rusty_s3", &["src/controller/backup/bucket.rs"]),

@@ -222,7 +222,7 @@ fn crds_accept_what_each_release_accepted() {
         found, listed,
         "left: schema changes that reject previously valid objects, and objects that an upgrade \
          would leave behind. These break upgrades: revert them, or add a reason to BREAKING \
-         and a line that starts with **breaking** to CHANGELOG.md"
+         and a step to docs/upgrading.md"
     );
 }
 
