@@ -3,9 +3,9 @@
 use kube::ResourceExt as _;
 use serde_json::{Value, json};
 
-use super::pages;
 use super::params::Params;
 use super::source::Snapshot;
+use super::{chaos, pages};
 use crate::inputs::fleet::Fleet;
 use crate::inputs::live::LiveClusterArgs;
 use crate::operate::runs::Action;
@@ -54,6 +54,16 @@ fn find(snapshot: &Snapshot, params: &Params) -> Option<(Action, Value)> {
             },
             run()?,
         ),
+        "stop-object" => {
+            let object = find_chaos(snapshot, &name)?;
+            (
+                Action::Stop {
+                    run: Some(name),
+                    reason,
+                },
+                object,
+            )
+        }
         "stop-all" => (Action::Stop { run: None, reason }, json!({})),
         "release" => (
             Action::Release(name),
@@ -61,6 +71,26 @@ fn find(snapshot: &Snapshot, params: &Params) -> Option<(Action, Value)> {
         ),
         _ => return None,
     })
+}
+
+/// Describes the live chaos object with this stop target, and the objects that stop with it.
+fn find_chaos(snapshot: &Snapshot, target: &str) -> Option<Value> {
+    // The command takes the name of a cluster-scoped object for that of a run first.
+    if snapshot
+        .records
+        .runs
+        .iter()
+        .any(|run| run.stored.name() == target)
+    {
+        return None;
+    }
+    let existing = chaos::existing(snapshot);
+    let family = existing.active_families(|chaos| chaos::stop_target(chaos.reference()) == target);
+    let names: Vec<_> = family
+        .iter()
+        .map(|chaos| chaos.reference().to_string())
+        .collect();
+    (!names.is_empty()).then(|| json!({"family": names}))
 }
 
 pub(super) fn confirm(snapshot: &Snapshot, params: &Params) -> Option<Value> {
@@ -73,9 +103,13 @@ pub(super) fn execute(
     access: &LiveClusterArgs,
 ) -> Option<Value> {
     let mut output = Vec::new();
-    let result = find(snapshot, params)?
-        .0
-        .execute(access.clone(), &mut output);
+    let (action, _) = find(snapshot, params)?;
+    // A team finds its chaos object only with a list in its own namespace.
+    let access = match snapshot.team.as_deref() {
+        Some(team) => access.for_team(Some(team)),
+        None => Ok(access.clone()),
+    };
+    let result = access.and_then(|access| action.execute(access, &mut output));
     Some(describe_result(result, &output))
 }
 

@@ -4,6 +4,7 @@
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
+use serde_json::Value;
 use tokio::runtime::Handle;
 
 use super::source::{Problem, Snapshot, Source};
@@ -85,6 +86,11 @@ impl Cluster {
 
     fn set_error(&self, error: Option<String>) {
         *self.error.lock().unwrap_or_else(PoisonError::into_inner) = error;
+    }
+
+    /// Returns whether firebreak is enforcing there, once the cluster is connected.
+    pub(super) fn enforcement(&self) -> Option<Value> {
+        Some(self.source.get()?.enforcement(&self.snapshot().ok()?))
     }
 
     /// Returns the current data, or the reason why there is none yet.

@@ -1,19 +1,25 @@
-//! The page of databases, and the drawing of a database or workload.
+//! The table of databases, the page of one, and the drawing of a database or workload.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use jiff::Timestamp;
 use serde_json::{Value, json};
 
+use super::chaos::{self, DatabaseChaos};
 use super::params::Params;
-use super::source::Snapshot;
-use crate::inventory::{Group, GroupId, Inventory, PodId, Writer};
+use super::source::{Snapshot, Source};
+use crate::inventory::{Group, GroupId, Inventory, LastBackup, PodId, Writer};
+use crate::operate::status::chaos::rows as chaos_rows;
 use crate::policy::Freshness;
 use crate::report::databases::report::DatabaseReport;
 use crate::report::freshness::default_rule;
 use crate::report::freshness::report::DatabaseBackups;
-use crate::report::runs::coverage::Coverage;
+use crate::report::runs::coverage::{Coverage, LastResult};
+use crate::run::spec::status::RunOutcome;
 
-const PAGE_SIZE: usize = 24;
+const PAGE_SIZE: usize = 50;
+const MAX_RECENT_RUNS: usize = 10;
 const MAX_DRAWN_MEMBERS: usize = 24;
 
 /// The pods that a chaos object can hit, and those of its worst case.
@@ -24,12 +30,17 @@ pub(super) struct Marks<'a> {
     pub(super) worst: &'a [PodId],
 }
 
+/// Returns the members that are known to be primaries.
+pub(super) fn leaders(group: &Group) -> &[PodId] {
+    match group.database.as_ref().map(|database| &database.writer) {
+        Some(Writer::Known(leaders)) => leaders,
+        Some(Writer::Any { .. } | Writer::Untold { .. }) | None => &[],
+    }
+}
+
 /// Describes a group, with its members by zone.
 pub(super) fn drawing(group: &Group, inventory: &Inventory, marks: Marks<'_>) -> Value {
-    let leaders = match group.database.as_ref().map(|it| &it.writer) {
-        Some(Writer::Known(leaders)) => leaders.as_slice(),
-        Some(Writer::Any { .. } | Writer::Untold { .. }) | None => &[],
-    };
+    let leaders = leaders(group);
     let mut members = group.members.clone();
     members.sort_by_key(|id| {
         (
@@ -55,6 +66,7 @@ pub(super) fn drawing(group: &Group, inventory: &Inventory, marks: Marks<'_>) ->
     json!({
         "kind": &*group.kind, "namespace": &*group.namespace, "name": &*group.name, "unit": &*group.unit,
         "size": group.size, "healthy": healthy(group, inventory), "hidden": group.members.len() - members.len(),
+        "missing": (group.size as usize).saturating_sub(group.members.len()),
         "zones": zones.collect::<Vec<_>>(), "database": DatabaseReport::new(group, inventory),
     })
 }
@@ -78,33 +90,177 @@ pub(super) fn all(inventory: &Inventory) -> impl Iterator<Item = (GroupId, &Grou
         .filter(|(_, it)| it.database.is_some() && !it.is_scratch)
 }
 
-pub(super) fn page(snapshot: &Snapshot, params: &Params) -> Value {
+/// Returns `KIND/NAMESPACE/NAME`, followed by `/UNIT` if there is one.
+pub(super) fn full_name(group: &Group) -> String {
+    let separator = if group.unit.is_empty() { "" } else { "/" };
+    format!(
+        "{}/{}/{}{separator}{}",
+        group.kind, group.namespace, group.name, group.unit
+    )
+}
+
+/// Finds a database by its full name, or else by `NAMESPACE/NAME`.
+pub(super) fn find<'i>(inventory: &'i Inventory, name: &str) -> Option<(GroupId, &'i Group)> {
+    let short = name.split_once('/');
+    all(inventory)
+        .find(|(_, group)| full_name(group) == name)
+        .or_else(|| {
+            all(inventory).find(|(_, group)| short == Some((&*group.namespace, &*group.name)))
+        })
+}
+
+/// The facts by which databases are filtered and sorted.
+struct Row<'s> {
+    group: &'s Group,
+    is_degraded: bool,
+    /// Number of members that are missing or not ready.
+    down: u32,
+    may_lose: u32,
+    is_under_chaos: bool,
+    backups: Option<DatabaseBackups>,
+    results: Vec<LastResult<'s>>,
+    passed: usize,
+    failed: usize,
+}
+
+impl<'s> Row<'s> {
+    fn new(
+        id: GroupId,
+        snapshot: &'s Snapshot,
+        coverage: &Coverage<'s>,
+        is_under_chaos: bool,
+    ) -> Self {
+        let inventory = &*snapshot.view.inventory;
+        let (group, results) = (inventory.group(id), coverage.last_results(id, inventory));
+        let runs = results.iter().filter_map(|result| result.run);
+        let (passed, failed): (Vec<_>, Vec<_>) =
+            runs.partition(|run| run.outcome == Some(RunOutcome::Passed));
+        Self {
+            group,
+            is_degraded: is_degraded(group, inventory),
+            down: group.size.saturating_sub(healthy(group, inventory)),
+            may_lose: group
+                .database
+                .as_ref()
+                .map_or(0, |database| inventory.spare_members(group, database)),
+            is_under_chaos,
+            backups: Freshness::of(inventory, group, snapshot.now)
+                .map(|freshness| DatabaseBackups::new(freshness, default_rule())),
+            results,
+            passed: passed.len(),
+            failed: failed.len(),
+        }
+    }
+
+    fn has_backup_problems(&self) -> bool {
+        self.backups
+            .as_ref()
+            .is_some_and(DatabaseBackups::has_problems)
+    }
+
+    fn last_backup(&self) -> Option<Timestamp> {
+        match self.group.database.as_ref()?.backup {
+            LastBackup::At(time) => Some(time),
+            LastBackup::Never | LastBackup::Unknown(_) => None,
+        }
+    }
+
+    /// Orders by what needs attention now, and then by what is known to be broken.
+    fn severity(&self) -> impl Ord + use<> {
+        let down = if self.is_degraded { self.down + 1 } else { 0 };
+        (
+            down,
+            self.is_under_chaos,
+            self.failed,
+            self.has_backup_problems(),
+            self.may_lose == 0,
+        )
+    }
+
+    fn describe(&self, snapshot: &Snapshot) -> Value {
+        let (group, inventory) = (self.group, &*snapshot.view.inventory);
+        let policies = snapshot.view.policies.policies().iter();
+        let policies = policies.filter(|policy| policy.protects.covers(group, &[], inventory));
+        json!({"id": full_name(group), "drawing": drawing(group, inventory, Marks::default()),
+            "underChaos": self.is_under_chaos, "backups": self.backups, "faults": self.results,
+            "policies": policies.map(|policy| &policy.name).collect::<Vec<_>>()})
+    }
+}
+
+pub(super) fn table(snapshot: &Snapshot, params: &Params) -> Value {
     let inventory = &*snapshot.view.inventory;
-    let coverage = Coverage::new(
-        snapshot.records.history().into_iter().map(|it| it.0),
+    let history = snapshot.records.history();
+    let coverage = Coverage::new(history.iter().map(|(run, _)| *run), inventory);
+    let live = chaos_rows(
+        snapshot.objects.iter().map(AsRef::as_ref),
         inventory,
+        None,
+        snapshot.now,
     );
-    let backups = |group| {
-        Freshness::of(inventory, group, snapshot.now)
-            .map(|it| DatabaseBackups::new(it, default_rule()))
-    };
-    let mut shown: Vec<(GroupId, &Group)> = all(inventory).collect();
-    shown.retain(|(id, group)| {
-        let engine = group.database.as_ref().map_or("", |it| &it.engine);
+    let live: Vec<_> = live.iter().map(|row| json!(row)).collect();
+    let under_chaos = chaos::by_database(&live, snapshot);
+    let found = all(inventory).filter(|(_, group)| {
+        let engine = group
+            .database
+            .as_ref()
+            .map_or("", |database| &database.engine);
         params.finds(&[&group.namespace, &group.name, &group.kind, engine])
-            && match params.get("show") {
-                "degraded" => is_degraded(group, inventory),
-                "untested" => coverage.runs(*id).is_empty(),
-                "backup" => backups(group).is_some_and(|it| it.has_problems()),
-                _ => true,
-            }
     });
-    shown.sort_by_cached_key(|(_, it)| (!is_degraded(it, inventory), &it.namespace, &it.name));
-    let policies = snapshot.view.policies.policies();
-    json!({"list": params.page(&shown, PAGE_SIZE, |(id, group)| json!({
-        "drawing": drawing(group, inventory, Marks::default()),
-        "backups": backups(group),
-        "faults": coverage.last_results(*id, inventory),
-        "protected": policies.iter().any(|it| it.protects.covers(group, &[], inventory)),
-    }))})
+    let mut rows: Vec<_> = found
+        .map(|(id, _)| Row::new(id, snapshot, &coverage, under_chaos.contains_key(&id)))
+        .collect();
+    let is_shown = |row: &Row<'_>, filter: &str| match filter {
+        "degraded" => row.is_degraded,
+        "chaos" => row.is_under_chaos,
+        "failed" => row.failed > 0,
+        "backup" => row.has_backup_problems(),
+        "untested" => row.passed + row.failed == 0,
+        _ => true,
+    };
+    let counts = BTreeMap::from(
+        ["", "degraded", "chaos", "failed", "backup", "untested"].map(|filter| {
+            (
+                filter,
+                rows.iter().filter(|row| is_shown(row, filter)).count(),
+            )
+        }),
+    );
+    rows.retain(|row| is_shown(row, params.get("show")));
+    // The sorts are stable, so names break ties.
+    rows.sort_by_key(|row| (&row.group.namespace, &row.group.name, &row.group.unit));
+    let sort = params.get("sort");
+    match sort.trim_start_matches('-') {
+        "name" => {}
+        "margin" => rows.sort_by_key(|row| row.may_lose),
+        "backup" => rows.sort_by_key(Row::last_backup),
+        "tests" => rows.sort_by_key(|row| (Reverse(row.failed), row.passed)),
+        _ => rows.sort_by_key(|row| Reverse(row.severity())),
+    }
+    if sort.starts_with('-') {
+        rows.reverse();
+    }
+    json!({"counts": counts, "list": params.page(&rows, PAGE_SIZE, |row| row.describe(snapshot))})
+}
+
+pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Option<Value> {
+    let inventory = &*snapshot.view.inventory;
+    let (id, _) = find(inventory, params.get("name"))?;
+    let history = snapshot.records.history();
+    let coverage = Coverage::new(history.iter().map(|(run, _)| *run), inventory);
+    let live: Vec<_> = chaos::rows(snapshot).iter().map(|row| json!(row)).collect();
+    let own = chaos::by_database(&live, snapshot).remove(&id);
+    let row = Row::new(id, snapshot, &coverage, own.is_some());
+    let (DatabaseChaos { rows, runs, pods }, existing) =
+        (own.unwrap_or_default(), chaos::existing(snapshot));
+    let recent = coverage.runs(id).iter().take(MAX_RECENT_RUNS).map(|run| {
+        let record = snapshot
+            .records
+            .run(&format!("{}/{}", run.namespace, run.name));
+        json!({"run": run, "phase": record.map(|record| record.stored.status.phase)})
+    });
+    Some(json!({
+        "database": row.describe(snapshot), "hit": pods, "recent": recent.collect::<Vec<_>>(),
+        "open": runs.into_iter().map(chaos::describe_run).collect::<Vec<_>>(),
+        "chaos": params.page(&rows, PAGE_SIZE, |index| chaos::describe(live[*index].clone(), &existing, snapshot, source)),
+    }))
 }

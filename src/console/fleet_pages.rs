@@ -7,13 +7,12 @@ use serde_json::{Value, json};
 use super::clusters::Cluster;
 use super::params::Params;
 use super::server::Console;
-use super::source::{Problem, Snapshot, Source};
-use super::{databases, pages};
+use super::source::{Problem, Snapshot};
+use super::{chaos, databases};
 use crate::admit::suite::grid;
 use crate::inventory::Inventory;
 use crate::report::databases::fleet::replicas;
 use crate::report::risks::report_of;
-use crate::run::spec::status::RunPhase;
 
 const PAGE_SIZE: usize = 50;
 /// Worst first.
@@ -151,19 +150,19 @@ fn overview(views: &[ClusterView<'_>], _: &Params) -> Value {
     let rows = views.iter().filter(|view| view.is_shown).map(|view| {
         let source = view.cluster.source.get();
         let counts = view.snapshot.as_ref().map(|snapshot| {
-            let (inventory, chaos) = (&snapshot.view.inventory, pages::live_chaos(snapshot));
+            let (inventory, live) = (&snapshot.view.inventory, chaos::rows(snapshot));
             json!({
                 "databases": databases::all(inventory).count(),
                 "degraded": databases::all(inventory).filter(|(_, group)| databases::is_degraded(group, inventory)).count(),
-                "chaos": chaos.len(), "breached": chaos.iter().filter(|row| row.has_breaches()).count(),
-                "runs": snapshot.records.runs.iter().filter(|run| run.stored.status.phase != RunPhase::Closed).count(),
+                "chaos": live.len(), "breached": live.iter().filter(|row| row.has_breaches()).count(),
+                "runs": chaos::open_runs(snapshot).count(),
                 "stops": snapshot.stops.len(), "team": snapshot.team,
                 "risks": view.risks(views).map(|mut report| report["summary"].take()),
                 "suites": view.suites().ok(),
             })
         });
         view.label(json!({"problems": view.problems, "counts": counts, "hasPages": source.is_some(),
-            "webhook": source.and_then(Source::webhook)}))
+            "enforcement": view.cluster.enforcement()}))
     });
     let inventories: Vec<_> = views
         .iter()

@@ -10,12 +10,16 @@
 
 mod params;
 mod permissions;
+mod creators;
+mod enforcement;
 mod source;
 mod clusters;
 mod calendar;
+mod chaos;
 mod databases;
 mod pages;
 mod fleet_pages;
+mod starting_points;
 mod what_if;
 mod actions;
 mod routes;
@@ -29,11 +33,13 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use clap::Args;
 use jiff::Timestamp;
+use kube::config::Kubeconfig;
 use tokio::runtime::Runtime;
 use tokio::sync::watch;
 
 use crate::inputs::cluster::{ClusterArgs, read_world};
 use crate::inputs::fleet::{Fleet, FleetCommand};
+use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::manifest::ManifestReader;
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::listener::{ConnectionLimits, Listener, ListenerPhase};
@@ -70,9 +76,25 @@ impl UiArgs {
             let source = Source::world(manifests, world.join(", "), self.now)?;
             return serve(async || Ok(source), self.port, out);
         }
-        let source = async || Box::pin(Source::live(live, self.namespace.clone())).await;
+        let live = with_context_name(live);
+        let source = async || Box::pin(Source::live(&live, self.namespace.clone())).await;
         serve(source, self.port, out)
     }
+}
+
+/// Fills in the current context, so that pages can name it.
+fn with_context_name(live: &LiveClusterArgs) -> LiveClusterArgs {
+    let mut named = live.clone();
+    if live.context.as_ref().is_none_or(String::is_empty) {
+        let file = match &live.kubeconfig {
+            None => Kubeconfig::read().ok(),
+            Some(path) if path.is_file() => Kubeconfig::read_from(path).ok(),
+            // A pipe can be read only once.
+            Some(_) => None,
+        };
+        named.context = file.and_then(|file| file.current_context).or(named.context);
+    }
+    named
 }
 
 /// Serves the console on loopback until the user interrupts it.

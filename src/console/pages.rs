@@ -6,11 +6,10 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::params::Params;
-use super::source::Snapshot;
-use super::{calendar, databases};
+use super::source::{Snapshot, Source};
+use super::{calendar, chaos, databases};
 use crate::inputs::records::{DenialFilter, ExperimentRecord};
 use crate::inventory::Group;
-use crate::operate::status::chaos;
 use crate::policy::Policy;
 use crate::policy::spec::{EXEMPTION, POLICY};
 use crate::report::runs::chart;
@@ -19,7 +18,6 @@ use crate::report::runs::run::run_report;
 use crate::review::clauses::clauses;
 use crate::run::history::first_action;
 use crate::run::sanctioned::approval_command;
-use crate::run::spec::status::RunPhase;
 use crate::run::tick::STOPPED_AFTER_FAILURES;
 
 const PAGE_SIZE: usize = 50;
@@ -27,35 +25,18 @@ const WEEK: Duration = Duration::from_hours(7 * 24);
 /// Number of a policy's databases that are named.
 const MAX_NAMED: usize = 12;
 
-pub(super) fn live_chaos(snapshot: &Snapshot) -> Vec<chaos::ChaosRow> {
-    let view = &snapshot.view;
-    let can_judge = view.inventory.unavailable().is_none() && snapshot.team.is_none();
-    chaos::rows(
-        snapshot.objects.iter().map(AsRef::as_ref),
-        &view.inventory,
-        can_judge.then_some(&*view.policies),
-        snapshot.now,
-    )
-}
-
-pub(super) fn now(snapshot: &Snapshot, params: &Params) -> Value {
+pub(super) fn now(snapshot: &Snapshot, source: &Source, params: &Params) -> Value {
     let Snapshot {
         view, records, now, ..
     } = snapshot;
-    let chaos = live_chaos(snapshot);
-    let open = records
-        .runs
-        .iter()
-        .filter(|it| it.stored.status.phase != RunPhase::Closed);
-    let (waiting, open): (Vec<_>, Vec<_>) = open.partition(|it| it.stored.awaits_approval());
-    let [waiting, open] = [waiting, open].map(|all| {
-        let rows = all.iter().map(|it| {
-            let (run, status) = (&it.stored, &it.stored.status);
-            json!({"run": it.summary, "phase": status.phase, "stopping": run.spec.abort,
-                "hypothesis": run.experiment().map(|it| &it.hypothesis),
-                "breaches": status.watch.as_ref().map(|it| &it.breaches)})
-        });
-        rows.collect::<Vec<_>>()
+    let (mut rows, existing) = (chaos::rows(snapshot), chaos::existing(snapshot));
+    rows.sort_by_key(|row| !row.has_breaches());
+    let (waiting, open): (Vec<_>, Vec<_>) =
+        chaos::open_runs(snapshot).partition(|run| run.stored.awaits_approval());
+    let [waiting, open] = [waiting, open].map(|runs| {
+        runs.into_iter()
+            .map(chaos::describe_run)
+            .collect::<Vec<_>>()
     });
     let blocked = records
         .experiments
@@ -67,8 +48,8 @@ pub(super) fn now(snapshot: &Snapshot, params: &Params) -> Value {
     };
     let all = || databases::all(&view.inventory);
     json!({
-        "chaos": params.page(&chaos, PAGE_SIZE, |it| json!(it)),
-        "breached": chaos.iter().filter(|it| it.has_breaches()).count(),
+        "chaos": params.page(&rows, PAGE_SIZE, |row| chaos::describe(json!(row), &existing, snapshot, source)),
+        "breached": rows.iter().filter(|it| it.has_breaches()).count(),
         "open": open, "waiting": waiting,
         "blocked": blocked.map(|it| experiment(it)).collect::<Vec<_>>(),
         "databases": all().count(),
@@ -189,6 +170,7 @@ pub(super) fn policies(snapshot: &Snapshot, params: &Params) -> Value {
         };
         json!({"name": policy.name, "enforcement": format!("{:?}", policy.enforcement),
             "databases": databases.len(), "workloads": workloads.len(), "named": named.collect::<BTreeSet<_>>(),
+            "spec": object.map(|object| &object.value()["spec"]),
             "limits": clauses.iter().map(|it| json!({"name": it.name, "value": it.value})).collect::<Vec<_>>(),
             "requests": requests(&snapshot.records.denials(&filter).0)})
     };
@@ -199,9 +181,14 @@ pub(super) fn policies(snapshot: &Snapshot, params: &Params) -> Value {
         .collect();
     exemptions.sort_by_key(|it| it.spec().until);
     let exemptions = exemptions.iter().filter_map(|it| {
-        let object = snapshot.policy_objects(EXEMPTION).find(|object| object.reference().name == it.name)?;
+        let object = snapshot
+            .policy_objects(EXEMPTION)
+            .find(|object| object.reference().name == it.name)?;
         let left = it.spec().until.0.duration_since(snapshot.now);
-        Some(json!({"it": exemption(object), "active": it.is_active(snapshot.now), "soon": left.as_hours() < 72}))
+        Some(
+            json!({"it": exemption(object), "spec": object.value()["spec"],
+             "active": it.is_active(snapshot.now), "soon": left.as_hours() < 72}),
+        )
     });
     let is_unprotected = |group: &Group| {
         set.policies()

@@ -11,12 +11,14 @@ use kube::Client;
 use kube::api::PostParams;
 use kube::core::Request;
 use serde_json::{Value, json};
-use tokio::time::{Instant, sleep};
+use tokio::runtime::Handle;
+use tokio::time::{Instant, sleep, timeout};
 
 use crate::k8s::dynamic::{DynamicClient, with_timeout};
+use crate::k8s::resources::of_kind;
 use crate::k8s::stored_runs::{RUN_KIND, StoredRun};
 use crate::k8s::watch::Mirror;
-use crate::object::Object;
+use crate::object::{Object, ObjectRef};
 use crate::policy::spec::GROUP;
 
 const REVIEWS_PATH: &str = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
@@ -24,6 +26,9 @@ const REVIEWS_PATH: &str = "/apis/authorization.k8s.io/v1/selfsubjectaccessrevie
 const MAX_AGE: Duration = Duration::from_mins(1);
 /// Interval at which new namespaces and runs are noticed.
 const SCAN_INTERVAL: Duration = Duration::from_millis(500);
+
+/// Time for which a page waits for a check.
+const PAGE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Name, verb and resource of each action that a RoleBinding can allow.
 const NAMESPACED_ACTIONS: [[&str; 3]; 3] = [
@@ -97,21 +102,38 @@ impl Permissions {
         }
     }
 
-    async fn review(&self, [action, verb, resource]: [&str; 3], namespace: &str) -> bool {
-        let check = async {
-            let attributes =
-                json!({"group": GROUP, "resource": resource, "verb": verb, "namespace": namespace});
-            let body = json!({"spec": {"resourceAttributes": attributes}}).to_string();
-            let Ok(request) =
-                Request::new(REVIEWS_PATH).create(&PostParams::default(), body.into_bytes())
-            else {
-                return true;
-            };
-            let review = with_timeout(self.client.request::<Value>(request)).await;
-            !review.is_ok_and(|review| review["status"]["allowed"] == false)
+    /// Whether the user may apply a verb to an object. Blocks if the result is not cached.
+    pub(super) fn allows(&self, verb: &str, object: &ObjectRef) -> bool {
+        let resources = of_kind(&object.group, &object.kind);
+        let Some(resource) = resources.iter().find(|row| row.kind == object.kind) else {
+            return false;
         };
+        // One check for the cluster spares most users one for each namespace.
+        ["", &object.namespace].into_iter().any(|namespace| {
+            let check = self.request_review([resource.group, resource.plural, verb], namespace);
+            let check = async { timeout(PAGE_TIMEOUT, check).await.unwrap_or(true) };
+            let key = format!("{verb} {}.{}:{namespace}", resource.plural, resource.group);
+            Handle::current().block_on(self.cached(key, Box::pin(check)))
+        })
+    }
+
+    async fn review(&self, [action, verb, resource]: [&str; 3], namespace: &str) -> bool {
+        let check = self.request_review([GROUP, resource, verb], namespace);
         self.cached(format!("{action}:{namespace}"), Box::pin(check))
             .await
+    }
+
+    async fn request_review(&self, [group, resource, verb]: [&str; 3], namespace: &str) -> bool {
+        let attributes =
+            json!({"group": group, "resource": resource, "verb": verb, "namespace": namespace});
+        let body = json!({"spec": {"resourceAttributes": attributes}}).to_string();
+        let Ok(request) =
+            Request::new(REVIEWS_PATH).create(&PostParams::default(), body.into_bytes())
+        else {
+            return true;
+        };
+        let review = with_timeout(self.client.request::<Value>(request)).await;
+        !review.is_ok_and(|review| review["status"]["allowed"] == false)
     }
 
     /// Approves a run in a dry run, because policies and its requester matter in addition to RBAC.

@@ -110,7 +110,12 @@ fn route_fleet(request: PageRequest<'_>, fleet: &Fleet) -> Reply {
         (_, true) => None,
     };
     let contexts: Vec<_> = fleet.clusters.iter().map(|(name, _)| name).collect();
-    let header = json!({"contexts": contexts, "now": Timestamp::now(), "source": "All clusters",
+    let states: Vec<_> = console
+        .clusters
+        .iter()
+        .map(|cluster| cluster.enforcement())
+        .collect();
+    let header = json!({"contexts": contexts, "enforcements": states, "now": Timestamp::now(), "source": "All clusters",
         "live": true, "allowed": ["stop-all:"]});
     render_page(request, name, page, header)
 }
@@ -143,8 +148,9 @@ fn route_cluster(request: PageRequest<'_>, index: usize) -> Reply {
     }
     let name = if path.is_empty() { "now" } else { path };
     let page = match (name, is_post) {
-        ("now", false) => Some(pages::now(snapshot, params)),
-        ("databases", false) => Some(databases::page(snapshot, params)),
+        ("now", false) => Some(pages::now(snapshot, source, params)),
+        ("databases", false) => Some(databases::table(snapshot, params)),
+        ("database", false) => databases::page(snapshot, source, params),
         ("experiments", false) => Some(pages::experiments(snapshot, params)),
         ("runs", false) => Some(pages::runs(snapshot, params)),
         ("run", false) => pages::run(snapshot, params),
@@ -165,11 +171,16 @@ fn route_cluster(request: PageRequest<'_>, index: usize) -> Reply {
 
 /// Returns the data of the header and the alerts on the pages of one cluster.
 fn cluster_header(source: &Source, snapshot: &Snapshot) -> Value {
+    let enforcement = source.enforcement(snapshot);
+    let webhook = enforcement["webhook"]["state"]
+        .as_str()
+        .unwrap_or("NotVerified");
     json!({
         "now": snapshot.now, "source": source.name, "example": !source.examples.is_empty(),
         "live": source.access().is_some(), "stopAuthors": stop_authors(snapshot.stops.iter()),
         "problems": snapshot.problems, "stops": snapshot.stops.iter().map(StopRow::from).collect::<Vec<_>>(),
-        "webhook": source.webhook(), "team": snapshot.team, "allowed": source.allowed_actions(),
+        "enforcement": enforcement, "webhook": source.access().is_some().then_some(webhook),
+        "team": snapshot.team, "allowed": source.allowed_actions(),
     })
 }
 
@@ -179,7 +190,7 @@ fn render_page(request: PageRequest<'_>, name: &str, page: Option<Value>, header
         None => (StatusCode::NOT_FOUND, "missing", json!({})),
     };
     let common = json!({
-        "page": name, "params": request.params, "csrf": request.console.csrf,
+        "page": name, "path": request.path, "params": request.params, "csrf": request.console.csrf,
         "query": if request.is_post { String::new() } else { request.params.to_query() },
         "inFleet": request.console.fleet.is_some(), "renderedAt": Timestamp::now().as_microsecond(),
     });

@@ -7,8 +7,11 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kube::Client;
 use serde::Serialize;
+use serde_json::Value;
 use tokio::sync::watch::{Receiver, channel};
 
+use super::creators::{Creators, spec_manager};
+use super::enforcement::{self, WebhookCheck};
 use super::permissions::Permissions;
 use crate::admit::view::View;
 use crate::inputs::DEFAULT_POLICIES;
@@ -19,15 +22,14 @@ use crate::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::inputs::policies::{ActivePolicies, PolicyOverride};
 use crate::inputs::records::{RecordParser, Records, not_installed};
 use crate::inputs::team;
-use crate::inputs::webhook_state::WebhookState;
 use crate::inventory::Origin;
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{EMERGENCY_STOP, RUN_KIND};
 use crate::k8s::view::ViewSource as _;
 use crate::k8s::watch::{Mirror, Watch, WatchSettings, namespaced_client};
-use crate::object::Object;
+use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
-use crate::policy::spec::GROUP;
+use crate::policy::spec::{GROUP, POLICY};
 use crate::run::history::HISTORY_PAGE;
 use crate::run::sanctioned::KIND;
 use crate::run::spec::EmergencyStop;
@@ -104,7 +106,9 @@ enum Data {
         mirrors: Vec<Arc<Mirror>>,
         /// Apart from the others, because only the coverage grid needs its CRD and permission.
         suites: Arc<Mirror>,
-        webhook: Receiver<WebhookState>,
+        /// `None` until the first check has ended.
+        webhook: Receiver<Option<WebhookCheck>>,
+        creators: Creators,
         permissions: Arc<Permissions>,
     },
     World {
@@ -195,15 +199,19 @@ impl Source {
             tokio::spawn(async move { mirror.run().await });
         }
         tokio::spawn(Arc::clone(&permissions).run(mirrors.clone()));
-        let (sender, webhook) = channel(WebhookState::NotVerified);
-        let client = DynamicClient::new(client.clone());
+        let creators = Creators::new(DynamicClient::new(client.clone()));
+        let (sender, webhook) = channel(None);
         tokio::spawn(async move {
-            while sender.send(WebhookState::check(&client).await).is_ok() {
+            while sender
+                .send(Some(Box::pin(WebhookCheck::run(&client)).await))
+                .is_ok()
+            {
                 tokio::time::sleep(PING_INTERVAL).await;
             }
         });
         let data = Data::Live {
             access: access.clone(),
+            creators,
             watch,
             mirrors,
             suites,
@@ -266,11 +274,37 @@ impl Source {
         }
     }
 
-    /// Returns whether the cluster's webhook responds, unless the source is a world.
-    pub(super) fn webhook(&self) -> Option<WebhookState> {
+    /// Returns whether firebreak is enforcing, with the evidence.
+    pub(super) fn enforcement(&self, snapshot: &Snapshot) -> Value {
+        let is_current = !snapshot.problems.iter().any(Problem::is_outage);
+        let webhook = match &self.data {
+            Data::Live { webhook, .. } if is_current => *webhook.borrow(),
+            Data::Live { .. } | Data::World { .. } => None,
+        };
+        let view = &snapshot.view;
+        let is_read = is_current
+            && self.team.is_none()
+            && view.inventory.unavailable().is_none()
+            && view.inventory.list_error(GROUP, POLICY).is_none();
+        let mut described = enforcement::describe(webhook, is_read.then_some(view));
+        described["live"] = self.access().is_some().into();
+        described["current"] = is_current.into();
+        described
+    }
+
+    /// Returns the field manager that created an object, if it is known yet.
+    pub(super) fn creator(&self, object: &Object) -> Option<String> {
         match &self.data {
-            Data::Live { webhook, .. } => Some(*webhook.borrow()),
-            Data::World { .. } => None,
+            Data::Live { creators, .. } => creators.get(object),
+            Data::World { .. } => spec_manager(object.at(&["metadata", "managedFields"])?),
+        }
+    }
+
+    /// Whether the user may apply a verb to an object. A world shows every action.
+    pub(super) fn allows(&self, verb: &str, object: &ObjectRef) -> bool {
+        match &self.data {
+            Data::Live { permissions, .. } => permissions.allows(verb, object),
+            Data::World { .. } => true,
         }
     }
 

@@ -1,28 +1,30 @@
 //! Judges the chaos objects and policies that a user types. Nothing is sent to the cluster.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Value, json};
 
 use super::databases::{self, Marks, drawing};
 use super::params::Params;
 use super::source::Snapshot;
+use super::starting_points::{self, KILL_ANY};
 use crate::admit::{Context, admit};
 use crate::inputs::InputRequest;
 use crate::inputs::location::SourceLocation;
 use crate::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::inputs::policies::is_policy_kind;
 use crate::inputs::policy_files::PolicyFiles;
-use crate::inventory::{Group, Inventory, PodId, Writer};
+use crate::inventory::{Group, Inventory, PodId};
 use crate::judge::{self, Verdict, partition_owned, without_status};
 use crate::object::Object;
 use crate::policy::PolicySet;
 use crate::policy::spec::{EXEMPTION, POLICY};
 use crate::report::databases::select;
-use crate::report::{NotJudged, build_check_result};
+use crate::report::{CheckResult, NotJudged, build_check_result};
 use crate::request::{Request, User};
 use crate::review::compare::{VerdictChange, VerdictPair, judge_both};
 use crate::review::objects::{ReviewInputs, is_chaos};
 use crate::terminal::yaml_text::to_yaml;
-use crate::terminal::yaml_text::{list, scalar};
 
 const MAX_OBJECTS: usize = 10;
 const MAX_DRAWINGS: usize = 6;
@@ -51,31 +53,47 @@ fn judge(snapshot: &Snapshot, object: &Object, user: &str) -> Verdict {
     admit(context, &request, snapshot.now).verdict
 }
 
-/// Returns the page for a chaos object. Without one, it starts with a pod kill on a database.
+/// Returns the page for a chaos object. Without one, it shows a starting point for a database.
 pub(super) fn chaos(snapshot: &Snapshot, params: &Params) -> Value {
     let (inventory, user) = (&*snapshot.view.inventory, params.get("user").trim());
+    let name = params.get("database");
+    let group = databases::find(inventory, name)
+        .map(|(_, group)| group)
+        .or_else(|| select(inventory, None, Some(name)).ok()?.first().copied())
+        .or_else(|| databases::all(inventory).next().map(|(_, group)| group));
+    let all = starting_points::ALL;
+    let mut starts = Vec::new();
     let mut text = params.get("object").replace("\r\n", "\n");
-    if !params.has("object") {
-        let named = select(inventory, None, Some(params.get("database"))).unwrap_or_default();
-        let group = named
-            .into_iter()
-            .chain(databases::all(inventory).map(|it| it.1))
-            .next();
-        text = group
-            .map(|it| pod_kill(it, inventory, &it.members))
-            .unwrap_or_default();
+    let mut chosen = None;
+    if let Some(group) = group {
+        starts.extend(
+            all.iter()
+                .filter(|start| !start.members(group, inventory).is_empty()),
+        );
+        let named = starts
+            .iter()
+            .find(|start| start.name == params.get("start"));
+        if let (false, Some(start)) = (params.has("object"), named.or(starts.first())) {
+            text = start.manifest(group, inventory, &start.members(group, inventory));
+            chosen = Some(start.name);
+        }
     }
     if params.has("fix") {
         text = fixed(snapshot, &text, user).unwrap_or(text);
     }
-    match read(&text) {
-        Err(error) => json!({"text": text, "error": format!("{error:#}")}),
+    let mut page = match read(&text) {
+        Err(error) => json!({"error": format!("{error:#}")}),
         Ok(set) => {
             let shown = set.manifests.iter().take(MAX_OBJECTS);
             let results = shown.map(|it| describe(&judge(snapshot, &it.object, user), inventory));
-            json!({"text": text, "results": results.collect::<Vec<_>>(), "objects": set.manifests.len()})
+            json!({"results": results.collect::<Vec<_>>(), "objects": set.manifests.len()})
         }
-    }
+    };
+    let names = databases::all(inventory).map(|(_, group)| databases::full_name(group));
+    page["picker"] = json!({"databases": names.collect::<Vec<_>>(), "database": group.map(databases::full_name),
+        "starts": starts, "start": chosen});
+    page["text"] = json!(text);
+    page
 }
 
 /// Applies the suggestion for the only object in `text`.
@@ -100,35 +118,37 @@ fn describe(verdict: &Verdict, inventory: &Inventory) -> Value {
         json!({"drawing": drawing(inventory.group(impact.group), inventory, marks), "hits": impact.hits,
             "remaining": impact.remaining, "primary": impact.primary, "quorumKept": impact.quorum_kept})
     });
+    let mut check = build_check_result(
+        SourceLocation::without_line(""),
+        verdict,
+        inventory.assumed(),
+    );
+    let violations = take_violations(&mut check);
     json!({
-        "check": build_check_result(SourceLocation::without_line(""), verdict, inventory.assumed()),
+        "check": check, "violations": violations,
         "notJudged": verdict.passed, "wouldBeDenied": verdict.would_be_denied(),
         "impacts": drawings.collect::<Vec<_>>(), "moreImpacts": impacts.len().saturating_sub(MAX_DRAWINGS),
     })
 }
 
-/// Writes a PodChaos that kills one of these members, selected by a label if they are all.
-fn pod_kill(group: &Group, inventory: &Inventory, members: &[PodId]) -> String {
-    let pods = || members.iter().map(|id| inventory.pod(*id));
-    let namespace = scalar(&group.namespace);
-    let labels = pods().take(1).flat_map(|it| it.labels.iter());
-    let mut shared = labels
-        .filter(|(key, value)| *value == &*group.name && pods().all(|it| it.label(key) == *value));
-    let selector = match shared.next().filter(|_| members.len() > 1) {
-        Some((key, value)) => format!(
-            "namespaces: [{namespace}]\n    labelSelectors:\n      {}: {}",
-            scalar(key),
-            scalar(value)
-        ),
-        None => format!(
-            "pods:\n      {namespace}: {}",
-            list(pods().map(|it| &*it.name))
-        ),
-    };
-    format!(
-        "apiVersion: chaos-mesh.org/v1alpha1\nkind: PodChaos\nmetadata:\n  name: kill-one\n  namespace: {namespace}\n\
-         spec:\n  action: pod-kill\n  mode: one\n  selector:\n    {selector}\n"
-    )
+/// Groups the violations that differ only in their policy, and drops the warnings that repeat one.
+fn take_violations(check: &mut CheckResult) -> Vec<Vec<Value>> {
+    let violations = std::mem::take(&mut check.violations);
+    check.warnings.retain(|warning| {
+        let first_word = warning.split([' ', ':']).next();
+        violations
+            .iter()
+            .all(|violation| first_word != Some(violation.reason.as_str()))
+    });
+    let (mut positions, mut groups) = (BTreeMap::new(), Vec::<Vec<Value>>::new());
+    for violation in &violations {
+        let position = *positions
+            .entry((&violation.reason, &violation.message))
+            .or_insert(groups.len());
+        groups.resize_with(positions.len(), Vec::new);
+        groups[position].push(json!(violation));
+    }
+    groups
 }
 
 /// Returns the page on which the policy `name` is edited.
@@ -243,12 +263,7 @@ fn probes(inventory: &Inventory) -> impl Iterator<Item = (String, Object)> {
     databases::all(inventory)
         .take(MAX_PROBED_DATABASES)
         .flat_map(move |(_, group)| {
-            let is_primary = |id: &&PodId| {
-                group
-                    .database
-                    .iter()
-                    .any(|it| matches!(&it.writer, Writer::Known(all) if all.contains(id)))
-            };
+            let is_primary = |id: &&PodId| databases::leaders(group).contains(id);
             let primary = group.members.iter().find(is_primary);
             let other = group.members.iter().find(|it| !is_primary(it));
             let kills = [
@@ -263,7 +278,7 @@ fn probes(inventory: &Inventory) -> impl Iterator<Item = (String, Object)> {
                 ),
             ];
             kills.into_iter().filter_map(move |(role, id)| {
-                let object = read(&pod_kill(group, inventory, &[*id?]))
+                let object = read(&KILL_ANY.manifest(group, inventory, &[*id?]))
                     .ok()?
                     .manifests
                     .pop()?

@@ -4,6 +4,9 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
 use std::process::{Child, Stdio};
 
+use firebreak::policy::spec::BlastRadiusPolicy;
+use kube::CustomResourceExt as _;
+
 use super::reports::WORLD;
 use crate::support::command::firebreak_command;
 use crate::support::source::{root, source};
@@ -34,6 +37,29 @@ impl Console {
 
     fn of_world() -> Self {
         Self::start(&[&["ui"][..], &WORLD].concat())
+    }
+
+    /// Serves the example cluster with the objects of `tests/data/console-incident.yaml`.
+    fn of_incident() -> Self {
+        Self::start(
+            &[
+                &["ui", "--world=tests/data/console-incident.yaml"][..],
+                &WORLD,
+            ]
+            .concat(),
+        )
+    }
+
+    /// Returns the text of a page, without markup and with single spaces.
+    fn text(&self, path: &str) -> String {
+        let (status, page) = self.get(path);
+        assert_eq!(status, 200, "{path}: {page}");
+        assert!(!page.contains("<img src=x"), "{path}");
+        let parts = page
+            .split('<')
+            .filter_map(|tag| Some(tag.split_once('>')?.1));
+        let text = parts.collect::<String>().replace("&#x2f;", "/");
+        text.split_whitespace().collect::<Vec<_>>().join(" ")
     }
 
     /// Sends a request with these headers only, and returns the status and the whole response.
@@ -160,7 +186,8 @@ fn every_page_renders_hostile_text_and_parameters_as_text() {
     let console = Console::of_world();
     let hostile = "\"><b id=injected>";
     let keys = [
-        "q", "user", "since", "page", "show", "audit", "database", "object", "policy",
+        "q", "sort", "start", "user", "since", "page", "show", "audit", "database", "object",
+        "policy",
     ];
     let query = form(&keys.map(|key| (key, hostile)));
     let pages = [
@@ -182,6 +209,10 @@ fn every_page_renders_hostile_text_and_parameters_as_text() {
     );
     let others = [
         "run?name=databases/hostile",
+        &format!(
+            "database?{}",
+            form(&[("name", "databases/<b id=injected>&x=1#")])
+        ),
         "report?since=1w",
         "runs?page=99999999999",
         &release,
@@ -262,6 +293,238 @@ fn what_if_gives_the_verdict_of_check_for_every_example() {
                 )),
                 "{result}"
             );
+        }
+    }
+}
+
+#[track_caller]
+fn assert_in_order(text: &str, parts: &[&str]) {
+    parts.iter().fold(text, |rest, part| {
+        let found = rest.split_once(part);
+        found.unwrap_or_else(|| panic!("no {part:?} in {rest}")).1
+    });
+}
+
+#[test]
+fn files_are_named_and_never_shown_as_enforcing() {
+    let console = Console::of_world();
+    for path in [
+        "now",
+        "databases",
+        "risks",
+        "what-if",
+        "confirm?action=stop-all",
+    ] {
+        let expected = [
+            "Files examples/world",
+            "Enforcement unknown",
+            "Files do not show",
+            "1 in Audit",
+        ];
+        assert_in_order(&console.text(path), &expected);
+    }
+}
+
+#[test]
+fn live_chaos_shows_its_creator_and_how_to_stop_it() {
+    let console = Console::of_incident();
+    let now = console.text("now");
+    assert_in_order(&now, &["carts-kill-1", "alice&lt;img", "Stop"]);
+    assert_in_order(
+        &now,
+        &["nightly-1", "from Schedule/nightly", "flux&lt;img", "Stop"],
+    );
+    assert!(
+        now.contains("Use kubectl scale deployment.apps/chaoskube -n shop --replicas=0"),
+        "{now}"
+    );
+    assert!(!console.get("now").1.contains("Stop chaoskube"));
+
+    let confirm = |target: &str| format!("confirm?action=stop-object&name={target}");
+    let target = "PodChaos.chaos-mesh.org/shop/nightly-1";
+    assert!(
+        console
+            .get("now")
+            .1
+            .replace("&#x2f;", "/")
+            .contains(&confirm(target).replace('&', "&amp;"))
+    );
+    let command = format!("firebreak stop {target}");
+    assert_in_order(
+        &console.text(&confirm(target)),
+        &["Schedule shop/nightly", &command, "Not available here"],
+    );
+    assert_eq!(
+        console
+            .get(&confirm("PodChaos.chaos-mesh.org/shop/other"))
+            .0,
+        404
+    );
+}
+
+#[test]
+fn databases_are_sorted_worst_first_and_by_each_column() {
+    let console = Console::of_incident();
+    let (degraded, chaos, failed) = ("shop/carts", "percona/cluster1", "cnpg-test/test-cluster");
+    let worst_first = [
+        degraded,
+        "1 of 3 ready",
+        "Under chaos",
+        chaos,
+        "Under chaos",
+        failed,
+        "Network failed",
+        "databases/pg-eu",
+    ];
+    assert_in_order(&console.text("databases"), &worst_first);
+    for (sort, expected) in [
+        ("-state", [failed, chaos, degraded]),
+        ("name", [failed, chaos, degraded]),
+        ("-name", [degraded, chaos, failed]),
+        ("tests", [failed, degraded, chaos]),
+        ("margin", [degraded, failed, chaos]),
+        ("backup", [degraded, failed, "databases/pg-eu"]),
+    ] {
+        assert_in_order(&console.text(&format!("databases?sort={sort}")), &expected);
+    }
+    for (show, expected) in [
+        ("degraded", [true, false, false]),
+        ("chaos", [true, true, false]),
+        ("failed", [false, false, true]),
+    ] {
+        let text = console.text(&format!("databases?show={show}"));
+        assert_eq!(
+            [degraded, chaos, failed].map(|name| text.contains(name)),
+            expected,
+            "{show}"
+        );
+    }
+}
+
+#[test]
+fn database_page_shows_missing_members_chaos_and_failures() {
+    let console = Console::of_incident();
+    let carts = console.text("database?name=StatefulSet/shop/carts");
+    assert_eq!(carts.matches("Missing").count(), 2, "{carts}");
+    assert_in_order(&carts, &["Live chaos", "carts-kill-1"]);
+    assert!(!carts.contains("nightly"), "{carts}");
+    let ledger = console.text("database?name=percona/cluster1");
+    assert_in_order(
+        &ledger,
+        &[
+            "cluster1-pxc-2ready ✕ Hit by live chaos",
+            "nightly-1",
+            "Stop",
+        ],
+    );
+    assert_eq!(ledger.matches("Hit by live chaos").count(), 1);
+    let failed = console.text("database?name=cnpg-test/test-cluster");
+    assert_in_order(
+        &failed,
+        &["Network ✕ Failed", "Not tested: Failover, Member loss"],
+    );
+    assert_eq!(failed.matches("Not tested").count(), 1);
+    assert_eq!(console.get("database?name=shop/none").0, 404);
+}
+
+#[test]
+fn every_field_of_a_policy_and_an_exemption_reads_as_a_sentence() {
+    let file = "tests/data/console-policy.yaml";
+    let console = Console::start(&["ui", &format!("--world={file}"), WORLD[3]]);
+    let text = console.text("policies");
+    let source = source(file).text;
+    for sentence in source
+        .lines()
+        .filter_map(|line| Some(line.split_once("# > ")?.1))
+    {
+        assert!(text.contains(sentence), "no {sentence:?} in {text}");
+    }
+    assert!(
+        !text.contains('{') && !console.get("policies").1.contains("class=\"raw\""),
+        "{text}"
+    );
+
+    // A field that is added to the CRD needs a sentence, and so a line in the file.
+    let crd = serde_json::json!(BlastRadiusPolicy::crd());
+    let mut schemas =
+        vec![&crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]];
+    while let Some(schema) = schemas.pop() {
+        for (field, schema) in schema["properties"].as_object().into_iter().flatten() {
+            assert!(
+                source.contains(&format!("{field}:")),
+                "{file} lacks {field}"
+            );
+            schemas.push(schema);
+        }
+    }
+}
+
+#[test]
+fn what_if_offers_the_starting_points_that_fit_a_database() {
+    let console = Console::start(&["ui", WORLD[0], WORLD[3]]);
+    for (start, verdict) in [
+        ("kill-one", "Denied: PodChaos"),
+        ("kill-replica", "Allowed: PodChaos"),
+        ("kill-primary", "Denied: PodChaos"),
+        ("zone-outage", "Allowed: PodChaos"),
+        ("isolate-replica", "Denied: NetworkChaos"),
+        ("slow-replica", "Allowed: NetworkChaos"),
+        ("stress-replica", "Allowed: StressChaos"),
+    ] {
+        let text = console.text(&format!("what-if?database=databases/pg-eu&start={start}"));
+        assert_in_order(
+            &text,
+            &[
+                &format!("{verdict} {start}"),
+                "Cluster databases/pg-eu: 2 of 3 remain",
+            ],
+        );
+    }
+    let leaderless = console.text("what-if?database=PerconaXtraDBCluster/percona/cluster1");
+    assert!(leaderless.contains("Kill any member") && !leaderless.contains("Kill the primary"));
+}
+
+#[test]
+fn what_if_prints_a_violation_of_several_policies_once() {
+    let console = Console::of_incident();
+    let text = console.text("what-if?database=databases/pg-eu&start=kill-primary");
+    assert_eq!(text.matches("PrimaryAtRisk").count(), 1, "{text}");
+    assert_in_order(
+        &text,
+        &["PrimaryAtRisk", "Policy strict", "Policy trial", "(Warn)"],
+    );
+}
+
+#[test]
+fn demo_shows_no_name_of_the_example_files() {
+    let console = Console::start(&["demo", "--ui"]);
+    let run = "run?name=orders/orders-failover-47";
+    for path in [
+        "now",
+        "databases",
+        "risks",
+        "coverage",
+        "runs",
+        run,
+        "experiments",
+        "denials",
+        "denials?page=2",
+        "policies",
+        "what-if",
+    ] {
+        let text = console.text(path);
+        for leftover in [
+            "example-",
+            "pake",
+            "eql",
+            "test-cluster",
+            "cluster1",
+            "pg-eu",
+            "cnpg-test",
+            "Unreadable",
+            "left out",
+        ] {
+            assert!(!text.contains(leftover), "{path}: {leftover} in {text}");
         }
     }
 }

@@ -1,4 +1,4 @@
-"""Measures the console's responses with 10,000 pods, 500 databases, 5,000 runs and 7,500 denials."""
+"""Measures the console's responses with 10,000 pods, 500 databases, 5,000 runs, 10 live faults and 7,500 denials."""
 
 import copy
 import json
@@ -53,10 +53,20 @@ def history(name: str, namespace: str) -> Iterator[Object]:
         yield run | {"metadata": metadata, "spec": {"experiment": name, "frozen": experiment["spec"]}}
 
 
-def world() -> Iterator[Object]:
-    for index in range(DATABASES):
+def chaos(name: str, namespace: str) -> Object:
+    metadata = {"name": f"slow-{name}", "namespace": namespace, "creationTimestamp": "2026-11-30T09:58:00Z"}
+    selector = {"pods": {namespace: [f"{name}-1"]}}
+    spec = {"action": "delay", "mode": "one", "selector": selector, "delay": {"latency": "50ms"}, "duration": "10m"}
+    return {"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "NetworkChaos", "metadata": metadata, "spec": spec}
+
+
+def world(databases: int = DATABASES) -> Iterator[Object]:
+    for index in range(databases):
         name, namespace = f"db-{index}", f"team-{index % 100}"
-        yield from workload(name, namespace, 3, {"application": "patroni", "cluster-name": name})
+        objects = [*workload(name, namespace, 3, {"application": "patroni", "cluster-name": name})]
+        yield from objects[:-1] if index % 100 == 7 else objects
+        if index % 50 == 1:
+            yield chaos(name, namespace)
         yield from history(name, namespace)
     for index in range(WORKLOADS):
         yield from workload(f"app-{index}", f"team-{index % 100}", 10, {"app": f"app-{index}"})
@@ -89,14 +99,14 @@ if __name__ == "__main__":
                 assert f"<span>Databases</span><strong>{DATABASES}</strong>" in now.read().decode()
             print("| Page | Median | Slowest |\n| --- | --- | --- |")
             pages = ["now", "databases", "runs", "run?name=team-0/db-0-0", "experiments", "denials", "policies"]
-            for path in [*pages, "what-if-policy", "risks", "clusters"]:
+            for path in [*pages, "database?name=team-1/db-1", "what-if", "what-if-policy", "risks", "clusters"]:
                 measure(path.split("?")[0], Request(link + path))
             selector = {"labelSelectors": {"cluster-name": "db-0"}}
-            chaos = {
+            kill = {
                 "apiVersion": "chaos-mesh.org/v1alpha1",
                 "kind": "PodChaos",
                 "metadata": {"name": "kill", "namespace": "team-0"},
                 "spec": {"action": "pod-kill", "mode": "one", "selector": selector},
             }
-            form = urlencode({"csrf": csrf, "object": json.dumps(chaos)}).encode()
+            form = urlencode({"csrf": csrf, "object": json.dumps(kill)}).encode()
             measure("what-if verdict", Request(link + "what-if", form, {"Origin": link.rsplit("/", 2)[0]}))

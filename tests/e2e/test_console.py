@@ -6,13 +6,16 @@ from typing import Literal
 import pytest
 from playwright.sync_api import Page, expect
 
-from harness.console import FLEET_PAGES, PAGES, served, visit
+from harness.console import DEMO_PAGES, FLEET_PAGES, PAGES, served, visit
 from harness.fleet import ApiServer, kubeconfig, load
 
 pytestmark = pytest.mark.short
 
-RUNS = ["databases/example-failover-47", "cnpg-test/example-partition-47", "databases/example-restore-47"]
+RUNS = ["orders/orders-failover-47", "inventory/inventory-partition-47", "orders/orders-restore-47"]
 WORLD = ["examples/world", "src/report/assets/demo/history.yaml", "tests/data/hostile-history.yaml"]
+
+DENIAL = 'admission webhook "write.policy.firebreak.dev" denied the request'
+CALL_FAILED = 'failed calling webhook "write.policy.firebreak.dev"'
 
 
 @pytest.fixture(scope="module")
@@ -27,9 +30,11 @@ def test_every_page_of_the_demo_fits_and_is_marked_as_an_example(
 ) -> None:
     page.set_viewport_size({"width": width, "height": 800})
     page.emulate_media(color_scheme=scheme)
-    for path in [*PAGES, *FLEET_PAGES, *(f"run?name={name}" for name in RUNS), "confirm?action=stop-all"]:
+    for path in [*PAGES, *FLEET_PAGES, *DEMO_PAGES, *(f"run?name={name}" for name in RUNS)]:
         visit(page, demo + path)
         expect(page.get_by_text("Example data.", exact=True)).to_be_visible()
+        expect(page.locator(".source")).to_contain_text("Context shop-prod")
+        expect(page.locator(".source")).to_contain_text("Enforcement unknown")
     expect(page.locator("body")).to_have_css("color", "rgb(231, 235, 242)" if scheme == "dark" else "rgb(26, 32, 43)")
 
 
@@ -44,34 +49,99 @@ def test_hostile_text_stays_text_through_an_update(page: Page) -> None:
         expect(page.get_by_role("heading", name="Passed, but the fault was not verified")).to_be_visible()
 
 
+def test_hostile_text_stays_text_in_live_chaos_and_on_the_page_of_a_database(page: Page) -> None:
+    page.set_viewport_size({"width": 390, "height": 800})
+    world = [*WORLD, "tests/data/console-incident.yaml"]
+    with served("ui", *(f"--world={path}" for path in world), "--now=2026-11-21T10:00:00Z") as link:
+        visit(page, link)
+        expect(page.get_by_role("row", name="nightly-1")).to_contain_text("flux<img src=x onerror=alert(1)>")
+        expect(page.get_by_role("row", name="carts-kill-1")).to_contain_text("alice<img src=x onerror=alert(1)>")
+        page.get_by_role("link", name="Stop nightly-1").click()
+        expect(page.locator("#live")).to_contain_text("firebreak stop PodChaos.chaos-mesh.org/shop/nightly-1")
+        visit(page, link + "databases")
+        page.get_by_role("link", name="<b id=injected>&x=1#").click()
+        visit(page, page.url)
+        expect(page.get_by_role("heading", level=1)).to_have_text("databases/<b id=injected>&x=1#")
+        page.get_by_role("link", name="Try a fault").click()
+        page.get_by_role("link", name="Kill the primary").click()
+        visit(page, page.url)
+        expect(page.locator(".member.worst")).to_contain_text("<img src=x onerror=alert(1)>")
+
+
+@pytest.mark.parametrize(
+    ("dry_run", "configured", "mode", "expected"),
+    [
+        (DENIAL, True, "Deny", "✓ Enforcing The webhook denied a dry run, as it must. 2 of 2 replicas are ready."),
+        (DENIAL, True, "Audit", "! No policy denies"),
+        (CALL_FAILED, True, "Deny", "✕ Not enforcing The webhook did not deny a dry run."),
+        ("forbidden", False, "Deny", "✕ Not enforcing The ValidatingWebhookConfiguration firebreak does not exist."),
+        ("forbidden", True, "Deny", "Enforcement unknown No dry run reached the webhook"),
+    ],
+    ids=["enforcing", "audit", "down", "removed", "forbidden"],
+)
+def test_pages_name_the_current_context_and_the_evidence_of_enforcement(
+    page: Page, dry_run: str, configured: bool, mode: str, expected: str
+) -> None:
+    policy = {"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "only"}}
+    server = ApiServer([*load("examples/world/*.yaml"), policy | {"spec": {"enforcement": mode}}])
+    server.dry_run_error = dry_run
+    if configured:
+        server.bodies["/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/firebreak"] = b"{}"
+    with kubeconfig({"prod<b id=injected>": server}) as flag, served("ui", flag) as link:
+        for path in ["now", "databases"]:
+            visit(page, link + path)
+            expect(page.locator(".source")).to_contain_text("Context prod<b id=injected> (127.0.0.1:")
+            expect(page.locator(".source")).to_contain_text(expected)
+
+
 def test_now_shows_chaos_breaches_approvals_and_the_calendar(page: Page, demo: str) -> None:
     visit(page, demo)
-    expect(page.get_by_role("row", name="example-latency")).to_contain_text("NetworkChaos")
-    expect(page.get_by_role("row", name="example-partition")).to_contain_text("Schedule stopped")
+    expect(page.get_by_role("row", name="storefront-latency")).to_contain_text("NetworkChaos")
+    expect(page.get_by_role("row", name="inventory-partition")).to_contain_text("Schedule stopped")
     thursday = page.get_by_role("listitem").filter(has_text="26 Nov")
     expect(thursday).to_contain_text("Blackout sale from 18:00")
-    expect(thursday).to_contain_text("13:30 percona/example-member-loss")
+    expect(thursday).to_contain_text("13:30 payments/ledger-member-loss")
     expect(page.get_by_role("listitem").filter(has_text="30 Nov")).to_contain_text("skipped: blackout sale")
-    page.get_by_role("link", name="Approve example-failover-now").click()
+    page.get_by_role("link", name="Approve orders-failover-48").click()
     expect(page.get_by_text("Not available here.")).to_be_visible()
     expect(page.get_by_role("button", name="Confirm")).to_have_count(0)
 
 
-def test_databases_show_zones_roles_and_what_was_never_tested(page: Page, demo: str) -> None:
+def test_databases_are_worst_first_sortable_and_lead_to_their_pages(page: Page, demo: str) -> None:
     visit(page, demo + "databases")
-    database = page.get_by_role("region", name="databases/pg-eu")
-    expect(database.locator(".zone")).to_have_count(3)
-    expect(database.locator(".member", has_text="Primary")).to_contain_text("pg-eu-1")
-    for text in ["May lose 1", "Last backup 7 h ago", "Last restore test29 h ago", "Failover ✓ Passed", "Network Not"]:
-        expect(database).to_contain_text(text)
-    page.get_by_label("Show").select_option("untested")
-    page.get_by_role("button", name="Filter").click()
-    expect(database).to_have_count(0)
-    expect(page.get_by_role("region", name="default/mysql")).to_be_visible()
+    names = page.locator("tbody th a")
+    expect(names.first).to_have_text("inventory/inventory-db")
+    expect(names.nth(1)).to_have_text("payments/ledger")
+    expect(page.get_by_role("row", name="payments/ledger")).to_contain_text("Under chaos")
+    page.get_by_role("link", name="Database", exact=True).click()
+    expect(names.first).to_have_text("accounts/accounts-db")
+    page.get_by_role("link", name="Database", exact=True).click()
+    expect(names.first).to_have_text("payments/ledger")
+    page.get_by_role("link", name="orders/orders-db").click()
+    expect(page.locator(".zone")).to_have_count(3)
+    expect(page.locator(".member", has_text="Primary")).to_contain_text("orders-db-1")
+    for text in ["May lose1 member", "Last backup 7 h ago", "Last restore test29 h ago", "Failover ✓ Passed"]:
+        expect(page.locator("#live")).to_contain_text(text)
+    page.go_back()
+    page.get_by_role("link", name="Failed a test").click()
+    expect(names).to_have_text(["inventory/inventory-db"])
+    names.click()
+    expect(page.locator(".member.missing")).to_have_count(1)
+
+
+def test_what_if_starts_from_a_fault_on_the_chosen_database(page: Page, demo: str) -> None:
+    visit(page, demo + "what-if")
+    page.get_by_label("Database").select_option(label="orders/orders-db")
+    page.get_by_role("button", name="Choose").click()
+    page.get_by_role("link", name="Kill a replica").click()
+    expect(page.locator("#live h2").first).to_contain_text("Allowed: PodChaos kill-replica")
+    page.get_by_role("link", name="Kill the primary").click()
+    expect(page.locator(".member.worst")).to_contain_text("orders-db-1")
+    expect(page.locator(".violation", has_text="PrimaryAtRisk")).to_have_count(1)
 
 
 def test_what_if_judges_while_typing_and_applies_its_fix(page: Page, demo: str) -> None:
-    visit(page, demo + "what-if?database=databases/pg-eu")
+    visit(page, demo + "what-if?database=orders/orders-db")
     verdict, editor = page.locator("#live h2").first, page.get_by_label("Chaos object")
     expect(verdict).to_contain_text("Denied")
     expect(page.locator(".member.worst")).to_contain_text("Primary")
@@ -92,15 +162,19 @@ def test_what_if_judges_while_typing_and_applies_its_fix(page: Page, demo: str) 
 
 def test_policy_edit_shows_the_verdicts_that_change(page: Page, demo: str) -> None:
     visit(page, demo + "policies")
-    expect(page.get_by_role("row", name="example-failover")).to_contain_text("Soon")
+    expect(page.get_by_role("article", name="orders-failover")).to_contain_text("Soon")
+    expect(page.get_by_role("article")).to_contain_text("in namespace orders are exempt from PrimaryAtRisk")
     policy = page.get_by_role("region", name="default-databases")
     expect(policy).to_contain_text("Protects 6 databases")
+    expect(policy).to_contain_text("The primary must never be hit.")
     policy.get_by_role("link", name="Try an edit").click()
     expect(page.get_by_role("status").filter(has_text="would change")).to_contain_text("0 of")
     editor = page.get_by_label("Replacement")
     text = editor.input_value()
     editor.fill(text.replace("primary: Never", "primary: WithHealthyStandby"))
-    expect(page.get_by_role("row", name="Killing the primary of databases/pg-eu")).to_contain_text("Denied → ✓ Allowed")
+    expect(page.get_by_role("row", name="Killing the primary of orders/orders-db")).to_contain_text(
+        "Denied → ✓ Allowed"
+    )
     editor.fill(text.replace("quorum:", "quorm:"))
     expect(page.locator("#live")).to_contain_text("quorum")
     expect(page.locator("#live")).to_contain_text("Not a valid policy")
@@ -115,13 +189,13 @@ def test_runs_are_filtered_and_reported_by_keyboard(page: Page, demo: str) -> No
         page.keyboard.press("Tab")
     page.keyboard.type("failover-47\n")
     expect(page.locator("tbody tr")).to_have_count(1)
-    link = page.get_by_role("link", name="example-failover-47")
+    link = page.get_by_role("link", name="orders-failover-47")
     link.focus()
     # An update keeps the focus.
     page.locator(f"#{page.locator('.stale').get_attribute('id')}").wait_for(state="detached")
     expect(link).to_be_focused()
     page.keyboard.press("Enter")
-    expect(page.get_by_role("img", name="pg-eu-1: Ready, then Primary")).to_be_visible()
+    expect(page.get_by_role("img", name="orders-db-1: Ready, then Primary")).to_be_visible()
     expect(page.get_by_role("row", name="Recovery time 18")).to_contain_text("Met")
     with page.expect_download() as download:
         page.get_by_role("link", name="Download the report").click()

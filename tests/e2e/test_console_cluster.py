@@ -92,6 +92,48 @@ def test_verdicts_denials_and_live_chaos_appear_without_a_reload(page: Page, con
     expect(page.get_by_role("row", name="typed")).to_contain_text("DurationExceeded")
 
 
+def test_pages_say_that_firebreak_is_enforcing(page: Page, console: str) -> None:
+    visit(page, console)
+    expect(page.locator(".source")).to_contain_text(f"Context {run(*KUBECTL, 'config', 'current-context').strip()} (")
+    expect(page.locator(".source")).to_contain_text("Enforcing The webhook denied a dry run")
+
+
+def test_one_chaos_object_is_stopped_by_those_who_may(page: Page, console: str) -> None:
+    def annotations(name: str) -> dict[str, str]:
+        metadata = json.loads(run(*KUBECTL, "get", "podchaos", name, "--output=json"))["metadata"]
+        return dict(metadata.get("annotations", {}))
+
+    # They select no pod, so that the limits on concurrent chaos do not deny them.
+    idle = CHAOS.replace("MODE", "one").replace("ledger", "none").replace("10m", "1m")
+    for name in ["first", "second"]:
+        run(*KUBECTL, "create", "--filename=-", "--field-manager=<b id=injected>", stdin=idle.replace("typed", name))
+    visit(page, console)
+    expect(page.get_by_role("row", name="first")).to_contain_text("<b id=injected>")
+    act(page, "Stop first", reason=HOSTILE)
+    assert annotations("first")["experiment.chaos-mesh.org/pause"] == "true"
+    assert HOSTILE in annotations("first").values()
+    assert annotations("second") == annotations("typed") == {}
+    assert run(*KUBECTL, "get", "emergencystops", "--output=name") == ""
+
+    team = ["ui", f"--kubeconfig={KUBECONFIG}", "--read-as=teammate", "--namespace=guarded"]
+    run(*KUBECTL, "create", "rolebinding", "teammate", "--clusterrole=firebreak-team-viewer", "--user=teammate")
+    run(*KUBECTL, "create", "role", "stopper", "--verb=patch", "--resource=podchaos.chaos-mesh.org")
+    try:
+        with served(*team) as link:
+            visit(page, link)
+            expect(page.get_by_role("row", name="second")).to_be_visible()
+            expect(page.locator(".source")).to_contain_text("Enforcement unknown")
+            expect(page.locator("a[href^=confirm]")).to_have_count(0)
+        run(*KUBECTL, "create", "rolebinding", "stopper", "--role=stopper", "--user=teammate")
+        with served(*team) as link:
+            visit(page, link)
+            act(page, "Stop second")
+        assert annotations("second")["firebreak.dev/stopped-by"] == "firebreak stop, run by teammate"
+    finally:
+        made = ["rolebinding/teammate", "rolebinding/stopper", "role/stopper", "podchaos/first", "podchaos/second"]
+        run(*KUBECTL, "delete", "--ignore-not-found", *made)
+
+
 def test_emergency_stop_ends_the_chaos_until_it_is_released(page: Page, console: str) -> None:
     visit(page, console)
     act(page, "Emergency stop", reason=HOSTILE)

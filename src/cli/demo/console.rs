@@ -1,14 +1,14 @@
 //! The data of `firebreak demo --ui`: the example cluster with example runs, and with the denials
-//! that the example chaos objects get.
+//! that the example chaos objects get. All of it is shown under the names of a shop.
 
 use std::time::Duration;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::admit::{Context, admit};
 use crate::console::Source;
 use crate::inputs::DEFAULT_POLICIES;
-use crate::inputs::examples::{examples, now, world};
+use crate::inputs::examples::{examples, now, require_all, world};
 use crate::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::inventory::{Inventory, Origin};
 use crate::k8s::review;
@@ -19,29 +19,53 @@ use crate::run::spec::history::{HistoryPage, HistoryPageSpec};
 use crate::webhook::denials::denial_record;
 
 const USERS: [&str; 3] = [
-    "example-engineer",
-    "system:serviceaccount:ci:example-pipeline",
-    "example-oncall",
+    "developer@shop.example",
+    "system:serviceaccount:ci:deployer",
+    "oncall@shop.example",
 ];
 /// Time between two example requests.
 const INTERVAL: Duration = Duration::from_mins(337);
+/// The directories of the examples that the shop's users submit.
+const SUBMITTED: [&str; 4] = ["allowed/", "cnpg-proposal/", "pake/", "percona-eks/"];
+/// The member that did not return after the failed run.
+const MISSING_POD: &str = "test-cluster-3";
+
+/// Applies the replacements of `demo/names.txt` to compact JSON.
+fn rename(value: &Value) -> String {
+    let lines = asset("demo/names.txt").unwrap_or_default().lines();
+    let pairs = lines.filter_map(|line| line.split_once(" -> "));
+    pairs.fold(value.to_string(), |text, (old, new)| text.replace(old, new))
+}
 
 pub(super) fn source() -> anyhow::Result<Source> {
-    let read = |text: &str| {
-        ManifestReader::default()
-            .read_text("demo", text)
-            .into_result()
-    };
-    let cluster = world()?;
-    let mut own = read(DEFAULT_POLICIES)?.manifests;
-    own.extend(read(asset("demo/history.yaml").unwrap_or_default())?.manifests);
-    own.extend(read(asset("demo/suite.yaml").unwrap_or_default())?.manifests);
-    let objects: Vec<Object> = cluster.iter().map(|it| it.object.clone()).collect();
+    let read = |text: &str| require_all(ManifestReader::default().read_text("demo", text));
+    let mut original = world()?;
+    original.retain(|manifest| manifest.object.reference().name != MISSING_POD);
+    for name in ["demo/history.yaml", "demo/suite.yaml", "demo/chaos.yaml"] {
+        original.extend(read(asset(name).unwrap_or_default())?);
+    }
+    let mut all = ManifestSet::default();
+    all.manifests.extend(read(DEFAULT_POLICIES)?);
+    for manifest in original {
+        all.manifests
+            .extend(read(&rename(manifest.object.value()))?);
+    }
+    let objects: Vec<Object> = all
+        .manifests
+        .iter()
+        .map(|manifest| manifest.object.clone())
+        .collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let policies = PolicySet::in_force(own.iter().map(|it| &it.object));
+    let policies = PolicySet::in_force(objects.iter());
     let (mut page, mut submitted, mut time) = (HistoryPageSpec::default(), Vec::new(), now());
-    for (example, user) in examples()?.into_iter().zip(USERS.iter().cycle()) {
-        let (_, mut request) = review::read(example.review.to_string().as_bytes())?;
+    let mut examples = examples()?;
+    examples.retain(|example| {
+        SUBMITTED
+            .iter()
+            .any(|directory| example.file.starts_with(directory))
+    });
+    for (example, user) in examples.into_iter().zip(USERS.iter().cycle()) {
+        let (_, mut request) = review::read(rename(&example.review).as_bytes())?;
         (*user).clone_into(&mut request.user.name);
         time = time.checked_sub(INTERVAL)?;
         if let Some(denial) = denial_record(
@@ -54,8 +78,6 @@ pub(super) fn source() -> anyhow::Result<Source> {
         submitted.extend(request.object);
     }
     let page = json!(HistoryPage::new("example-denials", page));
-    own.extend(read(&page.to_string())?.manifests);
-    let mut all = ManifestSet::default();
-    all.manifests.extend(cluster.into_iter().chain(own));
-    Ok(Source::world(all, "Example cluster".to_owned(), Some(now()))?.with_examples(submitted))
+    all.manifests.extend(read(&page.to_string())?);
+    Ok(Source::world(all, "shop-prod".to_owned(), Some(now()))?.with_examples(submitted))
 }

@@ -176,27 +176,17 @@ fn parse_response(body: &Value) -> anyhow::Result<ParsedResponse> {
         (true, Some("Warn")) => Decision::Warn,
         (true, _) => Decision::Allow,
     };
-    let causes = response
-        .pointer("/status/details/causes")
-        .and_then(Value::as_array);
-    let reason = |cause: &Value| {
-        cause
-            .get("reason")
-            .and_then(Value::as_str)
-            .map(str::to_owned)
-    };
-    // The warning for a violation starts with its reason.
-    let warned = (response["warnings"].as_array().into_iter().flatten())
-        .filter_map(|warning| Some(warning.as_str()?.split_once(" (policy ")?.0.to_owned()));
+    // Each entry is `POLICY/REASON`. Unlike the status, the annotation also lists those that only warn.
+    let violations = response["auditAnnotations"]["violations"]
+        .as_str()
+        .unwrap_or_default();
+    let reasons = violations
+        .split(", ")
+        .filter_map(|entry| entry.split_once('/'));
     let message = response.pointer("/status/message").and_then(Value::as_str);
     Ok(ParsedResponse {
         decision,
-        reasons: causes
-            .into_iter()
-            .flatten()
-            .filter_map(reason)
-            .chain(warned)
-            .collect(),
+        reasons: reasons.map(|(_, reason)| reason.to_owned()).collect(),
         message: message.unwrap_or_default().to_owned(),
     })
 }

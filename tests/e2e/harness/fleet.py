@@ -49,6 +49,7 @@ class ApiServer(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Handler)
         self.bodies, self.delay = responses(objects), delay
         self.created_stops: list[Object] = []
+        self.dry_run_error = "Forbidden"
         self.thawed = threading.Event()
         self.thawed.set()
 
@@ -93,6 +94,10 @@ class Handler(BaseHTTPRequestHandler):
         if "/emergencystops" in self.path and "dryRun" not in self.path:
             self.server.created_stops.append(json.loads(body))
             self.reply(201, body)
+        elif "dryRun" in self.path:
+            self.reply(
+                403, json.dumps({"status": "Failure", "code": 403, "message": self.server.dry_run_error}).encode()
+            )
         else:
             self.reply(403)
 
@@ -108,6 +113,7 @@ def kubeconfig(servers: dict[str, ApiServer]) -> Iterator[str]:
             stack.callback(server.thawed.set)
             config["clusters"].append({"name": name, "cluster": {"server": f"http://127.0.0.1:{server.server_port}"}})
             config["contexts"].append({"name": name, "context": {"cluster": name}})
+        config["current-context"] = next(iter(servers))
         path = Path(stack.enter_context(tempfile.TemporaryDirectory()), "kubeconfig")
         path.write_text(json.dumps(config))
         yield f"--kubeconfig={path}"

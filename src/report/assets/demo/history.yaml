@@ -268,5 +268,5 @@ status: {uses: 4}
 ---
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
-metadata: {name: example-latency, namespace: chaos-testing, creationTimestamp: '2026-11-21T09:57:30Z'}
+metadata: {name: example-latency, namespace: chaos-testing, creationTimestamp: '2026-11-21T09:57:30Z', managedFields: [{manager: kubectl-create, fieldsV1: {'f:spec': {}}}]}
 spec: {action: delay, mode: one, selector: {namespaces: [pake-api], labelSelectors: {app: pake-api}}, delay: {latency: 100ms}, duration: 10m}

@@ -1,0 +1,61 @@
+//! Finds the client that created a chaos object. Kubernetes does not record the user, and watches drop
+//! the `managedFields` that name the client.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use kube::api::ListParams;
+use serde_json::{Value, json};
+
+use crate::k8s::dynamic::{DynamicClient, with_timeout};
+use crate::object::{Object, ObjectRef};
+
+#[derive(Clone)]
+pub(super) struct Creators {
+    client: DynamicClient,
+    /// Field managers by UID. `None` while one is requested, or if there is none.
+    managers: Arc<Mutex<BTreeMap<String, Option<String>>>>,
+}
+
+impl Creators {
+    pub(super) fn new(client: DynamicClient) -> Self {
+        let managers = Arc::default();
+        Self { client, managers }
+    }
+
+    /// Returns the field manager of an object if it is cached, and otherwise requests it.
+    pub(super) fn get(&self, object: &Object) -> Option<String> {
+        let uid = object.uid()?.to_owned();
+        let mut managers = self.managers.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(manager) = managers.get(&uid) {
+            return manager.clone();
+        }
+        managers.insert(uid.clone(), None);
+        let (this, reference) = (self.clone(), object.reference().clone());
+        tokio::spawn(async move {
+            let fields = this.fetch(&reference).await;
+            let mut managers = this.managers.lock().unwrap_or_else(PoisonError::into_inner);
+            match fields {
+                Some(fields) => managers.insert(uid, spec_manager(&fields)),
+                None => managers.remove(&uid),
+            };
+        });
+        None
+    }
+
+    /// Lists instead of getting, because the console's role allows only that.
+    async fn fetch(&self, object: &ObjectRef) -> Option<Value> {
+        let by_name = ListParams::default().fields(&format!("metadata.name={}", object.name));
+        let api = self.client.api(object).ok()?;
+        let list = with_timeout(api.list(&by_name)).await.ok()?;
+        Some(json!(list.items.first()?.metadata.managed_fields))
+    }
+}
+
+/// Returns the manager that wrote most of the spec. A controller may add defaults to it.
+pub(super) fn spec_manager(managed_fields: &Value) -> Option<String> {
+    let entries = managed_fields.as_array()?.iter();
+    let specs = entries.filter_map(|entry| Some((entry, entry["fieldsV1"].get("f:spec")?)));
+    let (entry, _) = specs.max_by_key(|(_, spec)| spec.to_string().len())?;
+    entry["manager"].as_str().map(str::to_owned)
+}
