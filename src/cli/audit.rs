@@ -29,6 +29,7 @@ use crate::policy::spec::GROUP;
 use crate::request::{Request, User};
 use crate::run::sanctioned::KIND;
 use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
 
 pub use crate::compat::cli_paths::cli_audit::*;
 
@@ -93,6 +94,11 @@ impl AuditArgs {
         let inputs = &self.verdict_args.inputs;
         let now = inputs.now;
         if inputs.meant.is_live()? {
+            if inputs.namespace.is_some() {
+                print_diagnostic(
+                    "note: an audit covers all namespaces; the namespace applies only to manifests",
+                );
+            }
             return load_live(&inputs.meant.live, options, now);
         }
         if inputs.meant.world.is_empty() {

@@ -16,13 +16,16 @@ use crate::inputs::records::{DenialFilter, Records};
 use crate::report;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::spec::history::DenialRecord;
+use crate::terminal::Outcome;
 use crate::terminal::columns::{columns, qualified};
+use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::{print_diagnostic, sanitize_text};
-use crate::terminal::{Format, Outcome};
 
-const HEADER: [&str; 7] = [
-    "LAST", "COUNT", "RESULT", "USER", "OBJECT", "REASONS", "POLICIES",
+const HEADER: [&str; 9] = [
+    "LAST", "COUNT", "RESULT", "USER", "OBJECT", "REASONS", "POLICIES", "FIRST", "MESSAGE",
 ];
+/// Number of columns without `-o wide`.
+const NARROW: usize = 7;
 
 /// Arguments of `denials`.
 #[derive(Debug, Clone, Args)]
@@ -58,13 +61,13 @@ pub(super) struct DenialsArgs {
         value_enum,
         default_value_t
     )]
-    format: Format,
+    format: TableFormat,
 }
 
 /// The denials of one cluster, in both formats.
 struct Denials {
     report: Value,
-    rows: Vec<[String; 7]>,
+    rows: Vec<[String; 9]>,
     outcome: Outcome,
 }
 
@@ -95,7 +98,10 @@ impl DenialsArgs {
         Ok(Denials {
             report: json!({"version": report::VERSION, "since": filter.since, "oldest": records.first_denial(),
                 "dropped": dropped, "denials": denials}),
-            rows: denials.into_iter().map(row).collect(),
+            rows: denials
+                .into_iter()
+                .map(|denial| self.format.cells(row(denial), NARROW))
+                .collect(),
             outcome: Outcome::from_counts(0, records.gaps.len()),
         })
     }
@@ -107,19 +113,21 @@ impl DenialsArgs {
             outcome,
         } = self.read()?;
         match self.format {
-            Format::Json => report::write(out, &report)?,
-            Format::Text if rows.is_empty() && outcome != Outcome::Fine => {
+            TableFormat::Json => report::write(out, &report)?,
+            TableFormat::Text | TableFormat::Wide
+                if rows.is_empty() && outcome != Outcome::Fine =>
+            {
                 writeln!(out, "no denials found in what could be read")?;
             }
-            Format::Text if rows.is_empty() => {
+            TableFormat::Text | TableFormat::Wide if rows.is_empty() => {
                 writeln!(
                     out,
                     "no denials found in the last {}",
                     format_duration(self.since)
                 )?;
             }
-            Format::Text => {
-                rows.insert(0, HEADER.map(str::to_owned));
+            TableFormat::Text | TableFormat::Wide => {
+                rows.insert(0, self.format.cells(HEADER, NARROW).map(str::to_owned));
                 write!(out, "{}", sanitize_text(&columns(&rows)))?;
             }
         }
@@ -127,7 +135,7 @@ impl DenialsArgs {
     }
 }
 
-fn row(denial: &DenialRecord) -> [String; 7] {
+fn row(denial: &DenialRecord) -> [String; 9] {
     [
         format!("{:.0}", denial.last.0),
         denial.count.to_string(),
@@ -145,6 +153,8 @@ fn row(denial: &DenialRecord) -> [String; 7] {
         ),
         denial.reasons.join(","),
         denial.policies.join(","),
+        format!("{:.0}", denial.first.0),
+        denial.message.clone(),
     ]
 }
 
@@ -157,12 +167,12 @@ impl HasInputs for DenialsArgs {
 impl FleetCommand for DenialsArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match self.format {
-            Format::Json => fleet.print_json(self, Self::run, &["denials"], out),
-            Format::Text => fleet
+            TableFormat::Json => fleet.print_json(self, Self::run, &["denials"], out),
+            TableFormat::Text | TableFormat::Wide => fleet
                 .print_table(
                     self,
                     Self::read,
-                    HEADER,
+                    self.format.cells(HEADER, NARROW),
                     |denials| denials.rows.clone(),
                     out,
                 )?

@@ -1,32 +1,152 @@
 //! Argument parsing, including invocation as a kubectl plugin, and the commands generated from the
 //! argument definitions: shell completions and man pages.
 
-use std::ffi::OsStr;
+use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
-use clap::{Args, CommandFactory, FromArgMatches};
+use clap::error::ErrorKind;
+use clap::parser::ValueSource;
+use clap::{ArgMatches, Args, Command, CommandFactory, FromArgMatches};
 use clap_complete::Shell;
 
+use super::completion::Completion;
+use super::flags::{CommandLine, with_shared_flags};
 use super::{Cli, with_grouped_help};
 use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
 
-/// File name under which kubectl finds the plugin, and the command that users type.
-const PLUGIN: (&str, &str) = ("kubectl-firebreak", "kubectl firebreak");
+/// File name under which kubectl finds the plugin.
+const PLUGIN: &str = "kubectl-firebreak";
+/// File name under which kubectl finds the completion of the plugin.
+const PLUGIN_COMPLETION: &str = "kubectl_complete-firebreak";
+
+/// What the process was started for.
+pub(super) enum Invocation {
+    Command(Cli),
+    /// A command whose JSON output is to be printed as YAML.
+    YamlCommand(Cli),
+    /// A request for completions, with its response.
+    Completion(String, Outcome),
+}
+
+/// Returns the definition of all commands and flags.
+fn command() -> Command {
+    with_shared_flags(Cli::command())
+}
 
 /// Parses the process arguments. Exits the process after printing help or a usage error.
-pub(super) fn parse_args() -> Cli {
-    let argv0 = std::env::args_os().next();
-    let argv0 = argv0.as_deref().map(Path::new);
-    let mut command = with_grouped_help(Cli::command());
-    if argv0.and_then(Path::file_stem) == Some(OsStr::new(PLUGIN.0)) {
-        command = command.bin_name(PLUGIN.1);
-    }
-    let parsed = Cli::from_arg_matches(&command.get_matches());
-    parsed.unwrap_or_else(|error| error.exit())
+pub(super) fn parse_args() -> Invocation {
+    let mut args = std::env::args_os();
+    let argv0 = PathBuf::from(args.next().unwrap_or_default());
+    let args: Vec<OsString> = args.collect();
+    let root = command();
+    let name = match (argv0.file_stem().and_then(OsStr::to_str), args.as_slice()) {
+        (Some(PLUGIN_COMPLETION), words) => {
+            let completion = Completion::new(&root, words);
+            let candidates = completion.names().or_else(|| completion.keywords());
+            // kubectl takes the last line as a directive of Cobra: 4 turns off the completion of paths.
+            let directive = if candidates.is_some() { ":4" } else { ":0" };
+            let lines = candidates
+                .into_iter()
+                .flatten()
+                .chain([directive.to_owned()]);
+            return Invocation::Completion(lines.map(|line| line + "\n").collect(), Outcome::Fine);
+        }
+        (_, [first, words @ ..]) if first == "__complete" => {
+            let names = Completion::new(&root, words).names();
+            let outcome = Outcome::from_counts(usize::from(names.is_none()), 0);
+            let lines = names.into_iter().flatten().map(|name| name + "\n");
+            return Invocation::Completion(lines.collect(), outcome);
+        }
+        (Some(PLUGIN), _) => "kubectl firebreak",
+        _ => "firebreak",
+    };
+    parse(&root, name, &args).unwrap_or_else(|error| error.exit())
 }
+
+fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invocation, clap::Error> {
+    let mut line = CommandLine::split(root, args);
+    let hint = line.release_path_after_context();
+    let mut parser = with_grouped_help(root.clone())
+        .bin_name(name)
+        .override_usage(format!("{name} <COMMAND> [OPTIONS]"));
+    let matches = parser
+        .try_get_matches_from_mut([OsString::from(name)].into_iter().chain(line.args()))
+        .map_err(|error| line.explain(error));
+    if let Some(hint) = hint
+        && !matches.as_ref().is_err_and(|error| !error.use_stderr())
+    {
+        print_diagnostic(&hint);
+    }
+    let matches = matches?;
+    // No command reads the flags of the root, so one that was not moved would be ignored.
+    let mut flags = root.get_arguments().map(|flag| flag.get_id().as_str());
+    if let Some(flag) = flags.find(|id| matches.value_source(id) == Some(ValueSource::CommandLine))
+    {
+        let message =
+            format!("put {flag} after the command, or write it as an argument of its own");
+        return Err(parser.error(ErrorKind::UnknownArgument, message));
+    }
+    let (cli, matches) = (Cli::from_arg_matches(&matches)?, innermost(&matches));
+    let format = matches.try_get_raw("format").ok().flatten();
+    if !format.is_some_and(|mut values| values.any(|value| value == "yaml")) {
+        Ok(Invocation::Command(cli))
+    } else if matches.try_contains_id("file").unwrap_or_default() {
+        let message = "--file cannot be combined with -o yaml; redirect standard output instead";
+        Err(parser.error(ErrorKind::ArgumentConflict, message))
+    } else {
+        Ok(Invocation::YamlCommand(cli))
+    }
+}
+
+fn innermost(matches: &ArgMatches) -> &ArgMatches {
+    matches
+        .subcommand()
+        .map_or(matches, |(_, inner)| innermost(inner))
+}
+
+/// Start of the completion function for bash and zsh. The hooks below go first in it, and ask
+/// `firebreak __complete`, which fails unless the word is a name.
+const FUNCTION: &str = "_firebreak() {\n";
+
+/// bash splits words at `=` and `:`, which occur in flags and in the names of contexts. So this splits
+/// the line itself, and returns only what replaces `$2`.
+const BASH_HOOK: &str = r#"    local line="${COMP_LINE:0:COMP_POINT}" typed names name
+    IFS=$' \t' read -a typed <<<"$line"
+    if [[ "$line" == *" " ]]; then typed+=(""); fi
+    if names="$(firebreak __complete "${typed[@]:1}" 2>/dev/null </dev/null)"; then
+        local kept="${typed[${#typed[@]}-1]%"$2"}"
+        COMPREPLY=()
+        while IFS= read -r name; do
+            if [[ -n "$name" ]]; then COMPREPLY+=("$(printf %q "${name#"$kept"}")"); fi
+        done <<<"$names"
+        COMPREPLY=("${COMPREPLY[@]//\\,/,}")
+        compopt +o default +o bashdefault 2>/dev/null
+        return 0
+    fi
+"#;
+
+const ZSH_HOOK: &str = r#"    local names
+    if names="$(firebreak __complete "${(@Q)words[2,CURRENT]}" 2>/dev/null </dev/null)"; then
+        compadd -- ${(f)names}
+        return
+    fi
+"#;
+
+const FISH_HOOK: &str = r#"function __fish_firebreak_names
+    set -l word (commandline -ct | string replace -r -- '^--[a-z]+=' '')
+    set -l flag (commandline -ct | string match -rg -- '^(--[a-z]+)=')
+    firebreak __complete (commandline -opc)[2..] $flag "$word" 2>/dev/null </dev/null
+end
+complete -c firebreak -a '(__fish_firebreak_names)'
+for flag in context contexts namespace database stop
+    complete -c firebreak -n "__fish_prev_arg_in --$flag; or string match -q -- '--$flag=*' (commandline -ct)" -l $flag -x -a '(__fish_firebreak_names)'
+end
+complete -c firebreak -n '__fish_prev_arg_in -n' -s n -x -a '(__fish_firebreak_names)'
+"#;
 
 /// Arguments of `completions`.
 #[derive(Debug, Clone, Args)]
@@ -43,9 +163,16 @@ impl CompletionsArgs {
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         // Generate into a buffer, because clap_complete panics on a broken pipe.
         let mut script = Vec::new();
-        let mut command = Cli::command();
-        clap_complete::generate(self.shell, &mut command, "firebreak", &mut script);
-        out.write_all(&script)?;
+        clap_complete::generate(self.shell, &mut command(), "firebreak", &mut script);
+        let script = String::from_utf8(script)?;
+        let with_hook = |hook| script.replacen(FUNCTION, &format!("{FUNCTION}{hook}"), 1);
+        let script = match self.shell {
+            Shell::Bash => with_hook(BASH_HOOK),
+            Shell::Zsh => with_hook(ZSH_HOOK),
+            Shell::Fish => script + FISH_HOOK,
+            Shell::Elvish | Shell::PowerShell | _ => script,
+        };
+        out.write_all(script.as_bytes())?;
         Ok(Outcome::Fine)
     }
 }
@@ -66,7 +193,7 @@ impl ManArgs {
     pub fn run(&self) -> anyhow::Result<Outcome> {
         let path = || self.folder.display().to_string();
         fs::create_dir_all(&self.folder).with_context(path)?;
-        clap_mangen::generate_to(Cli::command(), &self.folder).with_context(path)?;
+        clap_mangen::generate_to(command(), &self.folder).with_context(path)?;
         Ok(Outcome::Fine)
     }
 }
@@ -75,22 +202,116 @@ impl ManArgs {
 mod tests {
     use super::*;
 
-    /// kubectl users expect `-o json` to work.
-    #[test]
-    fn format_flag_accepts_kubectl_spellings() {
-        let (mut pending, mut checked) = (vec![Cli::command()], 0);
-        while let Some(command) = pending.pop() {
-            pending.extend(command.get_subcommands().cloned());
-            let mut arguments = command.get_arguments();
-            let Some(format) = arguments.find(|it| it.get_long() == Some("format")) else {
-                continue;
-            };
-            let name = command.get_name();
-            assert_eq!(format.get_short(), Some('o'), "{name}");
-            let aliases = format.get_visible_aliases().unwrap_or_default();
-            assert_eq!(aliases, ["output"], "{name}");
-            checked += 1;
+    /// Subcommands that use no live cluster.
+    const OFFLINE: [&str; 14] = [
+        "test",
+        "schema",
+        "demo",
+        "kinds",
+        "dr validate",
+        "replay",
+        "hash-names",
+        "crds",
+        "manifests webhooks",
+        "manifests deletions",
+        "manifests backups",
+        "manifests rbac",
+        "completions",
+        "man",
+    ];
+    /// Subcommands that list the objects of a cluster.
+    const LISTINGS: [&str; 6] = [
+        "audit",
+        "backups",
+        "databases",
+        "denials",
+        "risks",
+        "status",
+    ];
+
+    /// Returns the words that name each subcommand without subcommands, with its definition.
+    fn leaves(command: &Command) -> Vec<(String, Command)> {
+        let below = |subcommand: &Command| {
+            let name = subcommand.get_name();
+            if !subcommand.has_subcommands() {
+                return vec![(name.to_owned(), subcommand.clone())];
+            }
+            let inner = leaves(subcommand).into_iter();
+            inner
+                .map(|(path, leaf)| (format!("{name} {path}"), leaf))
+                .collect()
+        };
+        command.get_subcommands().flat_map(below).collect()
+    }
+
+    fn parse_line(line: &str) -> Result<Invocation, clap::Error> {
+        let args: Vec<OsString> = line.split(' ').map(OsString::from).collect();
+        parse(&command(), "firebreak", &args)
+    }
+
+    /// Asserts that a subcommand takes flags before and after its name. clap parses what precedes `--help`.
+    fn assert_takes(path: &str, flags: &str) {
+        for line in [
+            format!("{flags} {path} --help"),
+            format!("{path} {flags} --help"),
+        ] {
+            let error = parse_line(&line).err().unwrap();
+            assert_eq!(error.kind(), ErrorKind::DisplayHelp, "{line}: {error}");
+            let usage = format!("Usage: firebreak {path} ");
+            assert!(error.to_string().contains(&usage), "{line}: {error}");
         }
-        assert!(checked > 7, "{checked}");
+    }
+
+    #[test]
+    fn every_command_takes_the_shared_flags_or_says_why_not() {
+        command().debug_assert();
+        let leaves = leaves(&command());
+        for (path, leaf) in &leaves {
+            let flag = |long| {
+                leaf.get_arguments()
+                    .find(|arg| arg.get_long() == Some(long))
+            };
+            if OFFLINE.contains(&path.as_str()) {
+                let error = parse_line(&format!("--context=prod {path}")).err().unwrap();
+                let tip = format!("`{path}` does not use a live cluster");
+                assert!(error.to_string().contains(&tip), "{error}");
+            } else {
+                assert_takes(path, "--kubeconfig file --context=prod");
+            }
+            if flag("namespace").is_some() {
+                assert_takes(path, "-n shop");
+            }
+            if flag("format").is_some() {
+                assert_takes(path, "-o json");
+                assert_takes(path, "--output=yaml");
+            }
+            if LISTINGS.contains(&path.as_str()) {
+                assert_takes(path, "-A -nshop -o wide");
+            }
+        }
+        for name in OFFLINE.iter().chain(&LISTINGS) {
+            assert!(leaves.iter().any(|(path, _)| path == name), "{name}");
+        }
+    }
+
+    #[test]
+    fn flag_that_would_be_ignored_is_an_error() {
+        for (line, message) in [
+            ("-An shop status", "after the command"),
+            ("stop -A", "--all"),
+            ("stop drill -A", "cannot be used with"),
+            (
+                "-A run drill",
+                "`run` does not list objects across namespaces",
+            ),
+            (
+                "-n shop snapshot",
+                "`snapshot` is not limited to a namespace",
+            ),
+            ("report drill -o yaml -f out", "redirect standard output"),
+        ] {
+            let error = parse_line(line).err().unwrap().to_string();
+            assert!(error.contains(message), "{line}: {error}");
+        }
     }
 }

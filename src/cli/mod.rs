@@ -6,6 +6,8 @@
     reason = "the CLI is the I/O layer, so it may use files and the clock"
 )]
 
+mod flags;
+mod completion;
 pub mod invocation;
 mod own_kinds;
 mod verdicts;
@@ -29,8 +31,10 @@ pub mod kinds;
 pub mod rules;
 pub mod crds;
 pub mod manifests;
+mod version;
 
 use std::fmt::Write as _;
+use std::io::Write;
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
@@ -45,9 +49,10 @@ use crate::policy_test::TestArgs;
 use crate::report::databases::DatabasesArgs;
 use crate::report::freshness::BackupsArgs;
 use crate::report::risks::RisksArgs;
-use crate::report::runs::ReportArgs;
+use crate::report::runs::{ReportArgs, ReportFormat};
 use crate::review::ReviewArgs;
 use crate::terminal::is_broken_pipe;
+use crate::terminal::output::{YamlWriter, output_formats};
 use crate::terminal::sanitize::print_diagnostic;
 use audit::AuditArgs;
 use check::CheckArgs;
@@ -57,7 +62,7 @@ use dr::DrArgs;
 use exempt::ExemptArgs;
 use hash_names::HashNamesArgs;
 use init::InitArgs;
-use invocation::{CompletionsArgs, ManArgs};
+use invocation::{CompletionsArgs, Invocation, ManArgs};
 use kinds::KindsArgs;
 use manifests::ManifestsArgs;
 use notify::NotifyArgs;
@@ -68,9 +73,12 @@ use schedule::ScheduleArgs;
 use schema::SchemaArgs;
 use serve::ServeArgs;
 use snapshot::SnapshotArgs;
+use version::VersionArgs;
 
 pub use crate::compat::cli_paths::cli::*;
 pub use crate::terminal::{Format, Outcome};
+
+output_formats!(ReportFormat);
 
 /// Computes the worst case of chaos experiments and denies those that violate policy.
 #[derive(Debug, Parser)]
@@ -178,6 +186,10 @@ enum Command {
     Crds,
     /// Print the generated installation manifests
     Manifests(ManifestsArgs),
+    /// Show the versions of the client and the server
+    ///
+    /// Only reads and sends dry runs. Exits with 2 if the cluster cannot be reached.
+    Version(InFleet<VersionArgs>),
     /// Print a shell completion script
     Completions(CompletionsArgs),
     /// Write the man pages to a directory
@@ -185,35 +197,45 @@ enum Command {
 }
 
 /// Headings of the top-level help, each with its subcommands in display order.
-const COMMAND_GROUPS: [(&str, &[&str]); 6] = [
+const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
     (
-        "Check chaos objects",
+        "Everyday commands",
         &[
             "check",
             "plan",
-            "audit",
+            "risks",
             "databases",
             "backups",
-            "risks",
-            "kinds",
-            "demo",
+            "status",
+            "run",
+            "stop",
+            "resume",
+            "report",
+            "ui",
+            "doctor",
         ],
     ),
     (
-        "Develop policies",
-        &["init", "exempt", "test", "review", "rules", "schema"],
-    ),
-    (
-        "Run and stop experiments",
+        "Policies",
         &[
-            "run", "approve", "status", "stop", "resume", "schedule", "dr",
+            "init", "audit", "denials", "exempt", "test", "review", "rules", "schema",
         ],
     ),
-    ("See and share", &["ui", "report", "denials", "notify"]),
+    (
+        "Experiments",
+        &["approve", "schedule", "dr", "notify", "kinds", "demo"],
+    ),
     ("Record and replay", &["snapshot", "hash-names", "replay"]),
     (
         "Install and operate",
-        &["doctor", "serve", "crds", "manifests", "completions", "man"],
+        &[
+            "version",
+            "serve",
+            "crds",
+            "manifests",
+            "completions",
+            "man",
+        ],
     ),
 ];
 
@@ -240,7 +262,8 @@ fn with_grouped_help(command: clap::Command) -> clap::Command {
     }
     let _ = writeln!(template, "\n{header}Options:{header:#}\n{{options}}");
     template.push_str(
-        "\nUse `help <COMMAND>` or `<COMMAND> --help` for more information about a command.",
+        "\nThese options may come before or after the command.\n\
+         Use `help <COMMAND>` or `<COMMAND> --help` for more information about a command.",
     );
     command.help_template(template)
 }
@@ -251,43 +274,19 @@ fn with_grouped_help(command: clap::Command) -> clap::Command {
 /// unreadable input.
 #[must_use]
 pub fn run() -> ExitCode {
-    let cli = invocation::parse_args();
     let mut out = anstream::AutoStream::auto(std::io::stdout()).lock();
-    let outcome = match &cli.command {
-        Command::Check(check) => check.run(&mut out),
-        Command::Audit(audit) => audit.resolve().and_then(|args| args.run(&mut out)),
-        Command::Plan(plan) => plan.resolve().and_then(|args| args.run(&mut out)),
-        Command::Databases(databases) => databases.run(DatabasesArgs::run, &mut out),
-        Command::Backups(backups) => backups.run(BackupsArgs::run, &mut out),
-        Command::Risks(risks) => risks.run(RisksArgs::run, &mut out),
-        Command::Review(review) => review.resolve().and_then(|args| args.run(&mut out)),
-        Command::Test(test) => test.run(&mut out),
-        Command::Init(init) => init.resolve().and_then(|args| args.run(&mut out)),
-        Command::Exempt(exempt) => exempt.resolve().and_then(|args| args.run(&mut out)),
-        Command::Schema(schema) => schema.run(&mut out),
-        Command::Demo(demo) => demo.run(&mut out),
-        Command::Serve(serve) => serve.run(&mut out),
-        Command::Doctor(doctor) => doctor.run(DoctorArgs::run, &mut out),
-        Command::Kinds(kinds) => kinds.run(&mut out),
-        Command::Rules(rules) => rules.run(&mut out),
-        Command::Schedule(schedule) => schedule.resolve().and_then(|args| args.run(&mut out)),
-        Command::Dr(dr) => dr.resolve().and_then(|args| args.run(&mut out)),
-        Command::Run(run) => run.run(&mut out),
-        Command::Stop(stop) => stop.run(StopArgs::run, &mut out),
-        Command::Resume(resume) => resume.run(ResumeArgs::run, &mut out),
-        Command::Approve(approve) => approve.run(&mut out),
-        Command::Status(status) => status.run(StatusArgs::run, &mut out),
-        Command::Ui(ui) => ui.run(UiArgs::run, &mut out),
-        Command::Report(report) => report.run(ReportArgs::run, &mut out),
-        Command::Denials(denials) => denials.run(DenialsArgs::run, &mut out),
-        Command::Notify(notify) => notify.run(&mut out),
-        Command::Snapshot(snapshot) => snapshot.run(&mut out),
-        Command::Replay(replay) => replay.run(&mut out),
-        Command::HashNames(hash_names) => hash_names.run(&mut out),
-        Command::Crds => crds::run(&mut out),
-        Command::Manifests(manifests) => manifests.run(&mut out),
-        Command::Completions(completions) => completions.run(&mut out),
-        Command::Man(man) => man.run(),
+    let outcome = match invocation::parse_args() {
+        Invocation::Command(cli) => dispatch(&cli.command, &mut out),
+        Invocation::YamlCommand(cli) => {
+            let mut out = YamlWriter::new(out);
+            let outcome = dispatch(&cli.command, &mut out);
+            let flushed = out.flush();
+            outcome.and_then(|outcome| Ok(flushed.map(|()| outcome)?))
+        }
+        Invocation::Completion(text, outcome) => out
+            .write_all(text.as_bytes())
+            .map(|()| outcome)
+            .map_err(Into::into),
     };
     match outcome {
         Ok(Outcome::Fine) => ExitCode::SUCCESS,
@@ -299,6 +298,47 @@ pub fn run() -> ExitCode {
             print_diagnostic(&format!("{error:#}"));
             ExitCode::from(2)
         }
+    }
+}
+
+fn dispatch(command: &Command, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    match command {
+        Command::Check(check) => check.run(out),
+        Command::Audit(audit) => audit.resolve().and_then(|args| args.run(out)),
+        Command::Plan(plan) => plan.resolve().and_then(|args| args.run(out)),
+        Command::Databases(databases) => databases.run(DatabasesArgs::run, out),
+        Command::Backups(backups) => backups.run(BackupsArgs::run, out),
+        Command::Risks(risks) => risks.run(RisksArgs::run, out),
+        Command::Review(review) => review.resolve().and_then(|args| args.run(out)),
+        Command::Test(test) => test.run(out),
+        Command::Init(init) => init.resolve().and_then(|args| args.run(out)),
+        Command::Exempt(exempt) => exempt.resolve().and_then(|args| args.run(out)),
+        Command::Schema(schema) => schema.run(out),
+        Command::Demo(demo) => demo.run(out),
+        Command::Serve(serve) => serve.run(out),
+        Command::Doctor(doctor) => doctor.run(DoctorArgs::run, out),
+        Command::Kinds(kinds) => kinds.run(out),
+        Command::Rules(rules) => rules.run(out),
+        Command::Schedule(schedule) => schedule.resolve().and_then(|args| args.run(out)),
+        Command::Dr(dr) => dr.resolve().and_then(|args| args.run(out)),
+        Command::Run(run) => run.run(out),
+        Command::Stop(stop) => stop.run(StopArgs::run, out),
+        Command::Resume(resume) => resume.run(ResumeArgs::run, out),
+        Command::Approve(approve) => approve.run(out),
+        Command::Status(status) => status.run(StatusArgs::run, out),
+        Command::Ui(ui) => ui.run(UiArgs::run, out),
+        Command::Report(report) => report.run(ReportArgs::run, out),
+        Command::Denials(denials) => denials.run(DenialsArgs::run, out),
+        Command::Notify(notify) => notify.run(out),
+        Command::Snapshot(snapshot) => snapshot.run(out),
+        Command::Replay(replay) => replay.run(out),
+        Command::HashNames(hash_names) => hash_names.run(out),
+        Command::Crds => crds::run(out),
+        Command::Manifests(manifests) => manifests.run(out),
+        Command::Version(version) if version.args.client => version.args.run(out),
+        Command::Version(version) => version.run(VersionArgs::run, out),
+        Command::Completions(completions) => completions.run(out),
+        Command::Man(man) => man.run(),
     }
 }
 

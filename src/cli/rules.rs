@@ -8,7 +8,8 @@ use jiff::Timestamp;
 
 use crate::blast;
 use crate::fault;
-use crate::inputs::cluster::read_world_inventory;
+use crate::inputs::cluster::{ClusterArgs, read_world_inventory};
+use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::manifest::ManifestReader;
 use crate::inventory::Inventory;
 use crate::object::Object;
@@ -43,10 +44,12 @@ struct EvalArgs {
     /// File with the old object, to evaluate an update
     #[arg(long, value_name = "FILE")]
     old: Option<String>,
-    /// Files or directories with the cluster state, from `kubectl get -o yaml`. If omitted, `blast`
+    /// Files or directories with the cluster state, from `kubectl get -o yaml`. Without this or a live cluster, `blast`
     /// and `namespaceObject` are unknown, and an expression that reads them fails
     #[arg(long)]
     world: Vec<String>,
+    #[command(flatten)]
+    live: LiveClusterArgs,
     /// User to evaluate the request as
     #[arg(long = "as", alias = "user", value_name = "USER", default_value = "")]
     user: String,
@@ -79,7 +82,12 @@ impl EvalArgs {
             namespace: &self.namespace,
             ..ManifestReader::default()
         };
+        let cluster = ClusterArgs {
+            world: self.world.clone(),
+            live: self.live.clone(),
+        };
         let inventory = match self.world.as_slice() {
+            _ if cluster.is_live()? => cluster.read_inventory(&[])?,
             [] => Inventory::new_unavailable("no cluster state was given; specify --world"),
             paths => read_world_inventory(&reader, paths)?,
         };

@@ -12,6 +12,8 @@ use crate::policy::spec::crds::schemas;
 use crate::policy::spec::{GROUP, VERSION};
 use crate::policy::{did_you_mean, nearest};
 use crate::terminal::Outcome;
+use crate::terminal::output::directory_or_format;
+use crate::terminal::yaml_text::document;
 
 /// The newest dialect that both kubeconform and the YAML language server support.
 const DIALECT: &str = "http://json-schema.org/draft-07/schema#";
@@ -22,7 +24,7 @@ pub(super) struct SchemaArgs {
     /// Kind whose schema to write, such as BlastRadiusPolicy. Defaults to all kinds
     kind: Option<String>,
     /// Directory to write to, with one file per kind, named as kubeconform expects. Created if it
-    /// does not exist. If omitted, prints one schema
+    /// does not exist. If omitted, or if it is `json` or `yaml`, prints one schema
     #[arg(long, short, value_name = "DIR")]
     output: Option<PathBuf>,
 }
@@ -30,6 +32,11 @@ pub(super) struct SchemaArgs {
 impl SchemaArgs {
     /// Writes the schemas.
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let (directory, format) = directory_or_format(self.output.as_deref(), &["json", "yaml"])?;
+        let print = |schema: &Value| match format {
+            Some("yaml") => document(&with_dialect(schema)),
+            _ => to_text(schema),
+        };
         let wanted = self.kind.as_deref();
         let selected = schemas().iter();
         let selected =
@@ -37,7 +44,7 @@ impl SchemaArgs {
         let selected: Vec<(&str, Value)> = selected
             .map(|(kind, it)| (kind.as_str(), of_kind(kind, it)))
             .collect();
-        match (selected.as_slice(), &self.output) {
+        match (selected.as_slice(), directory) {
             ([], _) => {
                 let kinds: Vec<&str> = schemas().iter().map(|(kind, _)| kind.as_str()).collect();
                 let wanted = wanted.unwrap_or_default();
@@ -47,8 +54,8 @@ impl SchemaArgs {
                     kinds.join(", ")
                 );
             }
-            ([(_, schema)], None) => out.write_all(to_text(schema).as_bytes())?,
-            (all, None) => out.write_all(to_text(&of_any_kind(all)).as_bytes())?,
+            ([(_, schema)], None) => out.write_all(print(schema).as_bytes())?,
+            (all, None) => out.write_all(print(&of_any_kind(all)).as_bytes())?,
             (all, Some(directory)) => {
                 fs::create_dir_all(directory).with_context(|| directory.display().to_string())?;
                 for (kind, schema) in all {
@@ -64,9 +71,13 @@ impl SchemaArgs {
 }
 
 fn to_text(schema: &Value) -> String {
+    format!("{:#}\n", with_dialect(schema))
+}
+
+fn with_dialect(schema: &Value) -> Value {
     let mut schema = schema.clone();
     schema["$schema"] = DIALECT.into();
-    format!("{schema:#}\n")
+    schema
 }
 
 /// Returns the JSON Schema of a complete object.

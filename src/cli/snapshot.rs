@@ -17,6 +17,7 @@ use crate::k8s::watch::{ListedKind, ServedKind};
 use crate::object::Object;
 use crate::pseudonymize::Pseudonymizer;
 use crate::terminal::Outcome;
+use crate::terminal::output::directory_or_format;
 use crate::terminal::sanitize::print_diagnostic;
 
 pub use crate::compat::cli_paths::cli_snapshot::*;
@@ -30,7 +31,7 @@ pub struct SnapshotArgs {
     #[command(flatten)]
     pseudonyms: PseudonymizeArgs,
     /// Directory to write to, with one file per kind. Created if it does not exist, and must not
-    /// contain manifests. If omitted, writes one YAML stream to standard output
+    /// contain manifests. If omitted, or if it is `yaml`, writes one YAML stream to standard output
     #[arg(long, short, value_name = "FOLDER")]
     output: Option<PathBuf>,
 }
@@ -51,7 +52,8 @@ impl SnapshotArgs {
     /// Fails if the cluster is unreachable, a kind cannot be listed, or the output cannot be
     /// written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        if let Some(dir) = &self.output {
+        let (directory, _) = directory_or_format(self.output.as_deref(), &["yaml"])?;
+        if let Some(dir) = directory {
             ensure_no_manifests(dir)?;
         }
         let pseudonymizer = self.pseudonyms.pseudonymizer()?;
@@ -69,7 +71,7 @@ impl SnapshotArgs {
             "# recorded at {now:.0} by firebreak {}: use `--now {now:.0}` to judge as of that time{hash_note}\n",
             env!("CARGO_PKG_VERSION")
         );
-        match &self.output {
+        match directory {
             Some(dir) => write_directory(dir, &header, &parts, out)?,
             None => write_stream(&header, &parts, out)?,
         }

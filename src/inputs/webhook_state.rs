@@ -80,22 +80,29 @@ pub(crate) enum WebhookState {
 }
 
 impl WebhookState {
-    /// Sends dry runs until one is denied. On-call users may create stops, but the webhook
-    /// configuration of an earlier release passes on only the policy.
     pub(crate) async fn check(client: &DynamicClient) -> Self {
+        Self::ping(client).await.0
+    }
+
+    /// Sends dry runs until one is denied, and also returns the message of that denial. On-call users may
+    /// create stops, but the webhook configuration of an earlier release passes on only the policy.
+    pub(crate) async fn ping(client: &DynamicClient) -> (Self, String) {
         let mut state = Self::NotVerified;
         for object in [ping_object("EmergencyStop", &json!({})), policy_ping()] {
             let Ok(object) = Object::new(object) else {
                 continue;
             };
             let error = client.create(&object, true).await.err();
-            match DryRun::classify(error.map(|error| error.to_string())) {
-                DryRun::Denied | DryRun::DeniedWithoutPing => return Self::Responding,
+            let message = error.map(|error| error.to_string());
+            match DryRun::classify(message.clone()) {
+                DryRun::Denied | DryRun::DeniedWithoutPing => {
+                    return (Self::Responding, message.unwrap_or_default());
+                }
                 DryRun::Admitted | DryRun::CallFailed(..) => state = Self::NotResponding,
                 DryRun::NotSent(_) => {}
             }
         }
-        state
+        (state, String::new())
     }
 
     /// Returns the warning for every state but `Responding`.

@@ -4,6 +4,7 @@ pub mod style;
 pub mod sanitize;
 pub(crate) mod columns;
 pub(crate) mod yaml_text;
+pub(crate) mod output;
 
 use clap::ValueEnum;
 

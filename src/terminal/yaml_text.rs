@@ -1,6 +1,7 @@
 //! Writes strings into YAML that is generated with comments, so that they remain text.
 
 use anyhow::Context as _;
+use serde_json::Value;
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -38,6 +39,42 @@ pub(crate) fn scalar(text: &str) -> String {
 pub(crate) fn list<S: AsRef<str>>(items: impl IntoIterator<Item = S>) -> String {
     let items: Vec<String> = items.into_iter().map(|it| scalar(it.as_ref())).collect();
     format!("[{}]", items.join(", "))
+}
+
+/// Returns a value as a YAML document in block style. Every string stays on one line.
+pub(crate) fn document(value: &Value) -> String {
+    block(value, "") + "\n"
+}
+
+/// Formats a value whose lines after the first start with `indent`.
+fn block(value: &Value, indent: &str) -> String {
+    let deeper = format!("{indent}  ");
+    let field = |(key, value): (&String, &Value)| match value {
+        Value::Array(items) if !items.is_empty() => {
+            format!("{}:\n{indent}{}", scalar(key), block(value, indent))
+        }
+        Value::Object(fields) if !fields.is_empty() => {
+            format!("{}:\n{deeper}{}", scalar(key), block(value, &deeper))
+        }
+        Value::Null
+        | Value::Bool(_)
+        | Value::Number(_)
+        | Value::String(_)
+        | Value::Array(_)
+        | Value::Object(_) => format!("{}: {}", scalar(key), block(value, indent)),
+    };
+    let lines: Vec<String> = match value {
+        Value::String(text) => return scalar(text),
+        Value::Array(items) if !items.is_empty() => items
+            .iter()
+            .map(|item| format!("- {}", block(item, &deeper)))
+            .collect(),
+        Value::Object(fields) if !fields.is_empty() => fields.iter().map(field).collect(),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::Array(_) | Value::Object(_) => {
+            return value.to_string();
+        }
+    };
+    lines.join(&format!("\n{indent}"))
 }
 
 /// Returns a comment line with this text.

@@ -12,14 +12,14 @@ use crate::server::watch::fake::{FakeWatchApi, cluster_of};
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 
 /// The contexts `eu` and `us`, and `frozen`, which accepts connections and never responds.
-struct Fleet {
-    dir: TempDir,
-    us: FakeWatchApi,
+pub(super) struct Fleet {
+    pub(super) dir: TempDir,
+    pub(super) us: FakeWatchApi,
     _frozen: TcpListener,
 }
 
 impl Fleet {
-    async fn start(eu: &[Object], us: &[Object]) -> Self {
+    pub(super) async fn start(eu: &[Object], us: &[Object]) -> Self {
         let (eu, us, frozen) = (
             cluster_of(eu),
             cluster_of(us),
@@ -58,7 +58,7 @@ impl Fleet {
         Self::start(&example_world(), &example_world()).await
     }
 
-    fn command(&self, line: &str) -> std::process::Command {
+    pub(super) fn command(&self, line: &str) -> std::process::Command {
         let mut command = firebreak_command(&line.split(' ').collect::<Vec<_>>());
         command
             .current_dir(self.dir.path())
@@ -67,7 +67,7 @@ impl Fleet {
     }
 
     #[track_caller]
-    fn run(&self, line: &str, code: i32) -> CommandOutput {
+    pub(super) fn run(&self, line: &str, code: i32) -> CommandOutput {
         let output = CommandOutput::from(self.command(line).output().unwrap());
         assert_eq!(output.code, Some(code), "{line}: {}", output.describe());
         output
@@ -75,7 +75,7 @@ impl Fleet {
 
     /// Asserts the exit code, and texts in either output stream. Runs of spaces count as one.
     #[track_caller]
-    fn prints(&self, line: &str, code: i32, texts: &[&str]) {
+    pub(super) fn prints(&self, line: &str, code: i32, texts: &[&str]) {
         let output = self.run(line, code).describe();
         let words: Vec<_> = output.split(' ').filter(|word| !word.is_empty()).collect();
         for text in texts {
@@ -88,7 +88,7 @@ impl Fleet {
 }
 
 /// Returns a cluster in one region, with one CloudNativePG Cluster.
-fn postgres(region: &str, name: &str, spec: &Value, system_id: &str) -> [Object; 4] {
+pub(super) fn postgres(region: &str, name: &str, spec: &Value, system_id: &str) -> [Object; 4] {
     let ready = json!([{"type": "Ready", "status": "True"}]);
     [
         json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}),

@@ -26,6 +26,7 @@ pub(crate) mod repository;
 pub(crate) mod runs;
 pub(crate) mod sanctioned;
 pub(crate) mod schedule;
+mod shared_flags;
 mod suites;
 pub(crate) mod teams;
 mod vocabulary;

@@ -48,6 +48,12 @@ fn kubectl_plugin_shows_its_name_and_behaves_the_same() {
 }
 
 #[test]
+fn help_starts_with_the_everyday_commands() {
+    let everyday = "check plan risks databases backups status run stop resume report ui doctor";
+    assert_eq!(subcommands()[..12].join(" "), everyday);
+}
+
+#[test]
 fn completions_cover_every_subcommand_in_every_shell() {
     let dir = TempDir::with(&[]);
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {

@@ -95,6 +95,7 @@ mod suites;
 mod fleet;
 mod risks;
 mod upgrade;
+mod version;
 #[path = "../support/upstream.rs"]
 mod upstream;
 mod end_to_end;
@@ -141,6 +142,7 @@ const TESTS: &[Test] = tests! {
         ordinary_work_on_a_database_is_not_blocked;
     cli_reads: viewer_gets_verdicts_and_a_snapshot_without_writing;
     doctor: findings_follow_the_installation_and_nothing_is_stored;
+    version: server_version_follows_the_installation;
     client_auth: api_server_client_certificate_is_accepted, client_certificate_from_another_ca_is_rejected;
     install: single_manifest_installs_and_uninstalls_everything, cluster_works_and_restarts_while_webhook_is_down,
         webhooks_are_deleted_with_their_owner_namespace, overlays_are_accepted,

@@ -90,6 +90,8 @@ fn release_has_all_files_with_correct_checksums() {
         "CHANGES.md".to_owned(),
         "SHA256SUMS".to_owned(),
         "install.yaml".to_owned(),
+        "firebreak.yaml".to_owned(),
+        format!("kubectl-{binary}.tar.gz"),
         format!("firebreak-{VERSION}-extras.tar.gz"),
         format!("{binary}.cdx.json"),
         binary.clone(),
@@ -111,6 +113,7 @@ fn release_has_all_files_with_correct_checksums() {
         source("manifests/install.yaml").text.into_bytes()
     );
     assert!(files["CHANGES.md"].len() > 100);
+    assert_krew_manifest_matches_archive(&files, &format!("kubectl-{binary}.tar.gz"));
     assert_sbom_complete(
         &serde_json::from_slice(&files[&format!("{binary}.cdx.json")]).unwrap(),
         &files[&binary],
@@ -125,6 +128,17 @@ fn release_has_a_package_of_the_chart() {
     let chart = chart_package();
     assert!(files.contains_key(&chart), "{}", ended.describe());
     assert_package_matches_chart(&dir.path().join("out").join(chart));
+}
+
+fn assert_krew_manifest_matches_archive(files: &BTreeMap<String, Vec<u8>>, archive: &str) {
+    let text = |name: &str| String::from_utf8_lossy(&files[name]);
+    let mut documents = firebreak::yaml::read(&text("firebreak.yaml"), usize::MAX);
+    let spec = documents.remove(0).unwrap().value["spec"].take();
+    assert_eq!(spec["version"], format!("v{VERSION}"));
+    let platform = &spec["platforms"][0];
+    assert!(as_string(&platform["uri"]).ends_with(archive), "{spec}");
+    let sum = format!("{}  {archive}\n", as_string(&platform["sha256"]));
+    assert!(text("SHA256SUMS").contains(&sum), "{spec}");
 }
 
 /// Returns the file name of the packaged chart.

@@ -7,7 +7,7 @@ use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
 
-use super::{ScopeArgs, comment_list};
+use super::{JudgeArgs, comment_list};
 use crate::admit::{Context, admit};
 use crate::fault::ReferencedObjects;
 use crate::inventory::{Group, Inventory};
@@ -78,19 +78,13 @@ pub(super) struct ExperimentArgs {
     /// Name of the database or workload to target. Defaults to all
     target: Option<String>,
     #[command(flatten)]
-    pub(super) scope: ScopeArgs,
-    /// Files or directories with policies to use instead of those in the world or live cluster
-    #[arg(long)]
-    pub(super) policy: Vec<String>,
-    /// Time at which to judge, in RFC 3339 format. Defaults to the current time
-    #[arg(long)]
-    now: Option<Timestamp>,
+    pub(super) judge: JudgeArgs,
 }
 
 impl ExperimentArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let (inventory, policies) = self.scope.read_with_policies(&self.policy)?;
-        let now = self.now.unwrap_or_else(Timestamp::now);
+        let (inventory, policies) = self.judge.read()?;
+        let now = self.judge.now.unwrap_or_else(Timestamp::now);
         let (mut names, mut allowed, mut omitted) =
             (UniqueNames::default(), Vec::new(), Vec::new());
         for group in self.targets(&inventory)? {
@@ -122,7 +116,7 @@ impl ExperimentArgs {
 
     /// Returns the databases and workloads to target, of which there is at least one.
     fn targets<'i>(&self, inventory: &'i Inventory) -> anyhow::Result<Vec<&'i Group>> {
-        let all = self.scope.groups(inventory);
+        let all = self.judge.scope.groups(inventory);
         let is_wanted = |group: &&Group| self.target.as_ref().is_none_or(|it| *it == group.name);
         let targets: Vec<&Group> = all.iter().copied().filter(is_wanted).collect();
         match &self.target {

@@ -12,6 +12,7 @@ use std::io::Write;
 
 use anyhow::bail;
 use clap::{Args, Subcommand};
+use jiff::Timestamp;
 
 use crate::inputs::cluster::ClusterArgs;
 use crate::inputs::manifest::ManifestSet;
@@ -49,7 +50,7 @@ enum InitCommand {
     /// Print an ExperimentSuite for each engine, with the steps that the policies of a cluster allow
     ///
     /// Exits with 1 if they allow none.
-    Suite(suite::SuiteArgs),
+    Suite(JudgeArgs),
     /// Print a draft of a DatabaseProfile for the pods of a workload
     ///
     /// Reads --world, the world of the project file, or else the current context.
@@ -69,7 +70,7 @@ impl InitArgs {
         match &self.command {
             InitCommand::Policy(policy) => policy.run(out),
             InitCommand::Experiment(experiment) => experiment.run(out),
-            InitCommand::Suite(suite) => suite.run(out),
+            InitCommand::Suite(suite) => suite.print_suites(out),
             InitCommand::Profile(profile) => profile.run(out),
             InitCommand::Drill(drill) => drill.run(out),
             InitCommand::BackupDefaults(defaults) => defaults.run(out),
@@ -107,17 +108,6 @@ impl ScopeArgs {
         Ok((inventory, policies))
     }
 
-    /// Reads the cluster, and its policies unless `paths` has others.
-    fn read_with_policies(&self, paths: &[String]) -> anyhow::Result<(Inventory, PolicySet)> {
-        let overrides = PolicyOverride::read(paths)?;
-        let (inventory, found) = self.read(overrides.read_options())?;
-        let policies = ActivePolicies::choose(overrides, found)?.set;
-        if let Some(broken) = policies.broken().first() {
-            bail!("failed to load policies, specify them with --policy: {broken}");
-        }
-        Ok((inventory, policies))
-    }
-
     fn covers(&self, group: &Group) -> bool {
         match self.namespaces.as_slice() {
             [] => !is_system(&group.namespace),
@@ -135,6 +125,32 @@ impl ScopeArgs {
             .filter(|group| self.covers(group))
             .filter(is_lasting)
             .collect()
+    }
+}
+
+/// Arguments of the commands that judge what they print.
+#[derive(Debug, Clone, Args)]
+struct JudgeArgs {
+    #[command(flatten)]
+    scope: ScopeArgs,
+    /// Files or directories with policies to use instead of those in the world or live cluster
+    #[arg(long)]
+    policy: Vec<String>,
+    /// Time at which to judge, in RFC 3339 format. Defaults to the current time
+    #[arg(long)]
+    now: Option<Timestamp>,
+}
+
+impl JudgeArgs {
+    /// Reads the cluster, and its policies unless `--policy` names others.
+    fn read(&self) -> anyhow::Result<(Inventory, PolicySet)> {
+        let overrides = PolicyOverride::read(&self.policy)?;
+        let (inventory, found) = self.scope.read(overrides.read_options())?;
+        let policies = ActivePolicies::choose(overrides, found)?.set;
+        if let Some(broken) = policies.broken().first() {
+            bail!("failed to load policies, specify them with --policy: {broken}");
+        }
+        Ok((inventory, policies))
     }
 }
 
@@ -158,8 +174,8 @@ impl HasInputs for InitArgs {
     fn inputs(&mut self) -> Inputs<'_> {
         let (cluster, policies) = match &mut self.command {
             InitCommand::Policy(args) => (&mut args.scope.cluster, None),
-            InitCommand::Experiment(args) => (&mut args.scope.cluster, Some(&mut args.policy)),
-            InitCommand::Suite(args) => (&mut args.scope.cluster, Some(&mut args.policy)),
+            InitCommand::Experiment(experiment::ExperimentArgs { judge: args, .. })
+            | InitCommand::Suite(args) => (&mut args.scope.cluster, Some(&mut args.policy)),
             InitCommand::Profile(args) => (&mut args.cluster, None),
             InitCommand::Drill(args) => (&mut args.database.scope.cluster, None),
             InitCommand::BackupDefaults(args) => (&mut args.database.scope.cluster, None),

@@ -4,11 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
 use anyhow::{anyhow, bail};
-use clap::Args;
 use jiff::Timestamp;
 
 use super::database::parse;
-use super::{ScopeArgs, comment_list};
+use super::{JudgeArgs, comment_list};
 use crate::admit::Context;
 use crate::admit::suite::StepJudge;
 use crate::inventory::Group;
@@ -25,22 +24,9 @@ const INTRODUCTION: &str = "\
 # runs.restoreNamespaces.
 ";
 
-/// Arguments of `init suite`.
-#[derive(Debug, Clone, Args)]
-pub(super) struct SuiteArgs {
-    #[command(flatten)]
-    pub(super) scope: ScopeArgs,
-    /// Files or directories with policies to use instead of those in the world or live cluster
-    #[arg(long)]
-    pub(super) policy: Vec<String>,
-    /// Time at which to judge, in RFC 3339 format. Defaults to the current time
-    #[arg(long)]
-    now: Option<Timestamp>,
-}
-
-impl SuiteArgs {
-    pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let (inventory, policies) = self.scope.read_with_policies(&self.policy)?;
+impl JudgeArgs {
+    pub(super) fn print_suites(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let (inventory, policies) = self.read()?;
         let judge = StepJudge {
             context: Context::preview(&inventory, &policies),
             now: self.now.unwrap_or_else(Timestamp::now),

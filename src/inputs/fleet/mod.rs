@@ -25,7 +25,7 @@ pub(crate) trait FleetCommand: HasInputs + Clone + Send + 'static {
 #[derive(Debug, clap::Args)]
 pub(crate) struct InFleet<T: clap::Args> {
     #[command(flatten)]
-    args: T,
+    pub(crate) args: T,
     /// Kubeconfig contexts to use in parallel, separated by commas. Defaults to the contexts of the
     /// project file. Exits with 2 if any of them fails
     #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = parse_context, conflicts_with = "context")]

@@ -27,6 +27,7 @@ use crate::supervise::existing::{ChaosObject, ExistingChaos};
 use crate::supervise::stall::stalls;
 use crate::supervise::stop::StopMethod;
 use crate::terminal::columns::{columns, qualified};
+use crate::terminal::output::TableFormat;
 
 /// A chaos object that has a fault in effect, or can still start one.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -320,9 +321,9 @@ fn grace(chaos: &ChaosObject<'_>, candidates: &BTreeSet<PodId>, inventory: &Inve
 }
 
 /// Renders the chaos as a table, followed by the messages of its breaches.
-pub(super) fn render(rows: &[ChaosRow], now: Timestamp) -> String {
+pub(super) fn render(rows: &[ChaosRow], now: Timestamp, format: TableFormat) -> String {
     let header = [
-        "CHAOS", "KIND", "TOOL", "STATE", "TARGETS", "AGE", "ENDS", "BREACHES",
+        "CHAOS", "KIND", "TOOL", "STATE", "TARGETS", "AGE", "ENDS", "BREACHES", "PARENT", "PODS",
     ]
     .map(str::to_owned);
     let or_none = |text: Option<String>| {
@@ -355,9 +356,15 @@ pub(super) fn render(rows: &[ChaosRow], now: Timestamp) -> String {
                     .as_ref()
                     .map_or_else(|| "unknown".to_owned(), reasons),
             )),
+            or_none(row.parent.clone()),
+            or_none(Some(row.targets.join(","))),
         ]
     };
-    let table: Vec<_> = [header].into_iter().chain(rows.iter().map(cells)).collect();
+    let table: Vec<_> = [header]
+        .into_iter()
+        .chain(rows.iter().map(cells))
+        .map(|row| format.cells(row, 8))
+        .collect();
     let messages = rows.iter().flat_map(|row| {
         let name = qualified(&row.namespace, &row.name);
         let breaches = row.breaches.iter().flatten();

@@ -9,8 +9,9 @@ use super::StatusArgs;
 use crate::inputs::fleet::{Fleet, FleetCommand};
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::report::{self, fleet::label_records};
+use crate::terminal::Outcome;
+use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::print_diagnostic;
-use crate::terminal::{Format, Outcome};
 
 /// The lists of records in the JSON report.
 const LISTS: [&str; 4] = ["emergencyStops", "runs", "chaos", "paused"];
@@ -27,9 +28,9 @@ impl FleetCommand for StatusArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match self.format {
             _ if self.watch => self.watch_fleet(fleet, out),
-            Format::Json if self.run.is_some() => fleet.print_json(self, Self::run, &[], out),
-            Format::Json => fleet.print_json(self, Self::run, &LISTS, out),
-            Format::Text => fleet
+            TableFormat::Json if self.run.is_some() => fleet.print_json(self, Self::run, &[], out),
+            TableFormat::Json => fleet.print_json(self, Self::run, &LISTS, out),
+            TableFormat::Text | TableFormat::Wide => fleet
                 .print_text(self, Self::run, out)?
                 .conclude(|outcome| *outcome, out),
         }
@@ -52,7 +53,7 @@ impl StatusArgs {
         });
         while let Some(batch) = calls.next_batch() {
             for (cluster, text) in batch.output {
-                if self.format == Format::Text {
+                if self.format != TableFormat::Json {
                     fleet.write_lines(cluster, &text, out)?;
                     continue;
                 }

@@ -29,8 +29,9 @@ use crate::run::spec::status::{RunOutcome, RunPhase};
 use crate::run::spec::stop::StoppedObject;
 use crate::run::spec::{EmergencyStop, ExperimentRun};
 use crate::supervise::stop::CREATED_BY;
+use crate::terminal::Outcome;
+use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::{print_diagnostic, sanitize_text};
-use crate::terminal::{Format, Outcome};
 use chaos::ChaosOverview;
 use table::{Screen, Table};
 
@@ -71,7 +72,7 @@ pub struct StatusArgs {
         value_enum,
         default_value_t
     )]
-    format: Format,
+    format: TableFormat,
     #[command(flatten)]
     live: LiveClusterArgs,
     /// Whether other clusters write to the same output, so that it cannot be redrawn.
@@ -296,7 +297,7 @@ impl StatusArgs {
         self.live.try_with_client(async |client| {
             if let Some(name) = &self.run {
                 let name = NamespacedName::parse(name, self.namespace.as_deref(), &client)?;
-                return run::show(&client, &name, self.format, out)
+                return run::show(&client, &name, self.format.into(), out)
                     .await
                     .map(|()| Outcome::Fine);
             }
@@ -373,11 +374,11 @@ impl StatusArgs {
 
     fn write_once(&self, report: &FullStatus, out: &mut dyn Write) -> anyhow::Result<()> {
         match self.format {
-            Format::Json => report::write(out, report)?,
-            Format::Text => write!(
+            TableFormat::Json => report::write(out, report)?,
+            TableFormat::Text | TableFormat::Wide => write!(
                 out,
                 "{}",
-                sanitize_text(&Table::render_full(report, Timestamp::now()))
+                sanitize_text(&Table::new(self.format).render_full(report, Timestamp::now()))
             )?,
         }
         Ok(())
@@ -395,27 +396,26 @@ impl StatusArgs {
         // If EmergencyStops could be listed at first, losing that permission later is reported as
         // an error.
         let allow_partial = !first.unseen.is_empty();
-        let screen = if self.format == Format::Text && !self.shares_output {
+        let screen = if self.format != TableFormat::Json && !self.shares_output {
             Screen::new()
         } else {
             None
         };
-        let mut table = Table::default();
+        let mut table = Table::new(self.format);
         let mut previous = None;
         let mut chaos_read_at = Instant::now();
         let mut current = Ok(first);
         loop {
             match (current, &screen) {
                 (Ok(current), Some(screen)) => {
-                    screen.show(&sanitize_text(&Table::render_full(
-                        &current,
-                        Timestamp::now(),
-                    )));
+                    screen.show(&sanitize_text(
+                        &Table::new(self.format).render_full(&current, Timestamp::now()),
+                    ));
                 }
                 (Ok(current), None) if previous.as_ref() != Some(&current) => {
                     match self.format {
-                        Format::Json => report::write(out, &current)?,
-                        Format::Text => {
+                        TableFormat::Json => report::write(out, &current)?,
+                        TableFormat::Text | TableFormat::Wide => {
                             let changes = table.render_full_changes(
                                 previous.as_ref(),
                                 &current,

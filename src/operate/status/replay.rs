@@ -17,6 +17,7 @@ use crate::run::tool::object_state;
 use crate::supervise::attempt::Attempt;
 use crate::supervise::existing::ExistingChaos;
 use crate::supervise::stop::StopMethod;
+use crate::terminal::output::TableFormat;
 use crate::yaml;
 
 /// Scenarios in which chaos stays within the default policy.
@@ -142,7 +143,7 @@ fn healthy_chaos_is_never_in_breach_or_overdue() {
                 Some(&policies),
                 moment.time,
             );
-            let table = render(&rows, moment.time);
+            let table = render(&rows, moment.time, TableFormat::Text);
             let has_alarm =
                 rows.iter().any(super::ChaosRow::has_breaches) || table.contains("overdue");
             assert!(!has_alarm, "{scenario} at {}:\n{table}", moment.time);

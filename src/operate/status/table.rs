@@ -11,12 +11,14 @@ use jiff::Timestamp;
 
 use super::{FullStatus, RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
 use crate::inputs::lookup::elapsed;
+use crate::object::escape_to_one_line;
 use crate::operate::runs::render_objects;
 use crate::run::spec::recovery::BoundsStatus;
+use crate::terminal::output::TableFormat;
 use crate::terminal::style::Paint;
 
-/// Column headers. AGE is last, so that its changing width does not move the other columns.
-const HEADERS: [&str; 8] = [
+/// Column headers. Without `-o wide`, AGE is last, so that its changing width moves no other column.
+const HEADERS: [&str; 11] = [
     "NAMESPACE/NAME",
     "EXPERIMENT",
     "PHASE",
@@ -25,7 +27,12 @@ const HEADERS: [&str; 8] = [
     "TARGETS",
     "RECOVERY",
     "AGE",
+    "DRY RUN",
+    "CREATED",
+    "MESSAGE",
 ];
+/// Number of columns without `-o wide`.
+const NARROW: usize = 8;
 /// Index of the OUTCOME column.
 const OUTCOME_COLUMN: usize = 3;
 /// Maximum number of targets listed by name.
@@ -38,9 +45,17 @@ type Cells = [String; HEADERS.len()];
 #[derive(Debug, Default)]
 pub struct Table {
     widths: [usize; HEADERS.len()],
+    format: TableFormat,
 }
 
 impl Table {
+    pub(super) fn new(format: TableFormat) -> Self {
+        Self {
+            format,
+            ..Self::default()
+        }
+    }
+
     /// Renders the full report, with emergency stops first.
     #[must_use]
     pub fn render(report: &StatusReport, now: Timestamp) -> String {
@@ -58,8 +73,8 @@ impl Table {
         self.render_full_changes(before.as_ref(), &report.clone().into(), now)
     }
 
-    pub(super) fn render_full(report: &FullStatus, now: Timestamp) -> String {
-        Self::default().render_full_changes(None, report, now)
+    pub(super) fn render_full(mut self, report: &FullStatus, now: Timestamp) -> String {
+        self.render_full_changes(None, report, now)
     }
 
     pub(super) fn render_full_changes(
@@ -68,15 +83,19 @@ impl Table {
         report: &FullStatus,
         now: Timestamp,
     ) -> String {
-        let mut text = render_stop_changes(before, report) + &render_chaos(before, report, now);
+        let mut text =
+            render_stop_changes(before, report) + &render_chaos(before, report, now, self.format);
         let unchanged = |row: &&RunRow| before.is_some_and(|before| before.runs.contains(row));
         let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !unchanged(row)).collect();
-        let cells: Vec<Cells> = rows.iter().map(|row| cells(row, now)).collect();
+        let cells: Vec<Cells> = rows
+            .iter()
+            .map(|row| self.format.cells(cells(row, now), NARROW))
+            .collect();
         if report.runs.is_empty() && before.is_none() {
             text.push_str("no experiment runs found\n");
         }
         let first = !rows.is_empty() && self.widths == [0; HEADERS.len()];
-        let headers = first.then(|| HEADERS.map(str::to_owned));
+        let headers = first.then(|| self.format.cells(HEADERS, NARROW).map(str::to_owned));
         for row in headers.iter().chain(&cells) {
             for (width, cell) in self.widths.iter_mut().zip(row) {
                 *width = cell.chars().count().max(*width);
@@ -160,7 +179,12 @@ fn render_stop_changes(before: Option<&FullStatus>, report: &FullStatus) -> Stri
 }
 
 /// Renders all chaos if any of it has changed.
-fn render_chaos(before: Option<&FullStatus>, report: &FullStatus, now: Timestamp) -> String {
+fn render_chaos(
+    before: Option<&FullStatus>,
+    report: &FullStatus,
+    now: Timestamp,
+    format: TableFormat,
+) -> String {
     let current = (&report.chaos, &report.paused, &report.chaos_errors);
     if before.is_some_and(|it| (&it.chaos, &it.paused, &it.chaos_errors) == current) {
         return String::new();
@@ -168,7 +192,7 @@ fn render_chaos(before: Option<&FullStatus>, report: &FullStatus, now: Timestamp
     let mut text = match (report.chaos.as_slice(), report.chaos_errors.as_slice()) {
         ([], []) => "no chaos is live\n".to_owned(),
         ([], _) => String::new(),
-        (rows, _) => chaos::render(rows, now) + "\n",
+        (rows, _) => chaos::render(rows, now, format) + "\n",
     };
     text.push_str(&paused::render(&report.paused));
     if let [first, rest @ ..] = report.chaos_errors.as_slice() {
@@ -217,6 +241,9 @@ fn cells(row: &RunRow, now: Timestamp) -> Cells {
         or_none(targets(&row.targets)),
         or_none(precise.or(row.recovery.map(|it| format!("{}-{}s", it.low, it.high)))),
         or_none(row.created.map(|created| age(elapsed(created, now)))),
+        row.dry_run.to_string(),
+        or_none(row.created.map(|created| format!("{created:.0}"))),
+        or_none(row.message.as_deref().map(escape_to_one_line)),
     ]
 }
 
@@ -352,7 +379,7 @@ mod tests {
             ..report(vec![stop], vec![row("drill-2"), finished_row("drill-1")]).into()
         };
         assert_eq!(
-            plain(&Table::render_full(&status, now())),
+            plain(&Table::default().render_full(&status, now())),
             "EMERGENCY STOP incident: a fire\n\
              \x20 new chaos is denied until you run `firebreak resume --stop incident`; stopping: 1, stopped: 2\n\
              no chaos is live\n\

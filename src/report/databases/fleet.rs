@@ -11,9 +11,10 @@ use super::{DatabasesArgs, text};
 use crate::inputs::fleet::{Fleet, FleetCommand};
 use crate::inventory::{GroupId, Inventory};
 use crate::report;
+use crate::terminal::Outcome;
 use crate::terminal::columns::{columns, qualified};
+use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::{sanitize_text, write_sanitized};
-use crate::terminal::{Format, Outcome};
 
 /// A CloudNativePG replica cluster. Its JSON form is a stable API.
 #[derive(Serialize)]
@@ -117,15 +118,21 @@ impl FleetCommand for DatabasesArgs {
             report
         };
         let responses = match (self.format, &self.name) {
-            (Format::Json, _) => fleet.read(self, read),
-            (Format::Text, None) => fleet.print_table(
+            (TableFormat::Json, _) => fleet.read(self, read),
+            (TableFormat::Text | TableFormat::Wide, None) => fleet.print_table(
                 self,
                 read,
-                text::HEADER,
-                |report| report.databases.iter().map(text::row).collect(),
+                text::header(self.format),
+                |report| {
+                    report
+                        .databases
+                        .iter()
+                        .map(|database| text::row(database, self.format))
+                        .collect()
+                },
                 out,
             )?,
-            (Format::Text, Some(_)) => {
+            (TableFormat::Text | TableFormat::Wide, Some(_)) => {
                 let explain = move |args: &Self, out: &mut dyn Write| {
                     let report = read(args)?;
                     write_sanitized(out, |out| text::explain(out, &report.databases))?;
@@ -138,7 +145,7 @@ impl FleetCommand for DatabasesArgs {
             &inventories.lock().unwrap_or_else(PoisonError::into_inner),
             &responses.results,
         );
-        if self.format == Format::Json {
+        if self.format == TableFormat::Json {
             let mut merged = responses.to_json(&["databases"], |report| json!(report));
             merged["replicas"] = json!(replicas);
             report::write(out, &merged)?;

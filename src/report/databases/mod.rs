@@ -15,8 +15,9 @@ use crate::inputs::policies::PolicyOverride;
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inventory::{Group, Inventory};
 use crate::policy::{did_you_mean, nearest};
+use crate::terminal::Outcome;
+use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::write_sanitized;
-use crate::terminal::{Format, Outcome};
 use report::{DatabaseReport, DatabasesReport};
 
 /// Arguments of `databases`.
@@ -40,7 +41,7 @@ pub(crate) struct DatabasesArgs {
         value_enum,
         default_value_t
     )]
-    format: Format,
+    format: TableFormat,
 }
 
 impl DatabasesArgs {
@@ -63,9 +64,11 @@ impl DatabasesArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let report = self.report(&self.read()?)?;
         match (self.format, &self.name) {
-            (Format::Json, _) => super::write(out, &report)?,
-            (Format::Text, None) => write_sanitized(out, |it| text::list(it, &report.databases))?,
-            (Format::Text, Some(_)) => {
+            (TableFormat::Json, _) => super::write(out, &report)?,
+            (TableFormat::Text | TableFormat::Wide, None) => {
+                write_sanitized(out, |out| text::list(out, &report.databases, self.format))?
+            }
+            (TableFormat::Text | TableFormat::Wide, Some(_)) => {
                 write_sanitized(out, |it| text::explain(it, &report.databases))?;
             }
         }

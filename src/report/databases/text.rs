@@ -5,33 +5,51 @@ use std::io::{Result, Write};
 use super::report::{DatabaseReport, LeaderState, MemberReport, QuorumReport};
 use crate::object::escape_to_one_line;
 use crate::terminal::columns::columns;
+use crate::terminal::output::TableFormat;
 
-pub(super) const HEADER: [&str; 8] = [
-    "NAMESPACE",
-    "NAME",
-    "ENGINE",
-    "READY",
-    "LEADER",
-    "QUORUM",
-    "MAY LOSE",
-    "STATE",
-];
+/// Number of columns without `-o wide`.
+const NARROW: usize = 8;
+
+pub(super) fn header(format: TableFormat) -> [&'static str; 12] {
+    let header = [
+        "NAMESPACE",
+        "NAME",
+        "ENGINE",
+        "READY",
+        "LEADER",
+        "QUORUM",
+        "MAY LOSE",
+        "STATE",
+        "KIND",
+        "LAG",
+        "LAST BACKUP",
+        "NODES",
+    ];
+    format.cells(header, NARROW)
+}
 
 /// Writes one row for each database.
-pub(super) fn list(out: &mut dyn Write, databases: &[DatabaseReport]) -> Result<()> {
+pub(super) fn list(
+    out: &mut dyn Write,
+    databases: &[DatabaseReport],
+    format: TableFormat,
+) -> Result<()> {
     if databases.is_empty() {
         return writeln!(
             out,
             "No databases were recognized. `firebreak init profile` drafts a profile for a workload."
         );
     }
-    let rows = [HEADER.map(str::to_owned)].into_iter();
-    let rows: Vec<_> = rows.chain(databases.iter().map(row)).collect();
+    let rows = [header(format).map(str::to_owned)].into_iter();
+    let rows: Vec<_> = rows
+        .chain(databases.iter().map(|database| row(database, format)))
+        .collect();
     write!(out, "{}", columns(&rows))
 }
 
-pub(super) fn row(database: &DatabaseReport) -> [String; 8] {
-    [
+pub(super) fn row(database: &DatabaseReport, format: TableFormat) -> [String; 12] {
+    let nodes = database.members.iter().map(|member| member.node.clone());
+    let row = [
         database.namespace.clone(),
         name(database),
         database.engine.clone(),
@@ -40,7 +58,14 @@ pub(super) fn row(database: &DatabaseReport) -> [String; 8] {
         quorum(database),
         database.may_lose.to_string(),
         state(database).0.to_owned(),
-    ]
+        database.kind.clone(),
+        database.lag.clone().unwrap_or("unknown".into()),
+        database
+            .last_backup
+            .map_or("-".into(), |at| format!("{at:.0}")),
+        joined(nodes.filter(|node| !node.is_empty())),
+    ];
+    format.cells(row, NARROW)
 }
 
 /// Writes each fact about each database, with its source.

@@ -18,8 +18,9 @@ use crate::inputs::project::{HasInputs, Inputs};
 use crate::policy::spec::limits::{BackupRule, OnUnknown};
 use crate::policy::spec::values::DurationString;
 use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness};
+use crate::terminal::Outcome;
+use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::{print_diagnostic, sanitize_text, write_sanitized};
-use crate::terminal::{Format, Outcome};
 use report::{BackupsReport, DatabaseBackups};
 
 /// Arguments of `backups`.
@@ -62,7 +63,7 @@ pub(crate) struct BackupsArgs {
         value_enum,
         default_value_t
     )]
-    format: Format,
+    format: TableFormat,
 }
 
 /// Returns the requirements of `backups` without flags.
@@ -99,8 +100,10 @@ impl BackupsArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let report = self.read()?;
         match self.format {
-            Format::Json => super::write(out, &report)?,
-            Format::Text => write_sanitized(out, |it| text::write(it, &report))?,
+            TableFormat::Json => super::write(out, &report)?,
+            TableFormat::Text | TableFormat::Wide => {
+                write_sanitized(out, |out| text::write(out, &report, self.format))?
+            }
         }
         Ok(Outcome::from_counts(report.summary.with_problems, 0))
     }
@@ -128,10 +131,12 @@ impl HasInputs for BackupsArgs {
 
 impl FleetCommand for BackupsArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        if self.format == Format::Json {
+        if self.format == TableFormat::Json {
             return fleet.print_json(self, Self::run, &["databases"], out);
         }
-        let responses = fleet.print_table(self, Self::read, text::HEADER, text::rows, out)?;
+        let rows = |report: &BackupsReport| text::rows(report, self.format);
+        let responses =
+            fleet.print_table(self, Self::read, text::header(self.format), rows, out)?;
         writeln!(out)?;
         for (cluster, report) in &responses.results {
             fleet.write_lines(cluster, &sanitize_text(&text::problems(report)), out)?;

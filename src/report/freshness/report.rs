@@ -27,16 +27,16 @@ pub(super) struct Summary {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct DatabaseBackups {
-    kind: String,
+    pub(super) kind: String,
     pub(super) namespace: String,
     pub(super) name: String,
     pub(super) unit: Option<String>,
-    engine: String,
+    pub(super) engine: String,
     paused: bool,
     pub(super) schedules: Vec<Schedule>,
     /// Whether a backup exists; `None` if that is unknown.
     pub(super) backed_up: Option<bool>,
-    last_backup: Option<Timestamp>,
+    pub(super) last_backup: Option<Timestamp>,
     pub(super) last_backup_age_seconds: Option<u64>,
     pub(super) recovery_window: RecoveryWindow,
     pub(super) last_restore_test: Option<RestoreTestReport>,
@@ -72,7 +72,7 @@ pub(super) enum WindowState {
 pub(super) struct RestoreTestReport {
     restored_at: Timestamp,
     pub(super) age_seconds: u64,
-    run: String,
+    pub(super) run: String,
     restore_seconds: Option<u32>,
     data_age_seconds: Option<u32>,
     pub(super) data_checked: bool,

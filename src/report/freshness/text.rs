@@ -6,34 +6,49 @@ use jiff::Timestamp;
 
 use super::report::{BackupsReport, DatabaseBackups, RecoveryWindow, Schedule, WindowState};
 use crate::terminal::columns::columns;
+use crate::terminal::output::TableFormat;
 
-pub(super) const HEADER: [&str; 7] = [
-    "NAMESPACE",
-    "NAME",
-    "SCHEDULE",
-    "LAST BACKUP",
-    "RECOVERY WINDOW",
-    "RESTORE TEST",
-    "STATE",
-];
+/// Number of columns without `-o wide`.
+const NARROW: usize = 7;
+
+pub(super) fn header(format: TableFormat) -> [&'static str; 11] {
+    let header = [
+        "NAMESPACE",
+        "NAME",
+        "SCHEDULE",
+        "LAST BACKUP",
+        "RECOVERY WINDOW",
+        "RESTORE TEST",
+        "STATE",
+        "KIND",
+        "ENGINE",
+        "BACKED UP AT",
+        "RESTORE RUN",
+    ];
+    format.cells(header, NARROW)
+}
 
 /// Writes one row for each database, and then the problems.
-pub(super) fn write(out: &mut dyn Write, report: &BackupsReport) -> Result<()> {
+pub(super) fn write(
+    out: &mut dyn Write,
+    report: &BackupsReport,
+    format: TableFormat,
+) -> Result<()> {
     if report.databases.is_empty() {
         return writeln!(out, "No databases were recognized.");
     }
-    let rows: Vec<_> = [HEADER.map(str::to_owned)]
+    let rows: Vec<_> = [header(format).map(str::to_owned)]
         .into_iter()
-        .chain(rows(report))
+        .chain(rows(report, format))
         .collect();
     writeln!(out, "{}\n{}", columns(&rows), problems(report))
 }
 
-pub(super) fn rows(report: &BackupsReport) -> Vec<[String; 7]> {
+pub(super) fn rows(report: &BackupsReport, format: TableFormat) -> Vec<[String; 11]> {
     report
         .databases
         .iter()
-        .map(|database| row(database, report.now))
+        .map(|database| format.cells(row(database, report.now), NARROW))
         .collect()
 }
 
@@ -50,7 +65,7 @@ pub(super) fn problems(report: &BackupsReport) -> String {
     )
 }
 
-fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 7] {
+fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 11] {
     let name = match &it.unit {
         Some(unit) => format!("{} ({unit})", it.name),
         None => it.name.clone(),
@@ -86,6 +101,10 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 7] {
             },
         ),
         state.to_owned(),
+        it.kind.clone(),
+        it.engine.clone(),
+        it.last_backup.map_or("-".into(), |at| format!("{at:.0}")),
+        drill.map_or("-".into(), |drill| drill.run.clone()),
     ]
 }
 

@@ -20,6 +20,7 @@ use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::repository::RepositoryArgs;
 use crate::risk::{Domain, Limits, Severity, linked_copies};
 use crate::terminal::Outcome;
+use crate::terminal::output::{TableFormat, output_formats};
 use crate::terminal::sanitize::{print_diagnostic, write_sanitized};
 pub(crate) use input::RiskInput;
 pub(crate) use report::{RisksReport, report_of};
@@ -87,10 +88,13 @@ enum RisksFormat {
     #[default]
     #[value(alias = "table")]
     Text,
+    Wide,
     Json,
     Sarif,
     Markdown,
 }
+
+output_formats!(RisksFormat);
 
 fn parse_severity(text: &str) -> Result<Severity, &'static str> {
     Severity::ALL
@@ -157,8 +161,8 @@ impl RisksArgs {
                 .sum::<usize>();
         let is_fine = if self.is_maintenance() {
             ensure!(
-                [RisksFormat::Text, RisksFormat::Json].contains(&self.format),
-                "--lose and --drain-order support only the formats text and json"
+                [RisksFormat::Text, RisksFormat::Wide, RisksFormat::Json].contains(&self.format),
+                "--lose and --drain-order support only the formats text, json and yaml"
             );
             self.write_maintenance(clusters, gaps, out)?
         } else {
@@ -204,10 +208,13 @@ impl RisksArgs {
 
     fn write_report(&self, report: &RisksReport<'_>, out: &mut dyn Write) -> anyhow::Result<()> {
         match self.format {
-            RisksFormat::Text if self.explain || self.database.is_some() => {
+            RisksFormat::Text | RisksFormat::Wide if self.explain || self.database.is_some() => {
                 write_sanitized(out, |out| report.write_explained(out))?;
             }
             RisksFormat::Text => write_sanitized(out, |out| report.write_table(out))?,
+            RisksFormat::Wide => {
+                write_sanitized(out, |out| report.write_columns(out, TableFormat::Wide))?
+            }
             RisksFormat::Json => super::write(out, report)?,
             RisksFormat::Sarif => {
                 for gap in &report.gaps {

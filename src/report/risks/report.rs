@@ -22,6 +22,7 @@ use crate::run::history::HISTORY_PAGE;
 use crate::run::sanctioned::KIND;
 use crate::run::spec::history::ReportedRun;
 use crate::terminal::columns::columns;
+use crate::terminal::output::TableFormat;
 
 /// The groups to report, each with the location of its manifest.
 pub(super) type Selected<'i> = BTreeMap<GroupId, Option<&'i SourceLocation>>;
@@ -167,16 +168,22 @@ impl<'i> RisksReport<'i> {
     }
 
     pub(crate) fn write_table(&self, out: &mut dyn Write) -> io::Result<()> {
+        self.write_columns(out, TableFormat::Text)
+    }
+
+    pub(super) fn write_columns(&self, out: &mut dyn Write, format: TableFormat) -> io::Result<()> {
         if let Some(first) = self.findings.first() {
             let origin = match first.cluster {
                 "" if first.is_manifest => "FILE",
                 "" => "",
                 _ => "CLUSTER",
             };
-            let header = [origin, "SEVERITY", "DATABASE", "REASON", "DETAIL"].map(str::to_owned);
+            let header =
+                [origin, "SEVERITY", "DATABASE", "REASON", "DETAIL", "FIX"].map(str::to_owned);
             let rows: Vec<_> = [header]
                 .into_iter()
                 .chain(self.findings.iter().map(Row::cells))
+                .map(|row| format.cells(row, 5))
                 .collect();
             for line in columns(&rows).lines() {
                 writeln!(out, "{}", line.trim_start())?;
@@ -274,7 +281,7 @@ impl<'i> RisksReport<'i> {
 }
 
 impl Row<'_> {
-    fn cells(&self) -> [String; 5] {
+    fn cells(&self) -> [String; 6] {
         let Self { group, finding, .. } = self;
         let severity = finding.reason.severity().name();
         let (severity, detail) = match &finding.accepted {
@@ -301,6 +308,7 @@ impl Row<'_> {
             database,
             finding.reason.name().to_owned(),
             detail,
+            finding.fix.clone(),
         ]
     }
 
