@@ -1,7 +1,8 @@
 //! Parsing and formatting of Go durations.
 //!
 //! Parsing matches Go's `time.ParseDuration` exactly, because the chaos tools parse the same
-//! strings with it. Formatting is human-readable.
+//! strings with it. All output uses the same notation: [`format_duration`] is exact, and
+//! [`format_measured`] and [`format_age`] round first.
 
 use std::time::Duration;
 
@@ -148,6 +149,44 @@ pub fn format_duration(duration: Duration) -> String {
         (count > 0).then(|| format!("{count}{unit}"))
     };
     FORMAT_UNITS.into_iter().filter_map(part).collect()
+}
+
+/// Formats a measurement, rounded up so that it never looks better than it was: `4.3ms`, `2.7s`,
+/// `6m52s`, `1h56m`, `3d4h`.
+pub(crate) fn format_measured(duration: Duration) -> String {
+    const HOUR: u64 = 3_600_000_000;
+    let micros = u64::try_from(duration.as_nanos().div_ceil(1_000)).unwrap_or(u64::MAX);
+    let with_tenths = |tenths: u64, unit: &str| match tenths % 10 {
+        0 => format!("{}{unit}", tenths / 10),
+        rest => format!("{}.{rest}{unit}", tenths / 10),
+    };
+    let step = match micros {
+        0..100_000 => 100,
+        100_000..1_000_000 => 1_000,
+        1_000_000..120_000_000 => 100_000,
+        120_000_000..HOUR => 1_000_000,
+        _ if micros < 48 * HOUR => 60_000_000,
+        _ => HOUR,
+    };
+    match micros.div_ceil(step).saturating_mul(step) {
+        rounded @ 1..1_000_000 => with_tenths(rounded / 100, "ms"),
+        rounded if !rounded.is_multiple_of(1_000_000) && rounded < HOUR => {
+            with_tenths(rounded / 100_000, "s")
+        }
+        rounded if rounded < 48 * HOUR => format_duration(Duration::from_micros(rounded)),
+        rounded => match (rounded / HOUR / 24, rounded / HOUR % 24) {
+            (days, 0) => format!("{days}d"),
+            (days, hours) => format!("{days}d{hours}h"),
+        },
+    }
+}
+
+/// Formats an age like kubectl, rounded down to the largest unit that fits at least twice.
+pub(crate) fn format_age(age: Duration) -> String {
+    let seconds = age.as_secs();
+    let mut units = [86_400, 3_600, 60].into_iter();
+    let unit = units.find(|unit| seconds >= 2 * unit).unwrap_or(1);
+    format_measured(Duration::from_secs(seconds - seconds % unit))
 }
 
 /// Parses one number and its unit from the start of `rest`. Returns nanoseconds and the remaining
@@ -359,6 +398,29 @@ mod tests {
         for invalid in ["-1d", "1day", "1y", "99999w"] {
             parse_own_duration(invalid).unwrap_err();
         }
+    }
+
+    #[test]
+    fn measurements_are_rounded_up_and_ages_down() {
+        for (seconds, measured, age) in [
+            (0.0, "0s", "0s"),
+            (0.004_21, "4.3ms", "0s"),
+            (0.660_1, "661ms", "0s"),
+            (0.999_9, "1s", "0s"),
+            (2.625, "2.7s", "2s"),
+            (59.99, "1m", "59s"),
+            (119.0, "119s", "119s"),
+            (412.2, "6m53s", "6m"),
+            (9_000.0, "2h30m", "2h"),
+            (172_800.0, "2d", "2d"),
+            (270_001.0, "3d4h", "3d"),
+        ] {
+            let duration = Duration::from_secs_f64(seconds);
+            assert_eq!(format_measured(duration), measured);
+            assert_eq!(format_age(duration), age);
+            assert!(parse_own_duration(measured).unwrap() >= duration);
+        }
+        assert!(format_measured(Duration::MAX).starts_with("213503982d"));
     }
 
     #[test]

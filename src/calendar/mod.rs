@@ -18,8 +18,8 @@ mod opening;
 
 pub mod window;
 
-pub(crate) use duration::parse_own_duration;
 pub use duration::{DurationError, GoDuration, format_duration, parse_duration, parse_go_duration};
+pub(crate) use duration::{format_age, format_measured, parse_own_duration};
 pub use notation::{Dialect, ScheduleError};
 pub use tick::Schedule;
 pub use window::{

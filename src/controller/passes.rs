@@ -6,6 +6,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep_until, timeout};
 
 use super::queue::{Requeue, WorkQueue};
+use crate::calendar::format_duration;
 use crate::k8s::changes::Changes;
 
 /// The timing of a controller.
@@ -85,8 +86,8 @@ impl Passes {
         let requeue = timeout(self.pace.timeout, pass).await.unwrap_or_else(|_| {
             tracing::warn!(
                 controller = name,
-                "reconcile timed out after {:?}",
-                self.pace.timeout
+                "reconcile timed out after {}",
+                format_duration(self.pace.timeout)
             );
             Requeue::Backoff
         });

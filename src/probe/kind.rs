@@ -12,6 +12,7 @@ use super::secrets::SecretReader;
 use super::sql::SqlProbe;
 use super::window::{AttemptResult, ProbeError};
 use super::{http, promql, tcp};
+use crate::calendar::format_measured;
 use crate::k8s::Clock;
 use crate::run::spec::probe::{HttpSpec, ProbeSpec, QuerySpec, TcpSpec};
 use crate::run::spec::sanctioned::SubjectSpec;
@@ -119,7 +120,7 @@ impl ProbeKind {
 
     /// Returns the error for a probe that exceeded its timeout.
     pub(super) fn timeout_error(&self, limit: Duration) -> ProbeError {
-        self.no_response(format!("timed out after {}s", limit.as_secs_f64()))
+        self.no_response(format!("timed out after {}", format_measured(limit)))
     }
 
     /// Returns the error for an attempt that got no response.

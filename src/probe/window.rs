@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use tokio::time::Instant;
 
 use super::rule::{MIN_SAMPLES, ProbeRule, Tolerance};
+use crate::calendar::{format_age, format_duration};
 use crate::run::spec::status::CheckOutcome;
 
 /// Maximum number of results in the window.
@@ -100,7 +101,7 @@ impl ResultWindow {
         };
         let age = now.saturating_duration_since(*at);
         if age > self.rule.stale_after() {
-            let detail = format!("no result for {}s", age.as_secs());
+            let detail = format!("no result for {}", format_age(age));
             return (CheckOutcome::Unknown, detail);
         }
         let breach = self
@@ -123,9 +124,9 @@ impl ResultWindow {
         let failed = self.results.iter().filter(|(_, success)| !success).count();
         let scaled_limit = total.saturating_mul(usize::try_from(limit).unwrap_or(usize::MAX));
         let breach = total >= self.rule.min_samples() && failed.saturating_mul(100) > scaled_limit;
-        let window_length = self.rule.window.as_secs();
+        let window_length = format_duration(self.rule.window);
         breach.then(|| {
-            format!("{failed} of {total} attempts in {window_length}s failed, exceeding the limit of {limit}%")
+            format!("{failed} of {total} attempts in {window_length} failed, exceeding the limit of {limit}%")
         })
     }
 
@@ -144,7 +145,7 @@ impl ResultWindow {
                 Tolerance::Consecutive(limit) => *count >= limit,
                 Tolerance::For(limit) => elapsed >= limit,
             };
-        breach.then(|| format!("{count} consecutive failures over {}s", elapsed.as_secs()))
+        breach.then(|| format!("{count} consecutive failures over {}", format_age(elapsed)))
     }
 }
 
@@ -219,7 +220,7 @@ mod tests {
         assert_eq!(result, CheckOutcome::Bad);
         assert_eq!(
             detail,
-            "3 of 3 attempts in 60s failed, exceeding the limit of 25%: refused"
+            "3 of 3 attempts in 1m failed, exceeding the limit of 25%: refused"
         );
         // A quarter may fail but a third may not, regardless of the latest result.
         assert_eq!(

@@ -2,12 +2,14 @@
 //! extension of the template.
 
 use std::sync::LazyLock;
+use std::time::Duration;
 
 use include_dir::{Dir, include_dir};
 use jiff::Timestamp;
 use minijinja::{AutoEscape, Environment, Error, HtmlEscape, Output, State, Value};
 
 use super::formats::{junit, markdown};
+use crate::calendar::{format_age, format_measured};
 use crate::object::escape_invisible;
 
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/src/report/assets");
@@ -65,37 +67,22 @@ fn time(text: &str, format: Option<&str>) -> String {
         .unwrap_or_default()
 }
 
-/// Formats a time relative to `now`, such as `3 h ago`.
+/// Formats a time relative to `now`, such as `3h ago`.
 fn relative(text: &str, now: &str) -> String {
     let (Ok(time), Ok(now)) = (text.parse::<Timestamp>(), now.parse::<Timestamp>()) else {
         return String::new();
     };
-    let rough = |seconds: i64| {
-        let units = [("d", 86_400), ("h", 3_600), ("min", 60)];
-        let (unit, size) = units
-            .into_iter()
-            .find(|it| seconds >= 2 * it.1)
-            .unwrap_or(("s", 1));
-        format!("{} {unit}", seconds / size)
-    };
-    match now.duration_since(time).as_secs() {
-        seconds @ 0.. => format!("{} ago", rough(seconds)),
-        seconds => format!("in {}", rough(-seconds)),
+    let distance = format_age(now.duration_since(time).unsigned_abs());
+    if time <= now {
+        format!("{distance} ago")
+    } else {
+        format!("in {distance}")
     }
 }
 
-/// Formats seconds with about three significant digits.
-fn duration(seconds: f64) -> String {
-    let (value, unit) = match seconds {
-        172_800.0.. => (seconds / 86_400.0, "d"),
-        7_200.0.. => (seconds / 3_600.0, "h"),
-        300.0.. => (seconds / 60.0, "min"),
-        _ if seconds > 0.0 && seconds < 1.0 => (seconds * 1_000.0, "ms"),
-        _ => (seconds, "s"),
-    };
-    let digits = usize::from(value < 10.0) + usize::from(value < 100.0);
-    let rounded: f64 = format!("{value:.digits$}").parse().unwrap_or(value);
-    format!("{rounded} {unit}")
+/// Formats a number of seconds.
+pub(super) fn duration(seconds: f64) -> String {
+    format_measured(Duration::try_from_secs_f64(seconds.max(0.0)).unwrap_or(Duration::MAX))
 }
 
 #[cfg(test)]
@@ -104,16 +91,11 @@ mod tests {
 
     #[test]
     fn durations_and_relative_times_are_short() {
-        let all = [0.0, 0.004_21, 8.594, 120.0, 900.0, 9_000.0, 259_200.0].map(duration);
-        assert_eq!(
-            all,
-            [
-                "0 s", "4.21 ms", "8.59 s", "120 s", "15 min", "2.5 h", "3 d"
-            ]
-        );
+        let all = [-1.0, 0.004_2, 19.1, 900.0].map(duration);
+        assert_eq!(all, ["0s", "4.2ms", "19.1s", "15m"]);
         let now = "2026-11-21T10:00:00Z";
-        assert_eq!(relative("2026-11-21T07:30:00Z", now), "2 h ago");
-        assert_eq!(relative("2026-11-21T10:01:30Z", now), "in 90 s");
+        assert_eq!(relative("2026-11-21T07:30:00Z", now), "2h ago");
+        assert_eq!(relative("2026-11-21T10:01:30Z", now), "in 90s");
     }
 
     /// Escaping is lost only where a template turns it off.

@@ -18,6 +18,7 @@ use tokio::sync::{Mutex, MutexGuard};
 use crate::admit::view::View;
 pub use crate::admit::view::judge_with_reservations;
 use crate::admit::view::warn_of_reservations;
+use crate::calendar::format_measured;
 use crate::fault;
 use crate::inventory::Inventory;
 use crate::judge::{Decision, Verdict, refuse};
@@ -110,7 +111,10 @@ impl Ledgers {
         let message = match tokio::time::timeout(limit, reserved).await {
             Ok(Ok(result)) => return result,
             Ok(Err(refused)) => format!("failed to reserve targets in the ledger: {refused}"),
-            Err(_) => format!("timed out reserving targets in the ledger after {limit:.1?}"),
+            Err(_) => format!(
+                "timed out reserving targets in the ledger after {}",
+                format_measured(limit)
+            ),
         };
         (judged.reservation_failed(&message), Vec::new())
     }

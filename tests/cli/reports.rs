@@ -47,8 +47,8 @@ fn run_report_has_the_evidence_and_says_what_was_not_measured() {
             "default, default-databases",
             "pg-eu-2 (primary)",
             "Verified: pod pg-eu-2 was replaced",
-            "18.6 s to 19.1 s",
-            "at most 60 s",
+            "18.6s to 19.1s",
+            "at most 1m",
             "Not measured",
             "pinned pg-eu-2",
         ];

@@ -120,7 +120,7 @@ def test_databases_are_worst_first_sortable_and_lead_to_their_pages(page: Page, 
     page.get_by_role("link", name="orders/orders-db").click()
     expect(page.locator(".zone")).to_have_count(3)
     expect(page.locator(".member", has_text="Primary")).to_contain_text("orders-db-1")
-    for text in ["May lose1 member", "Last backup 7 h ago", "Last restore test29 h ago", "Failover ✓ Passed"]:
+    for text in ["May lose1 member", "Last backup 7h ago", "Last restore test29h ago", "Failover ✓ Passed"]:
         expect(page.locator("#live")).to_contain_text(text)
     page.go_back()
     page.get_by_role("link", name="Failed a test").click()
@@ -280,7 +280,7 @@ def test_coverage_grid_shows_each_step_with_failures_first(page: Page) -> None:
         suite = page.get_by_role("region", name="weekly")
         expect(suite.locator("thead th")).to_have_text(["Database", "1. replica-loss", "2. restore"])
         expect(suite.locator("td")).to_contain_text(
-            ["Failing", "Waiting", "Proven Passed 3 d ago", "Proven Passed 2 d ago"]
+            ["Failing", "Waiting", "Proven Passed 3d ago", "Proven Passed 2d ago"]
         )
         expect(suite.get_by_role("row", name="shop/orders")).to_contain_text("<img src=x onerror=alert(1)>")
         page.get_by_label("State").select_option("Proven")

@@ -95,7 +95,7 @@ const INVALID_SPECS: [Case; 24] = [
     ),
     (
         |it| it["spec"]["schedules"][0]["schedule"] = json!("*/5 * * * *"),
-        "ticks at least 600s apart (minimumInterval), not 300s",
+        "ticks at least 10m apart (minimumInterval), not 5m",
     ),
     (
         |it| it["spec"]["startingDeadline"] = json!("5s"),

@@ -4,6 +4,7 @@
 use jiff::SignedDuration;
 
 use super::skew::MAX_SKEW;
+use crate::calendar::format_age;
 use crate::inventory::{Inventory, Pod};
 use crate::k8s::stored_runs::LoadedRun;
 use crate::run::observed::Check;
@@ -97,8 +98,13 @@ fn check_clock(ahead: SignedDuration) -> Check {
         name: "ClockSkew".to_owned(),
         result,
         seen: format!(
-            "the local clock is {}s ahead of the API server's",
-            ahead.as_secs()
+            "the local clock is {} {} the API server's",
+            format_age(ahead.unsigned_abs()),
+            if ahead.is_negative() {
+                "behind"
+            } else {
+                "ahead of"
+            }
         ),
     }
 }

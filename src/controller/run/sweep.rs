@@ -12,6 +12,7 @@ use super::caches::RunSnapshot;
 use super::changes::{CHANGED_BY, CHANGED_KINDS, restore};
 use super::metrics::record_orphans;
 use super::observe::CREATED_KINDS;
+use crate::calendar::format_age;
 use crate::controller::passes::{Pace, Passes};
 use crate::controller::queue::Requeue;
 use crate::fault::PROGRAM_LABELS;
@@ -186,7 +187,8 @@ impl Scheduler {
             *leftovers
                 .entry(object.reference().kind.clone())
                 .or_default() += 1;
-            let message = format!("labelled as chaos by {label} and still present after {age:?}");
+            let age = format_age(age);
+            let message = format!("labelled as chaos by {label} and still present after {age}");
             let emitting = self.events.emit(object, "ChaosLeftBehind", (), &message);
             // Emit one at a time, because there may be many.
             drop(OptionFuture::from(emitting).await);

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::embedded::StepFault;
 use crate::calendar::Dialect;
+use crate::calendar::format_duration;
 use crate::fault::recurrence::{self, Cadence};
 use crate::fault::{Experiment, Fault, Note, Recurrence, Unreadable};
 use crate::object::Field;
@@ -52,8 +53,8 @@ fn max_start_delay(spec: &Field<'_>, experiment: &mut Experiment) -> Result<Dura
         experiment.notes.push(Note {
             field: field.path().to_owned(),
             message: format!(
-                "a missed run may start up to {} s late, outside its schedule",
-                delay.as_secs()
+                "a missed run may start up to {} late, outside its schedule",
+                format_duration(delay)
             ),
         });
     }

@@ -11,6 +11,7 @@ use std::thread;
 use std::time::Duration;
 
 use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
+use crate::calendar::format_duration;
 use crate::inputs::files::read_stream;
 
 const TIMEOUT: Duration = Duration::from_mins(2);
@@ -148,7 +149,7 @@ fn collect(child: &mut Child) -> Result<String, String> {
         read_in_background(child.stdout.take()),
         read_in_background(child.stderr.take()),
     );
-    let timed_out = |_| format!("no result after {} seconds", TIMEOUT.as_secs());
+    let timed_out = |_| format!("no result after {}", format_duration(TIMEOUT));
     let output = stdout.recv_timeout(TIMEOUT).map_err(timed_out)??;
     let errors = stderr.recv_timeout(TIMEOUT).map_err(timed_out)??;
     let status = child.wait().map_err(|it| it.to_string())?;

@@ -9,6 +9,7 @@ use tokio::time::Instant;
 
 use super::discover::WantedKinds;
 use super::served::ServedKind;
+use crate::calendar::format_measured;
 use crate::policy::spec::GROUP;
 
 /// State of a watch.
@@ -196,7 +197,7 @@ impl HealthRegistry {
     pub(super) fn stale(&self, limit: Duration) -> Option<String> {
         let (age, resource) = self.oldest(|health| health.served.resource())?;
         (age > limit).then(|| {
-            let (age, limit) = (format_age(age), format_age(limit));
+            let (age, limit) = (format_measured(age), format_measured(limit));
             format!("cache of {resource} is stale: last synced {age} ago, limit is {limit}")
         })
     }
@@ -240,11 +241,6 @@ impl HealthRegistry {
         let waiting = kinds.iter().filter(|health| !health.is_synced());
         discovered.then(|| waiting.map(|health| health.served.resource()).collect())
     }
-}
-
-/// Formats a duration in whole seconds, such as `3m12s`.
-fn format_age(time: Duration) -> String {
-    crate::calendar::duration::format_duration(Duration::from_secs(time.as_secs()))
 }
 
 #[cfg(test)]

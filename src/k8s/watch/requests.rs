@@ -13,6 +13,7 @@ use tokio::time::timeout;
 
 use super::decode::{self, DecodeError, Status};
 use super::served::ServedKind;
+use crate::calendar::format_duration;
 use crate::object::Object;
 
 /// Timeout for the response headers of a watch.
@@ -53,7 +54,7 @@ impl fmt::Display for WatchError {
             Self::Rejected(Status { code, message, .. }) => write!(f, "{code}: {message}"),
             Self::Expired => f.write_str("resourceVersion has expired"),
             Self::Transport(reason) | Self::Decode(reason) => f.write_str(reason),
-            Self::Timeout(time) => write!(f, "timed out after {}s", time.as_secs()),
+            Self::Timeout(time) => write!(f, "timed out after {}", format_duration(*time)),
         }
     }
 }

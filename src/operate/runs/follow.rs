@@ -12,7 +12,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use jiff::Timestamp;
 use kube::{Api, Client};
 
-use crate::calendar::format_duration;
+use crate::calendar::{format_duration, format_measured};
 use crate::inputs::lookup::{NamespacedName, elapsed, has_status, with_timeout};
 use crate::k8s::stored_runs::approval_request;
 use crate::object::escape_to_one_line;
@@ -202,7 +202,7 @@ impl EventPrinter {
                 .is_none_or(|printed_until| it.at.0 > printed_until)
             {
                 let duration = duration.map_or_else(String::new, |duration| {
-                    format!(" (after {})", format_duration(duration))
+                    format!(" (after {})", format_measured(duration))
                 });
                 writeln!(
                     out,
@@ -275,7 +275,7 @@ fn progress_line(run: &ExperimentRun, now: Timestamp) -> String {
     let status = run.status.clone().unwrap_or_default();
     let created = run.metadata.creation_timestamp.as_ref().map(|it| it.0);
     let since = status.since.map(|it| it.0).or(created).unwrap_or(now);
-    let duration = format_duration(elapsed(since, now));
+    let duration = format_measured(elapsed(since, now));
     let observation = describe_observation(run, &status);
     let colon = if observation.is_empty() { "" } else { ": " };
     escape_to_one_line(&format!(

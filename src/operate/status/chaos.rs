@@ -8,8 +8,9 @@ use kube::Client;
 use serde::Serialize;
 
 use super::paused::PausedRow;
-use super::table::{age, targets};
+use super::table::targets;
 use crate::blast;
+use crate::calendar::format_age;
 use crate::fault::{self, Experiment, Lifetime, PodRules, StatusCheck, Tool};
 use crate::inputs::lookup::elapsed;
 use crate::inputs::team;
@@ -334,7 +335,7 @@ pub(super) fn render(rows: &[ChaosRow], now: Timestamp, format: TableFormat) -> 
         let prefix = if row.targets_recorded { "" } else { "may hit " };
         let ends = |end| {
             if end > now {
-                format!("in {}", age(elapsed(now, end)))
+                format!("in {}", format_age(elapsed(now, end)))
             } else if row.overdue_at.is_none_or(|overdue_at| overdue_at > now) {
                 "finishing".to_owned()
             } else {
@@ -349,7 +350,7 @@ pub(super) fn render(rows: &[ChaosRow], now: Timestamp, format: TableFormat) -> 
             or_none(row.tool.clone()),
             format!("{:?}", row.state),
             or_none(targets(&row.targets).map(|it| format!("{prefix}{it}"))),
-            or_none(row.created.map(|it| age(elapsed(it, now)))),
+            or_none(row.created.map(|it| format_age(elapsed(it, now)))),
             or_none(row.expected_end.map(ends)),
             or_none(Some(
                 row.breaches

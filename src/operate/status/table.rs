@@ -2,7 +2,6 @@
 //! on a terminal.
 
 use std::fmt::{Debug, Write as _};
-use std::time::Duration;
 
 use anstream::ColorChoice;
 use anstream::adapter::strip_str;
@@ -10,6 +9,7 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use jiff::Timestamp;
 
 use super::{FullStatus, RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
+use crate::calendar::format_age;
 use crate::inputs::lookup::elapsed;
 use crate::object::escape_to_one_line;
 use crate::operate::runs::render_objects;
@@ -229,9 +229,11 @@ fn describe_stop(stop: &StopRow, webhook: WebhookState) -> String {
 
 fn cells(row: &RunRow, now: Timestamp) -> Cells {
     let or_none = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
-    let precise = row
-        .recovery_milliseconds
-        .map(BoundsStatus::describe_milliseconds);
+    let in_seconds = row.recovery.map(|range| BoundsStatus {
+        low: range.low.saturating_mul(1_000),
+        high: range.high.saturating_mul(1_000),
+    });
+    let recovery = row.recovery_milliseconds.or(in_seconds);
     [
         format!("{}/{}", row.namespace, row.name),
         row.experiment.clone(),
@@ -239,8 +241,8 @@ fn cells(row: &RunRow, now: Timestamp) -> Cells {
         or_none(row.qualified_outcome()),
         or_none(row.reason.clone()),
         or_none(targets(&row.targets)),
-        or_none(precise.or(row.recovery.map(|it| format!("{}-{}s", it.low, it.high)))),
-        or_none(row.created.map(|created| age(elapsed(created, now)))),
+        or_none(recovery.map(BoundsStatus::describe_milliseconds)),
+        or_none(row.created.map(|created| format_age(elapsed(created, now)))),
         row.dry_run.to_string(),
         or_none(row.created.map(|created| format!("{created:.0}"))),
         or_none(row.message.as_deref().map(escape_to_one_line)),
@@ -262,17 +264,6 @@ pub(super) fn targets(all: &[String]) -> Option<String> {
         (names, 0) => Some(names.join(",")),
         (names, more) => Some(format!("{}+{more}", names.join(","))),
     }
-}
-
-/// Formats an age like kubectl, in the largest unit that fits at least twice.
-pub(super) fn age(age: Duration) -> String {
-    let seconds = age.as_secs();
-    let units = [("d", 86_400), ("h", 3_600), ("m", 60)];
-    let unit = units.iter().find(|(_, size)| seconds >= 2 * size);
-    unit.map_or_else(
-        || format!("{seconds}s"),
-        |(unit, size)| format!("{}{unit}", seconds / size),
-    )
 }
 
 /// A terminal area that is redrawn in place.
@@ -408,9 +399,7 @@ mod tests {
     }
 
     #[test]
-    fn age_uses_one_unit_and_long_target_lists_are_truncated() {
-        let ages = [5, 119, 120, 7_200, 172_800].map(|it| age(Duration::from_secs(it)));
-        assert_eq!(ages, ["5s", "119s", "2m", "2h", "2d"]);
+    fn long_target_lists_are_truncated() {
         let many: Vec<String> = (0..5).map(|it| format!("db/pg-{it}")).collect();
         assert_eq!(targets(&many).unwrap(), "pg-0,pg-1,pg-2+2");
         assert_eq!(targets(&[]), None);

@@ -2,9 +2,12 @@
 
 use std::io::{Result, Write};
 
+use std::time::Duration;
+
 use jiff::Timestamp;
 
 use super::report::{BackupsReport, DatabaseBackups, RecoveryWindow, Schedule, WindowState};
+use crate::calendar::format_age;
 use crate::terminal::columns::columns;
 use crate::terminal::output::TableFormat;
 
@@ -120,9 +123,6 @@ fn window(window: &RecoveryWindow, now: Timestamp) -> String {
     }
 }
 
-/// Formats an age in the largest unit of which it has at least two.
 fn ago(seconds: u64) -> String {
-    let mut units = [(86_400, 'd'), (3_600, 'h'), (60, 'm')].into_iter();
-    let (size, unit) = units.find(|it| seconds >= 2 * it.0).unwrap_or((1, 's'));
-    format!("{}{unit} ago", seconds / size)
+    format!("{} ago", format_age(Duration::from_secs(seconds)))
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::replication;
 use super::transition::Transition;
+use crate::calendar::{format_duration, format_measured};
 use crate::policy::age_of;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::observed::{BackupState, Check, Observation, ProbeResult, RunSubject};
@@ -248,7 +249,7 @@ fn lag_check(subject: &RunSubject, plan: &Plan) -> Check {
     let (result, detail) = match subject.lag {
         Some(lag) if lag > plan.max_lag => (
             CheckOutcome::Waiting,
-            format!("{slowest} is {lag:?} behind"),
+            format!("{slowest} is {} behind", format_measured(lag)),
         ),
         Some(_) => (
             CheckOutcome::Good,
@@ -277,7 +278,8 @@ fn backup_check(transition: &Transition<'_>, max: Duration) -> Check {
             Some(_) => (
                 CheckOutcome::Bad,
                 format!(
-                    "the latest backup finished at {finished}, which exceeds the maximum age of {max:?}"
+                    "the latest backup finished at {finished}, which exceeds the maximum age of {}",
+                    format_duration(max)
                 ),
             ),
             None => (

@@ -9,7 +9,7 @@ use jiff::tz::TimeZone;
 use super::reason::{
     DATA_AGE_UNKNOWN, Ending, PAST_POINT_IN_TIME, RESTORED, RPO_EXCEEDED, RTO_EXCEEDED, one_line,
 };
-use crate::calendar::format_duration;
+use crate::calendar::{format_duration, format_measured};
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::observed::Check;
 use crate::run::spec::probe::{ProbeSpec, SqlSpec, SqlTlsMode};
@@ -88,13 +88,13 @@ impl RestoreSpec {
         let [took, old] =
             [status.restore_seconds, age].map(|it| Duration::from_secs(it.unwrap_or(0)));
         let described = match (data_time, age) {
-            (Some(_), _) => format!("the recovered data is {} old", format_duration(old)),
+            (Some(_), _) => format!("the recovered data is {} old", format_measured(old)),
             (None, Some(_)) => {
-                format!("the recovered data is at most {} old", format_duration(old))
+                format!("the recovered data is at most {} old", format_measured(old))
             }
             (None, None) => "the age of the recovered data was not measured".to_owned(),
         };
-        let summary = format!("restored in {}; {described}", format_duration(took));
+        let summary = format!("restored in {}; {described}", format_measured(took));
         let missed = |reason, target: &str, limit| {
             Ending::new(
                 reason,

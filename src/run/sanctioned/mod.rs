@@ -18,6 +18,7 @@ use super::plan::{DEFAULT_RECOVERY_DEADLINE, Plan};
 use super::spec::native::{NativeSpec, StressSpec};
 use super::spec::sanctioned::{ApprovalPolicy, BackupSpec, SanctionedExperimentSpec};
 use super::tick::Timetable;
+use crate::calendar::format_duration;
 use crate::calendar::{Dialect, Schedule, zone};
 use crate::fault::{Experiment, Lifetime, ReferencedObjects};
 use crate::object::{Field, Object, ObjectRef, Unreadable};
@@ -322,8 +323,9 @@ fn validate_frequency(
     let gap = schedule.shortest_gap(Timestamp::UNIX_EPOCH)?;
     let short = gap < minimum;
     short.then(|| {
+        let [minimum, gap] = [minimum, gap].map(format_duration);
         field.unreadable(format!(
-            "ticks at least {minimum:?} apart (minimumInterval), not {gap:?}"
+            "ticks at least {minimum} apart (minimumInterval), not {gap}"
         ))
     })
 }
@@ -368,11 +370,10 @@ fn validate_fields(
     }
     let deadline = spec.starting_deadline;
     if deadline.is_some_and(|it| it.0 < MIN_STARTING_DEADLINE) {
-        errors.push(
-            field
-                .get("startingDeadline")
-                .unreadable(format!("at least {MIN_STARTING_DEADLINE:?}")),
-        );
+        errors.push(field.get("startingDeadline").unreadable(format!(
+            "at least {}",
+            format_duration(MIN_STARTING_DEADLINE)
+        )));
     }
     let recovery = field.get("recovery");
     if spec.recovery.deadline.is_some_and(|it| it.0.is_zero()) {

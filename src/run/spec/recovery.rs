@@ -1,8 +1,11 @@
 //! The parts of a run's status that record recovery and measurements.
 
+use std::time::Duration;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::calendar::format_measured;
 use crate::policy::spec::values::Rfc3339Time;
 
 /// Progress and duration of the recovery of a database or workload.
@@ -58,14 +61,22 @@ impl BoundsStatus {
         }
     }
 
-    /// Formats bounds in milliseconds as a range of seconds.
+    /// Formats bounds in milliseconds as a range: `0-2.7s`, `45s-1m`.
     pub(crate) fn describe_milliseconds(self) -> String {
-        let Self { low, high } = self.in_units_of(100);
-        let seconds = |tenths: u64| match tenths % 10 {
-            0 => (tenths / 10).to_string(),
-            rest => format!("{}.{rest}", tenths / 10),
+        // `format_measured` rounds up, which a lower bound must not be.
+        let step = match self.low {
+            0..120_000 => 100,
+            120_000..3_600_000 => 1_000,
+            _ => 3_600_000,
         };
-        format!("{}-{}s", seconds(low), seconds(high))
+        let bounds = [self.low - self.low % step, self.high];
+        let [low, high] = bounds.map(|millis| format_measured(Duration::from_millis(millis)));
+        let is_seconds = |text: &str| !text.contains(['m', 'h', 'd']);
+        if is_seconds(&low) && is_seconds(&high) {
+            format!("{}-{high}", low.trim_end_matches('s'))
+        } else {
+            format!("{low}-{high}")
+        }
     }
 }
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::{TickContext, Timetable};
+use crate::calendar::{format_duration, format_measured};
 use crate::run::spec::sanctioned::{ConcurrencyPolicy, SanctionedExperimentStatus};
 
 /// A reason that keeps a tick from starting a run.
@@ -54,11 +55,14 @@ impl Timetable {
             return skip("EmergencyStop", detail.clone());
         }
         if late > self.starting_deadline {
-            let deadline = self.starting_deadline;
+            let (late, deadline) = (
+                format_measured(late),
+                format_duration(self.starting_deadline),
+            );
             return skip(
                 "TooLate",
                 format!(
-                    "{late:?} have passed since the tick, which exceeds the starting deadline of {deadline:?}"
+                    "{late} have passed since the tick, which exceeds the starting deadline of {deadline}"
                 ),
             );
         }
@@ -75,9 +79,12 @@ impl Timetable {
         }
         let since = context.last_on_subject.map(|last| elapsed(last, tick));
         if let Some(since) = since.filter(|since| *since < self.minimum_interval) {
-            let minimum = self.minimum_interval;
+            let (since, minimum) = (
+                format_measured(since),
+                format_duration(self.minimum_interval),
+            );
             let message = format!(
-                "the last run on this target was due {since:?} earlier; minimumInterval is {minimum:?}"
+                "the last run on this target was due {since} earlier; minimumInterval is {minimum}"
             );
             return skip("TooSoon", message);
         }

@@ -277,7 +277,7 @@ async fn timed_out_request_fails_and_requests_do_not_overlap() {
         &[probe("http", json!({"url": server.url}))],
     );
     harness
-        .wait_for_message(CheckOutcome::Bad, "timed out after 0.2s")
+        .wait_for_message(CheckOutcome::Bad, "timed out after 200ms")
         .await;
     harness.wait_for_traffic(|it| it.asked >= 10).await;
     // The server may notice a cancelled request only after the next one has started.
