@@ -31,6 +31,8 @@ hostNetwork: false
 # Added to the pod and to firebreak's container, for example for the file that config.clientCaFile names.
 extraVolumes: []
 extraVolumeMounts: []
+# Environment variables of firebreak's container, such as HTTPS_PROXY and NO_PROXY for notifications.
+extraEnv: []
 
 record:
   # Record admission reviews for `firebreak replay`, in a volume. config.recordSize limits their size, by default to 256Mi.

@@ -5,7 +5,7 @@
     reason = "the shell does I/O and reads the clock"
 )]
 
-mod proxy;
+pub(crate) mod proxy;
 mod kubeconfig;
 mod oidc;
 pub mod client;

@@ -8,7 +8,7 @@ use http::Uri;
 use ipnet::IpNet;
 
 /// Returns the proxy that `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` select for `server`.
-pub(super) fn from_env(server: &Uri) -> anyhow::Result<Option<Uri>> {
+pub(crate) fn from_env(server: &Uri) -> anyhow::Result<Option<Uri>> {
     select(server, |name| std::env::var(name).ok())
 }
 

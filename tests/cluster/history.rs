@@ -176,12 +176,30 @@ fn replace_leader(runs: &mut RunFixture<'_>, receiver: &Receiver) -> String {
     let attempts = wait_for(receiver, "/events", APPROVAL, 2);
     assert!(attempts[1].at - attempts[0].at >= Duration::from_secs(RETRY_AFTER));
     assert_eq!(attempts[0].body, attempts[1].body);
+    assert_eq!(attempts[1].json()["data"]["target"]["name"], "ledger");
     attempts.iter().for_each(assert_signed);
     text(&attempts[0].json(), "/subject")
         .rsplit('/')
         .next()
         .unwrap()
         .to_owned()
+}
+
+fn check_finished_event(request: &Received, file: &str) {
+    assert_signed(request);
+    let report: Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
+    let data = &request.json()["data"];
+    let target = json!({"kind": "StatefulSet", "namespace": GUARDED_NAMESPACE, "name": "ledger"});
+    assert_eq!(
+        ["target", "outcome", "recovered", "recoverySeconds"].map(|key| &data[key]),
+        [
+            &target,
+            &json!("Passed"),
+            &json!(true),
+            &report["figures"][0]["value"]
+        ]
+    );
+    assert!(text(&report, "/cluster").contains("127.0.0.1:"), "{report}");
 }
 
 fn check_reports(cluster: &TestCluster, name: &str, file: &str) {
@@ -289,7 +307,10 @@ pub(crate) fn denials_runs_and_notifications_survive_a_change_of_leader(cluster:
         text(&message, "/text").contains("&lt;!channel&gt; ＠here"),
         "{message}"
     );
-    assert_signed(&wait_for(&receiver, "/events", "dev.firebreak.run.finished", 1)[0]);
+    check_finished_event(
+        &wait_for(&receiver, "/events", "dev.firebreak.run.finished", 1)[0],
+        &file,
+    );
     check_reports(cluster, &name, &file);
     wait_for_repeats(cluster, 3);
     check_metrics(&runs);

@@ -61,6 +61,7 @@ mod evidence;
 mod quick_start;
 mod gitops;
 mod history;
+mod proxy;
 mod identities;
 mod install;
 mod kill_loop;
@@ -128,6 +129,7 @@ const TESTS: &[Test] = tests! {
         validating_admission_policies_deny_what_they_can_express;
     console: every_page_and_action_works_in_a_browser;
     history: denials_runs_and_notifications_survive_a_change_of_leader;
+    proxy: notifications_go_through_https_proxy;
     confinement: stolen_token_cannot_write, sync_cannot_undo_a_stop_while_firebreak_is_down;
     roles: each_role_can_do_its_job_and_nothing_else, team_sees_only_its_namespaces;
     identities: approvals_and_exemptions_name_real_users, author_needs_what_the_experiment_uses;

@@ -113,6 +113,10 @@ spec:
             - serve
             - --config
             - /etc/firebreak/config.yaml
+          {{- with .Values.extraEnv }}
+          env:
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             - name: webhook
               containerPort: 9443

@@ -21,12 +21,15 @@ use crate::policy::spec::limits::BackupRule;
 use crate::policy::spec::values::{DurationString, Rfc3339Time};
 use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness, Reason};
 use crate::run::advance::DURATION_OVER;
+use crate::run::availability;
+use crate::run::history::first_action;
 use crate::run::outcome::{EXTERNAL_ABORTS, INTENDED_ABORTS};
 use crate::run::sanctioned::approval_command;
+use crate::run::spec::history::ReportedRun;
 use crate::run::spec::notification::{Event, NotificationEvent, NotificationRouteSpec};
-use crate::run::spec::outbox::Notification;
-use crate::run::spec::sanctioned::SanctionedExperimentStatus;
-use crate::run::spec::status::RunPhase;
+use crate::run::spec::outbox::{Notification, NotifiedRun};
+use crate::run::spec::sanctioned::{SanctionedExperimentStatus, SubjectSpec};
+use crate::run::spec::status::{RunOutcome, RunPhase};
 use crate::run::tick::STOPPED_AFTER_FAILURES;
 use crate::supervise::stop::CREATED_BY;
 
@@ -59,6 +62,7 @@ impl Notification {
             namespaces: Vec::new(),
             outcome: None,
             message,
+            run: None,
         }
     }
 
@@ -138,10 +142,31 @@ impl Sources {
             return [None, None, None];
         }
         let name = format!("{}/{}", it.namespace, it.name);
-        let target = frozen.and_then(|it| it.subject()?.namespace.as_deref());
+        let target = frozen
+            .and_then(|frozen| frozen.subject())
+            .map(|target| SubjectSpec {
+                namespace: Some(
+                    target
+                        .namespace
+                        .as_deref()
+                        .unwrap_or(run.namespace())
+                        .to_owned(),
+                ),
+                ..target.clone()
+            });
         let new = |event, time, message| {
-            let namespaces = [run.namespace()].into_iter().chain(target);
-            Notification::new(event, it, run.uid(), time, message).in_namespaces(namespaces)
+            let namespaces = target
+                .iter()
+                .filter_map(|target| target.namespace.as_deref());
+            Notification {
+                run: Some(NotifiedRun {
+                    target: target.clone(),
+                    fault: frozen.and_then(first_action).map(str::to_owned),
+                    ..NotifiedRun::default()
+                }),
+                ..Notification::new(event, it, run.uid(), time, message)
+                    .in_namespaces(namespaces.chain([run.namespace()]))
+            }
         };
         let hypothesis = frozen.map_or("unknown", |it| &it.hypothesis);
         let approval = run.approval_request().map(|request| {
@@ -164,17 +189,17 @@ impl Sources {
             let message = format!("The fault is ended early ({}){seen}", revert.reason);
             new(NotificationEvent::Breach, revert.requested_at.0, message)
         });
-        let finished = status.outcome.filter(|_| is_closed).map(|outcome| {
-            let [reason, detail] = [&status.reason, &status.message].map(|it| it.as_deref().unwrap_or_default());
-            let is_unverified = status.injection.iter().any(|it| !it.verified);
-            let doubt = if is_unverified { " The fault was not verified." } else { "" };
+        let finished = (is_closed && status.outcome.is_some()).then(|| {
+            let summary = run.summary();
             let message = format!(
-                "{outcome:?} ({reason}): {detail}{doubt}\nReport: firebreak report {name}\n{}Hypothesis: {hypothesis}", accountability(run)
+                "{}\nReport: firebreak report {name}\n{}Hypothesis: {hypothesis}",
+                describe_outcome(run, &summary),
+                accountability(run)
             );
-            Notification {
-                outcome: Some(outcome),
-                ..new(NotificationEvent::RunFinished, since, message)
-            }
+            with_result(
+                new(NotificationEvent::RunFinished, since, message),
+                &summary,
+            )
         });
         [approval, breach, finished]
     }
@@ -291,6 +316,42 @@ impl Sources {
         }
         all
     }
+}
+
+fn describe_outcome(run: &StoredRun, summary: &ReportedRun) -> String {
+    let outcome = summary.outcome.map(|outcome| format!("{outcome:?}"));
+    let message = availability::message(&run.spec, &run.status).unwrap_or_default();
+    let is_unverified = run
+        .status
+        .injection
+        .iter()
+        .any(|injection| !injection.verified)
+        || summary.outcome == Some(RunOutcome::Passed) && !summary.conclusive;
+    let doubt = if is_unverified {
+        ". The fault was not verified."
+    } else {
+        ""
+    };
+    format!(
+        "{} ({}): {message}{doubt}",
+        outcome.unwrap_or_default(),
+        summary.reason
+    )
+}
+
+fn with_result(mut notification: Notification, summary: &ReportedRun) -> Notification {
+    let took = summary.recovery_milliseconds.map(Duration::from_millis);
+    notification.outcome = summary.outcome;
+    notification.run = notification.run.map(|run| NotifiedRun {
+        reason: Some(summary.reason.clone()),
+        conclusive: Some(summary.conclusive),
+        recovered: (took.is_some() || summary.not_recovered).then_some(took.is_some()),
+        recovery_seconds: took.map(|took| took.div_duration_f64(Duration::from_secs(1))),
+        restore_seconds: summary.restore_seconds,
+        availability_not_measured: Some(summary.availability_not_measured),
+        ..run
+    });
+    notification
 }
 
 /// Returns a line each for the requester, the approver and the Exemptions of a run, if it has them.

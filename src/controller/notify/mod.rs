@@ -22,6 +22,7 @@ use super::queue::Requeue;
 use super::run::RunCaches;
 use crate::k8s::Clock;
 use crate::k8s::dynamic::{ApiError, DynamicClient, with_timeout};
+use crate::k8s::proxy;
 use crate::k8s::stored_runs::{self, created};
 use crate::k8s::view::ViewSource;
 use crate::k8s::watch::Mirror;
@@ -31,7 +32,7 @@ use crate::run::spec::notification::is_secret_key;
 use crate::run::spec::notification::{NotificationEvent, NotificationRouteSpec, SecretKeySpec};
 use crate::run::spec::outbox::{Notification, Outbox};
 use crate::telemetry::metrics::{Family, Sample, metrics};
-use crate::tls::http_client::fetch;
+use crate::tls::http_client::fetch_via;
 pub(crate) use events::Announcements;
 use events::{Route, Sources};
 use request::DeliveryError;
@@ -219,15 +220,23 @@ impl Notifier {
         );
         let (request, body) =
             request::build(route, notification, &url, key.as_deref(), (self.now)())?;
-        let response = timeout(
-            REQUEST_TIMEOUT,
-            fetch(request, body.into_bytes(), ca.as_deref()),
-        )
-        .await;
+        // Proxies usually tunnel only TLS, and a receiver without it is usually in the cluster.
+        let proxy = match request.uri_ref() {
+            Some(url) if url.scheme_str() == Some("https") => proxy::from_env(url),
+            Some(_) | None => Ok(None),
+        };
+        let proxy = proxy.map_err(|error| error.to_string())?;
+        let sent = fetch_via(proxy.as_ref(), request, body.into_bytes(), ca.as_deref());
+        let response = timeout(REQUEST_TIMEOUT, Box::pin(sent)).await;
         let response = response
             .map_err(|_| format!("the receiver did not respond within {REQUEST_TIMEOUT:?}"))?;
+        let path = if proxy.is_some() {
+            " through HTTPS_PROXY"
+        } else {
+            ""
+        };
         let response =
-            response.map_err(|error| format!("failed to reach the receiver: {error}"))?;
+            response.map_err(|error| format!("failed to reach the receiver{path}: {error}"))?;
         request::check(&response, (self.now)())
     }
 

@@ -103,7 +103,18 @@ fn slack_message(it: &Notification, cluster: Option<&str>) -> Value {
     let cluster = cluster
         .map(|it| format!("Cluster: {it}\n"))
         .unwrap_or_default();
-    let text = escape_invisible(&format!("{cluster}{}\n{}", it.subject, it.message));
+    let target = it.run.as_ref().and_then(|run| {
+        let target = run.target.as_ref()?;
+        let (kind, namespace) = (target.kind_and_group().0, target.namespace.as_ref()?);
+        Some(format!("Target: {kind} {namespace}/{}\n", target.name))
+    });
+    let text = format!(
+        "{cluster}{}\n{}{}",
+        it.subject,
+        target.unwrap_or_default(),
+        it.message
+    );
+    let text = escape_invisible(&text);
     let replacements = [
         ("&", "&amp;"),
         ("<", "&lt;"),
@@ -127,6 +138,9 @@ fn slack_message(it: &Notification, cluster: Option<&str>) -> Value {
 
 fn cloud_event(it: &Notification, cluster: Option<&str>) -> Value {
     let source = cluster.map(|it| format!("/{it}")).unwrap_or_default();
+    let mut data = json!(it.run.clone().unwrap_or_default());
+    (data["event"], data["namespaces"]) = (json!(it.event), json!(it.namespaces));
+    (data["outcome"], data["message"]) = (json!(it.outcome), json!(it.message));
     json!({
         "specversion": "1.0",
         "id": it.id,
@@ -135,7 +149,7 @@ fn cloud_event(it: &Notification, cluster: Option<&str>) -> Value {
         "subject": it.subject,
         "time": it.time,
         "datacontenttype": "application/json",
-        "data": {"event": it.event, "namespaces": it.namespaces, "outcome": it.outcome, "message": it.message},
+        "data": data,
     })
 }
 

@@ -110,7 +110,7 @@ pub(super) fn add_to_exemption(schema: &mut Schema) {
     add::<ExemptionScope>(schema, ONLY);
 }
 
-fn add<T: JsonSchema>(schema: &mut Schema, pointer: &str) {
+pub(crate) fn add<T: JsonSchema>(schema: &mut Schema, pointer: &str) {
     let settings = SchemaSettings::openapi3().with(|settings| settings.inline_subschemas = true);
     if let Some((properties, field)) = schema.get_mut("properties").zip(pointer.rsplit('/').next())
     {

@@ -182,6 +182,7 @@ pub struct NotificationRouteStatus {
 /// One event to deliver.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
+#[schemars(transform = super::outbox::add_run)]
 pub struct Notification {
     /// Identifier, which is the same for every attempt.
     pub id: String,

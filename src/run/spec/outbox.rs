@@ -1,10 +1,13 @@
 //! The status of a NotificationRoute as the controller reads and writes it. The public structs, from
 //! which the CRD is generated, cannot hold the optional events.
 
+use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 
 use super::notification::Event;
+use super::sanctioned::SubjectSpec;
 use super::status::RunOutcome;
+use crate::policy::spec::added;
 use crate::policy::spec::values::Rfc3339Time;
 
 /// The `NotificationRouteStatus` of the CRD, for any [`Event`]. The API server drops null fields.
@@ -35,4 +38,32 @@ pub(crate) struct Notification {
     pub(crate) namespaces: Vec<String>,
     pub(crate) outcome: Option<RunOutcome>,
     pub(crate) message: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) run: Option<NotifiedRun>,
+}
+
+/// The run that the event is about. These are fields of a CloudEvent's `data`.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct NotifiedRun {
+    /// The database or workload.
+    pub(crate) target: Option<SubjectSpec>,
+    /// Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.
+    pub(crate) fault: Option<String>,
+    /// Machine-readable reason for the outcome.
+    pub(crate) reason: Option<String>,
+    /// True if the outcome says whether the target recovers.
+    pub(crate) conclusive: Option<bool>,
+    /// Whether the target recovered, if that is known.
+    pub(crate) recovered: Option<bool>,
+    /// Upper bound of the recovery time.
+    pub(crate) recovery_seconds: Option<f64>,
+    /// Duration of a drill's restore.
+    pub(crate) restore_seconds: Option<u64>,
+    /// True if no probe watched the fault.
+    pub(crate) availability_not_measured: Option<bool>,
+}
+
+pub(super) fn add_run(schema: &mut Schema) {
+    added::add::<NotifiedRun>(schema, "/run");
 }
