@@ -24,7 +24,8 @@ use crate::run::observed::{TargetingError, TargetingErrorReason};
 pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// Hint appended to the error when the ServiceAccount lacks the RBAC permission to inject a fault.
-const RBAC_HINT: &str = "bind the ClusterRole firebreak-injections to allow experiments to run";
+pub(crate) const RBAC_HINT: &str =
+    "bind the ClusterRole firebreak-injections to allow experiments to run";
 
 /// Consistency of a list request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -77,6 +78,15 @@ impl ApiError {
             && !message.contains(GROUP)
     }
 
+    /// Returns the message of a request for a run, and how to grant a missing permission.
+    pub(crate) fn with_injection_hint(&self) -> String {
+        if self.lacks_permission() {
+            format!("{self}; {RBAC_HINT}")
+        } else {
+            self.to_string()
+        }
+    }
+
     /// Whether the response had this status code.
     pub(crate) fn has_code(&self, status: u16) -> bool {
         matches!(self, Self::Rejected { code, .. } if *code == status)
@@ -88,18 +98,13 @@ impl ApiError {
 impl From<ApiError> for TargetingError {
     fn from(failure: ApiError) -> Self {
         let denied = failure.is_permanent() || failure.is_conflict();
-        let message = if failure.lacks_permission() {
-            format!("{failure}; {RBAC_HINT}")
-        } else {
-            failure.to_string()
-        };
         Self {
             reason: if denied {
                 TargetingErrorReason::Denied
             } else {
                 TargetingErrorReason::GuardUnavailable
             },
-            message,
+            message: failure.with_injection_hint(),
         }
     }
 }

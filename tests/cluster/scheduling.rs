@@ -7,12 +7,13 @@ use serde_json::{Value, json};
 
 use crate::harness::audit::ACCOUNT;
 use crate::harness::balancer::Mode;
-use crate::harness::{TestCluster, assert_stays, until};
-use crate::support::guarded::{GUARDED_NAMESPACE, PODS};
+use crate::harness::{TestCluster, assert_stays, until, within};
+use crate::support::guarded::{GUARDED_NAMESPACE, PODS, SYNC_TIMEOUT};
 use crate::support::operators::with_storage;
 use crate::support::runs::{
     RECOVERY_DEADLINE_SECONDS, RUN_UID, RunFixture, binding, recovery, text,
 };
+use crate::support::sandbox::ensure;
 use crate::support::tools::ToolBehaviour;
 use crate::tool_failures::{long_running, pod_failure, template_spec};
 
@@ -114,12 +115,35 @@ pub(crate) fn run_is_skipped_without_permission_to_inject(runs: &RunFixture<'_>)
     // firebreak may inject only in another namespace.
     let (cluster, namespace, name) = (runs.cluster(), "elsewhere", "denied");
     cluster.ensure_namespace(namespace);
-    runs.launch_in(namespace, name, &pod_delete_spec());
-    runs.wait_phase(name, &["Preflight"]);
+    // No run is given the time to get through its pre-flight checks.
+    let launch = |name: &str, mut spec: Value| {
+        spec["preflight"] = json!({"stableFor": "1h"});
+        runs.launch_in(namespace, name, &spec);
+    };
+    launch(name, pod_delete_spec());
     let pods = || cluster.ready_pods(namespace, "app=denied");
     cluster.wait_pods_ready(namespace, name, PODS);
     let before = pods();
-    runs.assert_outcome(name, "Skipped", "Denied");
+    let run = runs.assert_outcome(name, "Skipped", "Denied");
+    let message = text(&run, "/status/message");
+    assert!(
+        message.contains("may not delete pods in namespace elsewhere"),
+        "{message}"
+    );
+    for (fault, missing) in [
+        ("partition", "create networkpolicies in namespace elsewhere"),
+        ("scale", "patch statefulsets in namespace elsewhere"),
+        ("drain", "patch nodes;"),
+    ] {
+        let name = format!("denied-{fault}");
+        let mut spec = json!({"native": {fault: {"duration": "30s"}}});
+        if fault == "scale" {
+            spec["native"][fault]["by"] = json!(1);
+        }
+        launch(&name, spec);
+        let run = runs.assert_outcome(&name, "Skipped", "Denied");
+        assert!(text(&run, "/status/message").contains(missing), "{run}");
+    }
     assert_stays(Duration::from_secs(3), || {
         if pods() == before {
             Ok(())
@@ -127,6 +151,17 @@ pub(crate) fn run_is_skipped_without_permission_to_inject(runs: &RunFixture<'_>)
             Err("a pod was hit".to_owned())
         }
     });
+    let (_, grant) = message.split_once("kubectl ").unwrap();
+    cluster
+        .kubectl(&grant.split(' ').collect::<Vec<_>>())
+        .succeeds();
+    launch("granted", pod_delete_spec());
+    let path = "/apis/firebreak.dev/v1alpha1/namespaces/elsewhere/experimentruns/granted";
+    let run = within(SYNC_TIMEOUT, "the run is checked", || {
+        let run = cluster.get(path);
+        ensure(run["status"]["checks"].is_array(), &run).map(|()| run)
+    });
+    assert_eq!(text(&run, "/status/phase"), "Preflight", "{run}");
     cluster.delete_namespace(namespace);
 }
 

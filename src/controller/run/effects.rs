@@ -30,6 +30,13 @@ impl Scheduler {
         if let Err(failure) = result {
             let run = loaded.stored.object.reference();
             tracing::warn!(%run, effect = effect_name(effect), %failure, "failed to execute effect of ExperimentRun");
+            if failure.lacks_permission() {
+                let (name, message) = (effect_name(effect), failure.with_injection_hint());
+                drop(
+                    self.events
+                        .emit(&loaded.stored.object, "Forbidden", name, &message),
+                );
+            }
         }
     }
 
@@ -38,7 +45,7 @@ impl Scheduler {
     fn record_attempt(&self, uid: &str, result: &Result<(), ApiError>) {
         match result {
             Ok(()) => self.last_failure.forget(uid),
-            Err(failure) => self.last_failure.record(uid, failure.to_string()),
+            Err(failure) => self.last_failure.record(uid, failure.with_injection_hint()),
         }
     }
 
@@ -150,7 +157,7 @@ impl Scheduler {
         result.inspect_err(|error| {
             if error.is_permanent() {
                 self.backup_errors
-                    .record(&loaded.run.uid, error.to_string());
+                    .record(&loaded.run.uid, error.with_injection_hint());
             }
         })
     }

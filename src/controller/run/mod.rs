@@ -36,6 +36,7 @@ mod sanction;
 mod approval;
 mod emergency_stop;
 mod checks;
+mod permissions;
 mod skew;
 mod policy_recheck;
 

@@ -72,12 +72,15 @@ impl Scheduler {
         let subject = self.with_generation(subject, id.map(|id| inventory.group(id)), phase);
         let probes = self.probe_results(loaded, &subject, role).await;
         let chosen = self.choose_targets(loaded, &subject, id, &view).await;
+        let members = subject.value().map_or(&[][..], |subject| &subject.members);
+        let mut checks = preflight_checks(loaded, inventory, self.skew.ahead());
+        checks.extend(Box::pin(self.check_permissions(loaded, members)).await);
         let mut observed = Observed {
             started_at: Some(now),
             stopped: stop_reason(stops, spec, namespace, before, inventory),
             closed: id.and_then(|id| self.closed_window(loaded, &view, id)),
             forbidden: current_denial(loaded, &view, &self.account, now),
-            checks: preflight_checks(loaded, inventory, self.skew.ahead()),
+            checks,
             subject,
             probes,
             probe_failed_at: self.prober.last_failure(&loaded.run.uid),

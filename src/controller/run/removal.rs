@@ -14,7 +14,7 @@ use crate::run::spec::native::{NativeSpec, PodRemoval};
 use crate::run::spec::status::PinnedPod;
 
 /// Returns how a native fault removes pods, or `None` if it removes none.
-fn removal_method(native: &NativeSpec) -> Option<PodRemoval> {
+pub(super) fn removal_method(native: &NativeSpec) -> Option<PodRemoval> {
     let drains = native.drain.as_ref().is_some_and(|it| it.evict);
     let deletes = native.pod_delete.as_ref().map(|it| it.how);
     deletes.or(drains.then_some(PodRemoval::Evict))

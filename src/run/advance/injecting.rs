@@ -22,9 +22,24 @@ const REPLACED_MESSAGE: &str = "the chaos object was replaced externally";
 pub(super) const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 pub(super) fn step(transition: &mut Transition<'_>) {
+    record_first_failure(transition);
     match &transition.run.status.chaos_object {
         None => inject_directly(transition),
         Some(object) => inject_with_object(transition, object),
+    }
+}
+
+/// Records why the fault could not be injected, without waiting for the retries to time out.
+fn record_first_failure(transition: &mut Transition<'_>) {
+    const PREFIX: &str = "failed to inject the fault, and retrying: ";
+    let status = &transition.run.status;
+    if let (Some(error), Some(_)) = (&transition.observed.last_failure, status.asked_at)
+        && !status
+            .timeline
+            .iter()
+            .any(|entry| entry.what.starts_with(PREFIX))
+    {
+        transition.record(&format!("{PREFIX}{error}"));
     }
 }
 
@@ -130,7 +145,7 @@ fn may_inject(transition: &mut Transition<'_>) -> bool {
 
 fn inject_with_object(transition: &mut Transition<'_>, object: &ChaosObject) {
     match (&transition.observed.object, &object.uid) {
-        (Observation::Blind(_), _) => await_effect(transition, None),
+        (Observation::Blind(error), _) => await_effect(transition, Some(error)),
         (Observation::Seen(None), None) => create(transition, object),
         (Observation::Seen(None), Some(_)) => {
             transition.revert("ObjectGone", "the chaos object was deleted externally");

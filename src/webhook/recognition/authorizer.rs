@@ -85,9 +85,9 @@ impl Authorizer {
     }
 }
 
-fn review(user: &User, permission: &Permission) -> SubjectAccessReview {
+pub(crate) fn resource_attributes(permission: &Permission) -> ResourceAttributes {
     let mut parts = permission.resource.split('/').map(str::to_owned);
-    let attributes = ResourceAttributes {
+    ResourceAttributes {
         verb: Some(permission.verb.to_owned()),
         group: Some(permission.group.clone()),
         resource: parts.next(),
@@ -95,14 +95,17 @@ fn review(user: &User, permission: &Permission) -> SubjectAccessReview {
         namespace: permission.namespace.clone(),
         name: permission.name.clone(),
         ..ResourceAttributes::default()
-    };
+    }
+}
+
+fn review(user: &User, permission: &Permission) -> SubjectAccessReview {
     SubjectAccessReview {
         spec: SubjectAccessReviewSpec {
             user: Some(user.name.clone()),
             groups: Some(user.groups.clone()),
             uid: Some(user.uid.clone()),
             extra: Some(user.extra.clone()),
-            resource_attributes: Some(attributes),
+            resource_attributes: Some(resource_attributes(permission)),
             ..SubjectAccessReviewSpec::default()
         },
         ..SubjectAccessReview::default()

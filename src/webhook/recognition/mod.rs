@@ -22,7 +22,7 @@ use crate::judge::{Decision, Verdict};
 use crate::operators::DATABASE_OPERATORS;
 use crate::request::{Request, User};
 use crate::telemetry::metrics::{Family, metrics};
-pub(crate) use authorizer::Authorizer;
+pub(crate) use authorizer::{Authorizer, resource_attributes};
 
 /// A user counts as looping after this many denied status updates.
 const LOOP_DENIAL_THRESHOLD: u32 = 2;

@@ -33,7 +33,7 @@ pub(crate) async fn access_denial(
     let needed = unmet
         .any_of
         .iter()
-        .map(describe)
+        .map(Permission::to_string)
         .collect::<Vec<_>>()
         .join(" or ");
     let error =
@@ -48,19 +48,4 @@ pub(crate) async fn access_denial(
         unmet.field,
         &cause,
     ))
-}
-
-fn describe(permission: &Permission) -> String {
-    let name = permission.name.as_ref().map(|name| format!("/{name}"));
-    let namespace = permission
-        .namespace
-        .as_ref()
-        .map(|name| format!(" in namespace {name}"));
-    format!(
-        "{} {}{}{}",
-        permission.verb,
-        permission.resource,
-        name.unwrap_or_default(),
-        namespace.unwrap_or_default()
-    )
 }

@@ -716,6 +716,19 @@ async fn denied_injection_is_reported_in_run_status() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn rejected_injection_is_in_the_timeline_at_once_and_only_once() {
+    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    cluster.create_run(&json!({"experiment": "drill"}));
+    let scheduler = cluster.scheduler(&clock);
+    lead(&scheduler, TIMEOUT, || cluster.phase() == "Injecting").await;
+    cluster.store().rejected_writes = Some(("/podchaos", 403));
+    lead(&scheduler, Duration::from_secs(5), || false).await;
+    let timeline = cluster.get(RUN).unwrap()["status"]["timeline"].to_string();
+    let event = "failed to inject the fault, and retrying: no";
+    assert_eq!(timeline.matches(event).count(), 1, "{timeline}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn invalid_policy_blocks_injection() {
     let (cluster, clock) = (FakeCluster::new(&native()), clock());
     cluster.create_run(&json!({"experiment": "drill"}));
