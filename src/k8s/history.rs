@@ -149,10 +149,7 @@ mod tests {
             let summary = json!({"namespace": "db", "name": name, "experiment": "drill",
                 "time": "2026-11-24T10:00:00Z"});
             let stored = serde_json::from_value(summary).unwrap();
-            ReportedRun {
-                stored,
-                availability_not_measured,
-            }
+            ReportedRun::new(stored, availability_not_measured)
         };
         let mut page = HistoryPage::new("runs", HistoryPageSpec::default());
         add_runs(&mut page, &[run("a", false), run("b", true)]);

@@ -11,12 +11,14 @@ use crate::identity::{self, APPROVER};
 use crate::object::{Object, ObjectRef, group_version};
 use crate::policy::spec::GROUP;
 use crate::run::availability;
+use crate::run::narrative::Narrative;
 use crate::run::native;
 use crate::run::plan::Plan;
 pub(crate) use crate::run::sanctioned::RUN_KIND;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::spec::history::{ReportedRun, RunSummary};
 use crate::run::spec::native::NativeSpec;
+use crate::run::spec::recovery::RecoveryStatus;
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::sanctioned::{ApprovalPolicy, SanctionedExperimentSpec};
 use crate::run::spec::status::{ChaosObject, ExperimentRunStatus, RunPhase};
@@ -148,9 +150,17 @@ impl StoredRun {
             summary.approved_by = Some(approver.to_owned());
         }
         ReportedRun {
-            stored: summary,
-            availability_not_measured: availability::is_unmeasured(&self.spec, &self.status),
+            recovery_deadline_seconds: (self.status.recovery.as_ref())
+                .map(RecoveryStatus::allowed_seconds),
+            ..ReportedRun::new(
+                summary,
+                availability::is_unmeasured(&self.spec, &self.status),
+            )
         }
+    }
+
+    pub(crate) fn narrative(&self) -> Narrative<'_> {
+        Narrative::new(&self.spec, &self.status)
     }
 
     /// Names the approver for display.

@@ -10,6 +10,8 @@ use crate::policy::spec::values::Rfc3339Time;
 
 /// The remark that accompanies the outcome.
 pub(crate) const NOT_MEASURED: &str = "availability not measured";
+/// Name of the entry in `status.checks` that holds the remark.
+pub(super) const CHECK: &str = "Availability";
 /// Type of the condition of an experiment whose last run has the remark.
 const CONDITION: &str = "AvailabilityNotMeasured";
 /// Text in the column `Availability` of `kubectl get`.
@@ -45,7 +47,7 @@ pub(super) fn record(spec: &ExperimentRunSpec, status: &mut ExperimentRunStatus,
     if is_unmeasured(spec, status) {
         status.message = message(spec, status);
         status.checks.push(CheckStatus {
-            name: "Availability".to_owned(),
+            name: CHECK.to_owned(),
             result: CheckOutcome::Unknown,
             seen: COLUMN_TEXT.to_owned(),
             at: Rfc3339Time(now),

@@ -8,11 +8,12 @@ use jiff::tz::Offset;
 use serde_json::Value;
 
 use super::spec::history::{DenialRecord, HistoryPageSpec, ReportedRun, RunSummary};
+use super::spec::recovery::RecoveryStatus;
 use super::spec::run::ExperimentRunSpec;
 use super::spec::sanctioned::SanctionedExperimentSpec;
 use super::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use super::{native, pin};
-use crate::fault::{self, ReferencedObjects};
+use crate::fault::{self, Experiment, ReferencedObjects};
 use crate::object::ObjectRef;
 use crate::policy::spec::values::Rfc3339Time;
 
@@ -193,11 +194,22 @@ impl HistoryPageSpec {
     pub(crate) fn reported_runs(&self, unmeasured: &str) -> Vec<ReportedRun> {
         let unmeasured: Vec<usize> = unmeasured.split_whitespace().flat_map(str::parse).collect();
         let runs = self.runs.iter().enumerate();
-        runs.map(|(index, run)| ReportedRun {
-            stored: run.clone(),
-            availability_not_measured: unmeasured.contains(&index),
-        })
-        .collect()
+        runs.map(|(index, run)| ReportedRun::new(run.clone(), unmeasured.contains(&index)))
+            .collect()
+    }
+}
+
+impl ReportedRun {
+    pub(crate) fn new(stored: RunSummary, availability_not_measured: bool) -> Self {
+        Self {
+            not_recovered: stored.conclusive
+                && stored.outcome != Some(RunOutcome::Passed)
+                && stored.fault != RESTORE
+                && stored.recovery_milliseconds.is_none(),
+            stored,
+            availability_not_measured,
+            recovery_deadline_seconds: None,
+        }
     }
 }
 
@@ -210,10 +222,7 @@ impl RunSummary {
     ) -> Self {
         let (frozen, restore) = (spec.frozen.as_deref(), status.restore.as_ref());
         let closed = status.since.filter(|_| status.phase == RunPhase::Closed);
-        let recovery = status.recovery.as_ref().and_then(|it| {
-            let precise = it.milliseconds.map(|it| it.high);
-            precise.or(it.seconds.map(|it| it.high.saturating_mul(1_000)))
-        });
+        let recovery = status.recovery.as_ref().and_then(RecoveryStatus::bounds);
         Self {
             namespace: run.namespace.clone(),
             name: run.name.clone(),
@@ -234,7 +243,7 @@ impl RunSummary {
                     false
                 }
             },
-            recovery_milliseconds: recovery,
+            recovery_milliseconds: recovery.map(|bounds| bounds.high),
             restore_seconds: restore.and_then(|it| it.restore_seconds),
             data_age_seconds: restore.and_then(|it| it.data_age_seconds),
             approved_by: spec.approved_by.clone(),
@@ -249,17 +258,19 @@ impl RunSummary {
 
 /// Returns the action of the experiment's first fault.
 pub(crate) fn first_action(spec: &SanctionedExperimentSpec) -> Option<&'static str> {
-    let experiment = match (&spec.native, &spec.template) {
-        _ if spec.restore().is_some() => return Some(RESTORE),
-        (Some(native), _) => native::experiment(native, &ObjectRef::default(), &[]),
-        (None, Some(template)) => {
-            let object = pin::template_object(template, "unknown", "unknown").ok()?;
-            fault::read(&object, ReferencedObjects::NONE).ok()??
-        }
-        (None, None) => return None,
-    };
-    let mut faults = experiment.faults.iter();
-    faults.next().map(|it| it.action.name())
+    if spec.restore().is_some() {
+        return Some(RESTORE);
+    }
+    Some(read_experiment(spec)?.faults.first()?.action.name())
+}
+
+/// Returns the faults of an experiment, without any targets.
+pub(super) fn read_experiment(spec: &SanctionedExperimentSpec) -> Option<Experiment> {
+    if let Some(native) = &spec.native {
+        return Some(native::experiment(native, &ObjectRef::default(), &[]));
+    }
+    let object = pin::template_object(spec.template.as_ref()?, "unknown", "unknown").ok()?;
+    fault::read(&object, ReferencedObjects::NONE).ok()?
 }
 
 #[cfg(test)]

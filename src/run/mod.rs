@@ -24,6 +24,7 @@ pub(crate) mod selection;
 pub(crate) mod unrelated_failures;
 pub mod disaster;
 pub(crate) mod history;
+pub(crate) mod narrative;
 pub(crate) mod series;
 pub(crate) mod suite;
 

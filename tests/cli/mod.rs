@@ -21,6 +21,7 @@ pub(crate) mod policy_review;
 pub(crate) mod policy_tests;
 pub(crate) mod profiles;
 mod pseudonyms;
+mod honest_reports;
 mod reports;
 pub(crate) mod repository;
 pub(crate) mod runs;

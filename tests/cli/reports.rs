@@ -47,7 +47,7 @@ fn run_report_has_the_evidence_and_says_what_was_not_measured() {
             "default, default-databases",
             "pg-eu-2 (primary)",
             "Verified: pod pg-eu-2 was replaced",
-            "18.6s to 19.1s",
+            "18.6-19.1s",
             "at most 1m",
             "Not measured",
             "pinned pg-eu-2",
@@ -153,7 +153,8 @@ fn period_report_counts_existing_and_pruned_runs() {
         .filter_map(|it| Some(it["recoveryMilliseconds"].as_f64()? / 1e3))
         .collect();
     times.sort_by(f64::total_cmp);
-    let expected = json!({"runs": 17, "p50": times[8], "p90": times[15], "p99": 71.3, "max": 71.3});
+    let expected = json!({"runs": 17, "p50": times[8], "p90": times[15], "p99": 71.3, "max": 71.3,
+        "notRecovered": 1, "deadline": 120.0, "late": 1});
     assert_eq!(it["totals"]["recoverySeconds"], expected);
     assert_eq!(it["oldestRun"], "2026-09-22T09:03:00Z");
     assert_eq!(it["oldestDenial"], "2026-11-01T07:00:00Z");

@@ -919,7 +919,7 @@ async fn status_of_one_run_shows_it_in_full() {
         "Run: team/pod-delete-16",
         "Outcome: Passed",
         "Pods: team/ledger-1",
-        "NotReady Waiting 2 of 3 members are ready",
+        "NotReady Failed 2 of 3 members are ready",
         "2026-10-01T10:00:59.0Z Closing closed",
     ] {
         let mut lines = text.out.lines().map(unpadded);

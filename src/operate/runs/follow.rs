@@ -3,7 +3,6 @@
 //!
 //! Waiting is read-only: the run continues if the user stops waiting.
 
-use std::fmt::Debug;
 use std::io::Write;
 use std::time::{Duration, Instant};
 
@@ -16,11 +15,11 @@ use crate::calendar::{format_duration, format_measured};
 use crate::inputs::lookup::{NamespacedName, elapsed, has_status, with_timeout};
 use crate::k8s::stored_runs::approval_request;
 use crate::object::escape_to_one_line;
+use crate::run::narrative::{Narrative, preflight_summary};
 use crate::run::spec::ExperimentRun;
 use crate::run::spec::sanctioned::ApprovalPolicy;
 use crate::run::spec::status::{
-    CheckOutcome, CheckStatus, ExperimentRunStatus, RunOutcome, RunPhase, TimelineEntry,
-    WatchStatus,
+    CheckOutcome, ExperimentRunStatus, RunOutcome, RunPhase, TimelineEntry, WatchStatus,
 };
 use crate::terminal::sanitize::{self, print_diagnostic};
 use crate::terminal::style::Paint;
@@ -196,6 +195,7 @@ impl EventPrinter {
         out: &mut dyn Write,
     ) -> std::io::Result<()> {
         let status = run.status.clone().unwrap_or_default();
+        let narrative = Narrative::new(&run.spec, &status);
         for (it, duration) in timeline_with_durations(run, &status) {
             if self
                 .printed_until
@@ -204,10 +204,11 @@ impl EventPrinter {
                 let duration = duration.map_or_else(String::new, |duration| {
                     format!(" (after {})", format_measured(duration))
                 });
+                let (phase, event) = (narrative.phase_name(it.phase), narrative.event(it));
                 writeln!(
                     out,
                     "{}",
-                    format_line(it.at.0, it.phase, &format!("{}{duration}", it.what))
+                    format_line(it.at.0, &phase, &(event + &duration))
                 )?;
             }
         }
@@ -219,7 +220,11 @@ impl EventPrinter {
         let observation = describe_observation(run, &status);
         let state = without_measurements(&observation);
         if with_observations && !observation.is_empty() && state != self.last_observation {
-            writeln!(out, "{}", format_line(now, status.phase, &observation))?;
+            writeln!(
+                out,
+                "{}",
+                format_line(now, &narrative.phase(), &observation)
+            )?;
         }
         self.last_observation = state;
         out.flush()
@@ -242,12 +247,8 @@ fn without_measurements(observation: &str) -> String {
     parts.collect::<Vec<_>>().join("; ")
 }
 
-fn format_line(at: Timestamp, phase: RunPhase, message: &str) -> String {
-    sanitize::sanitize_text(&format!("{at:.0}  {:<9}  {message}", variant_name(phase)))
-}
-
-fn variant_name(value: impl Debug) -> String {
-    format!("{value:?}")
+fn format_line(at: Timestamp, phase: &str, message: &str) -> String {
+    sanitize::sanitize_text(&format!("{at:.0}  {phase:<9}  {message}"))
 }
 
 /// Returns the timeline. An event that ends a phase comes with the duration of that phase.
@@ -280,7 +281,7 @@ fn progress_line(run: &ExperimentRun, now: Timestamp) -> String {
     let colon = if observation.is_empty() { "" } else { ": " };
     escape_to_one_line(&format!(
         "{} for {duration}{colon}{observation}",
-        variant_name(status.phase)
+        Narrative::new(&run.spec, &status).phase()
     ))
 }
 
@@ -296,7 +297,7 @@ fn describe_observation(run: &ExperimentRun, status: &ExperimentRunStatus) -> St
     }
     match status.phase {
         RunPhase::Pending => approval_hint(run),
-        RunPhase::Preflight => describe_checks(&status.checks),
+        RunPhase::Preflight => describe_checks(run, status),
         RunPhase::BackingUp => {
             let name = status.backup.as_ref().and_then(|it| it.name.as_deref());
             name.map_or_else(String::new, |name| format!("backup {name}"))
@@ -307,8 +308,7 @@ fn describe_observation(run: &ExperimentRun, status: &ExperimentRunStatus) -> St
             .map_or_else(String::new, describe_watch),
         RunPhase::Reverting => {
             let stuck = status.revert.as_ref().and_then(|it| it.stuck_since);
-            let stuck =
-                stuck.map(|_| "the fault has not been reverted and needs manual intervention");
+            let stuck = stuck.map(|_| "the cleanup is stuck and needs manual intervention");
             stuck.unwrap_or_default().to_owned()
         }
         RunPhase::Verifying => {
@@ -338,16 +338,24 @@ fn approval_hint(run: &ExperimentRun) -> String {
     }
 }
 
-fn describe_checks(checks: &[CheckStatus]) -> String {
-    let good = |it: &&CheckStatus| it.result == CheckOutcome::Good;
-    let failing = checks.iter().find(|it| !good(it));
-    let count = checks.iter().filter(good).count();
-    match failing {
-        Some(failing) => format!("{}: {}", failing.name, failing.seen),
-        None if count > 0 => {
-            format!("{count} of {count} checks passed; waiting for them to stay stable")
+fn describe_checks(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
+    let with = |result| {
+        status
+            .checks
+            .iter()
+            .filter(move |check| check.result == result)
+    };
+    // The checks that may be unknown without holding up the run are those of the target, which come first.
+    let awaited = (with(CheckOutcome::Bad).chain(with(CheckOutcome::Waiting)))
+        .chain(with(CheckOutcome::Unknown).rev())
+        .next();
+    match awaited {
+        Some(check) if status.good_since.is_none() => format!("{}: {}", check.name, check.seen),
+        _ if status.checks.is_empty() => String::new(),
+        _ => {
+            let summary = preflight_summary(&Narrative::new(&run.spec, status).checks());
+            format!("{summary}; waiting for them to stay stable")
         }
-        None => String::new(),
     }
 }
 
@@ -365,7 +373,7 @@ fn outcome_line(status: &ExperimentRunStatus) -> String {
     let message = status.message.as_deref().unwrap_or_default();
     match status.outcome {
         Some(outcome) => {
-            let text = format!("{} ({reason}): {message}", variant_name(outcome));
+            let text = format!("{outcome:?} ({reason}): {message}");
             Paint::outcome(outcome, &text)
         }
         None => format!("({reason}): {message}"),
@@ -415,7 +423,7 @@ mod tests {
             "Active for 20s: hit pg-1; NoWritableMember: no ready member is the primary"),
         ("Reverting", r#"{"revert": {"reason": "UserAbort", "requestedAt": "2026-10-01T10:00:30Z",
             "stuckSince": "2026-10-01T10:00:40Z"}}"#,
-            "Reverting for 20s: the fault has not been reverted and needs manual intervention"),
+            "Cleanup for 20s: the cleanup is stuck and needs manual intervention"),
         ("Verifying", r#"{"recovery": {"clockStart": "2026-10-01T10:00:30Z", "deadline": "2026-10-01T10:02:30Z",
             "missing": ["NotReady: 2 of 3 members are ready", "Busy: a backup"]}}"#,
             "Verifying for 20s: NotReady: 2 of 3 members are ready; Busy: a backup"),
@@ -444,8 +452,15 @@ mod tests {
             let run = run_in_phase("Preflight", &json!({"checks": checks}));
             progress_line(&run, now())
         };
-        let expected = "Preflight for 20s: 1 of 1 checks passed; waiting for them to stay stable";
+        let expected =
+            "Preflight for 20s: all pre-flight checks passed; waiting for them to stay stable";
         assert_eq!(line(&checks), expected);
+        checks.push(check_status_json(
+            "Lagging",
+            "Good",
+            "replication lag is not reported",
+        ));
+        assert!(line(&checks).contains("1 passed, 1 not checked; waiting"));
         checks.push(check_status_json(
             "Probe:web",
             "Waiting",

@@ -119,7 +119,8 @@ impl RunArgs {
             let follower = RunFollower::new(client.clone(), run.clone());
             let outcome = follower.wait(self.timeout, out).await?;
             if !self.reports.is_empty() {
-                let report = Report::of_run(&get_run(&client, &run).await?, Timestamp::now());
+                let report = Report::of_run(&get_run(&client, &run).await?, Timestamp::now())
+                    .in_cluster(&self.live.describe().await?);
                 self.reports.iter().try_for_each(|file| report.save(file))?;
             }
             Ok(outcome)

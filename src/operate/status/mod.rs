@@ -259,7 +259,9 @@ impl From<&ExperimentRun> for RunRow {
             dry_run: run.spec.dry_run,
             phase: status.phase,
             outcome: status.outcome,
-            verified: status.injection.map(|it| it.verified),
+            // Release 0.1.0 recorded no evidence.
+            verified: (status.injection.map(|it| it.verified))
+                .or(status.injected_at.and(Some(false))),
             reason: status.reason,
             message,
             targets: pinned

@@ -5,13 +5,15 @@ use std::io::Write;
 use kube::ResourceExt as _;
 use kube::{Api, Client};
 use serde::Serialize;
-use serde_json::Value;
 
 use super::RunRow;
 use crate::identity::{self, APPROVER, REQUESTER};
 use crate::inputs::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
-use crate::k8s::stored_runs::approval_request;
+use crate::k8s::stored_runs::{StoredRun, approval_request};
+use crate::object::Object;
+use crate::report::runs::figures::{figures, not_measured};
 use crate::report::{self, VERSION};
+use crate::run::narrative::is_remark;
 use crate::run::spec::ExperimentRun;
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::status::ExperimentRunStatus;
@@ -28,6 +30,9 @@ struct RunReport<'a> {
     status: &'a ExperimentRunStatus,
     requester: Option<&'a str>,
     approver: Option<&'a str>,
+    exemptions: Vec<&'a str>,
+    #[serde(skip)]
+    stored: &'a StoredRun,
 }
 
 pub(super) async fn show(
@@ -44,13 +49,17 @@ pub(super) async fn show(
         let existing: Vec<ExperimentRun> = list_visible(client, &name.namespace).await?;
         return Err(name.not_found("run", existing.iter().map(NamespacedName::from_object)));
     };
+    let stored =
+        StoredRun::read(Object::new(serde_json::to_value(&run)?)?).map_err(anyhow::Error::msg)?;
     let report = RunReport {
         version: VERSION,
         run: RunRow::from(&run),
         spec: &run.spec,
         requester: run.annotations().get(REQUESTER).map(String::as_str),
         approver: run.annotations().get(APPROVER).map(String::as_str),
-        status: &run.status.clone().unwrap_or_default(),
+        status: &stored.status,
+        exemptions: stored.exemptions(),
+        stored: &stored,
     };
     match format {
         Format::Json => report::write(out, &report),
@@ -60,36 +69,44 @@ pub(super) async fn show(
 
 impl RunReport<'_> {
     fn render(&self) -> String {
-        let status = self.status;
-        let checks = status.checks.iter();
-        let checks = checks.map(|it| {
-            [
-                String::new(),
-                it.name.clone(),
-                format!("{:?}", it.result),
-                it.seen.clone(),
-            ]
+        let (status, narrative) = (self.status, self.stored.narrative());
+        let checks = narrative
+            .checks()
+            .into_iter()
+            .filter(|check| !is_remark(check));
+        let checks = checks.map(|check| {
+            let result = narrative.result_name(check.result).to_owned();
+            [String::new(), check.name, result, check.seen]
         });
-        let metrics = serde_json::to_value(&status.metrics).unwrap_or_default();
-        let metrics = metrics.as_object().into_iter().flatten();
-        let text = |value: &Value| {
-            value
-                .as_str()
-                .map_or_else(|| value.to_string(), str::to_owned)
-        };
-        let metrics = metrics.map(|(name, value)| [String::new(), name.clone(), text(value)]);
-        let timeline = status.timeline.iter();
-        let timeline = timeline.map(|it| {
-            [
+        let figures = figures(self.stored);
+        let unmeasured = not_measured(status, &figures).map(|line| format!("  {line}\n"));
+        let figures = figures.into_iter().filter_map(|figure| {
+            let result = figure.met.map(|met| if met { "Met" } else { "Missed" });
+            let target = figure.target.map(|target| format!("target: {target}"));
+            let [result, target] =
+                [result.map(str::to_owned), target].map(Option::unwrap_or_default);
+            Some([
                 String::new(),
-                format!("{:.1}", it.at.0),
-                format!("{:?}", it.phase),
-                it.what.clone(),
-            ]
+                figure.name.to_owned(),
+                figure.text?,
+                target,
+                result,
+            ])
         });
+        let timeline = status.timeline.iter().map(|entry| {
+            let (at, phase) = (
+                format!("{:.1}", entry.at.0),
+                narrative.phase_name(entry.phase),
+            );
+            [String::new(), at, phase, narrative.event(entry)]
+        });
+        let figures = columns(&figures.collect::<Vec<_>>()) + &unmeasured.unwrap_or_default();
         let sections = [
-            ("Pre-flight checks", columns(&checks.collect::<Vec<_>>())),
-            ("Measurements", columns(&metrics.collect::<Vec<_>>())),
+            (
+                narrative.checks_title(),
+                columns(&checks.collect::<Vec<_>>()),
+            ),
+            ("Measurements", figures),
             ("Timeline", columns(&timeline.collect::<Vec<_>>())),
         ];
         let sections = sections.iter().filter(|(_, rows)| !rows.is_empty());
@@ -124,8 +141,9 @@ impl RunReport<'_> {
             ("Dry run", run.dry_run.then(|| "yes".to_owned())),
             ("Requested by", self.requester.map(str::to_owned)),
             ("Approved by", approver),
+            ("Exemptions", Some(self.exemptions.join(", "))),
             ("Created", run.created.map(|it| it.to_string())),
-            ("Phase", Some(format!("{:?}", run.phase))),
+            ("Phase", Some(self.stored.narrative().phase())),
             ("Outcome", run.qualified_outcome()),
             ("Reason", run.reason.clone()),
             ("Message", request.or_else(|| run.message.clone())),
@@ -152,7 +170,6 @@ impl RunReport<'_> {
                 status.fault_ends_at.map(|it| format!("{:.1}", it.0)),
             ),
             ("Breaches", Some(breaches.join("; "))),
-            ("Recovery", recovery.and_then(|it| it.took.clone())),
             ("Not recovered", recovery.map(|it| it.missing.join("; "))),
             ("Score", status.score.map(|it| it.to_string())),
         ];

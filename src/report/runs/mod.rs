@@ -1,6 +1,7 @@
 //! `firebreak report`: the report of one run or of a period, as HTML, Markdown, JSON or JUnit.
 
 pub(crate) mod chart;
+pub(crate) mod figures;
 pub(crate) mod run;
 pub(crate) mod coverage;
 pub(crate) mod period;
@@ -126,6 +127,12 @@ impl Report {
         }
     }
 
+    /// Names the cluster that the report is about.
+    pub(crate) fn in_cluster(mut self, name: &str) -> Self {
+        self.data["cluster"] = json!(name);
+        self
+    }
+
     pub(crate) fn render(&self, format: ReportFormat) -> anyhow::Result<String> {
         self.render_part(format, None)
     }
@@ -235,7 +242,13 @@ impl ReportArgs {
         for gap in report.gaps() {
             print_diagnostic(&format!("the report is incomplete: {gap}"));
         }
-        Ok(report)
+        let cluster = if self.cluster.world.is_empty() {
+            let live = &self.cluster.live;
+            live.try_with_client(async |_| live.describe().await)?
+        } else {
+            format!("recorded in {}", self.cluster.world.join(", "))
+        };
+        Ok(report.in_cluster(&cluster))
     }
 
     /// Writes a rendered report to its file, or to `out`.

@@ -7,9 +7,9 @@ use serde_json::{Value, json};
 
 use super::chart::to_f64;
 use super::coverage::Coverage;
-use crate::identity::{self, APPROVER, AUTHOR};
+use crate::identity::{self, APPROVER, AUTHOR, REQUESTER};
 use crate::inputs::records::{DenialFilter, Records};
-use crate::inventory::Inventory;
+use crate::inventory::{Inventory, LastBackup};
 use crate::object::Object;
 use crate::policy::Freshness;
 use crate::policy::spec::{EXEMPTION, GROUP};
@@ -65,6 +65,7 @@ impl Period<'_> {
         json!({
             "version": VERSION,
             "generated": self.until,
+            "cluster": null,
             "since": self.since,
             "namespace": (!self.namespace.is_empty()).then_some(self.namespace),
             "oldestRun": all.last().map(|it| it.time),
@@ -76,8 +77,24 @@ impl Period<'_> {
             "scenarios": self.scenario_coverage(&runs),
             "denials": self.denials(),
             "exemptions": self.exemptions(),
-            "runs": runs,
+            "runs": self.run_rows(),
         })
+    }
+
+    /// Returns the finished runs. The history has no requester and no Exemptions of a pruned one.
+    fn run_rows(&self) -> Vec<Value> {
+        let history = self.records.history().into_iter();
+        let finished = history.filter(|(run, _)| run.outcome.is_some() && self.has_run(run));
+        let rows = finished.map(|(run, record)| {
+            let mut row = json!(run);
+            if let Some(stored) = record.map(|record| &record.stored) {
+                row["requester"] = json!(stored.object.annotation(REQUESTER));
+                row["approver"] = json!(stored.approver());
+                row["exemptions"] = json!(stored.exemptions());
+            }
+            row
+        });
+        rows.collect()
     }
 
     pub(super) fn has_run(&self, run: &ReportedRun) -> bool {
@@ -99,13 +116,19 @@ impl Period<'_> {
         let databases = groups.filter_map(|(id, group)| {
             let it = Freshness::of(inventory, group, self.until)?;
             let drill = it.last_drill().ok().flatten().map(|(it, _)| {
-                json!({"restoredAt": it.restored_at, "restoreSeconds": it.restore_seconds, "dataAgeSeconds": it.data_age_seconds})
+                json!({"restoredAt": it.restored_at, "restoreSeconds": it.restore_seconds, "dataAgeSeconds": it.data_age_seconds, "dataChecked": it.is_checked})
             });
+            let backup = match it.last_backup() {
+                Some(_) => "Completed",
+                None if it.database.backup == LastBackup::Never => "None",
+                None => "Unknown",
+            };
             Some(json!({
                 "kind": &*group.kind, "namespace": &*group.namespace, "name": &*group.name,
                 "unit": (!group.unit.is_empty()).then_some(&*group.unit),
                 "totals": totals(coverage.runs(id)),
                 "faults": coverage.last_results(id, inventory),
+                "backup": backup,
                 "lastBackup": it.last_backup().map(|it| it.0),
                 "lastRestoreTest": drill,
             }))
@@ -226,12 +249,22 @@ pub(crate) fn totals(runs: &[&ReportedRun]) -> Value {
         let rank = (times.len() * percent).div_ceil(100).checked_sub(1)?;
         Some(to_f64(*times.get(rank)?) / 1e3)
     };
+    let not_recovered = runs.iter().filter(|run| run.not_recovered);
+    let mut deadlines: Vec<_> = (not_recovered
+        .clone()
+        .map(|run| run.recovery_deadline_seconds))
+    .collect();
+    deadlines.dedup();
+    let deadline = if let [only] = *deadlines { only } else { None };
+    let late =
+        (runs.iter()).filter(|run| !run.not_recovered && run.reason == "RecoveryDeadlineExceeded");
     let drills = conclusive.filter(|it| it.fault == RESTORE);
     json!({
         "runs": runs.len(), "conclusive": count, "passed": passed, "outcomes": outcomes,
         "passRate": (count > 0).then(|| to_f64(passed) / to_f64(count)),
         "recoverySeconds": {"runs": times.len(), "p50": percentile(50), "p90": percentile(90),
-            "p99": percentile(99), "max": percentile(100)},
+            "p99": percentile(99), "max": percentile(100),
+            "notRecovered": not_recovered.count(), "deadline": deadline, "late": late.count()},
         "restoreDrills": {"runs": drills.clone().count(), "passed": drills.filter(has_passed).count()},
     })
 }

@@ -7,6 +7,7 @@ use super::transition::Transition;
 use crate::calendar::{format_duration, format_measured};
 use crate::policy::age_of;
 use crate::policy::spec::values::Rfc3339Time;
+use crate::run::narrative::{Reported, preflight_summary};
 use crate::run::observed::{BackupState, Check, Observation, ProbeResult, RunSubject};
 use crate::run::plan::Plan;
 use crate::run::spec::sanctioned::PreRunBackup;
@@ -33,6 +34,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let at = Rfc3339Time(transition.now);
     transition.next.checks = checks
         .into_iter()
+        .map(|check| mark_unreported(transition, check))
         .chain(replication::unverified_check(transition))
         .map(|it| check_status(transition, it, at))
         .collect();
@@ -68,6 +70,23 @@ pub(super) fn step(transition: &mut Transition<'_>) {
             "the target did not stay healthy for preflight.stableFor",
         ),
         _ => transition.wait(poll_interval(transition.plan.stable_before)),
+    }
+}
+
+/// Changes the result of a check that had nothing to go by. It does not hold up the run.
+fn mark_unreported(transition: &Transition<'_>, passed: Check) -> Check {
+    let gap = transition.subject().and_then(|subject| {
+        let reported = Reported {
+            roles: subject.reports_writers(),
+            lag: subject.lag.is_some(),
+        };
+        reported.gap(&passed.name, &transition.run.spec)
+    });
+    match gap {
+        Some(gap) if passed.result == CheckOutcome::Good => {
+            check(&passed.name, CheckOutcome::Unknown, gap)
+        }
+        Some(_) | None => passed,
     }
 }
 
@@ -108,39 +127,30 @@ fn finish_preflight(transition: &mut Transition<'_>) {
         | BackupState::Never
         | BackupState::Unknown(_) => None,
     };
-    match (plan.backup, fresh) {
-        (PreRunBackup::Never, _) => {
-            transition.enter(RunPhase::Reserving, "all pre-flight checks passed");
-        }
+    let (phase, backup) = match (plan.backup, fresh) {
+        (PreRunBackup::Never, _) => (RunPhase::Reserving, ""),
         (PreRunBackup::IfStale, Some(finished)) => {
             transition.next.backup = Some(RunBackupStatus {
                 name: None,
                 finished_at: Some(Rfc3339Time(finished)),
             });
-            transition.enter(
-                RunPhase::Reserving,
-                "all pre-flight checks passed; the latest backup is recent enough",
-            );
+            (RunPhase::Reserving, "; the latest backup is recent enough")
         }
         (PreRunBackup::IfStale, None) | (PreRunBackup::Always, _)
             if transition.run.spec.dry_run =>
         {
-            transition.enter(
-                RunPhase::Reserving,
-                "all pre-flight checks passed; a backup would be taken (dry run)",
-            );
+            (RunPhase::Reserving, "; a backup would be taken (dry run)")
         }
         (PreRunBackup::IfStale, None) | (PreRunBackup::Always, _) => {
             transition.next.backup = Some(RunBackupStatus {
                 name: Some(transition.run.backup_name()),
                 finished_at: None,
             });
-            transition.enter(
-                RunPhase::BackingUp,
-                "all pre-flight checks passed; taking a backup",
-            );
+            (RunPhase::BackingUp, "; taking a backup")
         }
-    }
+    };
+    let message = preflight_summary(&transition.next.checks) + backup;
+    transition.enter(phase, &message);
 }
 
 /// Evaluates all checks. A `Bad` result skips the run; any other that is not `Good` is awaited.

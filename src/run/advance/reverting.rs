@@ -8,6 +8,7 @@ use super::members::{targets, targets_are_gone};
 use super::transition::{DURATION_OVER, Transition};
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::effect::RunEffect;
+use crate::run::narrative::NOTHING_TO_UNDO;
 use crate::run::observed::{ChaosObjectState, Observation};
 use crate::run::plan::InjectionEvidence;
 use crate::run::spec::recovery::RecoveryStatus;
@@ -186,7 +187,12 @@ pub(super) fn enter_verifying(transition: &mut Transition<'_>) {
         took: None,
         missing: Vec::new(),
     });
-    transition.enter(RunPhase::Verifying, "fault reverted; waiting for recovery");
+    let message = if transition.plan.lasts.is_none() && transition.run.unreadable.is_none() {
+        NOTHING_TO_UNDO
+    } else {
+        "fault reverted; waiting for recovery"
+    };
+    transition.enter(RunPhase::Verifying, message);
 }
 
 #[cfg(test)]

@@ -119,6 +119,12 @@ pub(crate) struct ReportedRun {
     pub(crate) stored: RunSummary,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) availability_not_measured: bool,
+    /// Whether a conclusive run ended without a recovery of its target.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) not_recovered: bool,
+    /// Known only while the run exists.
+    #[serde(skip)]
+    pub(crate) recovery_deadline_seconds: Option<f64>,
 }
 
 impl Deref for ReportedRun {

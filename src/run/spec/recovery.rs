@@ -43,6 +43,24 @@ pub struct RecoveryStatus {
     pub missing: Vec<String>,
 }
 
+impl RecoveryStatus {
+    /// Returns the bounds of the recovery time in milliseconds. Release 0.1.0 stored only seconds.
+    pub(crate) fn bounds(&self) -> Option<BoundsStatus> {
+        self.milliseconds
+            .or(self.seconds.map(|seconds| BoundsStatus {
+                low: seconds.low.saturating_mul(1_000),
+                high: seconds.high.saturating_mul(1_000),
+            }))
+    }
+
+    pub(crate) fn allowed_seconds(&self) -> f64 {
+        self.deadline
+            .0
+            .duration_since(self.clock_start.0)
+            .as_secs_f64()
+    }
+}
+
 /// Lower and upper bound of a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct BoundsStatus {

@@ -1,3 +1,4 @@
+{% import "shared/text.html" as text %}
 {% if not cluster %}
 <?xml version="1.0" encoding="UTF-8"?>
 {% endif %}
@@ -11,6 +12,7 @@
 <testsuites name="firebreak report" tests="{{ runs|length }}" failures="{{ failures }}" errors="{{ errors }}" skipped="{{ skipped }}" time="0">
 {% endif %}
   <testsuite name="{{ cluster or "firebreak" }}" tests="{{ runs|length }}" failures="{{ failures }}" errors="{{ errors }}" skipped="{{ skipped }}" time="0">
+    <properties><property name="cluster" value="{{ report.cluster }}"/></properties>
 {% for it in runs %}
     <testcase classname="{{ cluster ~ "/" if cluster }}{{ it.namespace }}/{{ it.experiment }}" name="{{ it.name }}" time="{{ it.restoreSeconds or (it.recoveryMilliseconds or 0) / 1000 }}">
 {% if it.outcome == "Skipped" %}
@@ -25,8 +27,18 @@
 {% if it.availabilityNotMeasured %}
 availability not measured
 {% endif %}
-{% for figure in report.figures %}
-{{ figure.key }}: {{ "not measured" if figure.value is none else figure.value }}
+Requested by: {{ text.requester(report) }}
+Approved by: {{ text.approver(report) }}
+Exemptions: {{ text.exemptions(report) }}
+{% for figure in report.figures if figure.text %}
+{{ figure.key }}: {{ figure.text if figure.value is none else figure.value }}
+{% endfor %}
+{{ report.notMeasured }}
+{% for check in report.checks if check.verdict %}
+{% if loop.first %}
+{{ report.checksTitle }}:
+{% endif %}
+  {{ check.verdict }}: {{ check.name }}: {{ check.seen }}
 {% endfor %}
       </system-out>
 {% elif it.availabilityNotMeasured %}
@@ -34,6 +46,13 @@ availability not measured
 {% endif %}
     </testcase>
 {% endfor %}
+{% if not report.run %}
+    <system-out>{{ text.unrecovered(report.totals.recoverySeconds) }}
+{% for state, label in [["None", "No backup"], ["Unknown", "No known backup"]] if text.with_backup(report.databases, state) %}
+{{ label }}: {{ text.with_backup(report.databases, state) }}
+{% endfor %}
+    </system-out>
+{% endif %}
   </testsuite>
 {% if not cluster %}
 </testsuites>

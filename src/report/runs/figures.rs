@@ -1,0 +1,193 @@
+//! The measurements of a run, each with its target.
+
+use serde::Serialize;
+
+use super::chart::to_f64;
+use crate::k8s::stored_runs::StoredRun;
+use crate::report::templates::duration;
+use crate::run::spec::recovery::{BoundsStatus, RecoveryStatus};
+use crate::run::spec::restore::RestoreSpec;
+use crate::run::spec::status::ExperimentRunStatus;
+
+/// The things that a run needs to measure a figure.
+const PROBE: &str = "a probe in safety.probes";
+const SQL_PROBE: &str = "an SQL probe";
+const WRITE_PROBE: &str = "an SQL probe that writes and reads back, with mode WriteThenRead";
+
+/// A measurement and its target.
+#[derive(Serialize)]
+pub(crate) struct Figure {
+    key: &'static str,
+    pub(crate) name: &'static str,
+    unit: Unit,
+    /// `None` if it was not measured.
+    value: Option<f64>,
+    /// Lower bound, if the value is an upper bound.
+    low: Option<f64>,
+    /// Highest value that meets the target.
+    limit: Option<f64>,
+    pub(crate) met: Option<bool>,
+    /// The result for display, if there is one.
+    pub(crate) text: Option<String>,
+    /// The limit for display.
+    pub(crate) target: Option<String>,
+    needs: &'static str,
+}
+
+#[derive(Clone, Copy, Serialize)]
+enum Unit {
+    Seconds,
+    Bytes,
+    Count,
+    Ratio,
+    /// 1 for yes and 0 for no.
+    Boolean,
+}
+
+impl Unit {
+    fn format(self, value: f64) -> String {
+        match self {
+            Self::Seconds => duration(value),
+            Self::Bytes => format!("{value} bytes"),
+            Self::Count => value.to_string(),
+            // Only a rate without any failure is 100%.
+            Self::Ratio => format!("{}%", ((value * 1e6).round() / 1e3).floor() / 10.0),
+            Self::Boolean => if value > 0.0 { "Yes" } else { "No" }.to_owned(),
+        }
+    }
+
+    fn figure(self, key: &'static str, name: &'static str, value: Option<f64>) -> Figure {
+        Figure {
+            key,
+            name,
+            unit: self,
+            value,
+            low: None,
+            limit: None,
+            met: None,
+            text: value.map(|value| self.format(value)),
+            target: None,
+            needs: PROBE,
+        }
+    }
+}
+
+impl Figure {
+    fn at_most(self, limit: Option<f64>) -> Self {
+        let prefix = if limit > Some(0.0) { "at most " } else { "" };
+        Self {
+            limit,
+            met: self.value.zip(limit).map(|(value, limit)| value <= limit),
+            target: limit.map(|limit| format!("{prefix}{}", self.unit.format(limit))),
+            ..self
+        }
+    }
+
+    fn needs(self, needs: &'static str) -> Self {
+        Self { needs, ..self }
+    }
+}
+
+pub(crate) fn figures(run: &StoredRun) -> Vec<Figure> {
+    match run.experiment().and_then(|frozen| frozen.restore()) {
+        Some(spec) => drill_figures(spec, &run.status),
+        None => fault_figures(&run.status),
+    }
+}
+
+/// Returns one line with the figures that have no result, and how to measure them.
+pub(crate) fn not_measured(status: &ExperimentRunStatus, figures: &[Figure]) -> Option<String> {
+    let mut groups: Vec<(&str, Vec<String>)> = Vec::new();
+    for figure in figures.iter().filter(|figure| figure.text.is_none()) {
+        let name = figure.name.to_lowercase();
+        match groups.iter_mut().find(|(needs, _)| *needs == figure.needs) {
+            Some((_, names)) => names.push(name),
+            None => groups.push((figure.needs, vec![name])),
+        }
+    }
+    let groups = groups
+        .iter()
+        .map(|(needs, names)| format!("{} (needs {needs})", names.join(", ")));
+    let list = groups.reduce(|list, group| format!("{list}; {group}"))?;
+    Some(if status.outcome.is_none() {
+        "Not measured yet: the run has not finished.".to_owned()
+    } else if status.injected_at.is_none() && status.restore.is_none() {
+        "Not measured: the run ended before it had any observed effect.".to_owned()
+    } else {
+        format!("Not measured: {list}.")
+    })
+}
+
+fn recovery_time(status: &ExperimentRunStatus) -> Figure {
+    let recovery = status.recovery.as_ref();
+    let bounds = recovery.and_then(RecoveryStatus::bounds);
+    let [low, high] = [
+        bounds.map(|range| range.low),
+        bounds.map(|range| range.high),
+    ]
+    .map(|millis| Some(to_f64(millis?) / 1e3));
+    let deadline = recovery.map(RecoveryStatus::allowed_seconds);
+    let took = Unit::Seconds
+        .figure("recoveryTime", "Recovery time", high)
+        .at_most(deadline)
+        .needs("a target that firebreak can observe until it recovers");
+    if status.outcome.is_some() && recovery.is_some_and(|recovery| !recovery.missing.is_empty()) {
+        return Figure {
+            text: Some("Did not recover".to_owned()),
+            met: Some(false),
+            ..took
+        };
+    }
+    Figure {
+        low,
+        // The deadline may lie between the bounds.
+        met: took.met.filter(|met| *met || low > deadline),
+        text: bounds.map(BoundsStatus::describe_milliseconds),
+        ..took
+    }
+}
+
+#[rustfmt::skip]
+fn fault_figures(status: &ExperimentRunStatus) -> Vec<Figure> {
+    use Unit::{Boolean, Bytes, Count, Ratio, Seconds};
+    const ZERO: Option<f64> = Some(0.0);
+    let metrics = status.metrics.clone().unwrap_or_default();
+    vec![
+        recovery_time(status),
+        Seconds.figure("downtime", "Downtime", metrics.downtime_seconds),
+        Bytes.figure("dataLoss", "Data lost", metrics.data_loss_bytes.map(to_f64)).at_most(ZERO).needs(WRITE_PROBE),
+        Count.figure("splitBrains", "Split brains", metrics.split_brain_events.map(to_f64)).at_most(ZERO).needs(SQL_PROBE),
+        Boolean.figure("dataInconsistent", "Data inconsistent", metrics.data_inconsistent.map(f64::from)).at_most(ZERO).needs(WRITE_PROBE),
+        Seconds.figure("detectionTime", "Time to detection", metrics.time_to_detection_seconds).needs("a probe that the fault fails"),
+        Seconds.figure("roleChangeTime", "Time to a new primary", metrics.role_change_seconds).needs("a failover"),
+        Seconds.figure("replicationLag", "Highest replication lag", metrics.replication_lag_seconds).needs(SQL_PROBE),
+        Count.figure("failedRequests", "Failed probe requests", metrics.failed_requests.map(to_f64)),
+        Ratio.figure("successRate", "Probe success rate", metrics.success_rate),
+        Ratio.figure("throughputDrop", "Drop in throughput", metrics.throughput_drop_ratio),
+        Seconds.figure("latencyP50", "Median probe latency", metrics.latency_p50_seconds),
+        Seconds.figure("latencyP99", "99th percentile of probe latency", metrics.latency_p99_seconds),
+    ]
+}
+
+fn drill_figures(spec: &RestoreSpec, status: &ExperimentRunStatus) -> Vec<Figure> {
+    let restore = status.restore.as_ref();
+    let [rto, rpo] = [spec.rto, spec.rpo].map(|limit| Some(limit?.0.as_secs_f64()));
+    let took = restore
+        .and_then(|restore| restore.restore_seconds)
+        .map(to_f64);
+    let age = restore
+        .and_then(|restore| restore.data_age_seconds)
+        .map(to_f64);
+    let mut age = Unit::Seconds
+        .figure("dataAge", "Age of the recovered data", age)
+        .at_most(rpo)
+        .needs("a result of dataTimeQuery");
+    // Without a query, the age is that of the backup, and newer data may have been recovered.
+    if age.value.is_some() && restore.is_some_and(|restore| restore.data_time.is_none()) {
+        age.low = Some(0.0);
+        age.met = age.met.filter(|met| *met);
+        age.text = age.text.map(|text| format!("at most {text}"));
+    }
+    let took = Unit::Seconds.figure("restoreTime", "Restore time", took);
+    vec![took.at_most(rto).needs("a restore that finishes"), age]
+}
