@@ -40,7 +40,7 @@ pub(super) fn open_runs(snapshot: &Snapshot) -> impl Iterator<Item = &RunRecord>
 
 pub(super) fn describe_run(record: &RunRecord) -> Value {
     let (run, status) = (&record.stored, &record.stored.status);
-    json!({"run": record.summary, "phase": status.phase, "stopping": run.spec.abort,
+    json!({"run": record.summary, "phase": run.narrative().phase(), "stopping": run.spec.abort,
         "requester": run.object.annotation(REQUESTER), "scheduled": run.spec.tick.is_some(),
         "hypothesis": run.experiment().map(|spec| &spec.hypothesis),
         "breaches": status.watch.as_ref().map(|watch| &watch.breaches)})

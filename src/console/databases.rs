@@ -256,7 +256,7 @@ pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Opt
         let record = snapshot
             .records
             .run(&format!("{}/{}", run.namespace, run.name));
-        json!({"run": run, "phase": record.map(|record| record.stored.status.phase)})
+        json!({"run": run, "phase": record.map(|record| record.stored.narrative().phase())})
     });
     Some(json!({
         "database": row.describe(snapshot), "hit": pods, "recent": recent.collect::<Vec<_>>(),

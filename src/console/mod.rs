@@ -33,7 +33,6 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use clap::Args;
 use jiff::Timestamp;
-use kube::config::Kubeconfig;
 use tokio::runtime::Runtime;
 use tokio::sync::watch;
 
@@ -76,25 +75,10 @@ impl UiArgs {
             let source = Source::world(manifests, world.join(", "), self.now)?;
             return serve(async || Ok(source), self.port, out);
         }
-        let live = with_context_name(live);
+        let live = live.with_context_name();
         let source = async || Box::pin(Source::live(&live, self.namespace.clone())).await;
         serve(source, self.port, out)
     }
-}
-
-/// Fills in the current context, so that pages can name it.
-fn with_context_name(live: &LiveClusterArgs) -> LiveClusterArgs {
-    let mut named = live.clone();
-    if live.context.as_ref().is_none_or(String::is_empty) {
-        let file = match &live.kubeconfig {
-            None => Kubeconfig::read().ok(),
-            Some(path) if path.is_file() => Kubeconfig::read_from(path).ok(),
-            // A pipe can be read only once.
-            Some(_) => None,
-        };
-        named.context = file.and_then(|file| file.current_context).or(named.context);
-    }
-    named
 }
 
 /// Serves the console on loopback until the user interrupts it.

@@ -110,7 +110,7 @@ pub(super) fn runs(snapshot: &Snapshot, params: &Params) -> Value {
     json!({
         "faults": faults, "totals": totals(&summaries), "trend": chart::trend(summaries.into_iter()),
         "list": params.page(&all, PAGE_SIZE, |(run, record)| {
-            json!({"run": run, "phase": record.map(|it| it.stored.status.phase)})
+            json!({"run": run, "phase": record.map(|it| it.stored.narrative().phase())})
         }),
     })
 }

@@ -141,6 +141,7 @@ fn route_cluster(request: PageRequest<'_>, index: usize) -> Reply {
         .flatten()
     {
         report.is_example = is_example;
+        let report = report.in_cluster(&source.name);
         return Reply {
             file_name: Some("firebreak-report.html"),
             ..Reply::new(StatusCode::OK, HTML, report.render(ReportFormat::Html))

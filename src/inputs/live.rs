@@ -7,6 +7,7 @@ use std::pin::Pin;
 use std::sync::OnceLock;
 
 use anyhow::{Context as _, bail};
+use kube::config::Kubeconfig;
 use kube::{Client, Config};
 use serde_json::json;
 use tokio::runtime::Runtime;
@@ -230,7 +231,22 @@ impl LiveClusterArgs {
         Ok(config.default_namespace)
     }
 
-    /// Returns the name of the context, if one was given, and the address of its API server.
+    /// Fills in the current context, so that output can name it.
+    pub(crate) fn with_context_name(&self) -> Self {
+        let mut named = self.clone();
+        if self.context.as_ref().is_none_or(String::is_empty) {
+            let file = match &self.kubeconfig {
+                None => Kubeconfig::read().ok(),
+                Some(path) if path.is_file() => Kubeconfig::read_from(path).ok(),
+                // A pipe can be read only once.
+                Some(_) => None,
+            };
+            named.context = file.and_then(|file| file.current_context).or(named.context);
+        }
+        named
+    }
+
+    /// Returns the name of the context, if it is known, and the address of its API server.
     pub(crate) async fn describe(&self) -> anyhow::Result<String> {
         let url = self.config().await?.cluster_url;
         let address = format!(
@@ -238,7 +254,7 @@ impl LiveClusterArgs {
             url.host().unwrap_or_default(),
             url.port_u16().unwrap_or(443)
         );
-        let context = self.context.as_ref().filter(|it| !it.is_empty());
+        let context = self.with_context_name().context.filter(|it| !it.is_empty());
         Ok(context.map_or(address.clone(), |name| format!("{name} ({address})")))
     }
 

@@ -24,6 +24,7 @@ use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, w
 use crate::k8s::dynamic::DynamicClient;
 use crate::report::{self, VERSION};
 use crate::run::availability;
+use crate::run::narrative::Narrative;
 use crate::run::spec::recovery::BoundsStatus;
 use crate::run::spec::status::{RunOutcome, RunPhase};
 use crate::run::spec::stop::StoppedObject;
@@ -110,6 +111,9 @@ struct FullStatus {
     /// The author of each EmergencyStop that has one, by name of the stop.
     #[serde(rename = "stopAuthors", skip_serializing_if = "BTreeMap::is_empty")]
     stop_authors: BTreeMap<String, String>,
+    /// The phase of each open run as people read it, by its namespace and name.
+    #[serde(skip)]
+    phases: BTreeMap<(String, String), String>,
 }
 
 impl From<StatusReport> for FullStatus {
@@ -119,6 +123,7 @@ impl From<StatusReport> for FullStatus {
             paused: Vec::new(),
             webhook: WebhookState::NotVerified,
             stop_authors: BTreeMap::new(),
+            phases: BTreeMap::new(),
         }
     }
 }
@@ -196,6 +201,17 @@ pub struct SecondsRange {
     pub low: u64,
     /// Upper bound.
     pub high: u64,
+}
+
+fn open_phase(run: &ExperimentRun) -> Option<((String, String), String)> {
+    let status = run
+        .status
+        .as_ref()
+        .filter(|status| status.phase != RunPhase::Closed)?;
+    Some((
+        (run.namespace()?, run.name_any()),
+        Narrative::new(&run.spec, status).phase(),
+    ))
 }
 
 /// Returns the author of each stop that has one, by name of the stop.
@@ -299,9 +315,15 @@ impl StatusArgs {
         self.live.try_with_client(async |client| {
             if let Some(name) = &self.run {
                 let name = NamespacedName::parse(name, self.namespace.as_deref(), &client)?;
-                return run::show(&client, &name, self.format.into(), out)
-                    .await
-                    .map(|()| Outcome::Fine);
+                return run::show(
+                    &client,
+                    &self.live.describe().await?,
+                    &name,
+                    self.format.into(),
+                    out,
+                )
+                .await
+                .map(|()| Outcome::Fine);
             }
             let mut first = self.fetch(&client, true).await?;
             let chaos = self.fetch_chaos(&client).await;
@@ -351,6 +373,7 @@ impl StatusArgs {
         let runs = with_timeout(runs.list(&params))
             .await
             .map_err(explain_not_installed)?;
+        let phases = runs.iter().filter_map(open_phase).collect();
         let mut runs: Vec<RunRow> = runs.iter().map(RunRow::from).collect();
         runs.sort_by_key(|it| {
             let finished = it.phase == RunPhase::Closed;
@@ -370,6 +393,7 @@ impl StatusArgs {
         };
         Ok(FullStatus {
             stop_authors: stop_authors(stops.iter().flatten()),
+            phases,
             ..report.into()
         })
     }

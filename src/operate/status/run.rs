@@ -25,6 +25,7 @@ use crate::terminal::sanitize::sanitize_text;
 #[derive(Serialize)]
 struct RunReport<'a> {
     version: &'static str,
+    cluster: &'a str,
     run: RunRow,
     spec: &'a ExperimentRunSpec,
     status: &'a ExperimentRunStatus,
@@ -37,6 +38,7 @@ struct RunReport<'a> {
 
 pub(super) async fn show(
     client: &Client,
+    cluster: &str,
     name: &NamespacedName,
     format: Format,
     out: &mut dyn Write,
@@ -53,6 +55,7 @@ pub(super) async fn show(
         StoredRun::read(Object::new(serde_json::to_value(&run)?)?).map_err(anyhow::Error::msg)?;
     let report = RunReport {
         version: VERSION,
+        cluster,
         run: RunRow::from(&run),
         spec: &run.spec,
         requester: run.annotations().get(REQUESTER).map(String::as_str),
@@ -132,6 +135,7 @@ impl RunReport<'_> {
             .map(|object| format!("{} {}/{}", object.kind, object.namespace, object.name));
         let facts = [
             ("Run", Some(format!("{}/{}", run.namespace, run.name))),
+            ("Cluster", Some(self.cluster.to_owned())),
             ("Experiment", Some(run.experiment.clone())),
             ("Hypothesis", frozen.map(|it| it.hypothesis.clone())),
             (

@@ -89,7 +89,7 @@ impl Table {
         let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !unchanged(row)).collect();
         let cells: Vec<Cells> = rows
             .iter()
-            .map(|row| self.format.cells(cells(row, now), NARROW))
+            .map(|row| self.format.cells(cells(row, report, now), NARROW))
             .collect();
         if report.runs.is_empty() && before.is_none() {
             text.push_str("no experiment runs found\n");
@@ -227,8 +227,11 @@ fn describe_stop(stop: &StopRow, webhook: WebhookState) -> String {
     format!("EMERGENCY STOP {name}{suffix}\n  {effect}; stopping: {ending}, stopped: {ended}")
 }
 
-fn cells(row: &RunRow, now: Timestamp) -> Cells {
+fn cells(row: &RunRow, report: &FullStatus, now: Timestamp) -> Cells {
     let or_none = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
+    let phase = report
+        .phases
+        .get(&(row.namespace.clone(), row.name.clone()));
     let in_seconds = row.recovery.map(|range| BoundsStatus {
         low: range.low.saturating_mul(1_000),
         high: range.high.saturating_mul(1_000),
@@ -237,7 +240,7 @@ fn cells(row: &RunRow, now: Timestamp) -> Cells {
     [
         format!("{}/{}", row.namespace, row.name),
         row.experiment.clone(),
-        variant_name(row.phase),
+        phase.cloned().unwrap_or_else(|| variant_name(row.phase)),
         or_none(row.qualified_outcome()),
         or_none(row.reason.clone()),
         or_none(targets(&row.targets)),
