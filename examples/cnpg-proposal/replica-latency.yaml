@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 001.5
-# The upper end of the proposal's range: one second of latency on one replica for five minutes. The pod is
-# degraded but keeps serving.
+# One second of latency on one replica for five minutes.
+# The pod is degraded but keeps serving.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

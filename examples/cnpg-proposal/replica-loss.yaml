@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 001.5
-# The upper end of the proposal's range: 50% packet loss on one replica. Even if that replica were lost
-# entirely, the other would be enough.
+# 50% packet loss on one replica.
+# Even if that replica were lost entirely, the other would be enough.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

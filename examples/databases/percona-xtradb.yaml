@@ -1,6 +1,6 @@
 # expect: Add /spec/backup
 # source: 000.31
-# A minimal cluster. It gets a corrected version of the backup section that the operations guide prescribes.
+# A minimal cluster. It gets a whole backup section.
 apiVersion: pxc.percona.com/v1
 kind: PerconaXtraDBCluster
 metadata:

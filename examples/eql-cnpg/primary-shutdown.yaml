@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk, BudgetExceeded
 # source: 003.14, 003.18
-# The primary shutdown that the source document describes, with a selector that matches only the primary. It
-# requires an exemption.
+# Shuts down the primary, with a selector that matches nothing else.
+# It requires an exemption.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 002.3, 002.14, 002.24
-# 95% CPU load on one of three pods for fifteen minutes. This is both the upper end of the source document's
-# range and its limit.
+# 95% CPU load on one of three pods for fifteen minutes.
+# That is the most that the default policy allows.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: StressChaos
 metadata:

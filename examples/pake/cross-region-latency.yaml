@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 002.12, 002.13
-# Adds intercontinental latency to one of three API pods for the seven minutes that the source document allows.
+# Adds intercontinental latency to one of three API pods for seven minutes.
 # The pod is degraded but keeps serving.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos

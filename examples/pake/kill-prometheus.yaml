@@ -1,7 +1,7 @@
 # expect: Deny MinHealthyBreached, MaxShareExceeded
 # source: 002.23
-# The source document lists Prometheus as a service that must never be targeted. The default policy does not
-# name it, but denies the kill because Prometheus has only one pod.
+# Kills Prometheus. The default policy does not name it,
+# but denies the kill because Prometheus has only one pod.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny DurationExceeded
 # source: 002.2, 002.24
-# The upper end of the source document's range exceeds its own limit of ten minutes for a partition.
+# Fifteen minutes exceed the limit of ten for a partition.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: NetworkChaos
 metadata:

@@ -1,7 +1,7 @@
 # expect: Allow
 # source: 002.6, 002.24
-# The lower end of the source document's range. 25% of three pods rounds up to one, which leaves the two that
-# are required.
+# 25% of three pods rounds up to one,
+# which leaves the two that are required.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

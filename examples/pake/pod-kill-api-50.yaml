@@ -1,7 +1,7 @@
 # expect: Deny MaxShareExceeded, BudgetExceeded
 # source: 002.6, 002.24
-# The upper end of the source document's range violates its own rule: 50% of three pods rounds up to two, but
-# two must remain.
+# 50% of three pods rounds up to two,
+# but two must remain.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

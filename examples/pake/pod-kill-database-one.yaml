@@ -1,7 +1,7 @@
 # expect: Deny PrimaryAtRisk
 # source: 002.7
-# Kills one random database pod. The source document states that the primary is never killed, but this selector
-# matches it.
+# Kills one random database pod.
+# The selector also matches the primary, which must never be killed.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,6 +1,6 @@
 # expect: Deny BudgetExceeded
 # source: 002.6, 002.7, 002.24
-# The upper end of the source document's range kills both replicas at once. The primary is not hit, but the
+# Kills both replicas at once. The primary is not hit, but the
 # replicas' PDB requires one of them to stay available.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos

@@ -1,6 +1,6 @@
 # expect: Allow
 # source: 002.6, 002.24
-# 40% of two workers rounds up to one. One remains, as the source document requires.
+# 40% of two workers rounds up to one, and one remains.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: PodChaos
 metadata:

@@ -1,4 +1,4 @@
-# CloudNativePG cluster `test-cluster`, the target of the experiments in the CloudNativePG proposal.
+# CloudNativePG cluster `test-cluster`, the target of the experiments in cnpg-proposal/.
 ---
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster

@@ -550,7 +550,12 @@ fn flags_set_the_limits_and_the_report_is_documented() {
         report(&world, &["--max-age=1h"]),
         report(&plain(&json!({})), &[]),
     ];
-    assert_documented(PAGE, "## JSON", &[], &reports);
+    assert_documented(
+        "docs/report.md",
+        "## `backups --format json`",
+        &[],
+        &reports,
+    );
 }
 
 #[test]

@@ -279,7 +279,7 @@ fn test_report_fields_are_documented() {
     let only = dir.run(&["test", ".", "--only", "half", "-o", "json"]);
     let all = dir.run(&["test", ".", "-o", "json", "--min-coverage", "1"]);
     assert_documented(
-        PAGE,
+        "docs/report.md",
         "## `test --format json`",
         &[],
         &[all.json(), only.json()],

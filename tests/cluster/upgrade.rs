@@ -82,31 +82,31 @@ fn install_release(cluster: &TestCluster, manifest: &str, objects: &[Value]) {
         .succeeds();
 }
 
-/// Kinds that `docs/operations.md` recommends backing up.
-const BACKED_UP_KINDS: &str =
-    "blastradiuspolicies,exemptions,backupdefaults,databaseprofiles,sanctionedexperiments";
-
-/// Backs up the objects as that page describes, deletes them, and restores them from the backup.
+/// Backs up the objects as `docs/operations.md` describes, deletes them, and restores them.
 fn check_backup_and_restore(cluster: &TestCluster, objects: &[Value]) {
     let page = std::fs::read_to_string(path("docs/operations.md")).expect("the page is readable");
-    let command = format!("kubectl get {BACKED_UP_KINDS} --all-namespaces --output yaml > ");
-    assert!(page.contains(&command), "{command}");
+    let (_, section) = page.split_once("## Backup and restore").unwrap();
+    let (_, commands) = section.split_once("kubectl ").unwrap();
+    let (backup, restore) = commands.split_once(" > ").unwrap();
+    assert!(restore.contains("kubectl create --filename "));
+    let backup = backup.replace(['\\', '\''], "");
+    let backup: Vec<&str> = backup.split_whitespace().collect();
     let before = stored_specs(cluster, objects);
-    let get = [
-        "get",
-        BACKED_UP_KINDS,
-        "--all-namespaces",
-        "--output",
-        "yaml",
-    ];
-    let copy = cluster.kubectl(&get).succeeds();
+    let copy = cluster.kubectl(&backup).succeeds();
     cluster
-        .kubectl(&["delete", BACKED_UP_KINDS, "--all", "--all-namespaces"])
+        .kubectl(&["delete", backup[1], "--all", "--all-namespaces"])
         .succeeds();
-    cluster
-        .kubectl(&["apply", "--filename", "-"])
-        .input(copy)
-        .succeeds();
+    let restored = cluster.kubectl(&["create", "-f", "-"]).input(copy).run();
+    // The server may have written a new HistoryPage in the meantime.
+    let mut errors = restored
+        .stderr
+        .lines()
+        .filter(|line| !line.starts_with("Warning"));
+    assert!(
+        errors.all(|line| line.contains("AlreadyExists")),
+        "{}",
+        restored.describe()
+    );
     assert_eq!(stored_specs(cluster, objects), before);
 }
 

@@ -13,10 +13,12 @@ use crate::docs::readme::words;
 use crate::docs::site::pages;
 use crate::manifests::webhook_config::{as_string, string_list};
 use crate::support::command::{CommandOutput, firebreak_command};
-use crate::support::source::{root, rust_sources, source};
+use crate::support::source::{root, rust_sources, source, sources};
 
 const TROUBLESHOOTING_PAGE: &str = "docs/troubleshooting.md";
 const SECURITY_PAGE: &str = "docs/security.md";
+const ROLES_PAGE: &str = "docs/roles.md";
+const RUNS_PAGE: &str = "docs/runs.md";
 
 /// Returns the inline code spans of a line.
 fn quoted(line: &str) -> impl Iterator<Item = &str> {
@@ -71,15 +73,12 @@ fn message_sources() -> String {
 
 #[test]
 fn documented_messages_exist_in_the_source() {
-    let (page, sources) = (source(TROUBLESHOOTING_PAGE).text, message_sources());
-    let (tables, _) = page
-        .split_once("\n## Why a run")
-        .expect("page has the section on run outcomes");
-    let rows = tables.lines().filter(|line| line.starts_with("| `"));
+    let (page, code) = (source(TROUBLESHOOTING_PAGE).text, message_sources());
+    let rows = page.lines().filter(|line| line.starts_with("| `"));
     let messages = rows.filter_map(|row| row.split(" | ").next());
     let messages: Vec<&str> = messages.flat_map(quoted).collect();
     assert!(messages.len() > 30, "{messages:?}");
-    let stale = messages.iter().filter(|it| !sources.contains(**it));
+    let stale = messages.iter().filter(|it| !code.contains(**it));
     let stale: Vec<_> = stale.collect();
     assert!(
         stale.is_empty(),
@@ -103,12 +102,12 @@ fn every_run_outcome_and_reason_is_documented() {
         actual.extend(reasons.map(|reason| [ending[1].to_owned(), reason[1].to_owned()]));
     }
     assert!(actual.len() > 30, "{actual:?}");
-    let rows = table(TROUBLESHOOTING_PAGE, "<!-- reasons -->");
+    let rows = table(RUNS_PAGE, "<!-- reasons -->");
     let documented = rows.iter().flat_map(|[outcome, reasons, _]| {
         let outcome = outcome.trim_matches('`');
         quoted(reasons).map(|reason| [outcome.to_owned(), reason.to_owned()])
     });
-    assert_same_rows(TROUBLESHOOTING_PAGE, &documented.collect(), &actual);
+    assert_same_rows(RUNS_PAGE, &documented.collect(), &actual);
 }
 
 /// firebreak resources that the runbook reads: the kubectl arguments, and the name of the CRD file.
@@ -222,12 +221,12 @@ fn documented_rbac_rules_match_the_manifests() {
         let label = |rule| inherited_label(rule, it, &all).unwrap_or_else(|| rule_label(rule, it));
         actual.extend(rules.map(|rule| [role_label(it, &all), label(rule)]));
     }
-    let rows = [SECURITY_PAGE, "docs/roles.md"]
-        .map(|page| table(page, "<!-- rights -->"))
+    let rows = ["<!-- user roles -->", "<!-- server roles -->"]
+        .map(|mark| table(ROLES_PAGE, mark))
         .concat();
     assert!(rows.iter().all(|[.., purpose]| !purpose.is_empty()));
     let documented = rows.into_iter().map(|[role, rule, _]| [role, rule]);
-    assert_same_rows(SECURITY_PAGE, &documented.collect(), &actual);
+    assert_same_rows(ROLES_PAGE, &documented.collect(), &actual);
 }
 
 /// The page removes the rule by its index, 0.
@@ -313,6 +312,23 @@ fn documented_commands_parse_and_their_files_exist() {
         commands > 50 && files > 10,
         "{commands} commands, {files} files"
     );
+}
+
+#[test]
+fn backup_command_covers_every_crd_that_is_not_excluded() {
+    let page = source("docs/operations.md").text;
+    let (_, section) = page.split_once("\n## Backup and restore\n").unwrap();
+    let (_, command) = section.split_once("kubectl get ").unwrap();
+    let (kinds, notes) = command.split_once(' ').unwrap();
+    let excluded = ["blastledgers", "experimentruns"];
+    for plural in excluded {
+        assert!(notes.contains(&format!("`{plural}`")), "{plural}");
+    }
+    let documented: BTreeSet<String> = (kinds.split(',').chain(excluded))
+        .map(|plural| format!("manifests/crds/{plural}.yaml"))
+        .collect();
+    let crds = sources("manifests/crds").into_iter().map(|crd| crd.path);
+    assert_eq!(documented, crds.collect());
 }
 
 #[test]

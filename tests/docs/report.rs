@@ -1,8 +1,6 @@
-//! `docs/report.md` documents every field of the JSON reports with its type, and shows real output.
-//! `UPDATE=1` rewrites that output.
+//! `docs/report.md` documents every field of the JSON output with its type.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 
 use serde_json::{Map, Value};
 
@@ -21,7 +19,25 @@ fn table(heading: &str) -> BTreeMap<String, String> {
     table_of(PAGE, heading)
 }
 
-fn table_of(page: &str, heading: &str) -> BTreeMap<String, String> {
+/// Returns the rows under `heading`, and the common fields of the objects that they name.
+pub(crate) fn table_of(page: &str, heading: &str) -> BTreeMap<String, String> {
+    let mut fields = rows(page, heading);
+    let common = rows(PAGE, "## Common fields");
+    for (field, kind) in fields.clone() {
+        let path = match kind.as_str() {
+            "object" => format!("{field}."),
+            "list of object" => format!("{field}[]."),
+            _ => continue,
+        };
+        let prefix = &path[field.rfind('.').map_or(0, |dot| dot + 1)..];
+        fields.extend(common.iter().filter_map(|(name, kind)| {
+            Some((path.clone() + name.strip_prefix(prefix)?, kind.clone()))
+        }));
+    }
+    fields
+}
+
+fn rows(page: &str, heading: &str) -> BTreeMap<String, String> {
     let page = source(page).text;
     let (_, section) = page.split_once(heading).expect("page has the heading");
     let section = section
@@ -182,42 +198,6 @@ fn every_result_has_every_field() {
             }
         }
     }
-}
-
-#[test]
-fn example_reports_match_actual_output() {
-    let page = source(PAGE).text;
-    let mut parts = page.split("```sh\nfirebreak ");
-    let mut rewritten = parts.next().expect("text").to_owned();
-    for part in parts {
-        let (arguments, rest) = part
-            .split_once("\n```\n\n")
-            .expect("command is followed by its output");
-        let (fence, rest) = rest.split_once('\n').expect("output starts with a fence");
-        let end = fence.trim_end_matches(char::is_alphabetic);
-        let rest = format!("\n{rest}");
-        let (_, after) = rest
-            .split_once(&format!("\n{end}\n"))
-            .expect("output has a closing fence");
-        let arguments: Vec<&str> = arguments.split(' ').collect();
-        let output = firebreak_command(&arguments)
-            .current_dir(root())
-            .output()
-            .unwrap();
-        let actual = CommandOutput::from(output).out;
-        let command = arguments.join(" ");
-        let shown = format!("```sh\nfirebreak {command}\n```\n\n{fence}\n{actual}{end}\n");
-        rewritten.push_str(&shown);
-        rewritten.push_str(after);
-    }
-    if std::env::var_os("UPDATE").is_some() {
-        fs::write(root().join(PAGE), &rewritten).unwrap();
-        return;
-    }
-    assert_eq!(
-        page, rewritten,
-        "docs/report.md is out of date; run with UPDATE=1 to regenerate it"
-    );
 }
 
 #[test]

@@ -14,6 +14,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use crate::docs::report::table_of;
 use crate::manifests::install::documents;
 use crate::support::command::{CommandOutput, firebreak_command};
 use crate::support::source::{ProjectFile, root, source, sources};
@@ -181,10 +182,12 @@ fn names() -> BTreeSet<String> {
                 [_] if line.starts_with("## ") && page.path == "docs/checks.md" => {
                     found.insert(format!("reason {heading}"));
                 }
-                _ if !line.starts_with("| `") => {}
-                [key, kind, ..] if heading.ends_with("--format json`") => {
-                    found.insert(format!("report {heading} {key}: {kind}"));
+                [_] if line.starts_with("## ") && heading.ends_with("--format json`") => {
+                    for (key, kind) in table_of(&page.path, line) {
+                        found.insert(format!("report {heading} {key}: {kind}"));
+                    }
                 }
+                _ if !line.starts_with("| `") => {}
                 [name, kind, labels, ..]
                     if page.path == "docs/metrics.md" && name.starts_with("firebreak_") =>
                 {

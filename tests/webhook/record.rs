@@ -333,7 +333,12 @@ async fn replay_with_other_policies_reports_differences() {
         (json.code, &report["results"][0]["outcome"]),
         (Some(2), &json!("Different"))
     );
-    assert_documented("docs/audit.md", "## `replay --format json`", &[], &[report]);
+    assert_documented(
+        "docs/report.md",
+        "## `replay --format json`",
+        &[],
+        &[report],
+    );
 }
 
 #[test]

@@ -15,7 +15,7 @@ the target, the conditions that must hold meanwhile, and the recovery deadline. 
 The scenarios target `percona/cluster1`, `databases/pg-eu`, `default/mysql` and related objects; replace these names with your own.
 Probes read `username` and `password` from the Secret `firebreak-probe` in the namespace of the experiment. Each template has a selector, so it can
 also be applied on its own. A run is pinned by name to members that the selector matches and `targets` permits. Six files declare in
-`firebreak.dev/scenario` which [disaster-recovery scenario](sanctioned-experiments.md#disaster-recovery-scenarios) they exercise, for `firebreak dr coverage`.
+`firebreak.dev/scenario` which [disaster-recovery scenario](runs.md#disaster-recovery-scenarios) they exercise, for `firebreak dr coverage`.
 
 ## Verdicts
 
