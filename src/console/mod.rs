@@ -38,7 +38,6 @@ use tokio::sync::watch;
 
 use crate::inputs::cluster::{ClusterArgs, read_world};
 use crate::inputs::fleet::{Fleet, FleetCommand};
-use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::manifest::ManifestReader;
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::listener::{ConnectionLimits, Listener, ListenerPhase};
@@ -75,8 +74,7 @@ impl UiArgs {
             let source = Source::world(manifests, world.join(", "), self.now)?;
             return serve(async || Ok(source), self.port, out);
         }
-        let live = live.with_context_name();
-        let source = async || Box::pin(Source::live(&live, self.namespace.clone())).await;
+        let source = async || Box::pin(Source::live(live, self.namespace.clone())).await;
         serve(source, self.port, out)
     }
 }
