@@ -125,7 +125,7 @@ impl VersionArgs {
             .items
             .pop()?;
         deployment
-            .spec?
+            .spec
             .template
             .spec?
             .containers
