@@ -353,8 +353,12 @@ mod tests {
             "status": {"outcome": "Passed", "message": "recovered", "injectedAt": now()}});
         let run: crate::run::spec::run::ExperimentRun = serde_json::from_value(stored).unwrap();
         assert_eq!(
-            cells(&RunRow::from(&run), now())[3],
-            "Passed (availability not measured)"
+            cells(
+                &RunRow::from(&run),
+                &report(Vec::new(), Vec::new()).into(),
+                now()
+            )[3],
+            "Passed (not verified, availability not measured)"
         );
     }
 
