@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use crate::harness::TestCluster;
 use crate::support::guarded::{GUARDED_NAMESPACE, PODS, chaos};
 use crate::support::installation::{INSTALL, path, remove, wait_crds_listable};
+use crate::support::runbook::run_shell;
 use crate::support::runs::{RunFixture, recovery};
 
 /// Returns a policy, an exemption from it and an experiment, all with the same name.
@@ -86,16 +87,20 @@ fn install_release(cluster: &TestCluster, manifest: &str, objects: &[Value]) {
 fn check_backup_and_restore(cluster: &TestCluster, objects: &[Value]) {
     let page = std::fs::read_to_string(path("docs/operations.md")).expect("the page is readable");
     let (_, section) = page.split_once("## Backup and restore").unwrap();
-    let (_, commands) = section.split_once("kubectl ").unwrap();
-    let (backup, restore) = commands.split_once(" > ").unwrap();
-    assert!(restore.contains("kubectl create --filename "));
-    let backup = backup.replace(['\\', '\''], "");
-    let backup: Vec<&str> = backup.split_whitespace().collect();
+    let (_, block) = section.split_once("```sh\n").unwrap();
+    let (backup, restore) = block.split_once("```").unwrap();
+    assert!(restore.contains("`kubectl create --filename firebreak-copy.yaml`"));
     let before = stored_specs(cluster, objects);
-    let copy = cluster.kubectl(&backup).succeeds();
+    let script = format!("cd '{}'\n{backup}echo \"$kinds\"", cluster.dir().display());
+    let kinds = run_shell(cluster, &script).unwrap();
+    let kinds = kinds.trim();
+    // Every CRD but those of runs and ledgers.
+    let crds = std::fs::read_dir(path("manifests/crds")).unwrap().count();
+    assert_eq!(kinds.split(',').count(), crds - 2, "{kinds}");
     cluster
-        .kubectl(&["delete", backup[1], "--all", "--all-namespaces"])
+        .kubectl(&["delete", kinds, "--all", "--all-namespaces"])
         .succeeds();
+    let copy = std::fs::read_to_string(cluster.dir().join("firebreak-copy.yaml")).unwrap();
     let restored = cluster.kubectl(&["create", "-f", "-"]).input(copy).run();
     // The server may have written a new HistoryPage in the meantime.
     let mut errors = restored

@@ -13,7 +13,7 @@ use crate::docs::readme::words;
 use crate::docs::site::pages;
 use crate::manifests::webhook_config::{as_string, string_list};
 use crate::support::command::{CommandOutput, firebreak_command};
-use crate::support::source::{root, rust_sources, source, sources};
+use crate::support::source::{root, rust_sources, source};
 
 const TROUBLESHOOTING_PAGE: &str = "docs/troubleshooting.md";
 const SECURITY_PAGE: &str = "docs/security.md";
@@ -312,23 +312,6 @@ fn documented_commands_parse_and_their_files_exist() {
         commands > 50 && files > 10,
         "{commands} commands, {files} files"
     );
-}
-
-#[test]
-fn backup_command_covers_every_crd_that_is_not_excluded() {
-    let page = source("docs/operations.md").text;
-    let (_, section) = page.split_once("\n## Backup and restore\n").unwrap();
-    let (_, command) = section.split_once("kubectl get ").unwrap();
-    let (kinds, notes) = command.split_once(' ').unwrap();
-    let excluded = ["blastledgers", "experimentruns"];
-    for plural in excluded {
-        assert!(notes.contains(&format!("`{plural}`")), "{plural}");
-    }
-    let documented: BTreeSet<String> = (kinds.split(',').chain(excluded))
-        .map(|plural| format!("manifests/crds/{plural}.yaml"))
-        .collect();
-    let crds = sources("manifests/crds").into_iter().map(|crd| crd.path);
-    assert_eq!(documented, crds.collect());
 }
 
 #[test]
