@@ -9,6 +9,11 @@ use clap::{Arg, ArgAction, Command};
 
 use crate::k8s::client::context_configs;
 use crate::policy::{did_you_mean, nearest};
+use crate::report::formats::arguments::VerdictFormat;
+use crate::report::risks::RisksFormat;
+use crate::report::{formats, runs};
+use crate::terminal::Format;
+use crate::terminal::output::{TableFormat, format_parser};
 
 /// Subcommands that cover all namespaces unless `-n` names one. `status` declares its own `-A`.
 const ACROSS_NAMESPACES: [&str; 12] = [
@@ -29,28 +34,51 @@ const ACROSS_NAMESPACES: [&str; 12] = [
 /// `--context` with an empty name, which selects the current context and takes no further argument.
 const CURRENT_CONTEXT: &str = "--context=";
 
-/// Adds `-n` and `-A` to the subcommands, and declares the flags that may precede them. Their IDs have
-/// dashes, so that the value of a subcommand's global argument is never stored under one.
+/// Adds `-n`, `-A` and `-o yaml` to the subcommands, and declares the flags that may precede them. Their
+/// IDs have dashes, so that the value of a subcommand's global argument is never stored under one.
 pub(super) fn with_shared_flags(root: Command) -> Command {
     let flag = |id: &'static str, help: &'static str| Arg::new(id).long(&id[2..]).help(help);
     let switch = |id, help| flag(id, help).action(ArgAction::SetTrue);
-    root.mut_subcommands(with_namespace_flags).args([
-        flag("--context", "Kubeconfig context to use").value_name("NAME"),
-        flag("--kubeconfig", "Kubeconfig file to use").value_name("FILE"),
-        flag("--namespace", "Namespace to use")
-            .short('n')
-            .value_name("NAME"),
-        switch("--all-namespaces", "Use all namespaces").short('A'),
-        flag("--output", "Output format, such as json, yaml or wide")
-            .short('o')
-            .alias("format")
-            .value_name("FORMAT"),
-        flag("--contexts", "Several contexts, separated by commas").value_name("NAMES"),
-        switch("--all-contexts", "Use every context of the kubeconfig"),
-        flag("--world", "Recorded cluster state to use").value_name("PATH"),
-        flag("--project", "Project file to use").value_name("PATH"),
-        switch("--no-project", "Ignore the project file"),
-    ])
+    root.mut_subcommands(with_namespace_flags)
+        .mut_subcommands(with_shared_formats)
+        .args([
+            flag("--context", "Kubeconfig context to use").value_name("NAME"),
+            flag("--kubeconfig", "Kubeconfig file to use").value_name("FILE"),
+            flag("--namespace", "Namespace to use")
+                .short('n')
+                .value_name("NAME"),
+            switch("--all-namespaces", "Use all namespaces").short('A'),
+            flag("--output", "Output format, such as json, yaml or wide")
+                .short('o')
+                .alias("format")
+                .value_name("FORMAT"),
+            flag("--contexts", "Several contexts, separated by commas").value_name("NAMES"),
+            switch("--all-contexts", "Use every context of the kubeconfig"),
+            flag("--world", "Recorded cluster state to use").value_name("PATH"),
+            flag("--project", "Project file to use").value_name("PATH"),
+            switch("--no-project", "Ignore the project file"),
+        ])
+}
+
+/// Replaces the parser of every argument whose type is an output format.
+fn with_shared_formats(command: Command) -> Command {
+    let parsers = [
+        format_parser::<Format>(),
+        format_parser::<TableFormat>(),
+        format_parser::<RisksFormat>(),
+        format_parser::<VerdictFormat>(),
+        format_parser::<formats::ReportFormat>(),
+        format_parser::<runs::ReportFormat>(),
+    ];
+    command
+        .mut_subcommands(with_shared_formats)
+        .mut_args(|arg| {
+            let parsed = arg.get_value_parser().type_id();
+            match parsers.iter().find(|parser| parser.type_id() == parsed) {
+                Some(parser) => arg.value_parser(parser.clone()),
+                None => arg,
+            }
+        })
 }
 
 fn with_namespace_flags(command: Command) -> Command {

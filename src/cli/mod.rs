@@ -49,10 +49,10 @@ use crate::policy_test::TestArgs;
 use crate::report::databases::DatabasesArgs;
 use crate::report::freshness::BackupsArgs;
 use crate::report::risks::RisksArgs;
-use crate::report::runs::{ReportArgs, ReportFormat};
+use crate::report::runs::ReportArgs;
 use crate::review::ReviewArgs;
 use crate::terminal::is_broken_pipe;
-use crate::terminal::output::{YamlWriter, output_formats};
+use crate::terminal::output::YamlWriter;
 use crate::terminal::sanitize::print_diagnostic;
 use audit::AuditArgs;
 use check::CheckArgs;
@@ -77,8 +77,6 @@ use version::VersionArgs;
 
 pub use crate::compat::cli_paths::cli::*;
 pub use crate::terminal::{Format, Outcome};
-
-output_formats!(ReportFormat);
 
 /// Computes the worst case of chaos experiments and denies those that violate policy.
 #[derive(Debug, Parser)]

@@ -71,22 +71,6 @@ pub(crate) fn format_parser<T: ValueEnum + Send + Sync + 'static>() -> ValuePars
     PossibleValuesParser::new(values).try_map(parse).into()
 }
 
-/// Makes clap parse every argument of these types with [`format_parser`].
-macro_rules! output_formats {
-    ($($format:ty),+) => {$(
-        impl clap::builder::ValueParserFactory for $format {
-            type Parser = clap::builder::ValueParser;
-
-            fn value_parser() -> Self::Parser {
-                $crate::terminal::output::format_parser::<Self>()
-            }
-        }
-    )+};
-}
-pub(crate) use output_formats;
-
-output_formats!(Format, TableFormat);
-
 /// Interprets the `-o` of a command that can write to a directory: the name of a format is never a path.
 pub(crate) fn directory_or_format<'o>(
     output: Option<&'o Path>,

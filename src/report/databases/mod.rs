@@ -66,7 +66,7 @@ impl DatabasesArgs {
         match (self.format, &self.name) {
             (TableFormat::Json, _) => super::write(out, &report)?,
             (TableFormat::Text | TableFormat::Wide, None) => {
-                write_sanitized(out, |out| text::list(out, &report.databases, self.format))?
+                write_sanitized(out, |out| text::list(out, &report.databases, self.format))?;
             }
             (TableFormat::Text | TableFormat::Wide, Some(_)) => {
                 write_sanitized(out, |it| text::explain(it, &report.databases))?;

@@ -6,9 +6,6 @@ use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
 use super::ReportFormat;
-use crate::terminal::output::output_formats;
-
-output_formats!(ReportFormat, VerdictFormat);
 
 /// Output format of verdicts: the common formats, plus `diff`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

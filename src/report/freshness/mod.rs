@@ -102,7 +102,7 @@ impl BackupsArgs {
         match self.format {
             TableFormat::Json => super::write(out, &report)?,
             TableFormat::Text | TableFormat::Wide => {
-                write_sanitized(out, |out| text::write(out, &report, self.format))?
+                write_sanitized(out, |out| text::write(out, &report, self.format))?;
             }
         }
         Ok(Outcome::from_counts(report.summary.with_problems, 0))

@@ -20,7 +20,7 @@ use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::repository::RepositoryArgs;
 use crate::risk::{Domain, Limits, Severity, linked_copies};
 use crate::terminal::Outcome;
-use crate::terminal::output::{TableFormat, output_formats};
+use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::{print_diagnostic, write_sanitized};
 pub(crate) use input::RiskInput;
 pub(crate) use report::{RisksReport, report_of};
@@ -84,7 +84,7 @@ pub(crate) struct RisksArgs {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-enum RisksFormat {
+pub(crate) enum RisksFormat {
     #[default]
     #[value(alias = "table")]
     Text,
@@ -93,8 +93,6 @@ enum RisksFormat {
     Sarif,
     Markdown,
 }
-
-output_formats!(RisksFormat);
 
 fn parse_severity(text: &str) -> Result<Severity, &'static str> {
     Severity::ALL
@@ -213,7 +211,7 @@ impl RisksArgs {
             }
             RisksFormat::Text => write_sanitized(out, |out| report.write_table(out))?,
             RisksFormat::Wide => {
-                write_sanitized(out, |out| report.write_columns(out, TableFormat::Wide))?
+                write_sanitized(out, |out| report.write_columns(out, TableFormat::Wide))?;
             }
             RisksFormat::Json => super::write(out, report)?,
             RisksFormat::Sarif => {
