@@ -105,18 +105,15 @@ async fn context_may_have_the_name_of_a_subcommand_or_file() {
     let fleet = fleet().await;
     let kubeconfig = std::fs::read_to_string(fleet.dir.path().join("kubeconfig")).unwrap();
     fleet.dir.add("us.prod", "not a manifest");
-    for (name, line) in [
-        ("test", "--context test databases"),
-        (
-            "us.prod",
-            "audit --context us.prod --now 2026-11-21T10:00:00Z",
-        ),
+    for (name, line, code) in [
+        ("test", "--context test databases", 0),
+        ("us.prod", "audit --context us.prod", 1),
     ] {
         fleet.dir.add(
             "kubeconfig",
             &kubeconfig.replace("\"us\"", &format!("{name:?}")),
         );
-        fleet.prints(line, 0, &["orders"]);
+        fleet.prints(line, code, &["orders"]);
     }
 }
 

@@ -400,14 +400,13 @@ impl StatusArgs {
 
     fn write_once(&self, report: &FullStatus, out: &mut dyn Write) -> anyhow::Result<()> {
         match self.format {
-            TableFormat::Json => report::write(out, report)?,
-            TableFormat::Text | TableFormat::Wide => write!(
-                out,
-                "{}",
-                sanitize_text(&Table::new(self.format).render_full(report, Timestamp::now()))
-            )?,
+            TableFormat::Json => report::write(out, report),
+            TableFormat::Text | TableFormat::Wide => Ok(write!(out, "{}", self.text(report))?),
         }
-        Ok(())
+    }
+
+    fn text(&self, report: &FullStatus) -> String {
+        sanitize_text(&Table::new(self.format).render_full(report, Timestamp::now()))
     }
 
     /// Prints changes until interrupted. Redraws in place on a terminal, and appends lines
@@ -422,33 +421,22 @@ impl StatusArgs {
         // If EmergencyStops could be listed at first, losing that permission later is reported as
         // an error.
         let allow_partial = !first.unseen.is_empty();
-        let screen = if self.format != TableFormat::Json && !self.shares_output {
-            Screen::new()
-        } else {
-            None
-        };
+        let can_redraw = self.format != TableFormat::Json && !self.shares_output;
+        let screen = can_redraw.then(Screen::new).flatten();
         let mut table = Table::new(self.format);
         let mut previous = None;
         let mut chaos_read_at = Instant::now();
         let mut current = Ok(first);
         loop {
             match (current, &screen) {
-                (Ok(current), Some(screen)) => {
-                    screen.show(&sanitize_text(
-                        &Table::new(self.format).render_full(&current, Timestamp::now()),
-                    ));
-                }
+                (Ok(current), Some(screen)) => screen.show(&self.text(&current)),
                 (Ok(current), None) if previous.as_ref() != Some(&current) => {
-                    match self.format {
-                        TableFormat::Json => report::write(out, &current)?,
-                        TableFormat::Text | TableFormat::Wide => {
-                            let changes = table.render_full_changes(
-                                previous.as_ref(),
-                                &current,
-                                Timestamp::now(),
-                            );
-                            write!(out, "{}", sanitize_text(&changes))?;
-                        }
+                    if self.format == TableFormat::Json {
+                        report::write(out, &current)?;
+                    } else {
+                        let now = Timestamp::now();
+                        let changes = table.render_full_changes(previous.as_ref(), &current, now);
+                        write!(out, "{}", sanitize_text(&changes))?;
                     }
                     out.flush()?;
                     previous = Some(current);
