@@ -142,32 +142,7 @@ impl Sources {
             return [None, None, None];
         }
         let name = format!("{}/{}", it.namespace, it.name);
-        let target = frozen
-            .and_then(|frozen| frozen.subject())
-            .map(|target| SubjectSpec {
-                namespace: Some(
-                    target
-                        .namespace
-                        .as_deref()
-                        .unwrap_or(run.namespace())
-                        .to_owned(),
-                ),
-                ..target.clone()
-            });
-        let new = |event, time, message| {
-            let namespaces = target
-                .iter()
-                .filter_map(|target| target.namespace.as_deref());
-            Notification {
-                run: Some(NotifiedRun {
-                    target: target.clone(),
-                    fault: frozen.and_then(first_action).map(str::to_owned),
-                    ..NotifiedRun::default()
-                }),
-                ..Notification::new(event, it, run.uid(), time, message)
-                    .in_namespaces(namespaces.chain([run.namespace()]))
-            }
-        };
+        let new = |event, time, message| about_run(event, run, time, message);
         let hypothesis = frozen.map_or("unknown", |it| &it.hypothesis);
         let approval = run.approval_request().map(|request| {
             let message = format!(
@@ -315,6 +290,29 @@ impl Sources {
             }
         }
         all
+    }
+}
+
+fn about_run(
+    event: NotificationEvent,
+    run: &StoredRun,
+    time: Timestamp,
+    message: String,
+) -> Notification {
+    let target = run.experiment().and_then(|frozen| frozen.subject());
+    let namespace = target.and_then(|target| target.namespace.as_deref());
+    let namespace = namespace.unwrap_or(run.namespace());
+    Notification {
+        run: Some(NotifiedRun {
+            target: target.map(|target| SubjectSpec {
+                namespace: Some(namespace.to_owned()),
+                ..target.clone()
+            }),
+            fault: run.experiment().and_then(first_action).map(str::to_owned),
+            ..NotifiedRun::default()
+        }),
+        ..Notification::new(event, run.object.reference(), run.uid(), time, message)
+            .in_namespaces([run.namespace(), namespace])
     }
 }
 
