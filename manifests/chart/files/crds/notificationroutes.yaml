@@ -232,6 +232,64 @@ spec:
                       - Skipped
                       - Error
                       type: string
+                    run:
+                      description: The run that the event is about. These are fields of a CloudEvent's `data`.
+                      properties:
+                        availabilityNotMeasured:
+                          description: True if no probe watched the fault.
+                          type: boolean
+                        conclusive:
+                          description: True if the outcome says whether the target recovers.
+                          type: boolean
+                        fault:
+                          description: Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.
+                          type: string
+                        reason:
+                          description: Machine-readable reason for the outcome.
+                          type: string
+                        recovered:
+                          description: Whether the target recovered, if that is known.
+                          type: boolean
+                        recoverySeconds:
+                          description: Upper bound of the recovery time.
+                          format: double
+                          type: number
+                        restoreSeconds:
+                          description: Duration of a drill's restore.
+                          minimum: 0.0
+                          type: integer
+                        target:
+                          description: The database or workload.
+                          properties:
+                            kind:
+                              description: |-
+                                Kind, such as `PerconaXtraDBCluster`, optionally with its API group:
+                                `Cluster.postgresql.cnpg.io`.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            name:
+                              description: Name of the resource.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Namespace of the resource. Defaults to the experiment's namespace.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            unit:
+                              description: >-
+                                Part of the resource, such as a replica set, if one resource represents several
+                                databases.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          type: object
+                      type: object
                     subject:
                       description: Kind, namespace and name of the object that the event is about.
                       type: string
