@@ -907,6 +907,28 @@ async fn resume_with_a_name_restarts_a_schedule_that_failures_stopped() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn status_fits_the_fault_and_passes_nothing_that_was_not_reported() {
+    let cluster = TestCluster::start().await;
+    let lag = json!({"name": "Lagging", "result": "Good", "seen": "replication lag is not reported", "at": NOW});
+    cluster.add_run(
+        "pod-delete-16",
+        &json!({"phase": "Injecting", "checks": [lag]}),
+    );
+    let expected = ["Lagging  Not checked", "Not measured yet", "Cluster:"];
+    assert_output(&cluster.run(&["status", "pod-delete-16"]), 0, &expected);
+    for (path, run) in &mut cluster.store().objects {
+        if path.ends_with("/pod-delete-16") {
+            run["spec"]["frozen"] = json!({"hypothesis": "it restores", "native": {"restore": {}}});
+        }
+    }
+    for arguments in [&["status"][..], &["status", "pod-delete-16"]] {
+        let output = cluster.run(arguments);
+        assert_output(&output, 0, &["Restoring"]);
+        assert!(!output.out.contains("Injecting"), "{}", output.out);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn status_of_one_run_shows_it_in_full() {
     let cluster = TestCluster::start().await;
     let mut status = closed_status("Passed", "Recovered", "recovered in 6-9s");

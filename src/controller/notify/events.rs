@@ -12,24 +12,19 @@ use jiff::Timestamp;
 use ring::digest::{SHA256, digest};
 use serde_json::Value;
 
+use super::runs::of_run;
 use crate::admit::view::View;
-use crate::identity::{self, AUTHOR, REQUESTER};
+use crate::identity::{self, AUTHOR};
 use crate::inventory::{ActiveStop, Inventory};
 use crate::k8s::stored_runs::{self, StoredRun, created};
 use crate::object::Object;
 use crate::policy::spec::limits::BackupRule;
 use crate::policy::spec::values::{DurationString, Rfc3339Time};
 use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness, Reason};
-use crate::run::advance::DURATION_OVER;
-use crate::run::availability;
-use crate::run::history::first_action;
-use crate::run::outcome::{EXTERNAL_ABORTS, INTENDED_ABORTS};
 use crate::run::sanctioned::approval_command;
-use crate::run::spec::history::ReportedRun;
 use crate::run::spec::notification::{Event, NotificationEvent, NotificationRouteSpec};
-use crate::run::spec::outbox::{Notification, NotifiedRun};
-use crate::run::spec::sanctioned::{SanctionedExperimentStatus, SubjectSpec};
-use crate::run::spec::status::{RunOutcome, RunPhase};
+use crate::run::spec::outbox::Notification;
+use crate::run::spec::sanctioned::SanctionedExperimentStatus;
 use crate::run::tick::STOPPED_AFTER_FAILURES;
 use crate::supervise::stop::CREATED_BY;
 
@@ -118,7 +113,7 @@ impl Sources {
     /// Returns the notifications that a route selects, oldest first. Those about what was over
     /// before the route was created are left out.
     pub(super) fn for_route(&self, route: &Route, created: Timestamp) -> Vec<Notification> {
-        let runs = self.runs.iter().flat_map(|it| self.of_run(it));
+        let runs = self.runs.iter().flat_map(|it| of_run(it, self.now));
         let experiments = self
             .experiments
             .iter()
@@ -131,52 +126,6 @@ impl Sources {
         all.retain(|it| it.time.0 >= created && !it.is_expired(self.now) && selects(route, it));
         all.sort_by_key(|it| it.time);
         all
-    }
-
-    fn of_run(&self, run: &StoredRun) -> [Option<Notification>; 3] {
-        let (it, status, frozen) = (run.object.reference(), &run.status, run.experiment());
-        let since = status.since.map_or(self.now, |it| it.0);
-        let is_closed = status.phase == RunPhase::Closed;
-        if run.spec.dry_run || is_closed && self.now.duration_since(since).unsigned_abs() > MAX_AGE
-        {
-            return [None, None, None];
-        }
-        let name = format!("{}/{}", it.namespace, it.name);
-        let new = |event, time, message| about_run(event, run, time, message);
-        let hypothesis = frozen.map_or("unknown", |it| &it.hypothesis);
-        let approval = run.approval_request().map(|request| {
-            let message = format!(
-                "Approve it with: firebreak approve {name}\n{request}\nHypothesis: {hypothesis}"
-            );
-            new(NotificationEvent::ApprovalNeeded, self.now, message)
-        });
-        let is_breach = |reason: &str| {
-            let mut others = INTENDED_ABORTS.iter().chain(&EXTERNAL_ABORTS);
-            status.restore.is_none()
-                && ![DURATION_OVER, "InjectionUnconfirmed"].contains(&reason)
-                && others.all(|it| *it != reason)
-        };
-        let revert = status.revert.as_ref().filter(|it| is_breach(&it.reason));
-        let breach = revert.map(|revert| {
-            let mut breaches = status.watch.iter().flat_map(|it| &it.breaches);
-            let seen = breaches.find(|it| it.reason == revert.reason);
-            let seen = seen.map(|it| format!(": {}", it.seen)).unwrap_or_default();
-            let message = format!("The fault is ended early ({}){seen}", revert.reason);
-            new(NotificationEvent::Breach, revert.requested_at.0, message)
-        });
-        let finished = (is_closed && status.outcome.is_some()).then(|| {
-            let summary = run.summary();
-            let message = format!(
-                "{}\nReport: firebreak report {name}\n{}Hypothesis: {hypothesis}",
-                describe_outcome(run, &summary),
-                accountability(run)
-            );
-            with_result(
-                new(NotificationEvent::RunFinished, since, message),
-                &summary,
-            )
-        });
-        [approval, breach, finished]
     }
 
     fn of_experiment(&self, experiment: &Object) -> [Option<Notification>; 2] {
@@ -291,83 +240,6 @@ impl Sources {
         }
         all
     }
-}
-
-fn about_run(
-    event: NotificationEvent,
-    run: &StoredRun,
-    time: Timestamp,
-    message: String,
-) -> Notification {
-    let target = run.experiment().and_then(|frozen| frozen.subject());
-    let namespace = target.and_then(|target| target.namespace.as_deref());
-    let namespace = namespace.unwrap_or(run.namespace());
-    Notification {
-        run: Some(NotifiedRun {
-            target: target.map(|target| SubjectSpec {
-                namespace: Some(namespace.to_owned()),
-                ..target.clone()
-            }),
-            fault: run.experiment().and_then(first_action).map(str::to_owned),
-            ..NotifiedRun::default()
-        }),
-        ..Notification::new(event, run.object.reference(), run.uid(), time, message)
-            .in_namespaces([run.namespace(), namespace])
-    }
-}
-
-fn describe_outcome(run: &StoredRun, summary: &ReportedRun) -> String {
-    let outcome = summary.outcome.map(|outcome| format!("{outcome:?}"));
-    let message = availability::message(&run.spec, &run.status).unwrap_or_default();
-    let is_unverified = run
-        .status
-        .injection
-        .iter()
-        .any(|injection| !injection.verified)
-        || summary.outcome == Some(RunOutcome::Passed) && !summary.conclusive;
-    let doubt = if is_unverified {
-        ". The fault was not verified."
-    } else {
-        ""
-    };
-    format!(
-        "{} ({}): {message}{doubt}",
-        outcome.unwrap_or_default(),
-        summary.reason
-    )
-}
-
-fn with_result(mut notification: Notification, summary: &ReportedRun) -> Notification {
-    let took = summary.recovery_milliseconds.map(Duration::from_millis);
-    notification.outcome = summary.outcome;
-    notification.run = notification.run.map(|run| NotifiedRun {
-        reason: Some(summary.reason.clone()),
-        conclusive: Some(summary.conclusive),
-        recovered: (took.is_some() || summary.not_recovered).then_some(took.is_some()),
-        recovery_seconds: took.map(|took| took.div_duration_f64(Duration::from_secs(1))),
-        restore_seconds: summary.restore_seconds,
-        availability_not_measured: Some(summary.availability_not_measured),
-        ..run
-    });
-    notification
-}
-
-/// Returns a line each for the requester, the approver and the Exemptions of a run, if it has them.
-fn accountability(run: &StoredRun) -> String {
-    let requester = run
-        .object
-        .annotation(REQUESTER)
-        .map(|user| format!("Requested by: {user}\n"));
-    let approver = run.approver().map(|user| format!("Approved by: {user}\n"));
-    let exemptions = run
-        .exemptions()
-        .into_iter()
-        .map(|name| format!("Exemption: {name}\n"));
-    requester
-        .into_iter()
-        .chain(approver)
-        .chain(exemptions)
-        .collect()
 }
 
 /// Returns the notification for an EmergencyStop that was deleted.

@@ -3,6 +3,7 @@
 //! waits for it.
 
 mod events;
+mod runs;
 mod request;
 mod outbox;
 mod risks;

@@ -24,7 +24,6 @@ use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, w
 use crate::k8s::dynamic::DynamicClient;
 use crate::report::{self, VERSION};
 use crate::run::availability;
-use crate::run::narrative::Narrative;
 use crate::run::spec::recovery::BoundsStatus;
 use crate::run::spec::status::{RunOutcome, RunPhase};
 use crate::run::spec::stop::StoppedObject;
@@ -203,17 +202,6 @@ pub struct SecondsRange {
     pub high: u64,
 }
 
-fn open_phase(run: &ExperimentRun) -> Option<((String, String), String)> {
-    let status = run
-        .status
-        .as_ref()
-        .filter(|status| status.phase != RunPhase::Closed)?;
-    Some((
-        (run.namespace()?, run.name_any()),
-        Narrative::new(&run.spec, status).phase(),
-    ))
-}
-
 /// Returns the author of each stop that has one, by name of the stop.
 pub(crate) fn stop_authors<'s>(
     stops: impl Iterator<Item = &'s EmergencyStop>,
@@ -240,25 +228,6 @@ impl From<&EmergencyStop> for StopRow {
             stopped: status.stopped,
             objects: status.objects,
         }
-    }
-}
-
-impl RunRow {
-    /// Formats the outcome, with what the run does not show.
-    fn qualified_outcome(&self) -> Option<String> {
-        let outcome = self.outcome?;
-        let mut remarks = Vec::new();
-        if self.verified == Some(false) {
-            remarks.push("not verified");
-        }
-        if (self.message.as_ref()).is_some_and(|text| text.ends_with(availability::NOT_MEASURED)) {
-            remarks.push(availability::NOT_MEASURED);
-        }
-        Some(if remarks.is_empty() {
-            format!("{outcome:?}")
-        } else {
-            format!("{outcome:?} ({})", remarks.join(", "))
-        })
     }
 }
 
@@ -373,7 +342,7 @@ impl StatusArgs {
         let runs = with_timeout(runs.list(&params))
             .await
             .map_err(explain_not_installed)?;
-        let phases = runs.iter().filter_map(open_phase).collect();
+        let phases = runs.iter().filter_map(run::open_phase).collect();
         let mut runs: Vec<RunRow> = runs.iter().map(RunRow::from).collect();
         runs.sort_by_key(|it| {
             let finished = it.phase == RunPhase::Closed;

@@ -13,10 +13,11 @@ use crate::k8s::stored_runs::{StoredRun, approval_request};
 use crate::object::Object;
 use crate::report::runs::figures::{figures, not_measured};
 use crate::report::{self, VERSION};
-use crate::run::narrative::is_remark;
+use crate::run::availability;
+use crate::run::narrative::{Narrative, is_remark};
 use crate::run::spec::ExperimentRun;
 use crate::run::spec::run::ExperimentRunSpec;
-use crate::run::spec::status::ExperimentRunStatus;
+use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
 use crate::terminal::Format;
 use crate::terminal::columns::columns;
 use crate::terminal::sanitize::sanitize_text;
@@ -34,6 +35,37 @@ struct RunReport<'a> {
     exemptions: Vec<&'a str>,
     #[serde(skip)]
     stored: &'a StoredRun,
+}
+
+impl RunRow {
+    /// Formats the outcome, with what the run does not show.
+    pub(super) fn qualified_outcome(&self) -> Option<String> {
+        let outcome = self.outcome?;
+        let mut remarks = Vec::new();
+        if self.verified == Some(false) {
+            remarks.push("not verified");
+        }
+        if (self.message.as_ref()).is_some_and(|text| text.ends_with(availability::NOT_MEASURED)) {
+            remarks.push(availability::NOT_MEASURED);
+        }
+        Some(if remarks.is_empty() {
+            format!("{outcome:?}")
+        } else {
+            format!("{outcome:?} ({})", remarks.join(", "))
+        })
+    }
+}
+
+/// Returns the namespace and name of an open run, and its phase as people read it.
+pub(super) fn open_phase(run: &ExperimentRun) -> Option<((String, String), String)> {
+    let status = run
+        .status
+        .as_ref()
+        .filter(|status| status.phase != RunPhase::Closed)?;
+    Some((
+        (run.namespace()?, run.name_any()),
+        Narrative::new(&run.spec, status).phase(),
+    ))
 }
 
 pub(super) async fn show(
