@@ -101,7 +101,7 @@ impl Team {
 
 enum Data {
     Live {
-        access: LiveClusterArgs,
+        access: Box<LiveClusterArgs>,
         watch: Arc<Watch>,
         mirrors: Vec<Arc<Mirror>>,
         /// Apart from the others, because only the coverage grid needs its CRD and permission.
@@ -210,7 +210,7 @@ impl Source {
             }
         });
         let data = Data::Live {
-            access: access.clone(),
+            access: Box::new(access.clone()),
             creators,
             watch,
             mirrors,

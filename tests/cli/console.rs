@@ -185,11 +185,8 @@ fn request_needs_the_token_the_host_the_origin_and_the_form_token() {
 fn every_page_renders_hostile_text_and_parameters_as_text() {
     let console = Console::of_world();
     let hostile = "\"><b id=injected>";
-    let keys = [
-        "q", "sort", "start", "user", "since", "page", "show", "audit", "database", "object",
-        "policy",
-    ];
-    let query = form(&keys.map(|key| (key, hostile)));
+    let keys = "q sort start user since page show audit database object policy".split(' ');
+    let query = form(&keys.map(|key| (key, hostile)).collect::<Vec<_>>());
     let pages = [
         "",
         "databases",
@@ -209,10 +206,7 @@ fn every_page_renders_hostile_text_and_parameters_as_text() {
     );
     let others = [
         "run?name=databases/hostile",
-        &format!(
-            "database?{}",
-            form(&[("name", "databases/<b id=injected>&x=1#")])
-        ),
+        "database?name=databases/%22%3E%3Cimg+src%3Dx+onerror%3Dalert(1)%3E",
         "report?since=1w",
         "runs?page=99999999999",
         &release,
@@ -382,13 +376,13 @@ fn databases_are_sorted_worst_first_and_by_each_column() {
         ("name", [failed, chaos, degraded]),
         ("-name", [degraded, chaos, failed]),
         ("tests", [failed, degraded, chaos]),
-        ("margin", [degraded, failed, chaos]),
+        ("margin", [chaos, degraded, failed]),
         ("backup", [degraded, failed, "databases/pg-eu"]),
     ] {
         assert_in_order(&console.text(&format!("databases?sort={sort}")), &expected);
     }
     for (show, expected) in [
-        ("degraded", [true, false, false]),
+        ("degraded", [true, true, false]),
         ("chaos", [true, true, false]),
         ("failed", [false, false, true]),
     ] {
@@ -412,7 +406,7 @@ fn database_page_shows_missing_members_chaos_and_failures() {
     assert_in_order(
         &ledger,
         &[
-            "cluster1-pxc-2ready ✕ Hit by live chaos",
+            "cluster1-pxc-2not ready ✕ Hit by live chaos",
             "nightly-1",
             "Stop",
         ],
@@ -467,7 +461,7 @@ fn what_if_offers_the_starting_points_that_fit_a_database() {
         ("kill-replica", "Allowed: PodChaos"),
         ("kill-primary", "Denied: PodChaos"),
         ("zone-outage", "Allowed: PodChaos"),
-        ("isolate-replica", "Denied: NetworkChaos"),
+        ("isolate-replica", "Allowed: NetworkChaos"),
         ("slow-replica", "Allowed: NetworkChaos"),
         ("stress-replica", "Allowed: StressChaos"),
     ] {
@@ -521,7 +515,7 @@ fn demo_shows_no_name_of_the_example_files() {
             "cluster1",
             "pg-eu",
             "cnpg-test",
-            "Unreadable",
+            "percona/",
             "left out",
         ] {
             assert!(!text.contains(leftover), "{path}: {leftover} in {text}");

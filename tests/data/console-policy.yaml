@@ -35,7 +35,6 @@ spec:
     actions: {deny: [PodKill, NetworkPartition]} # > PodKill and NetworkPartition are forbidden.
     effects: [Down] # > The only allowed effects are: Down.
     respectBudgets: true # > PodDisruptionBudgets must hold.
-    requireRecognition: true # > must be recognized as a database
     accounts: {allow: ["group:sre", ci]} # > Only group:sre or ci may start chaos.
     database:
       primary: WithHealthyStandby # > The primary may be hit only if a healthy standby remains.
@@ -69,6 +68,7 @@ spec:
   protects: {namespaces: [shop, blog]} # > Applies to every workload and database in namespace shop or blog.
   limits:
     protected: true # > No chaos may reach these pods.
+    requireRecognition: true # > must be recognized as a database
     database: {} # > The primary must never be hit. Quorum must be kept.
 ---
 apiVersion: firebreak.dev/v1alpha1
